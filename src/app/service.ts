@@ -238,10 +238,7 @@ async function assembleService(
     feed.close();
     await inquiries.close();
     // Finish the accepted requests before closing the parts that they depend on.
-    await Promise.race([
-      (edge as Edge).close(),
-      sleep(GRACE, undefined, { ref: false }).then(() => (edge as Edge).closeAllConnections()),
-    ]);
+    await Promise.race([edge.close(), sleep(GRACE, undefined, { ref: false }).then(() => edge.closeAllConnections())]);
     await Promise.all([obligations.stop(), posted]);
     await executor.close();
     outages.stop();

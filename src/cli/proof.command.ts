@@ -1,7 +1,7 @@
 // `verify proof`: checks the proof of one entry offline, and prints the entry.
 import { readFileSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
-import { APPEND_LIMIT } from '#event-log';
+import { MAX_APPEND_BYTES } from '#event-log';
 import { NotProven, verifyProof, type ProvenEntry, type VerifierKey } from '#history/proofs';
 import { Failure } from './failure.ts';
 import { formatNumber, printLine } from './terminal.ts';
@@ -11,7 +11,7 @@ import { parsePublicKeyArgument } from './witness.command.ts';
  * The largest proof file to accept, in bytes: the largest possible entry in base64, plus room for its Merkle path and
  * checkpoint.
  */
-const LONGEST_PROOF = 2 * APPEND_LIMIT;
+const MAX_PROOF_BYTES = 2 * MAX_APPEND_BYTES;
 
 export function addProofCommand(verify: Command): void {
   verify
@@ -33,7 +33,7 @@ export function addProofCommand(verify: Command): void {
 function verifyProofFile(file: string, key: VerifierKey): ProvenEntry {
   const stats = statSync(file);
   try {
-    return verifyProof(stats.isFile() && stats.size <= LONGEST_PROOF ? readFileSync(file, 'utf8') : '', key);
+    return verifyProof(stats.isFile() && stats.size <= MAX_PROOF_BYTES ? readFileSync(file, 'utf8') : '', key);
   } catch (error) {
     throw error instanceof NotProven ? new Failure(error.name, `${file}: ${error.message}`) : error;
   }

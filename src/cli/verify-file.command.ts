@@ -3,7 +3,7 @@ import { createReadStream, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { verifyCaseFile, LARGEST_FILE, rejectIfUnreadable } from '#history/case-files';
+import { verifyCaseFile, MAX_FILE_BYTES, rejectIfUnreadable } from '#history/case-files';
 import {
   formatPublicKey,
   NotProven,
@@ -25,7 +25,7 @@ interface Options {
 }
 
 /** Reads at most one byte past the size limit, so that an oversized file is refused without being read in full. */
-const readUpToLimit = (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: LARGEST_FILE }));
+const readUpToLimit = (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: MAX_FILE_BYTES }));
 
 function compareReceiptOrFail(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey) {
   try {

@@ -124,7 +124,7 @@ function toOfflineParts(config: Config): OfflineParts {
   return {
     logFile: logFileIn(config.data),
     directory: config.data,
-    registry: { catalogue, views: declared, processes } as OfflineParts['registry'],
+    registry: { catalogue, views: declared, processes },
     registryUrl: new URL(`../registry.${extension}`, import.meta.url).href,
   };
 }

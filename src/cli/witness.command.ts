@@ -19,7 +19,7 @@ import {
 import { EXIT, Failure } from './failure.ts';
 import { formatNumber, printLine } from './terminal.ts';
 
-const LONGEST_CHECKPOINT = 128 * 1024;
+const MAX_CHECKPOINT_BYTES = 128 * 1024;
 
 const VERDICT_MESSAGES: Readonly<Record<Verdict, (now: string, before: string) => string>> = {
   first: (now) => `The log has ${now} entries. Kept its checkpoint, to compare with next time.`,
@@ -73,7 +73,10 @@ function readSavedCheckpoint(file: string, key: VerifierKey): TreeHead | undefin
   if (!existsSync(file)) return undefined;
   const stats = statSync(file);
   try {
-    return verifyCheckpoint(stats.isFile() && stats.size <= LONGEST_CHECKPOINT ? readFileSync(file, 'utf8') : '', key);
+    return verifyCheckpoint(
+      stats.isFile() && stats.size <= MAX_CHECKPOINT_BYTES ? readFileSync(file, 'utf8') : '',
+      key,
+    );
   } catch (error) {
     if (!(error instanceof NotProven)) throw error;
     const why = `${file} is not a checkpoint of this community: ${error.message}. Check --key and --keep`;

@@ -36,7 +36,7 @@ const requestParam = createParamDecorator((_: unknown, context: ExecutionContext
 export const Visiting = (): ParameterDecorator => requestParam(BeginVisit);
 
 /** Page routes are public. Each page decides what to show, depending on the viewer. */
-export const Page = (path: string): MethodDecorator => applyDecorators(PageRoute(path), Public()) as MethodDecorator;
+export const Page = (path: string): MethodDecorator => applyDecorators(PageRoute(path), Public());
 
 const SHOWN_AGAIN = 'biolithic:shown-again';
 
@@ -88,11 +88,7 @@ class RejectedFormInterceptor implements NestInterceptor {
 
 /** @param page the name of the controller method that shows the form */
 export const Form = (path: string, page: string): MethodDecorator =>
-  applyDecorators(
-    FormRoute(path),
-    SetMetadata(SHOWN_AGAIN, page),
-    UseInterceptors(RejectedFormInterceptor),
-  ) as MethodDecorator;
+  applyDecorators(FormRoute(path), SetMetadata(SHOWN_AGAIN, page), UseInterceptors(RejectedFormInterceptor));
 
 /** A `multipart/form-data` form whose last field is a file. The method receives the file through `@SentFile()`. */
 export const FileForm = (path: string, page: string): MethodDecorator =>
@@ -100,4 +96,4 @@ export const FileForm = (path: string, page: string): MethodDecorator =>
     FormRoute(path, 'file'),
     SetMetadata(SHOWN_AGAIN, page),
     UseInterceptors(RejectedFormInterceptor, AdmitsUpload, ReadsForm),
-  ) as MethodDecorator;
+  );

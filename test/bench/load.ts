@@ -1,5 +1,5 @@
 // Load generator, run as a process of its own: plays pre-built requests over keep-alive connections, one in flight on each.
-// Started with fork(); gets `Plan`, says 'began' when all connections are open, and answers `Outcome`.
+// Started with fork(); gets `Plan`, says 'began' when all connections are open, and answers `LoadResult`.
 import { readFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { answerLength, dial, render, type Request } from './wire.ts';
@@ -12,7 +12,7 @@ export interface Plan {
   readonly expectStatus: number;
 }
 
-export interface Outcome {
+export interface LoadResult {
   readonly seconds: number;
   readonly requests: number;
   /** Latency of each request, ms. */
@@ -21,7 +21,7 @@ export interface Outcome {
   readonly unexpected?: string;
 }
 
-async function play(plan: Plan): Promise<Outcome> {
+async function play(plan: Plan): Promise<LoadResult> {
   const requests = readFileSync(plan.file, 'utf8')
     .trimEnd()
     .split('\n')

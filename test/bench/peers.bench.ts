@@ -26,7 +26,7 @@ import { Line, type Request } from './wire.ts';
 const PEERS = fileURLToPath(new URL('./peers/', import.meta.url));
 const EVENTS = 100_000;
 /** The pauses between two votes of the one who looks go up to this, evenly, ms: as long as Emmett rests when nothing happens. */
-const LONGEST_PAUSE = 1_000;
+const MAX_PAUSE = 1_000;
 /** Between two looks at Emmett's table, which cannot be waited for, ms. */
 const LOOK_AGAIN = 1;
 const PATIENCE = 30_000;
@@ -125,7 +125,7 @@ function projected(size: Omit<HistorySize, 'sealedName'>): number {
 async function medianOf(times: number, once: () => Promise<number>): Promise<number> {
   const seen: number[] = [];
   while (seen.length < times) {
-    await sleep(((seen.length + 0.5) / times) * LONGEST_PAUSE);
+    await sleep(((seen.length + 0.5) / times) * MAX_PAUSE);
     seen.push(await once());
   }
   return median(seen);

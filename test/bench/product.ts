@@ -23,7 +23,7 @@ import { derivedId, instantOf, systemClock } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { openSecretsDirectory } from '#runtime';
 import { historyOf, memberOf, openProposal, type Chapter, type HistorySize } from './history.ts';
-import type { Outcome, Plan } from './load.ts';
+import type { LoadResult, Plan } from './load.ts';
 import { Line, type Request } from './wire.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -305,14 +305,14 @@ export async function load(
   requests: readonly Request[],
   expectStatus: number,
   { connections = 64, onBegin }: LoadOptions = {},
-): Promise<Outcome> {
+): Promise<LoadResult> {
   const file = join(newDirectory(), 'requests.jsonl');
   writeFileSync(file, requests.map((request) => JSON.stringify(request)).join('\n'));
   const child = fork(fileURLToPath(new URL('./load.ts', import.meta.url)), {
     execArgv: ['--disable-warning=ExperimentalWarning'],
   });
-  const outcome = await new Promise<Outcome>((done, failed) => {
-    child.on('message', (message: 'began' | Outcome) => {
+  const outcome = await new Promise<LoadResult>((done, failed) => {
+    child.on('message', (message: 'began' | LoadResult) => {
       if (message === 'began') onBegin?.();
       else done(message);
     });

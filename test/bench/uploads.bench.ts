@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { MOST_PERSONS } from '#community/register/register-file.ts';
-import { MOST_LINES } from '#custody/tickets/rejections.ts';
+import { MAX_PERSONS } from '#community/register/register-file.ts';
+import { MAX_LINES } from '#custody/tickets/rejections.ts';
 import { workbook } from '../support/workbook.ts';
 import { stated, worstOf, type Bench, type Figure } from './harness.ts';
 import { COMMUNITY, memberOf, openProposal } from './history.ts';
@@ -91,11 +91,11 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     () => ({ ...asForm(`${STATION}/batches/a`, { 'more-piles': '1' }, files.sound(EVIDENCE)), from: [3, 4] }),
   ],
   protocol: [200, () => asForm('/adoption', {}, files.protocolFile())],
-  'tickets-csv': [200, ({ place }) => asBody(`/ticket-files?place=${place}`, csv(ticketRows(MOST_LINES - 1)))],
+  'tickets-csv': [200, ({ place }) => asBody(`/ticket-files?place=${place}`, csv(ticketRows(MAX_LINES - 1)))],
   'tickets-workbook': [
     200,
     async ({ place }) =>
-      asBody(`/ticket-files?place=${place}`, await workbook({ Loads: ticketRows(MOST_LINES - 1) }), DRY_RUN),
+      asBody(`/ticket-files?place=${place}`, await workbook({ Loads: ticketRows(MAX_LINES - 1) }), DRY_RUN),
   ],
   'tickets-long-workbook': [
     413,
@@ -105,18 +105,18 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
         await workbook({ Loads: ticketRows(160_000).map((row) => row.slice(0, 3)) }),
       ),
   ],
-  'tickets-page': [200, ({ place }) => asForm('/ticket-files/check', { place }, csv(ticketRows(MOST_LINES - 1)))],
+  'tickets-page': [200, ({ place }) => asForm('/ticket-files/check', { place }, csv(ticketRows(MAX_LINES - 1)))],
   'tickets-page-record': [
     303,
-    ({ place }) => asForm('/ticket-files/record', { place, kept: kept(csv(ticketRows(MOST_LINES - 1))) }),
+    ({ place }) => asForm('/ticket-files/record', { place, kept: kept(csv(ticketRows(MAX_LINES - 1))) }),
   ],
-  'register-csv': [200, () => asBody('/register/imports', csv(registerRows(MOST_PERSONS)))],
+  'register-csv': [200, () => asBody('/register/imports', csv(registerRows(MAX_PERSONS)))],
   'register-workbook': [
     200,
     async () => asBody('/register/imports', await workbook({ People: registerRows(WORKBOOK_PERSONS) }), DRY_RUN),
   ],
-  'register-page': [200, () => asForm('/register/look', {}, csv(registerRows(MOST_PERSONS)))],
-  'register-page-import': [303, () => asForm('/register', { kept: kept(csv(registerRows(MOST_PERSONS))) })],
+  'register-page': [200, () => asForm('/register/look', {}, csv(registerRows(MAX_PERSONS)))],
+  'register-page-import': [303, () => asForm('/register', { kept: kept(csv(registerRows(MAX_PERSONS))) })],
 };
 
 interface Answer {
@@ -140,10 +140,12 @@ function send(
   };
   const address = { host: '127.0.0.1', localAddress: `127.0.0.${n + 1}`, port, path };
   return new Promise((resolve, reject) => {
-    const sent = request({ ...address, method: body ? 'POST' : 'GET', headers: all }, (response) =>
-      response
-        .toArray()
-        .then((parts) => resolve({ status: response.statusCode ?? 0, body: Buffer.concat(parts) }), reject),
+    const sent = request(
+      { ...address, method: body ? 'POST' : 'GET', headers: all },
+      (response) =>
+        void response
+          .toArray()
+          .then((parts) => resolve({ status: response.statusCode ?? 0, body: Buffer.concat(parts) }), reject),
     ).on('error', reject);
     for (const part of body ?? []) sent.write(part);
     sent.end();

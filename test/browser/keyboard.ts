@@ -1,14 +1,14 @@
 // Using a page by keyboard alone. Every control is reached with Tab, so one that is out of the tab order fails the test.
 import type { Locator } from 'playwright-core';
 
-const MOST_PRESSES = 200;
+const MAX_PRESSES = 200;
 
 async function tabTo(control: Locator): Promise<void> {
   const page = control.page();
   await control.waitFor();
   await page.waitForLoadState();
   const focused = control.and(page.locator(':focus'));
-  for (let presses = 0; presses < MOST_PRESSES; presses += 1) {
+  for (let presses = 0; presses < MAX_PRESSES; presses += 1) {
     if ((await focused.count()) > 0) return;
     await page.keyboard.press('Tab');
   }

@@ -1,6 +1,6 @@
 // The wall on a screen that nobody attends to, and the dashboard while somebody reads it.
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
@@ -17,7 +17,7 @@ const SCREENS = [
 /** Stands where a proxy would, so that the service can seem to stop, fail, hang or be upgraded. */
 async function openProxy(service: string) {
   const proxy = { manner: 'up' as 'up' | 'failing' | 'hanging' | 'upgraded', referrers: new Set<string>() };
-  const server = createServer(async ({ url = '', headers: { accept = '', referer } }, reply) => {
+  async function forward({ url = '', headers: { accept = '', referer } }: IncomingMessage, reply: ServerResponse) {
     if (referer !== undefined) proxy.referrers.add(referer);
     if (proxy.manner === 'hanging') return;
     if (proxy.manner === 'failing') return void reply.writeHead(502).end('<main>Bad Gateway</main>');
@@ -27,7 +27,8 @@ async function openProxy(service: string) {
     const isRenamed = proxy.manner === 'upgraded' && accept.includes('text/html');
     reply.writeHead(answer.status, Object.fromEntries(passed));
     reply.end(isRenamed ? body.toString().replaceAll(/\/assets\/\w+\//g, '/assets/next/') : body);
-  });
+  }
+  const server = createServer((request, reply) => void forward(request, reply));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
   return Object.assign(proxy, {

@@ -7,7 +7,7 @@ import { CHILD_ENV } from '../support/child-env.ts';
 export const BIN = fileURLToPath(new URL('../../bin/biolithic', import.meta.url));
 export const STORY = fileURLToPath(new URL('../../story/', import.meta.url));
 
-export interface Outcome {
+export interface Exit {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -18,7 +18,7 @@ export interface Running {
   seen(pattern: RegExp): Promise<readonly string[]>;
   interrupt(): void;
   kill(): void;
-  readonly ended: Promise<Outcome>;
+  readonly ended: Promise<Exit>;
 }
 
 /** Starts `biolithic ARGS`. */
@@ -38,7 +38,7 @@ export function begin(
   child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   // Who does not read its input closes it: that is no failure.
   child.stdin.on('error', () => {}).end(input ?? '');
-  const ended = new Promise<Outcome>((settle, fail) => {
+  const ended = new Promise<Exit>((settle, fail) => {
     child.once('error', fail);
     child.once('close', (code) => settle({ code, stdout, stderr }));
   });
@@ -61,7 +61,7 @@ export function begin(
   };
 }
 
-export const biolithic = (...args: readonly string[]): Promise<Outcome> => begin(args).ended;
+export const biolithic = (...args: readonly string[]): Promise<Exit> => begin(args).ended;
 
 /** Nothing that a user did wrong is answered with a stack. */
 export const STACK = /\n\s+at .*[:(]\d+:\d+|node:internal/;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { views } from '#registry.ts';
-import { biolithic, STACK, type Outcome } from './biolithic.ts';
+import { biolithic, STACK, type Exit } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call, done, positionOf } from '../support/requests.ts';
@@ -40,8 +40,8 @@ afterAll(async () => {
 });
 
 /** Says by its words where the service is, so that the command looks for it there, and the data. */
-const onData = (...args: readonly string[]): Promise<Outcome> => biolithic(...args, '--data', place.path);
-const there = (...args: readonly string[]): Promise<Outcome> => onData(...args, '--url', service.url);
+const onData = (...args: readonly string[]): Promise<Exit> => biolithic(...args, '--data', place.path);
+const there = (...args: readonly string[]): Promise<Exit> => onData(...args, '--url', service.url);
 
 interface Row {
   readonly view: string;

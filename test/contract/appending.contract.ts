@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import {
-  APPEND_LIMIT,
+  MAX_APPEND_BYTES,
   AppendTooLarge,
   CommandAlreadyAppended,
   InvalidAppend,
@@ -198,7 +198,7 @@ export function appending(subject: Subject): void {
       const { log } = subject;
       const filled = (more: number): AppendRequest => {
         const empty = request({ events: [{ type: 'test.noted.v1', data: { text: '' } }] });
-        const room = APPEND_LIMIT - encodeAppend(empty).bytes;
+        const room = MAX_APPEND_BYTES - encodeAppend(empty).bytes;
         return {
           ...empty,
           events: [
@@ -207,19 +207,19 @@ export function appending(subject: Subject): void {
         };
       };
       const full = filled(0);
-      expect(encodeAppend(full).bytes).toBe(APPEND_LIMIT);
+      expect(encodeAppend(full).bytes).toBe(MAX_APPEND_BYTES);
       await log.append(full);
       expect(log.readStream(full.stream)[0]?.data).toEqual(full.events[0]?.data);
       const outcome = await settled(log.append(filled(1)));
       expect(outcome).toBeInstanceOf(AppendTooLarge);
-      expect(outcome).toMatchObject({ bytes: APPEND_LIMIT + 1, limit: APPEND_LIMIT });
+      expect(outcome).toMatchObject({ bytes: MAX_APPEND_BYTES + 1, limit: MAX_APPEND_BYTES });
     });
 
     test('the limit holds for the sum of many small events', async () => {
       const { log } = subject;
       let count = 2_000;
       const many = (events: number): AppendRequest => request({ events: notes(events, 'x'.repeat(100)) });
-      while (encodeAppend(many(count + 10)).bytes + 10 * 500 < APPEND_LIMIT) count += 10;
+      while (encodeAppend(many(count + 10)).bytes + 10 * 500 < MAX_APPEND_BYTES) count += 10;
       const { firstPosition, lastPosition } = await log.append(many(count));
       expect(lastPosition - firstPosition + 1).toBe(count);
       expect(await settled(log.append(many(count * 2)))).toBeInstanceOf(AppendTooLarge);

@@ -141,7 +141,7 @@ describe('a service with its own issuer refuses a token', () => {
     ['that nobody signed', () => new UnsecuredJWT(claims()).encode()],
     [
       'that is signed with the public key as if it were a secret',
-      async () => sign(claims(), 'HS256', new TextEncoder().encode(await exportSPKI(issuer.publicKey as never))),
+      async () => sign(claims(), 'HS256', new TextEncoder().encode(await exportSPKI(issuer.publicKey))),
     ],
     [
       'of the right kind by a stranger’s key',

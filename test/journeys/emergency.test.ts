@@ -56,7 +56,7 @@ beforeAll(async () => {
   meridian = await town.party('external', 'Meridian');
   merle = await town.representative(meridian, 'Merle');
   await town.addsMaterial('silk');
-  const registered = await (mara as Person).posts('/lots', {
+  const registered = await mara.posts('/lots', {
     material: 'silk',
     quantity: { amount: '100', unit: 'KGM' },
     method: 'weighed',

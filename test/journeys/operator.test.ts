@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { begin, biolithic, type Outcome } from '../cli/biolithic.ts';
+import { begin, biolithic, type Exit } from '../cli/biolithic.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { Person, told } from '../support/person.ts';
@@ -18,11 +18,11 @@ let zara: Person;
 let saved: number;
 
 const at = (name: string): string => join(files.path, name);
-const onData = (...args: readonly string[]): Promise<Outcome> => biolithic(...args, '--data', data);
-const there = (...args: readonly string[]): Promise<Outcome> => onData(...args, '--url', service.url);
-const said = ({ code, stdout, stderr }: Outcome): string => `${code}\n${stdout}${stderr}`;
+const onData = (...args: readonly string[]): Promise<Exit> => biolithic(...args, '--data', data);
+const there = (...args: readonly string[]): Promise<Exit> => onData(...args, '--url', service.url);
+const said = ({ code, stdout, stderr }: Exit): string => `${code}\n${stdout}${stderr}`;
 /** Last column of each row of a table that was printed. */
-const verdicts = ({ stdout }: Outcome): Set<string> =>
+const verdicts = ({ stdout }: Exit): Set<string> =>
   new Set(
     stdout
       .trim()

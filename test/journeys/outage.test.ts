@@ -43,7 +43,7 @@ describe('given a two-day vote, under a charter that counts outages of more than
     await town.passes({ hours: 20 });
     [away, back] = [town.in({}), town.in({ hours: 9 })];
     await town.service.close();
-    later = await startTestService({ data: files.path, clock: new SimulatedClock(back as string) });
+    later = await startTestService({ data: files.path, clock: new SimulatedClock(back) });
     expect(await shown()).toMatchObject({ state: 'voting', closesAt: closing, outage: { hours: 1 }, extended: null });
     expect(told(await votes(again(town.zara), 'yes'))).toBe('200 BallotCast');
   });

@@ -15,7 +15,7 @@ const HEAVY = 100 * 2 ** 20;
 const owner = threads.parentPort as MessagePort;
 let runs = 0;
 
-owner.on('message', async ({ file, workerData, parentPort }: Run) => {
+owner.on('message', ({ file, workerData, parentPort }: Run) => {
   Object.assign(threads, { workerData, parentPort });
   syncBuiltinESMExports();
   // A run ends just when a thread of its own would: a worker that leaves a timer or its port open still hangs its test.
@@ -26,5 +26,5 @@ owner.on('message', async ({ file, workerData, parentPort }: Run) => {
     owner.ref();
     owner.postMessage('free');
   });
-  await import(`${file}?run=${(runs += 1)}`);
+  void import(`${file}?run=${(runs += 1)}`);
 });

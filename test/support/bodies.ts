@@ -169,7 +169,7 @@ function* placesIn(value: Json, given: Schema, schemas: Schemas, path: Path = []
   } else if (typeof value === 'object' && value !== null) {
     const { properties } = schema.properties ? schema : resolved(schema.oneOf?.at(-1) ?? {}, schemas);
     for (const [key, item] of Object.entries(value))
-      yield* placesIn(item as Json, properties?.[key] ?? {}, schemas, [...path, key]);
+      yield* placesIn(item, properties?.[key] ?? {}, schemas, [...path, key]);
   }
 }
 

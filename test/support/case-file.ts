@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { verifyCaseFile as checkFile } from '#history/case-files';
 import { catalogue } from '#registry.ts';
-import { biolithic, type Outcome } from '../cli/biolithic.ts';
+import { biolithic, type Exit } from '../cli/biolithic.ts';
 import { Browser } from './plain-browser.ts';
 
 export interface TakenFile {
@@ -25,7 +25,7 @@ export async function takeCaseFile(page: Page, directory: string): Promise<Taken
 }
 
 /** Needs no service. Exits with 0 and prints "The file is genuine." if all is well. */
-export const verifyCaseFile = ({ path, key }: TakenFile): Promise<Outcome> =>
+export const verifyCaseFile = ({ path, key }: TakenFile): Promise<Exit> =>
   biolithic('verify', 'file', path, `--key=${key}`);
 
 export async function keyShownTo(browser: Browser): Promise<string> {

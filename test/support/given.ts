@@ -61,7 +61,7 @@ const plain = ({ type, data }: Event) => ({ type, data });
 
 type Decisions<E extends Event, S> = Record<string, Decide<never, E, S, never>>;
 
-class Outcome<E extends Event, S> {
+class Decided<E extends Event, S> {
   readonly decision: Decision<E>;
   private readonly before: S;
   private readonly past: readonly Past<E>[];
@@ -128,7 +128,7 @@ class GivenDecider<E extends Event, S, D extends Decisions<E, S>> {
    * Decides. The command is its class name and body; `act` says who and when (default: `someone` at `NOON`).
    * A function that makes all three can be spread: `.when(...castBallot('zara', 'yes'))`.
    */
-  when<K extends keyof D & string>(command: K, body: Parameters<D[K]>[0], act: Partial<Act> = {}): Outcome<E, S> {
+  when<K extends keyof D & string>(command: K, body: Parameters<D[K]>[0], act: Partial<Act> = {}): Decided<E, S> {
     const state = recorded(this.past).reduce<S>(this.decider.evolve, this.decider.initial);
     const commandId = act.commandId ?? COMMAND;
     const who: Act = { actor: 'someone', now: NOON, newId: (label) => derivedId(commandId, label), ...act, commandId };
@@ -137,7 +137,7 @@ class GivenDecider<E extends Event, S, D extends Decisions<E, S>> {
       state: S,
       context: object,
     ) => Decision<E>;
-    return new Outcome(decide(body, state, { ...this.context, ...who }), state, this.past, this.decider);
+    return new Decided(decide(body, state, { ...this.context, ...who }), state, this.past, this.decider);
   }
 }
 
@@ -194,6 +194,7 @@ function rowsIn(table: string, held: Map<string, object>) {
     change: (key: string, patch: object) => void held.set(key, { ...open(key), ...patch }),
     close: (key: string) => void (open(key), held.delete(key)),
     current: (key: string) => held.get(key),
+    require: open,
     cell: (key: string, column: string) => (held.get(key) as Record<string, unknown> | undefined)?.[column],
   };
 }
@@ -212,7 +213,7 @@ class Obligations {
     const owed = new Map<string, Obligation>();
     for (const event of events) {
       for (const key of [discharges[event.type]?.(event) ?? []].flat()) owed.delete(key);
-      for (const { key, due, data } of [opens[event.type]?.(event) ?? []].flat() as NewObligation[]) {
+      for (const { key, due, data } of [opens[event.type]?.(event) ?? []].flat()) {
         owed.set(key, { key, openedAt: event.position, due: due ?? new Date(event.time).toISOString(), data });
       }
     }
@@ -259,8 +260,8 @@ export function given(
 ): ViewRows<Tables> | Obligations | GivenDecider<Event, unknown, Decisions<Event, unknown>> {
   const items = past.flat() as readonly object[];
   const events = items.filter((item): item is Past => 'type' in item && typeof item.type === 'string');
-  if ('project' in subject) return new ViewRows(subject, recorded(events) as Recorded[]);
-  if ('opens' in subject) return new Obligations(subject, recorded(events) as Recorded[]);
+  if ('project' in subject) return new ViewRows(subject, recorded(events));
+  if ('opens' in subject) return new Obligations(subject, recorded(events));
   const context = Object.assign({}, ...items.filter((item) => !events.includes(item as Past))) as object;
   return new GivenDecider(subject, events, context);
 }

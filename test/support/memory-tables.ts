@@ -78,6 +78,10 @@ class RememberedRows {
     return this.last(key)?.row;
   }
 
+  require(key: string): Cells {
+    return this.opened(key).row;
+  }
+
   private last(key: string): Version | undefined {
     return this.versions.get(key.toWellFormed())?.findLast(({ to }) => to === Infinity);
   }
@@ -97,12 +101,18 @@ class MemoryTable implements TableReader<Columns> {
     this.table = table;
     this.rows = [...remembered.versions].flatMap(([key, versions]) => {
       const valid = versions.findLast(({ from, to }) => from <= position && position < to);
-      return valid ? [{ ...valid.row, key, since: valid.from } as Read<Columns>] : [];
+      return valid ? [{ ...valid.row, key, since: valid.from }] : [];
     });
   }
 
   get(key: string): Read<Columns> | undefined {
     return this.rows.find((row) => row.key === key.toWellFormed());
+  }
+
+  require(key: string): Read<Columns> {
+    const row = this.get(key);
+    if (!row) throw new Error(`no row ${key}`);
+    return row;
   }
 
   list({ where, after, limit = 50, order = 'oldest' }: ListOptions<Columns> = {}): Page<Read<Columns>> {

@@ -15,10 +15,10 @@ export interface QuickReply {
 }
 
 /** The service may refuse a longer request before it has all of it, and close the connection. `fetch` copes with that. */
-const LONGEST = 8_000;
+const MAX_LENGTH = 8_000;
 
 export async function quickRequest(url: string, { method, headers, body }: QuickRequest): Promise<QuickReply> {
-  if (url.length + JSON.stringify(headers).length + (body?.length ?? 0) > LONGEST) {
+  if (url.length + JSON.stringify(headers).length + (body?.length ?? 0) > MAX_LENGTH) {
     const response = await fetch(url, { method, headers, body: body ?? null });
     return { status: response.status, headers: response.headers, text: await response.text() };
   }

@@ -13,7 +13,7 @@ const comparedWithRebuild = (
     {
       logFile,
       directory: data,
-      registry: registry as Parameters<typeof verifyViews>[0]['registry'],
+      registry: registry,
       registryUrl: new URL('../../src/registry.ts', import.meta.url).href,
     },
     names,

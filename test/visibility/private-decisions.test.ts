@@ -174,7 +174,7 @@ describe('while decisions are kept to members', () => {
   });
 
   test('an expelled member still reads the votes whose roll they were on, but no later one', async () => {
-    const { rows } = (await town.reads(expelled, '/proposals')) as { rows: { key: string }[] };
+    const { rows } = await town.reads<{ rows: { key: string }[] }>(expelled, '/proposals');
     expect(rows.map(({ key }) => key)).toContain(resolution);
     expect(rows.map(({ key }) => key)).not.toContain(afterExpulsion);
     for (const path of [`/proposals/${resolution}`, `/case-files/vote/${resolution}`, `/record?about=${resolution}`])

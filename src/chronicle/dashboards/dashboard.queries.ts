@@ -25,7 +25,7 @@ import type { AttemptsShown, Counted, Dashboard, DashboardQuery, SabotageShown, 
 import { turnoutOf } from './measures.ts';
 import { chooseStep } from './periods.ts';
 
-const MOST_WEEKS = 60;
+const MAX_WEEKS = 60;
 const LATEST_SABOTAGE = 5;
 
 /** In force, then under way, then ended. */
@@ -110,7 +110,7 @@ export async function readDashboard(read: ReadView, query: DashboardQuery): Prom
   const courses = listProtocolCourses(governance);
   const inForce = courses.filter(({ state }) => RANKS[state] === 0);
   const [attempts, offers] = totals ? [countSiphonAttempts(defence, steps), countBlockedOffers(defence, steps)] : [];
-  const marks = step === 'month' && countSteps(period, 'week') <= MOST_WEEKS ? divideIntoSteps(period, 'week') : steps;
+  const marks = step === 'month' && countSteps(period, 'week') <= MAX_WEEKS ? divideIntoSteps(period, 'week') : steps;
   const attemptsByMarks = marks === steps ? attempts : attempts && countSiphonAttempts(defence, marks);
   const protocols = selectCourses(courses, query, timeZone).map((course) => {
     const isUnderIt = ({ rules }: RefusalCount): boolean => rules.includes(course.key);

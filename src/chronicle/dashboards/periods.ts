@@ -10,7 +10,7 @@ import {
   type Period,
   type Step,
 } from '#kernel';
-import { dashboardRejections, MOST_YEARS } from './rejections.ts';
+import { dashboardRejections, MAX_YEARS } from './rejections.ts';
 
 /** Without an end, the period lasts until today. Without a start, it has twelve months. */
 export function closePeriod(asked: AskedPeriod | undefined, today: Day): Period {
@@ -20,12 +20,12 @@ export function closePeriod(asked: AskedPeriod | undefined, today: Day): Period 
   return leftOut === 'to' ? { from, to: from > today ? from : today } : { from, to };
 }
 
-const MOST_COLUMNS: readonly (readonly [Step, number])[] = [
+const MAX_COLUMNS: readonly (readonly [Step, number])[] = [
   ['day', 31],
   ['week', 27],
   ['month', 25],
   ['quarter', 25],
-  ['year', MOST_YEARS],
+  ['year', MAX_YEARS],
 ];
 
 /**
@@ -33,7 +33,7 @@ const MOST_COLUMNS: readonly (readonly [Step, number])[] = [
  * @throws Rejection TooManyYears
  */
 export function chooseStep(period: Period): Step {
-  const [step] = MOST_COLUMNS.find(([one, most]) => countSteps(period, one) <= most) ?? [];
+  const [step] = MAX_COLUMNS.find(([one, most]) => countSteps(period, one) <= most) ?? [];
   if (!step) throw dashboardRejections.TooManyYears({ ...period });
   return step;
 }

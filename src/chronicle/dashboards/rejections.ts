@@ -1,8 +1,8 @@
 // Why a read of figures is refused.
 import { defineRejections } from '#kernel';
 
-export const MOST_ROWS = 10_000;
-export const MOST_YEARS = 100;
+export const MAX_ROWS = 10_000;
+export const MAX_YEARS = 100;
 
 export const dashboardRejections = defineRejections({
   FigureNotPublic: [403, 'this figure is only for members', 'Sign in, or ask a steward for a read key.'],
@@ -18,8 +18,8 @@ export const dashboardRejections = defineRejections({
   ],
   SeriesTooLong: [
     422,
-    `the series would have more than ${MOST_ROWS.toLocaleString('en')} rows`,
+    `the series would have more than ${MAX_ROWS.toLocaleString('en')} rows`,
     'Use the step in `stepThatFits`, a shorter period, or a filter.',
   ],
-  TooManyYears: [422, `a dashboard covers ${MOST_YEARS} years at most`, 'Check the years, or choose a shorter period.'],
+  TooManyYears: [422, `a dashboard covers ${MAX_YEARS} years at most`, 'Check the years, or choose a shorter period.'],
 });

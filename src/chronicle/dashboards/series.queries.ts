@@ -15,7 +15,7 @@ import {
   type Measure,
   type Part,
 } from './measures.ts';
-import { dashboardRejections, MOST_ROWS } from './rejections.ts';
+import { dashboardRejections, MAX_ROWS } from './rejections.ts';
 
 export interface SeriesQuery extends Partial<Record<Dimension, string | undefined>> {
   readonly measure: Measure;
@@ -108,7 +108,7 @@ const MANY_STEPS = 366;
 async function readLinesThatFit(read: ReadView, query: SeriesQuery, step: Step): Promise<Line[] | undefined> {
   const { period } = query;
   const steps = countSteps(period, step);
-  const fit = (lines: readonly Line[]): boolean => steps * Math.max(lines.length, 1) <= MOST_ROWS;
+  const fit = (lines: readonly Line[]): boolean => steps * Math.max(lines.length, 1) <= MAX_ROWS;
   // The whole period can have fewer lines than its steps, for example if a material has run out, but never more.
   if (steps > MANY_STEPS && !fit(await readLines(read, query, [period]))) return undefined;
   const lines = await readLines(read, query, divideIntoSteps(period, step));
@@ -129,7 +129,7 @@ export async function readSeries(read: ReadView, query: SeriesQuery): Promise<Se
   const { period, step, by } = query;
   const lines = await readLinesThatFit(read, query, step);
   if (!lines)
-    throw dashboardRejections.SeriesTooLong({ most: MOST_ROWS, stepThatFits: await findStepThatFits(read, query) });
+    throw dashboardRejections.SeriesTooLong({ most: MAX_ROWS, stepThatFits: await findStepThatFits(read, query) });
   const nameOf = by && (await readNames(read, by));
   const named = lines.map((line) => ({ ...line, name: line.group && (nameOf?.(line.group) ?? line.group) }));
   return divideIntoSteps(period, step).flatMap(({ from: start }, index) =>

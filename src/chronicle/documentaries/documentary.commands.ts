@@ -1,6 +1,6 @@
 import { ArrayMaxSize, ArrayUnique, IsArray, isISO8601, IsUUID, Matches, ValidateBy } from 'class-validator';
 import { Doc, IsText, Optional, PublicText } from '#validation';
-import { MOST_CHAPTERS } from './rejections.ts';
+import { MAX_CHAPTERS } from './rejections.ts';
 
 const DAY = /^[12]\d{3}-\d{2}-\d{2}$/;
 const AS_A_DAY = { message: '$property must be a date, such as 2147-12-31' };
@@ -24,7 +24,7 @@ export class PublishDocumentary {
   @Doc('Ids of published stories, in the order of the chapters.')
   @Optional()
   @IsArray()
-  @ArrayMaxSize(MOST_CHAPTERS)
+  @ArrayMaxSize(MAX_CHAPTERS)
   @ArrayUnique()
   @IsUUID(undefined, { each: true })
   readonly stories?: readonly string[];

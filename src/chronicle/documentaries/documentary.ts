@@ -10,7 +10,7 @@ import {
   type Fold,
   type Rejection,
 } from '#kernel';
-import { dashboardRejections, MOST_YEARS } from '../dashboards/index.ts';
+import { dashboardRejections, MAX_YEARS } from '../dashboards/index.ts';
 import { mediaRejections } from '../media/index.ts';
 import type { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
 import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';
@@ -43,7 +43,7 @@ function checkDocumentary(
 ): Rejection | undefined {
   if (!context.mayWrite) return mediaRejections.NotAChronicler();
   if (from === undefined ? to !== undefined : to === undefined || to < from) return rejections.PeriodUnclear();
-  if (from && to && countSteps({ from, to }, 'year') > MOST_YEARS) return dashboardRejections.TooManyYears();
+  if (from && to && countSteps({ from, to }, 'year') > MAX_YEARS) return dashboardRejections.TooManyYears();
   if (stories.length === 0 && from === undefined) return rejections.DocumentaryEmpty();
   return context.areStoriesPublished ? undefined : rejections.ChapterNotPublished();
 }

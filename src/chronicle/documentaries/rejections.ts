@@ -1,17 +1,17 @@
 // Why a documentary cannot be published or downloaded.
 import { defineRejections } from '#kernel';
 
-export const MOST_CHAPTERS = 50;
+export const MAX_CHAPTERS = 50;
 /**
  * The maximum number of votes in one report. It is limited because the proof for each vote may require reading a whole
  * block of the log.
  */
-export const MOST_VOTES = 500;
+export const MAX_VOTES = 500;
 /**
  * The maximum total size of pictures, sound and film, in bytes. Plain zip files and FAT32 sticks are both limited to 4
  * GiB.
  */
-export const MOST_MEDIA = 3 * 1024 ** 3;
+export const MAX_MEDIA = 3 * 1024 ** 3;
 
 export const documentaryRejections = defineRejections({
   NoSuchDocumentary: [404, 'this report could not be found', 'It may have been withdrawn. Look in the list.'],
@@ -27,6 +27,6 @@ export const documentaryRejections = defineRejections({
     'this report has more than 3 GiB of pictures, sound and film',
     'Ask its author to split it in two.',
   ],
-  PeriodTooLong: [422, `this period has more than ${MOST_VOTES} votes`, 'Ask the author to choose a shorter one.'],
+  PeriodTooLong: [422, `this period has more than ${MAX_VOTES} votes`, 'Ask the author to choose a shorter one.'],
   TooManyDownloads: [429, 'too many reports are being downloaded right now', 'Try again in a minute.'],
 });

@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { JsColorType, ResizeFilterType, ResizeFit, Transformer } from '@napi-rs/image';
 
 /** In pixels. */
-const LONGEST_SIDE = 1600;
+const MAX_SIDE = 1600;
 const QUALITY = 80;
 const STANDARD_INPUT = 0;
 
@@ -59,7 +59,7 @@ function decode(file: Buffer<ArrayBuffer>): Pixels {
   const { width, height, colorType } = picture.metadataSync();
   // That has decoded the picture, so the file can make room for the copy of its pixels.
   file.buffer.resize(0);
-  const factor = Math.max(1, Math.floor(Math.max(width, height) / LONGEST_SIDE));
+  const factor = Math.max(1, Math.floor(Math.max(width, height) / MAX_SIDE));
   return shrink({ width, height, bytes: picture.rawPixelsSync() }, DEEP_COLOURS.includes(colorType) ? 2 : 1, factor);
 }
 
@@ -77,8 +77,8 @@ async function convert(length: number, mediaType: string | undefined, orientatio
   globalThis.gc?.();
   await nextTurn();
   const picture = Transformer.fromRgbaPixels(bytes, width, height).rotate(orientation);
-  if (Math.max(width, height) > LONGEST_SIDE)
-    picture.resize(LONGEST_SIDE, LONGEST_SIDE, ResizeFilterType.CatmullRom, ResizeFit.Inside);
+  if (Math.max(width, height) > MAX_SIDE)
+    picture.resize(MAX_SIDE, MAX_SIDE, ResizeFilterType.CatmullRom, ResizeFit.Inside);
   return mediaType === 'image/jpeg' ? picture.jpegSync(QUALITY) : picture.webpSync(QUALITY);
 }
 

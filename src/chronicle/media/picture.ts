@@ -8,10 +8,10 @@ import { readPictureHeader, type PictureHeader } from './picture-header.ts';
 import { mediaRejections as rejections, throwStoreUnavailable } from './rejections.ts';
 
 /** The most memory that decoding may take, in bytes: enough for a photo from a 50-megapixel camera. */
-const MOST_DECODED = 330e6;
+const MAX_DECODED = 330e6;
 /** In pixels. It is also the limit of the JPEG format. Decoders keep several whole rows. */
-const LONGEST_SIDE = 65_535;
-const LONGEST_CONVERSION_MS = 60_000;
+const MAX_SIDE = 65_535;
+const MAX_CONVERSION_MS = 60_000;
 
 /** @throws Rejection MediumNotSupported */
 function readHeader(type: string, bytes: Buffer): PictureHeader {
@@ -30,7 +30,7 @@ function convert(picture: Buffer, mediaType: string, orientation: number): Promi
     const { stdin } = execFile(
       process.execPath,
       ['--expose-gc', script, String(picture.length), mediaType, String(orientation)],
-      { encoding: 'buffer', maxBuffer: Infinity, timeout: LONGEST_CONVERSION_MS },
+      { encoding: 'buffer', maxBuffer: Infinity, timeout: MAX_CONVERSION_MS },
       (error, converted) => (error ? reject(error) : resolve(converted)),
     );
     // If the process ends without reading, its exit says why.
@@ -52,8 +52,7 @@ function refuseFailedConversion(error: NodeJS.ErrnoException & { readonly signal
 export async function preparePicture(clean: Picture): Promise<PreparedFile> {
   const stored = readHeader(clean.type, clean.bytes);
   const decoded = stored.width * stored.height * stored.bytesPerPixel;
-  if (decoded > MOST_DECODED || Math.max(stored.width, stored.height) > LONGEST_SIDE)
-    throw rejections.PictureTooLarge();
+  if (decoded > MAX_DECODED || Math.max(stored.width, stored.height) > MAX_SIDE) throw rejections.PictureTooLarge();
   const mediaType = clean.type === 'image/jpeg' ? clean.type : 'image/webp';
   const bytes = await convert(clean.bytes, mediaType, orientationOf(clean)).catch(refuseFailedConversion);
   if (bytes.length === 0) throw rejections.MediumNotSupported();

@@ -12,7 +12,7 @@ interface Box {
 }
 
 /** No real file has this many boxes at one level, and walking through millions would stall the service. */
-const MOST_BOXES = 20_000;
+const MAX_BOXES = 20_000;
 
 /** @throws Rejection MediumNotSupported if a box is truncated */
 function parseBoxes(bytes: Buffer): Box[] {
@@ -23,7 +23,7 @@ function parseBoxes(bytes: Buffer): Box[] {
     const header = isLong ? 16 : 8;
     // A size of zero means that the box runs to the end.
     const size = isLong ? Number(bytes.readBigUInt64BE(at + 8)) : stated || bytes.length - at;
-    if (size < header || at + size > bytes.length || boxes.length === MOST_BOXES) throw rejections.MediumNotSupported();
+    if (size < header || at + size > bytes.length || boxes.length === MAX_BOXES) throw rejections.MediumNotSupported();
     const whole = bytes.subarray(at, at + size);
     boxes.push({ name: readLatin1At(whole, 4, 4), whole, content: whole.subarray(header) });
     at += size;

@@ -5,11 +5,11 @@ import { mandatesView, protocolStatusView } from '#governance';
 import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views, Viewing } from '#http';
 import { msOf, type Viewer } from '#kernel';
 import { listPublishedStories, storiesView } from '../stories/index.ts';
-import { MOST_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
+import { MAX_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
 import { bulletin } from './neighbours.schemas.ts';
 
 const latestHeadlines = (all: readonly Headline[]): Headline[] =>
-  all.toSorted((a, b) => msOf(b.at) - msOf(a.at)).slice(0, MOST_ITEMS);
+  all.toSorted((a, b) => msOf(b.at) - msOf(a.at)).slice(0, MAX_ITEMS);
 
 @Controller('bulletin')
 export class BulletinController {
@@ -37,8 +37,8 @@ export class BulletinController {
       title: row.title,
       at: row.enactedAt,
     }));
-    const { rows: stories } = listPublishedStories(storyTables, { limit: MOST_ITEMS });
-    const rallies = decisionsArePublic ? mandates.rally.list({ order: 'newest', limit: MOST_ITEMS }).rows : [];
+    const { rows: stories } = listPublishedStories(storyTables, { limit: MAX_ITEMS });
+    const rallies = decisionsArePublic ? mandates.rally.list({ order: 'newest', limit: MAX_ITEMS }).rows : [];
     return answer(position, {
       name,
       rules: latestHeadlines(rules),

@@ -3,7 +3,7 @@ import { INSTANT, instantOf, readInstant, type Instant } from '#kernel';
 import { outboundRejections } from '#outbound';
 
 /** The maximum number of items in each of a bulletin's lists. */
-export const MOST_ITEMS = 5;
+export const MAX_ITEMS = 5;
 
 export interface Headline {
   /**
@@ -30,7 +30,7 @@ export interface Bulletin {
 }
 
 /** Longer than any name, title or place that a Biolithic service accepts. */
-const LONGEST_TEXT = 1_000;
+const MAX_TEXT_LENGTH = 1_000;
 const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 /** Control characters, and Unicode characters that change the text direction. */
 const UNPRINTABLE = /[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu;
@@ -45,7 +45,7 @@ export const requireJsonObject = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : throwNotUnderstood();
 
 function parseText(value: unknown): string {
-  if (typeof value !== 'string' || value.length > LONGEST_TEXT) throwNotUnderstood();
+  if (typeof value !== 'string' || value.length > MAX_TEXT_LENGTH) throwNotUnderstood();
   return value.toWellFormed().replace(UNPRINTABLE, ' ').trim() || throwNotUnderstood();
 }
 
@@ -56,7 +56,7 @@ function parseInstant(value: unknown): Instant {
 
 const parseList = <T>(value: unknown, parseItem: (fields: Fields) => T): T[] =>
   Array.isArray(value)
-    ? value.slice(0, MOST_ITEMS).map((item) => parseItem(requireJsonObject(item)))
+    ? value.slice(0, MAX_ITEMS).map((item) => parseItem(requireJsonObject(item)))
     : throwNotUnderstood();
 
 const parseHeadline = ({ id, title, at }: Fields): Headline => ({

@@ -1,7 +1,7 @@
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import { MOST_ITEMS, type Bulletin } from './bulletin.ts';
+import { MAX_ITEMS, type Bulletin } from './bulletin.ts';
 import type { Checkpoint, Conflict, Trouble } from './neighbour.events.ts';
 import type { neighboursView } from './neighbours.view.ts';
 
@@ -19,7 +19,7 @@ export type NeighbourDetails = Row &
   };
 
 function toNeighbourDetails({ conflict }: Tables, row: Row): NeighbourDetails {
-  const { rows } = conflict.list({ where: { neighbour: row.key }, order: 'newest', limit: MOST_ITEMS });
+  const { rows } = conflict.list({ where: { neighbour: row.key }, order: 'newest', limit: MAX_ITEMS });
   const conflicts = rows.map(({ foundAt, breach, before, after }) => ({ foundAt, breach, before, after }));
   return { ...row, conflicts } as NeighbourDetails;
 }

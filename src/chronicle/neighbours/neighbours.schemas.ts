@@ -2,7 +2,7 @@
 import { IsUUID } from 'class-validator';
 import { Acknowledgement, instant, objectOf, rowOf, text } from '#http';
 import { Doc } from '#validation';
-import { MOST_ITEMS, type Bulletin, type Headline, type Rally } from './bulletin.ts';
+import { MAX_ITEMS, type Bulletin, type Headline, type Rally } from './bulletin.ts';
 import { BREACHES, TROUBLES, type Checkpoint } from './neighbour.events.ts';
 import type { ConflictFound } from './neighbours.queries.ts';
 import { neighboursView } from './neighbours.view.ts';
@@ -10,7 +10,7 @@ import { neighboursView } from './neighbours.view.ts';
 const latestListSchema = (items: object, what: string) => ({
   type: 'array',
   items,
-  description: `The latest ${MOST_ITEMS} ${what}, newest first.`,
+  description: `The latest ${MAX_ITEMS} ${what}, newest first.`,
 });
 
 const headline = objectOf<Headline>({

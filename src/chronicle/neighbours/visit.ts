@@ -17,7 +17,7 @@ import type { AddNeighbour, RecordNeighbourVisit, CheckpointCheck } from './neig
 import type { Checkpoint, Trouble } from './neighbour.events.ts';
 
 /** The longest checkpoint that we accept, since we store it in our own log. A real one has about 250 characters. */
-const LONGEST_NOTE = 2_000;
+const MAX_NOTE_LENGTH = 2_000;
 
 type Site = Pick<AddNeighbour, 'address' | 'publicKey'>;
 
@@ -54,7 +54,7 @@ async function checkNeighbourLog(
   const key = parsePublicKey(publicKey);
   const log = connectToRemoteLogWith((url) => outbound.get(url), address);
   const { verdict, checkpoint: note, size } = await witnessLog(log, key, kept && verifyCheckpoint(kept.note, key));
-  if (note.length > LONGEST_NOTE) throw outboundRejections.SiteNotUnderstood();
+  if (note.length > MAX_NOTE_LENGTH) throw outboundRejections.SiteNotUnderstood();
   return { verdict, checkpoint: { note, size }, compared: kept?.note };
 }
 

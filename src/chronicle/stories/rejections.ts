@@ -2,7 +2,7 @@
 import { defineRejections } from '#kernel';
 
 /** The maximum number of quotes and media in one story, counted together. */
-export const MOST_ITEMS = 40;
+export const MAX_ITEMS = 40;
 
 export const storyRejections = defineRejections({
   NoSuchStory: [404, 'this story could not be found', 'Check the link, or look in the list of stories.'],
@@ -16,7 +16,7 @@ export const storyRejections = defineRejections({
     'there is nothing to quote at that moment',
     'A vote must have been counted, and a protocol must be in force. Use “Quote this” on its page.',
   ],
-  StoryFull: [409, `a story can have ${MOST_ITEMS} quotes and pictures at most`, 'Remove one, or start another story.'],
+  StoryFull: [409, `a story can have ${MAX_ITEMS} quotes and pictures at most`, 'Remove one, or start another story.'],
   NoSuchStoryItem: [404, 'this quote or picture is no longer in the draft', 'You do not need to do anything.'],
   StoryWithoutText: [409, 'this story has no text yet', 'Write it first.'],
   ClaimWithoutQuote: [

@@ -20,7 +20,7 @@ import {
   type WritingRights,
 } from '../media/index.ts';
 import { isQuotePublic } from './quotes.ts';
-import { MOST_ITEMS, storyRejections as rejections } from './rejections.ts';
+import { MAX_ITEMS, storyRejections as rejections } from './rejections.ts';
 import type {
   AddStoryMedium,
   CorrectStory,
@@ -44,7 +44,6 @@ interface Story {
 }
 
 type Events = StoryEvent | MediaPlaced;
-type Outcome = Decision<Events>;
 
 const toWording = ({ title, text = '', claim }: Omit<Wording, 'text'> & { readonly text?: string }): Wording => ({
   title,
@@ -56,7 +55,7 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
   if (type === 'MediaPlaced') return state;
   const { draft, ...rest } = { ...state, since: position };
   if (type === 'StoryDrafted') return { ...rest, draft: { ...toWording(data), quotes: [], media: [] } };
-  const before = draft ?? (state.published as Content);
+  const before = (draft ?? state.published) as Content;
   const { quotes, media } = before;
   switch (type) {
     case 'StoryDraftSaved':
@@ -81,18 +80,18 @@ const storyFold: Fold<Events, Story> = { name: 'story', initial: { lastNumber: 0
 function decideIfWriter(
   { draft, published }: Story,
   { mayWrite }: WritingRights,
-  decide: (content: Content) => Outcome,
-): Outcome {
+  decide: (content: Content) => Decision<Events>,
+): Decision<Events> {
   if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
   const content = draft ?? published;
   return content ? decide(content) : refuse(rejections.NoSuchStory());
 }
 
-const acceptUnless = (obstacle: Rejection | undefined, ...events: readonly Events[]): Outcome =>
+const acceptUnless = (obstacle: Rejection | undefined, ...events: readonly Events[]): Decision<Events> =>
   obstacle ? refuse(obstacle) : accept(...events);
 
 const checkRoomForItem = ({ quotes, media }: Content): Rejection | undefined =>
-  quotes.length + media.length < MOST_ITEMS ? undefined : rejections.StoryFull();
+  quotes.length + media.length < MAX_ITEMS ? undefined : rejections.StoryFull();
 
 interface QuoteContext extends WritingRights {
   /** Whether the vote, protocol, total or refusal being quoted exists at the quoted log position. */
@@ -116,7 +115,7 @@ const buildQuoteAddedEvent = (
 export const quoteDecider = decider<Events, Story>()({
   ...storyFold,
   decide: {
-    DraftStory(command: DraftStory, _, context: QuoteContext & Act): Outcome {
+    DraftStory(command: DraftStory, _, context: QuoteContext & Act): Decision<Events> {
       if (!context.mayWrite) return refuse(mediaRejections.NotAChronicler());
       const [story, { quote }] = [context.newId(), command];
       const drafted: StoryEvent = { type: 'StoryDrafted', data: { story, ...toWording(command) } };

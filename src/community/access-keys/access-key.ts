@@ -42,7 +42,7 @@ export const accessKeyEvents = describeEvents<AccessKeyEvent>({
 });
 
 /** They must fit on one page, where members can look them over. */
-const MOST_KEYS = 100;
+const MAX_KEYS = 100;
 
 export const accessKeyRejections = defineRejections({
   TooManyAccessKeys: [
@@ -82,7 +82,7 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
   decide: {
     CreateAccessKey({ kind, name }: CreateAccessKey, keys, { membership, newId, secretOf }: Context & Act) {
       if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
-      if (keys.length >= MOST_KEYS) return refuse(accessKeyRejections.TooManyAccessKeys());
+      if (keys.length >= MAX_KEYS) return refuse(accessKeyRejections.TooManyAccessKeys());
       const accessKey = newId();
       const secretHash = hashSecretCode(secretOf(accessKey));
       return accept({ type: 'AccessKeyCreated', data: { accessKey, kind, name, secretHash } });

@@ -60,9 +60,9 @@ export interface EnactmentRules {
 }
 
 const DAY = 86_400_000;
-const LONGEST_WAIT = 90 * DAY;
-const MOST_GUARDIANS = 100;
-const MOST_ARBITERS = 15;
+const MAX_WAIT = 90 * DAY;
+const MAX_GUARDIANS = 100;
+const MAX_ARBITERS = 15;
 
 const isDurationBetween = (duration: Duration, least: number, most: number): boolean => {
   const ms = msOfDuration(duration);
@@ -82,27 +82,23 @@ export function findEnactmentRulesFault({
   for (const [name, times] of Object.entries({ contest, timelock })) {
     if (
       !Object.values(times).every(
-        (time: Duration | undefined) => time === undefined || isDurationBetween(time, 0, LONGEST_WAIT),
+        (time: Duration | undefined) => time === undefined || isDurationBetween(time, 0, MAX_WAIT),
       )
     )
       return `${name} lasts at most 90 days`;
   }
   if (veto) {
-    if (!isCountUpTo(veto.guardians, MOST_GUARDIANS))
-      return `at most ${MOST_GUARDIANS} guardians are needed for a veto`;
+    if (!isCountUpTo(veto.guardians, MAX_GUARDIANS)) return `at most ${MAX_GUARDIANS} guardians are needed for a veto`;
     if (veto.grounds.length === 0 || new Set(veto.grounds).size < veto.grounds.length)
       return 'a veto has grounds, none of them named twice';
-    if (!isDurationBetween(veto.window, 1_000, LONGEST_WAIT))
-      return 'a veto can be cast for between 1 second and 90 days';
+    if (!isDurationBetween(veto.window, 1_000, MAX_WAIT)) return 'a veto can be cast for between 1 second and 90 days';
     const fault = findDecisionRuleFault(veto.override);
     if (fault !== undefined) return fault;
   }
   if (!disputes) return undefined;
-  if (!isCountUpTo(disputes.arbiters, MOST_ARBITERS) || (disputes.arbiters > 0 && disputes.arbiters % 2 === 0))
-    return `an odd number of arbiters, at most ${MOST_ARBITERS}, or none`;
-  return isDurationBetween(disputes.ruling, 1_000, LONGEST_WAIT)
-    ? undefined
-    : 'arbiters have between 1 second and 90 days';
+  if (!isCountUpTo(disputes.arbiters, MAX_ARBITERS) || (disputes.arbiters > 0 && disputes.arbiters % 2 === 0))
+    return `an odd number of arbiters, at most ${MAX_ARBITERS}, or none`;
+  return isDurationBetween(disputes.ruling, 1_000, MAX_WAIT) ? undefined : 'arbiters have between 1 second and 90 days';
 }
 
 /** Normalises the rules, so that equivalent rules compare as equal. */

@@ -3,7 +3,7 @@
 import { after, defineRejections, instantOf, type Event, type Instant, type Recorded, type Rejection } from '#kernel';
 import type { Rules } from './rules.ts';
 
-export const LONGEST_HOLD_HOURS = 72;
+export const MAX_HOLD_HOURS = 72;
 
 /** Once a hold is ordered, another hold at the same place needs a vote until this much time has passed. */
 const REPEAT_NEEDS_VOTE = { days: 30 };

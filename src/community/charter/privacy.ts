@@ -24,13 +24,13 @@ export interface PrivacyRule {
 }
 
 /** The most trustee keys that a vote can be sealed for. Each key makes every ballot longer. */
-export const MOST_TRUSTEES = 15;
+export const MAX_TRUSTEES = 15;
 /**
  * The most trustees that a charter can require for opening ballots. It is one less than the maximum number of trustees,
  * so that one can be missing.
  */
-export const MOST_REQUIRED_TRUSTEES = MOST_TRUSTEES - 1;
-const [LEAST_RELEASE, MOST_RELEASE] = [3_600_000, 90 * 86_400_000];
+export const MAX_REQUIRED_TRUSTEES = MAX_TRUSTEES - 1;
+const [LEAST_RELEASE, MAX_RELEASE] = [3_600_000, 90 * 86_400_000];
 
 /** The default: votes on people are secret (Robert's Rules of Order, § 45), and all others are open. */
 export const USUAL_PRIVACY: PrivacyRule = {
@@ -57,10 +57,10 @@ export function findPrivacyRuleFault({
   lateSwing,
   delegation,
 }: PrivacyRelatedRules): string | undefined {
-  if (!Number.isSafeInteger(trustees) || trustees < 0 || trustees === 1 || trustees > MOST_REQUIRED_TRUSTEES)
-    return `sealed ballots are opened by 2 to ${MOST_REQUIRED_TRUSTEES} trustees together, or, with 0, by the service`;
+  if (!Number.isSafeInteger(trustees) || trustees < 0 || trustees === 1 || trustees > MAX_REQUIRED_TRUSTEES)
+    return `sealed ballots are opened by 2 to ${MAX_REQUIRED_TRUSTEES} trustees together, or, with 0, by the service`;
   const ms = msOfDuration(release);
-  if (!(ms >= LEAST_RELEASE && ms <= MOST_RELEASE)) return 'trustees have between an hour and 90 days to open ballots';
+  if (!(ms >= LEAST_RELEASE && ms <= MAX_RELEASE)) return 'trustees have between an hour and 90 days to open ballots';
   if (usual !== 'open' && lateSwing.n > 0)
     return `votes that are ${usual} as a rule are never extended for a late swing, as that would tell how they stand: lateSwing must be 0`;
   if (usual === 'secret' && delegation?.allowed)

@@ -14,9 +14,9 @@ import {
 import { Doc, Nested, Optional } from '#validation';
 import { VETO_GROUNDS, type VetoGround } from './enactment-rules.ts';
 import { OFFICES, type Office } from '../membership/membership.ts';
-import { MOST_REQUIRED_TRUSTEES, PRIVACIES, USUAL_PRIVACY, type Privacy } from './privacy.ts';
+import { MAX_REQUIRED_TRUSTEES, PRIVACIES, USUAL_PRIVACY, type Privacy } from './privacy.ts';
 import { StatedDecisionRule, StatedDuration, StatedFraction } from './rule-values.commands.ts';
-import { MOST_SPONSORS } from './rules.ts';
+import { MAX_SPONSORS } from './rules.ts';
 import { StatedPublicity } from './publicity.commands.ts';
 
 /** A decision rule for each class of proposal. */
@@ -169,7 +169,7 @@ export class StatedPrivacy {
   @Optional()
   @IsInt()
   @Min(0)
-  @Max(MOST_REQUIRED_TRUSTEES)
+  @Max(MAX_REQUIRED_TRUSTEES)
   readonly trustees: number = USUAL_PRIVACY.trustees;
 
   @Doc('How long trustees have to release their keys after the vote closes.')
@@ -331,7 +331,7 @@ export class StatedRules {
   @Optional()
   @IsInt()
   @Min(1)
-  @Max(MOST_SPONSORS)
+  @Max(MAX_SPONSORS)
   readonly sponsors?: number;
 
   @Doc(

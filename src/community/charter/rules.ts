@@ -252,14 +252,14 @@ function normaliseRules({
 }
 
 const DAY = 86_400_000;
-export const MOST_SPONSORS = 10_000;
-const LONGEST_WAIT = 90 * DAY;
+export const MAX_SPONSORS = 10_000;
+const MAX_WAIT = 90 * DAY;
 
 /**
  * The smallest allowed `outage` rule, in ms. The service logs a heartbeat twice per outage period, so a shorter period
  * would flood the log.
  */
-export const SHORTEST_OUTAGE = 600_000;
+export const MIN_OUTAGE = 600_000;
 
 /**
  * The largest allowed value in `roleMinimum`. To remove a role holder, the service must load that many other
@@ -324,21 +324,21 @@ export function findRulesFault(rules: Rules, before?: Rules): string | undefined
     if (!(ms >= least && ms <= most)) return `${name} lasts between ${least / 1000} seconds and ${most / DAY} days`;
   }
   const outage = msOfDuration(rules.outage ?? {});
-  if (outage !== 0 && !(outage >= SHORTEST_OUTAGE && outage <= 90 * DAY))
+  if (outage !== 0 && !(outage >= MIN_OUTAGE && outage <= 90 * DAY))
     return 'an outage lasts between 10 minutes and 90 days';
   const recovery = msOfDuration(recoveryWaitOf(rules));
-  if (!(recovery >= DAY && recovery <= LONGEST_WAIT)) return `recovery lasts between 1 and ${LONGEST_WAIT / DAY} days`;
+  if (!(recovery >= DAY && recovery <= MAX_WAIT)) return `recovery lasts between 1 and ${MAX_WAIT / DAY} days`;
   if (!Number.isSafeInteger(rules.corroborations) || rules.corroborations < 1 || rules.corroborations > 100) {
     return 'between 1 and 100 members corroborate a report';
   }
   const { canvass = {}, objections = {} } = rules;
   for (const [name, time] of Object.entries({ canvass, objections })) {
-    if (!(msOfDuration(time) >= 0 && msOfDuration(time) <= LONGEST_WAIT))
-      return `${name} last at most ${LONGEST_WAIT / DAY} days`;
+    if (!(msOfDuration(time) >= 0 && msOfDuration(time) <= MAX_WAIT))
+      return `${name} last at most ${MAX_WAIT / DAY} days`;
   }
   const sponsors = requiredSponsors(rules);
-  if (!Number.isSafeInteger(sponsors) || sponsors < 1 || sponsors > MOST_SPONSORS)
-    return `between 1 and ${MOST_SPONSORS} sponsors admit a proposal`;
+  if (!Number.isSafeInteger(sponsors) || sponsors < 1 || sponsors > MAX_SPONSORS)
+    return `between 1 and ${MAX_SPONSORS} sponsors admit a proposal`;
   const { admission = 1 } = rules;
   if (!Number.isSafeInteger(admission) || admission < 1 || admission > minimumHoldersOf(rules, 'steward'))
     return 'as many stewards admit an applicant as there are at the least, or fewer: `roleMinimum`';

@@ -89,6 +89,7 @@ export const communityView = view<
   name: 'community',
   version: 17,
   tables: communityTables,
+  parts: [partyProjection],
   project: {
     CommunityFounded({ data, time, actor }, rows) {
       const { community, name, timeZone, language, charterText, rules, founderInvitations } = data;
@@ -387,7 +388,5 @@ export const communityView = view<
       if (rows.ballotsFixed.current(person)) rows.ballotsFixed.change(person, { at: instantOf(time) });
       else rows.ballotsFixed.open(person, { at: instantOf(time) });
     },
-
-    ...partyProjection,
   },
 });

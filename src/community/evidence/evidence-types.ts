@@ -80,11 +80,11 @@ export const isEvidenceType = (mediaType: string): boolean =>
   mediaType.length <= 100 && /^[a-z]+\/[\w.+-]+$/.test(mediaType) && mediaType !== 'application/x-www-form-urlencoded';
 
 /** The largest picture whose metadata we strip, in bytes. There is a limit because the whole file is held in memory. */
-const LARGEST_PICTURE = 64 * 1024 * 1024;
+const MAX_PICTURE_BYTES = 64 * 1024 * 1024;
 
 /** Whether we can make a copy of the file without metadata, in a format that every browser can display. */
 export const canStripMetadata = ({ mediaType, size }: { readonly mediaType: string; readonly size: number }): boolean =>
-  size <= LARGEST_PICTURE && ['jpg', 'png', 'webp'].includes(extensionOf(mediaType));
+  size <= MAX_PICTURE_BYTES && ['jpg', 'png', 'webp'].includes(extensionOf(mediaType));
 
 /** A download's name always ends as its media type says, so that a program cannot pass for a document. */
 const withEnding = (name: string, ending: string): string =>

@@ -78,12 +78,12 @@ function findEndOfScan(jpeg: Buffer, from: number): number {
 }
 
 /** No real picture has this many segments or chunks, and walking through millions would stall the service. */
-const MOST_PARTS = 50_000;
+const MAX_PARTS = 50_000;
 
 function cleanJpeg(jpeg: Buffer): Buffer | undefined {
   const parts = [jpeg.subarray(0, 2)];
   let at = 2;
-  for (let n = 0; n < MOST_PARTS && jpeg[at] === 0xff; n += 1) {
+  for (let n = 0; n < MAX_PARTS && jpeg[at] === 0xff; n += 1) {
     const marker = jpeg[at + 1] ?? 0;
     if (marker === MARKER.end) return Buffer.concat([...parts, jpeg.subarray(at, at + 2)]);
     if (marker === MARKER.fill) {
@@ -111,7 +111,7 @@ function buildPngChunk(name: string, content: Buffer): Buffer {
 
 function cleanPng(png: Buffer): Buffer | undefined {
   const parts = [png.subarray(0, 8)];
-  for (let n = 0, at = 8; n < MOST_PARTS && at + 12 <= png.length; n += 1) {
+  for (let n = 0, at = 8; n < MAX_PARTS && at + 12 <= png.length; n += 1) {
     const name = readTextAt(png, at + 4, 4);
     const chunk = png.subarray(at, at + 12 + png.readUInt32BE(at));
     if (PNG_DRAWING.has(name)) parts.push(chunk);
@@ -138,7 +138,7 @@ function cleanWebp(file: Buffer): Buffer | undefined {
     const [name, size] = [readTextAt(webp, at, 4), webp.readUInt32LE(at + 4)];
     const stored = webp.subarray(at + 8, at + 8 + size);
     const content = name === 'VP8X' ? Buffer.from(stored) : stored;
-    if (content.length < size || n === MOST_PARTS) return undefined;
+    if (content.length < size || n === MAX_PARTS) return undefined;
     if (name === 'VP8X') content[0] = (content[0] ?? 0) & ~HAS_XMP;
     if (WEBP_DRAWING.has(name)) parts.push(buildRiffChunk(name, content));
     if (name === 'EXIF') parts.push(buildRiffChunk(name, exifWithOrientationOnly(content)));

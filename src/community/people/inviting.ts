@@ -21,7 +21,7 @@ import { isLinkedAs, type Person } from './person.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 
 /** Longest term of a representative. */
-const LONGEST_TERM = { days: 3 * 365 };
+const MAX_TERM = { days: 3 * 365 };
 /** A poster's invitation lasts a year. That is safe because stewards review each applicant. */
 const POSTER_LIFETIME = { days: 365 };
 
@@ -66,7 +66,7 @@ export const invitationDecider = decider<InvitationEvent, Invitation>()({
       const { now } = context;
       if (!isRegistered(context.party)) return refuse(rejections.PartyNotRegistered({ party: command.party }));
       const until = instantOf(msOf(command.until));
-      if (until <= now || until > after(now, LONGEST_TERM)) return refuse(rejections.InvalidTerm());
+      if (until <= now || until > after(now, MAX_TERM)) return refuse(rejections.InvalidTerm());
       return issueInvitation(
         { purpose: 'representative', party: command.party, scope: command.scope, until },
         false,

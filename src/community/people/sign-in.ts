@@ -117,8 +117,8 @@ export interface SignIns {
 }
 
 /** The most browsers that a person can be signed in on. A further sign-in replaces the oldest. */
-const MOST_DEVICES = 30;
-const MOST_LINKS = 100;
+const MAX_DEVICES = 30;
+const MAX_LINKS = 100;
 
 function evolve(state: SignIns, event: Recorded<SignInEvent>): SignIns {
   if (event.type === 'SignedOut')
@@ -133,8 +133,8 @@ function evolve(state: SignIns, event: Recorded<SignInEvent>): SignIns {
   const { signIn, identity, expiresAt, device, link } = event.data;
   const since = instantOf(event.time);
   const one: Device = { signIn, identity, since, expiresAt, ...(device === undefined ? {} : { device }) };
-  const devices = [...state.devices.filter((before) => before.expiresAt > since), one].slice(-MOST_DEVICES);
-  return { devices, links: link === undefined ? state.links : [...state.links, link].slice(-MOST_LINKS) };
+  const devices = [...state.devices.filter((before) => before.expiresAt > since), one].slice(-MAX_DEVICES);
+  return { devices, links: link === undefined ? state.links : [...state.links, link].slice(-MAX_LINKS) };
 }
 
 export interface SigningInContext {

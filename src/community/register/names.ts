@@ -29,7 +29,7 @@ const TITLES = new Set([
   'sir',
 ]);
 /** A name with more words than this is compared only as a whole, not by its parts. */
-const MOST_WORDS = 5;
+const MAX_WORDS = 5;
 
 /**
  * Splits a name into words and drops titles. The words are sorted, because registers often put the last name first.
@@ -43,7 +43,7 @@ function normaliseNameWords(name: string): readonly string[] {
 
 /** Every subset of two or more words, except the whole name. */
 function partialNamesOf(words: readonly string[]): string[] {
-  if (words.length > MOST_WORDS) return [];
+  if (words.length > MAX_WORDS) return [];
   const parts: string[] = [];
   for (let chosen = 1; chosen < 2 ** words.length - 1; chosen += 1) {
     const part = words.filter((_, at) => (chosen & (1 << at)) !== 0);

@@ -84,7 +84,7 @@ export const REGISTER_UPLOAD: UploadLimit = {
   tooLarge: registerRejections.RegisterTooLarge,
   incomplete: registerRejections.RegisterIncomplete,
 };
-export const MOST_PERSONS = 500_000;
+export const MAX_PERSONS = 500_000;
 export const MAX_FAULTS_REPORTED = 1_000;
 /** Matches letters that were saved in one encoding and read in another: `MÃ¼ller`, `M\uFFFDller`, `K”nig`. */
 const GARBLED =
@@ -146,8 +146,8 @@ class RegisterReader {
 
   readRecord(record: readonly string[], line: number): void {
     const { width, step } = this.table;
-    if (this.rows.length + this.total === MOST_PERSONS)
-      throw registerRejections.RegisterTooLarge({ persons: MOST_PERSONS });
+    if (this.rows.length + this.total === MAX_PERSONS)
+      throw registerRejections.RegisterTooLarge({ persons: MAX_PERSONS });
     const readCell = (column: Column): string => cleanCellText(record[step.meanings.indexOf(column)] ?? '');
     const [number, name, member] = [
       readCell('number'),

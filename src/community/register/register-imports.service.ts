@@ -31,7 +31,7 @@ import {
   type RegisterRow,
   type RowFault,
 } from './register-file.ts';
-import { MOST_NAMED, type ImportResult, type AffectedPerson } from './register.schemas.ts';
+import { MAX_NAMED, type ImportResult, type AffectedPerson } from './register.schemas.ts';
 import { IMPORT_PART_SIZE, REGISTER_KEY, registerRejections, type ImportEvent, type StagedRow } from './register.ts';
 import { stagedPersonsInquiry } from './staged-persons.ts';
 
@@ -94,7 +94,7 @@ export class RegisterImports {
     const { changes, known, former } = await this.compareWithMembers(rows, tables, isWhole);
     const changed = countImportChanges(changes);
     const changesOfKind = (kind: ChangeKind): readonly Change[] =>
-      changes.filter((one) => one.kind === kind).slice(0, MOST_NAMED);
+      changes.filter((one) => one.kind === kind).slice(0, MAX_NAMED);
     const names = {
       new: changesOfKind('new').map(({ name }) => name),
       renamed: changesOfKind('renamed').map(({ before = '', name }) => ({ from: before, to: name })),
@@ -220,7 +220,7 @@ export class RegisterImports {
     const former = await runInSteps(findFormerMembers(rows, tables));
     const found = {
       known: rows.length - countChanges(changes, 'new') - former.length,
-      former: former.slice(0, MOST_NAMED),
+      former: former.slice(0, MAX_NAMED),
     };
     if (!changes.some(isVisibleChange))
       throw registerRejections.NobodyNew(former.length > 0 ? found : { known: found.known });

@@ -4,7 +4,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { CsvError, parse, type InfoRecord, type Parser } from 'csv-parse';
 import {
   resolveColumns,
-  MOST_COLUMNS,
+  MAX_COLUMNS,
   openTable,
   readSheetText,
   SurveyedColumn,
@@ -21,20 +21,20 @@ import { describeRegisterTable, WARNING_WORDS } from './guesses.ts';
 import { registerRejections } from './register.ts';
 
 /** The longest line that the parser accepts, in bytes. */
-const LONGEST_LINE = 10_000;
+const MAX_LINE_LENGTH = 10_000;
 /** The parser does not count separators towards that limit, so this one on all characters backs it up. */
-const LONGEST_RECORD = 1_000_000;
+const MAX_RECORD_LENGTH = 1_000_000;
 /** How many lines to parse before yielding to the event loop. A file may have hundreds of thousands. */
 const LINES_PER_TURN = 500;
 /** Matches the label of a totals row below the last person. */
 export const TOTAL = /^(?:summe|gesamt\p{L}*|insgesamt|zusammen|anzahl|totals?|sum|count|grand total)\b:?/iu;
 
 /** Excel's own limit. A register may have more rows than people, because some rows do not count. */
-const MOST_ROWS = 2 ** 20;
+const MAX_ROWS = 2 ** 20;
 export const REGISTER_SHEET: SheetLimit = {
-  rows: MOST_ROWS,
+  rows: MAX_ROWS,
   bytes: 64 * 1024 * 1024,
-  tooLong: () => registerRejections.RegisterTooLarge({ lines: MOST_ROWS }),
+  tooLong: () => registerRejections.RegisterTooLarge({ lines: MAX_ROWS }),
 };
 
 export interface RegisterTable {
@@ -62,7 +62,7 @@ async function checkLength(csv: Buffer): Promise<void> {
   for (const piece of readSheetText(csv, columnForHeading).text) {
     feeds += piece.split('\n').length - 1;
     returns += piece.split('\r').length - 1;
-    if (Math.max(feeds, returns) > MOST_ROWS) throw REGISTER_SHEET.tooLong();
+    if (Math.max(feeds, returns) > MAX_ROWS) throw REGISTER_SHEET.tooLong();
     await turn();
   }
 }
@@ -74,7 +74,7 @@ async function* feedInTurns(text: Iterable<string>, parser: Parser): AsyncGenera
     const { records, empty_lines: empty } = parser.info;
     sinceRecord = records + empty > ended ? 0 : sinceRecord + piece.length;
     ended = records + empty;
-    if (sinceRecord > LONGEST_RECORD) throw new CsvError('CSV_MAX_RECORD_SIZE', 'a record has too many fields');
+    if (sinceRecord > MAX_RECORD_LENGTH) throw new CsvError('CSV_MAX_RECORD_SIZE', 'a record has too many fields');
     yield piece;
     await turn();
   }
@@ -97,7 +97,7 @@ export async function forEachRecord(
     relax_quotes: true,
     skip_empty_lines: true,
     trim: true,
-    max_record_size: LONGEST_LINE,
+    max_record_size: MAX_LINE_LENGTH,
   });
   const source = Readable.from(feedInTurns(text, parser)).on('error', (error) => parser.destroy(error));
   source.pipe(parser);
@@ -169,7 +169,7 @@ export async function openRegister(
   await checkLength(table.csv);
   let columns: SurveyedColumn[] | undefined;
   const walked = await forEachRecord(table.csv, (record, _, headings) => {
-    if (headings.length > MOST_COLUMNS) throw unreadableRegisterRejection('too-large');
+    if (headings.length > MAX_COLUMNS) throw unreadableRegisterRejection('too-large');
     columns ??= headings.map((heading) => new SurveyedColumn(cleanCellText(heading), WARNING_WORDS, today));
     if (TOTAL.test(record.find(Boolean) ?? '') && record.filter(Boolean).length <= 2) return;
     for (const [index, column] of columns.entries()) column.addCell(cleanCellText(record[index] ?? ''));

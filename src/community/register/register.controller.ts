@@ -35,7 +35,7 @@ import { findMemberByRegisterId } from './namesakes.ts';
 import { ConfirmImport, RejectImport } from './register.commands.ts';
 import { TableAnswers } from '../sheets/table.commands.ts';
 import { REGISTER_MEANINGS } from './columns.ts';
-import { MOST_PERSONS, REGISTER_UPLOAD } from './register-file.ts';
+import { MAX_PERSONS, REGISTER_UPLOAD } from './register-file.ts';
 import { IMPORT_RESULT, AFFECTED_PEOPLE, IMPORT, ON_REGISTER, type ImportResult } from './register.schemas.ts';
 import { IMPORT_PART_SIZE, personIdForNumber, REGISTER_KEY } from './register.ts';
 
@@ -45,7 +45,7 @@ class PartOfImport {
   @Type(() => Number)
   @IsInt()
   @Min(0)
-  @Max(MOST_PERSONS / IMPORT_PART_SIZE)
+  @Max(MAX_PERSONS / IMPORT_PART_SIZE)
   readonly part: number = 0;
 }
 

@@ -5,7 +5,7 @@ import { READ_COLUMNS } from '../sheets/table.schemas.ts';
 import type { ImportCounts, ImportEffect, ImportShown, BeforeAndAfter } from './import.queries.ts';
 import type { ChangeKind, FormerMember } from './register-changes.ts';
 
-/** The names of the people who would be affected, up to `MOST_NAMED` in each group. */
+/** The names of the people who would be affected, up to `MAX_NAMED` in each group. */
 export interface AffectedNames {
   readonly new: readonly string[];
   readonly renamed: readonly { readonly from: string; readonly to: string }[];
@@ -13,7 +13,7 @@ export interface AffectedNames {
 }
 
 /** The most names listed in each group. */
-export const MOST_NAMED = 1_000;
+export const MAX_NAMED = 1_000;
 
 export interface ImportResult extends ImportCounts, ImportEffect {
   /** Null for a dry run. */
@@ -39,7 +39,7 @@ export interface AffectedPerson extends OnRegister {
   readonly before: string | null;
 }
 
-const nameListSchema = (items: object) => ({ type: 'array', maxItems: MOST_NAMED, items });
+const nameListSchema = (items: object) => ({ type: 'array', maxItems: MAX_NAMED, items });
 const beforeAndAfterSchema = (description: string) => ({
   ...objectOf<BeforeAndAfter>({
     now: count('The number now.'),

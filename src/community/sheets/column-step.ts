@@ -120,12 +120,12 @@ export interface ColumnStep<M extends string> {
 }
 
 const SAMPLES = 3;
-const LONGEST_SAMPLE = 60;
+const MAX_SAMPLE_LENGTH = 60;
 
 const normaliseText = (text: string): string => text.normalize().toLowerCase().replace(/\s+/g, ' ').trim();
 const valueKey = (index: number, value: string): string => `${index} ${normaliseText(value)}`;
 const truncateSample = (text: string): string =>
-  text.length > LONGEST_SAMPLE ? `${text.slice(0, LONGEST_SAMPLE).toWellFormed()}…` : text;
+  text.length > MAX_SAMPLE_LENGTH ? `${text.slice(0, MAX_SAMPLE_LENGTH).toWellFormed()}…` : text;
 
 function parseColumnAnswers<M extends string>(
   columns: readonly SurveyedColumn[],

@@ -8,7 +8,7 @@ type ColumnOf = (heading: string) => string | undefined;
 const PIECE = 16 * 1024;
 /** How many lines to search for the header row, which may follow a title. */
 const LINES_ABOVE = 30;
-const LONGEST_HEAD = 100_000;
+const MAX_HEAD_LENGTH = 100_000;
 /** The CSV delimiters to try. Spreadsheets use different ones in different countries. */
 const DELIMITERS = [',', ';', '\t', '|'];
 const LINE = /\r\n|\n|\r/;
@@ -113,8 +113,8 @@ function findHeaderRow(all: readonly string[], columnOf: ColumnOf): Head {
 export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
   const encoding = detectEncoding(bytes);
   let beginning = '';
-  for (const piece of decodeInChunks(bytes, encoding)) if ((beginning += piece).length >= LONGEST_HEAD) break;
-  const lines = beginning.slice(0, LONGEST_HEAD).split(LINE);
+  for (const piece of decodeInChunks(bytes, encoding)) if ((beginning += piece).length >= MAX_HEAD_LENGTH) break;
+  const lines = beginning.slice(0, MAX_HEAD_LENGTH).split(LINE);
   const { line, delimiter, hasHeadings } = findHeaderRow(lines.slice(0, LINES_ABOVE), columnOf);
   let from = 0;
   for (let above = 0; above < line; above += 1)

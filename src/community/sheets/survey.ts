@@ -2,7 +2,7 @@
 import { classifyDate } from './past-or-future.ts';
 
 /** If a column has more distinct values than this, the user chooses among groups of them. */
-const MOST_VALUES = 20;
+const MAX_VALUES = 20;
 /** Matches dates, amounts and long texts. They differ from file to file, so the user is not asked about each value. */
 const ONE_OFF = /\d{3}|\d[./-]\d+[./-]\d|.{40}/;
 /**
@@ -54,7 +54,7 @@ export class SurveyedColumn {
     }
     this.filled += 1;
     const count = this.counts.get(cell);
-    if (count !== undefined || this.counts.size <= MOST_VALUES) this.counts.set(cell, (count ?? 0) + 1);
+    if (count !== undefined || this.counts.size <= MAX_VALUES) this.counts.set(cell, (count ?? 0) + 1);
     const word = this.findWarningWord(cell);
     if (word !== undefined && !this.warnings.get(word)?.push(cell)) this.warnings.set(word, [cell]);
     const when = word === undefined ? this.dateGroupOf(cell) : undefined;
@@ -90,7 +90,7 @@ export class SurveyedColumn {
 
   /** Whether the values are many, or occur at most twice on average. */
   get mostlyDiffers(): boolean {
-    return this.counts.size > MOST_VALUES || this.counts.size * 2 >= this.filled;
+    return this.counts.size > MAX_VALUES || this.counts.size * 2 >= this.filled;
   }
 
   /** Whether at least three quarters of the sample values pass the test. The margin allows for a few typing errors. */
@@ -155,7 +155,7 @@ export class SurveyedColumn {
   private get listsEachValue(): boolean {
     const mayBeCodes = this.counts.size <= FEW_CODES || !this.isDistinct;
     const isListed = (cell: string): boolean => !ONE_OFF.test(cell) || (mayBeCodes && CODE.test(cell));
-    return this.counts.size <= MOST_VALUES && this.dates.size === 0 && this.samples.every(isListed);
+    return this.counts.size <= MAX_VALUES && this.dates.size === 0 && this.samples.every(isListed);
   }
 
   private findWarningWord(cell: string): string | undefined {

@@ -2,9 +2,9 @@
 import type { Rejection } from '#kernel';
 import { readWorkbook } from '#runtime';
 
-export const MOST_COLUMNS = 500;
+export const MAX_COLUMNS = 500;
 /** How many hidden rows a question names. */
-const MOST_NAMED_ROWS = 100;
+const MAX_NAMED_ROWS = 100;
 
 /**
  * Why a file cannot be read:
@@ -60,7 +60,7 @@ export async function openTable(
   if (OTHER_FORMAT.test(start)) return { fault: 'not-csv' };
   if (!start.startsWith(ZIP)) return { csv: bytes, skippedRows: [] };
   const skipsHidden = hidden === 'skip';
-  const read = await readWorkbook({ bytes, sheet, skipsHidden, limit: { ...limit, columns: MOST_COLUMNS } });
+  const read = await readWorkbook({ bytes, sheet, skipsHidden, limit: { ...limit, columns: MAX_COLUMNS } });
   if ('sheets' in read) return read;
   if ('fault' in read) {
     if (read.fault === 'too-long') throw tooLong();
@@ -68,6 +68,6 @@ export async function openTable(
   }
   const { csv, hiddenRows } = read;
   if (hiddenRows.length > 0 && hidden === undefined)
-    return { hiddenRows: { count: hiddenRows.length, lines: hiddenRows.slice(0, MOST_NAMED_ROWS) } };
+    return { hiddenRows: { count: hiddenRows.length, lines: hiddenRows.slice(0, MAX_NAMED_ROWS) } };
   return { csv: Buffer.from(csv.buffer, csv.byteOffset, csv.length), skippedRows: skipsHidden ? hiddenRows : [] };
 }

@@ -2,12 +2,12 @@
 import { defineRejections, type Rejection } from '#kernel';
 
 /** A page shows all the wordings of a text, so their number is limited. */
-export const MOST_CORRECTIONS = 20;
+export const MAX_CORRECTIONS = 20;
 
 const rejections = defineRejections({
   TooManyCorrections: [
     409,
-    `this text has already been corrected ${MOST_CORRECTIONS} times`,
+    `this text has already been corrected ${MAX_CORRECTIONS} times`,
     'It stays as it is. Write anything else in a new task, note, statement or comment.',
   ],
 });
@@ -18,4 +18,4 @@ export interface Correctable {
 }
 
 export const checkCorrection = ({ corrections }: Correctable): Rejection | undefined =>
-  corrections >= MOST_CORRECTIONS ? rejections.TooManyCorrections() : undefined;
+  corrections >= MAX_CORRECTIONS ? rejections.TooManyCorrections() : undefined;

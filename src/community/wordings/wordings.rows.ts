@@ -1,7 +1,7 @@
 // The table in which a view keeps every wording of the texts that can be corrected.
 import { instantOf } from '#kernel';
 import { facts, type Columns, type Page } from '#runtime';
-import { MOST_CORRECTIONS } from './correction.ts';
+import { MAX_CORRECTIONS } from './correction.ts';
 
 /** @param columns those that hold what was written */
 export const wordingsTable = <const C extends Columns>(columns: C) =>
@@ -19,7 +19,7 @@ interface WordingsReader<W> {
  * matters only for a complaint about a vote, which can be corrected more often.
  */
 export function listWordings<W>(table: WordingsReader<W>, of: string): W[] {
-  const { rows } = table.list({ where: { of }, order: 'newest', limit: MOST_CORRECTIONS + 1 });
+  const { rows } = table.list({ where: { of }, order: 'newest', limit: MAX_CORRECTIONS + 1 });
   return rows.length > 1 ? rows.toReversed() : [];
 }
 

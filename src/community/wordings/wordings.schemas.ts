@@ -1,7 +1,7 @@
 // The response schema for the wordings of a corrected text.
 import { rowOf } from '#http';
 import type { Columns, FactTable } from '#runtime';
-import { MOST_CORRECTIONS } from './correction.ts';
+import { MAX_CORRECTIONS } from './correction.ts';
 
 export const PERSONAL_WORDING = { type: ['string', 'null'], description: 'The text; null if it was erased.' };
 
@@ -18,5 +18,5 @@ export const wordingsOf = <C extends Columns>(
     at: 'When it was written.',
     ...columns,
   }),
-  description: `Up to ${MOST_CORRECTIONS} earlier wordings, oldest first, and then the present one. Empty unless the text was corrected.`,
+  description: `Up to ${MAX_CORRECTIONS} earlier wordings, oldest first, and then the present one. Empty unless the text was corrected.`,
 });

@@ -2,14 +2,14 @@
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID } from 'class-validator';
 import { Doc, IsText, Optional } from '#validation';
 import { PASSES, type Passes } from '../lots/lot.events.ts';
-import { MOST_LOTS } from '../movements/movement.ts';
+import { MAX_LOTS } from '../movements/movement.ts';
 
 /** `lots` is optional because a form with no box ticked sends no list. The decider reports the missing lots. */
 class WithLots {
   @Doc('Ids of the lots, at least one.')
   @Optional()
   @IsArray()
-  @ArrayMaxSize(MOST_LOTS)
+  @ArrayMaxSize(MAX_LOTS)
   @ArrayUnique()
   @IsUUID(undefined, { each: true })
   readonly lots?: readonly string[];

@@ -5,7 +5,7 @@ import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertMayChangeLot, type MovementContext } from '../movements/in-hand.ts';
-import { MOST_LOTS, Movement } from '../movements/movement.ts';
+import { MAX_LOTS, Movement } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
 import { custodyRejections } from '../lots/rejections.ts';
 import type { MoveContainer, PackLots, RegisterContainer, UnpackLots } from './container.commands.ts';
@@ -41,7 +41,7 @@ function packLots(container: string, ids: readonly LotId[], context: PackingCont
   const { holder, contents, place } = context;
   const movement = beginContainerMovement(context);
   if (ids.length === 0) throw rejections.NoLotChosen();
-  if (contents.length + ids.length > MOST_LOTS) throw rejections.ContainerIsFull();
+  if (contents.length + ids.length > MAX_LOTS) throw rejections.ContainerIsFull();
   for (const id of ids) {
     const lot = movement.lot(id);
     assertMayChangeLot(lot, context);

@@ -1,7 +1,7 @@
 import { ArrayUnique, IsUUID } from 'class-validator';
 import { Doc, IsInstant, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
-import { MOST_LOTS } from '../movements/movement.ts';
+import { MAX_LOTS } from '../movements/movement.ts';
 
 export class CountedLot {
   @IsUUID()
@@ -19,7 +19,7 @@ export class CountPlace {
 
   @Doc('The lots that were counted. All others stay as they are.')
   @ArrayUnique((line: CountedLot | null) => line?.lot, { message: 'lots must name each lot only once' })
-  @ListOf(() => CountedLot, MOST_LOTS)
+  @ListOf(() => CountedLot, MAX_LOTS)
   readonly lots!: readonly CountedLot[];
 
   @Doc('When the lots were counted. Defaults to now.')

@@ -21,7 +21,7 @@ import {
   withProperties,
 } from '#http';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
-import { OUTCOMES } from './count.events.ts';
+import { COUNT_OUTCOMES } from './count.events.ts';
 import { countById, listVisibleCounts } from './counts.queries.ts';
 import { stockCountsView } from './counts.view.ts';
 
@@ -43,8 +43,8 @@ const lineRow = rowOf(stockCountsView.tables.line, {
   difference: 'The amount counted minus the amount in the books.',
   booked: 'The amount booked as found or, if negative, as lost, after late entries and corrections.',
   outcome: {
-    enum: Object.keys(OUTCOMES),
-    description: Object.entries(OUTCOMES)
+    enum: Object.keys(COUNT_OUTCOMES),
+    description: Object.entries(COUNT_OUTCOMES)
       .map(([name, means]) => `\`${name}\`: ${means}.`)
       .join(' '),
   },

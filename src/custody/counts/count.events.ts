@@ -5,7 +5,7 @@ import type { OnLot } from '../movements/movement.events.ts';
 
 export const countStream = (count: string): string => `stock-count-${count}`;
 
-export const OUTCOMES = {
+export const COUNT_OUTCOMES = {
   agrees: 'the count matches the books',
   booked: 'the difference was booked as lost or found',
   waiting: 'the difference is large and needs a second person',
@@ -15,7 +15,7 @@ export const OUTCOMES = {
   locked: 'the lot is on offer or held in trust',
   forbidden: 'the holder may not add this material to the books',
 } as const;
-export type Outcome = keyof typeof OUTCOMES;
+export type CountOutcome = keyof typeof COUNT_OUTCOMES;
 
 export interface Comparison extends OnLot {
   readonly count: string;
@@ -23,7 +23,7 @@ export interface Comparison extends OnLot {
   readonly counted: Quantity;
   /** The amount in the books at the time of the count, in the same unit as `counted`. */
   readonly book: Quantity;
-  readonly outcome: Outcome;
+  readonly outcome: CountOutcome;
 }
 
 type PlaceCounted = Event<

@@ -28,7 +28,7 @@ import { requireValidQuantity, Movement } from '../movements/movement.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';
 import { custodyRejections } from '../lots/rejections.ts';
 import type { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
-import type { Comparison, CountEvent, Outcome } from './count.events.ts';
+import type { Comparison, CountEvent, CountOutcome } from './count.events.ts';
 import type { lotAsOf, Tally } from './lot-book.ts';
 import { countRejections as rejections } from './rejections.ts';
 
@@ -48,7 +48,7 @@ type Events = readonly (CountEvent | AnyLotEvent)[];
 const isTooLittleLeft = ({ tally, dailyStock }: Line, difference: Quantity): boolean =>
   isNegative(difference) && whyNotInLotThen(dailyStock, tally.occurredAt, negated(difference)) !== undefined;
 
-function decideCountOutcome(line: Line, difference: Quantity): Outcome {
+function decideCountOutcome(line: Line, difference: Quantity): CountOutcome {
   const { tally, lot, dailyStock, whenCounted, context } = line;
   const { book } = dailyStock;
   if (book.countedAt !== undefined && book.countedAt > tally.occurredAt) return 'superseded';

@@ -6,7 +6,7 @@ import type { Comparison, CountEvent } from './count.events.ts';
 import { countRejections } from './rejections.ts';
 
 /** How many changes to keep per lot. This keeps the state small, however long a heap is in use. */
-export const MOST_CHANGES = 500;
+export const MAX_CHANGES = 500;
 
 type Whereabouts = Pick<HeldLot, 'owner' | 'custodian' | 'location'> & { readonly place?: string | undefined };
 
@@ -54,7 +54,7 @@ export function effectiveTimeOf(event: Recorded<AnyLotEvent>, changes: readonly 
 
 function appendChange(book: LotBook, change: Change): LotBook {
   const [oldest] = book.changes;
-  if (!oldest || book.changes.length < MOST_CHANGES) return { ...book, changes: [...book.changes, change] };
+  if (!oldest || book.changes.length < MAX_CHANGES) return { ...book, changes: [...book.changes, change] };
   const { forgottenUpTo = oldest.at } = book;
   return {
     ...book,

@@ -136,7 +136,7 @@ export class ReplayState {
       const attempts = this.attempts.get(by);
       if (attempts) attempts.push(instantOf(event.time));
       else this.attempts.set(by, [instantOf(event.time)]);
-    } else return this.applyMovement(event as Recorded<LotEvent | PreviewedEvent>);
+    } else return this.applyMovement(event);
     return undefined;
   }
 

@@ -63,7 +63,7 @@ export interface Preview {
   readonly conflicts: readonly Conflict[];
 }
 
-const MOST_CASES = 50;
+const MAX_CASES = 50;
 
 const zeroCounts = (): CountsByAct => ({ intake: 0, request: 0, offer: 0, acceptance: 0, stay: 0 });
 
@@ -109,7 +109,7 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
     const recordRefusedCase = (found: PreviewCase): void => {
       refused[found.act] += 1;
       for (const clause of found.clauses) byClause.set(clause, (byClause.get(clause) ?? 0) + 1);
-      if (cases.length < MOST_CASES) cases.push(found);
+      if (cases.length < MAX_CASES) cases.push(found);
     };
     /** The proposed protocol, as if its clauses had come into force at the start of the previewed period. */
     const backdated = { ...proposed, since: Object.fromEntries(clauses.map(({ id }) => [id, since])) };

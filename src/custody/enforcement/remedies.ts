@@ -30,14 +30,14 @@ interface Refused {
   readonly allows: (change: Partial<Movement>) => boolean;
 }
 
-const LEAST_MASS = quantity('0.001', 'KGM');
+const MIN_MASS = quantity('0.001', 'KGM');
 
 const only = (isUseful: boolean, ...remedies: readonly Remedy[]): readonly Remedy[] => (isUseful ? remedies : []);
 
 const isHandover = ({ act }: Movement): boolean => act === 'offer' || act === 'acceptance';
 
 const takeLess = ({ movement, allows }: Refused): readonly Remedy[] =>
-  only(movement.mass !== undefined && allows({ mass: LEAST_MASS }), 'smaller-amount');
+  only(movement.mass !== undefined && allows({ mass: MIN_MASS }), 'smaller-amount');
 
 function remediesForBan({ parties }: Untouchable, refused: Refused): readonly Remedy[] {
   const { movement, allows } = refused;

@@ -5,7 +5,7 @@ import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
 import { custodyRejections } from '../lots/rejections.ts';
 import type { AddArrivalPhotos } from './photos.commands.ts';
-import { handoverRejections, MOST_PHOTOS } from './rejections.ts';
+import { handoverRejections, MAX_PHOTOS } from './rejections.ts';
 
 interface Photos {
   readonly lot: LotId;
@@ -57,7 +57,7 @@ export const arrivalPhotosDecider = decider<LotEvent | PhotosEvent, readonly Pho
       if (unfiled.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing: unfiled }));
       const evidence = command.evidence.filter((hash) => !arrival.evidence.includes(hash));
       if (evidence.length === 0) return refuse(handoverRejections.PhotoAttachedAlready());
-      if (arrival.evidence.length + evidence.length > MOST_PHOTOS) return refuse(handoverRejections.TooManyPhotos());
+      if (arrival.evidence.length + evidence.length > MAX_PHOTOS) return refuse(handoverRejections.TooManyPhotos());
       return accept({ type: 'ArrivalPhotosAdded', data: { ...arrival, evidence } });
     },
   },

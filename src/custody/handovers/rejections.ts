@@ -2,7 +2,7 @@
 import { defineRejections } from '#kernel';
 
 /** The most photos that one handover can have. */
-export const MOST_PHOTOS = 10;
+export const MAX_PHOTOS = 10;
 
 export const handoverRejections = defineRejections({
   NothingAccepted: [
@@ -33,7 +33,7 @@ export const handoverRejections = defineRejections({
   ],
   NotYourArrival: [403, 'only the receiver of a load can add photos, once it is accepted', 'Ask them to add yours.'],
   PhotoAttachedAlready: [409, 'this photo is already part of the handover', 'You do not need to do anything else.'],
-  TooManyPhotos: [422, `a handover can have at most ${MOST_PHOTOS} photos`, 'Send the others to the giver directly.'],
+  TooManyPhotos: [422, `a handover can have at most ${MAX_PHOTOS} photos`, 'Send the others to the giver directly.'],
   AskForLotOrMaterial: [
     422,
     'a request is either for a lot or for an amount of a material',

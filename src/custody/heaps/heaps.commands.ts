@@ -2,7 +2,7 @@
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsIn, IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
-import { MOST_LOTS } from '../movements/movement.ts';
+import { MAX_LOTS } from '../movements/movement.ts';
 import { OPERATIONS, type Operation } from './operations.ts';
 
 export const WRITE_OFF_CAUSES = ['used', 'disposed', 'lost', 'taken'] as const;
@@ -20,7 +20,7 @@ export class ActOnLot {
 
 export class SplitLot extends ActOnLot {
   @Doc('The quantities to split off. Each becomes a new lot, and something must stay behind.')
-  @ListOf(() => StatedQuantity, MOST_LOTS - 1)
+  @ListOf(() => StatedQuantity, MAX_LOTS - 1)
   @ArrayMinSize(1)
   readonly parts!: readonly StatedQuantity[];
 }
@@ -29,7 +29,7 @@ export class MergeLots extends ActOnLot {
   @Doc('Ids of the lots that go into this one.')
   @IsArray()
   @ArrayMinSize(1)
-  @ArrayMaxSize(MOST_LOTS - 1)
+  @ArrayMaxSize(MAX_LOTS - 1)
   @ArrayUnique()
   @IsUUID(undefined, { each: true })
   readonly lots!: readonly string[];

@@ -5,7 +5,7 @@ import { loadsKey, type YardTables } from './yard.view.ts';
 const HEAVIEST: Quantity = { amount: '40', unit: 'TNE' };
 const TIMES_THE_USUAL = 100;
 /** The minimum number of earlier loads needed to work out a usual load. */
-const FEWEST_LOADS = 3;
+const MIN_LOADS = 3;
 
 export interface LoadLimit {
   /** The largest load that is recorded without asking for confirmation. */
@@ -21,7 +21,7 @@ export function medianRecentLoad(
   unit: Unit,
 ): Quantity | undefined {
   const amounts = (loads.get(loadsKey(material, unit))?.amounts ?? []) as readonly string[];
-  if (amounts.length < FEWEST_LOADS) return undefined;
+  if (amounts.length < MIN_LOADS) return undefined;
   const base = inBaseUnit({ amount: '0', unit }).unit;
   return amounts.map((amount) => convert({ amount, unit: base }, unit)).toSorted(compare)[
     Math.floor((amounts.length - 1) / 2)

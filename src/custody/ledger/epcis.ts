@@ -6,7 +6,7 @@ import { collectAllPages, listLedgerEntries, maySeeLedgerEntry, type EntryFilter
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
-const MOST_ENTRIES = 20_000;
+const MAX_ENTRIES = 20_000;
 
 export interface Publisher {
   /** The service's public URL. */
@@ -174,8 +174,8 @@ export function* epcisDocument(
   filter: EntryFilter,
   publisher: Publisher,
 ): Generator<void, object> {
-  const own = yield* collectAllPages((page) => listLedgerEntries(tables, viewer, { ...filter, ...page }), MOST_ENTRIES);
-  if (own.length > MOST_ENTRIES) throw ledgerRejections.HistoryTooLong();
+  const own = yield* collectAllPages((page) => listLedgerEntries(tables, viewer, { ...filter, ...page }), MAX_ENTRIES);
+  if (own.length > MAX_ENTRIES) throw ledgerRejections.HistoryTooLong();
   const byPosition = new Map(own.map((row) => [row.since, row]));
   for (const run of new Set(own.flatMap((row) => row.run ?? []))) {
     const lines = [...tables.entry.scan({ run })].filter(

@@ -31,7 +31,7 @@ export interface LotFlows {
 /** An input or output of a run. `way` is seen from the lot, so a run's input is `out`. */
 export type RunFlow = Flow & { readonly mass: Quantity };
 
-const MOST_ENTRIES = 100_000;
+const MAX_ENTRIES = 100_000;
 /** How many entries to process before letting other requests run. */
 export const ENTRIES_PER_TURN = 100;
 /**
@@ -78,7 +78,7 @@ export class Flows {
     const counts = new Map([...this.tables.backdated.scan({ lot })].map(({ entry, count }) => [entry, count]));
     const entries = [];
     for (const entry of this.tables.entry.scan({ lot })) {
-      if (++this.read > MOST_ENTRIES) throw ledgerRejections.TraceTooLarge();
+      if (++this.read > MAX_ENTRIES) throw ledgerRejections.TraceTooLarge();
       if (this.read % ENTRIES_PER_TURN === 0) yield;
       const position = counts.get(entry.since) ?? entry.since;
       entries.push({

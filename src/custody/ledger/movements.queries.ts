@@ -34,7 +34,7 @@ export type MovementRow = LedgerEntryRow & {
 const NOT_COUNTED = { measure: null, counted: null, outsideParty: null };
 const PAGE = 50;
 /** A page ends early once it has skipped this many rows, so that a rare filter cannot make it slow. */
-const MOST_SKIPPED = 2_000;
+const MAX_SKIPPED = 2_000;
 const CURSOR = /^(\d{4}-\d\d-\d\d) ([1-9]\d{0,14})\.(\d{1,5})$/;
 
 /** A row's place in a list: its day, its log position and its index among the rows of that position. */
@@ -84,7 +84,7 @@ function listByDay<Fact extends Pick<LedgerEntryRow, 'day'>>(
   let skipped = 0;
   for (const [place, fact] of walkDays(facts, days, last)) {
     const row = facts.toRow(fact);
-    if (row ? rows.length === limit : skipped === MOST_SKIPPED) return { rows, next: toCursor(last) };
+    if (row ? rows.length === limit : skipped === MAX_SKIPPED) return { rows, next: toCursor(last) };
     if (row) rows.push(row);
     else skipped += 1;
     last = place;

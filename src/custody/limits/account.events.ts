@@ -105,7 +105,7 @@ export interface Account {
 }
 
 /** The longest period that a quota can cover. Amounts taken before that no longer matter and can be dropped. */
-const LONGEST_WINDOW = msOfDuration({ days: 366 });
+const MAX_WINDOW = msOfDuration({ days: 366 });
 
 function reserveOrSettleTaking(
   takings: readonly AccountTaking[],
@@ -115,7 +115,7 @@ function reserveOrSettleTaking(
   if (event.type === 'TakingReserved') {
     const { material, mass, until, owned } = event.data;
     const isWithinLongestWindow = ({ at }: AccountTaking): boolean =>
-      at === undefined || msOf(at) + LONGEST_WINDOW > event.time;
+      at === undefined || msOf(at) + MAX_WINDOW > event.time;
     return [...takings.filter(isWithinLongestWindow), { transfer, material, mass, until, ...(owned ? { owned } : {}) }];
   }
   const { at } = event.data;

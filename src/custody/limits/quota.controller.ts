@@ -1,6 +1,6 @@
 // API routes that list quotas and shares, and how much of each is left.
 import { Controller, Get } from '@nestjs/common';
-import { communityView, type Binding } from '#community';
+import { communityView } from '#community';
 import { protocolStatusView } from '#governance';
 import {
   Answers,
@@ -82,9 +82,11 @@ export class QuotaController {
   private async readAccountsAndProtocols(at: Reading) {
     const { position, tables } = await this.views.read(accountsView, at);
     const governance = await this.views.read(protocolStatusView, { asOf: position, waitFor: position });
-    const protocols = [...governance.tables.protocol.scan()].map(
-      ({ key: protocol, title, clauses }) => ({ protocol, title, clauses }) as Binding,
-    );
+    const protocols = [...governance.tables.protocol.scan()].map(({ key: protocol, title, clauses }) => ({
+      protocol,
+      title,
+      clauses,
+    }));
     return {
       position,
       tables,

@@ -42,7 +42,7 @@ class ReportListing extends Paging {
   readonly clause?: string;
 }
 
-const MOST_DUE = 500;
+const MAX_DUE = 500;
 const report = rowOf(accountsView.tables.report, {
   by: { format: 'uuid', description: 'Id of the person who filed the report.' },
   late: 'Whether it was filed after its deadline.',
@@ -95,6 +95,6 @@ export class ReportController {
   @Answers('DueReport', duty, 'page')
   async due(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(accountsView, at);
-    return answer(position, { rows: listDueReports(tables, viewer, MOST_DUE) });
+    return answer(position, { rows: listDueReports(tables, viewer, MAX_DUE) });
   }
 }

@@ -57,7 +57,7 @@ export interface Yields {
 }
 
 /** The longest period that an allocation clause can cover, in days. */
-const MOST_DAYS = 366;
+const MAX_DAYS = 366;
 const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
 
 export const dayOf = (at: Instant): string => at.slice(0, 10);
@@ -71,7 +71,7 @@ function evolve(state: Yields, { data: { mass, day, since } }: Recorded<YieldEve
   const kept =
     since > state.since
       ? []
-      : Object.entries(state.days).filter(([of]) => isWithinLastDays(of, MOST_DAYS, `${day}T00:00:00.000Z`));
+      : Object.entries(state.days).filter(([of]) => isWithinLastDays(of, MAX_DAYS, `${day}T00:00:00.000Z`));
   const days = Object.fromEntries(kept);
   return { since, days: { ...days, [day]: add(days[day] ?? NOTHING, mass) } };
 }

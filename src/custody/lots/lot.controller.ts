@@ -86,7 +86,7 @@ class LotListing extends Paging {
 @DocsFrom(LotListing)
 class StockFilter extends OmitType(LotListing, ['cursor', 'limit'] as const) {}
 
-const MOST_OVERDUE = 500;
+const MAX_OVERDUE = 500;
 const NAMED = ['owner', 'custodian', 'inTrustFor', 'offeredTo'] as const;
 const lotRow = rowOf(shapes.lot, LOT_COLUMNS, { names: namesSchema(NAMED) });
 
@@ -292,7 +292,7 @@ export class LotController {
   @Answers('Lot', lotRow, 'counted page')
   async overdue(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
-    return this.names.answerPage(position, viewer, NAMED, { rows: listOverdueLots(tables, viewer, MOST_OVERDUE) });
+    return this.names.answerPage(position, viewer, NAMED, { rows: listOverdueLots(tables, viewer, MAX_OVERDUE) });
   }
 
   @Get(':lot')

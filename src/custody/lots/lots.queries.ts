@@ -214,7 +214,7 @@ export function publicLotFactsOf(tables: AllLots, id: string): PublicLotFacts | 
 }
 
 /** The most links to show. This is ample, since a lot changes hands only a few times a year. */
-const MOST_LINKS = 500;
+const MAX_LINKS = 500;
 
 /** The chain of custody, starting with the intake. Non-members see only the links that involve them. */
 export const chainOfCustody = (
@@ -222,7 +222,7 @@ export const chainOfCustody = (
   viewer: Viewer,
   lot: string,
 ): readonly LinkRow[] =>
-  link.list({ where: { lot }, limit: MOST_LINKS }).rows.filter((row) => maySee(viewer, whoMaySeeCustodyLink(row)));
+  link.list({ where: { lot }, limit: MAX_LINKS }).rows.filter((row) => maySee(viewer, whoMaySeeCustodyLink(row)));
 
 export interface Balance {
   readonly material: string;

@@ -24,7 +24,7 @@ import type { AnyLotEvent, HeldLot, Lot } from '../lots/lot.ts';
 import { movementRejections } from './rejections.ts';
 
 /** How many days with entries to keep per lot. Older entries count as if they were made on the lot's first day. */
-export const MOST_DAYS = 1000;
+export const MAX_DAYS = 1000;
 
 interface Day {
   readonly number: number;
@@ -76,7 +76,7 @@ function addChange(days: DailyStock['days'], day: Day, change: Quantity): DailyS
   if (known?.number === day.number) return days.with(index, { ...known, change: add(known.change, change) });
   const all = days.toSpliced(index + 1, 0, { ...day, change });
   const [first, second] = all;
-  if (all.length <= MOST_DAYS || !first || !second) return all;
+  if (all.length <= MAX_DAYS || !first || !second) return all;
   return all.toSpliced(0, 2, { ...first, change: add(first.change, second.change) });
 }
 

@@ -43,7 +43,7 @@ export const IN_COUNT = ['ask', 'yes', 'no'] as const;
 export type InCount = (typeof IN_COUNT)[number];
 
 /** How many count differences to keep per lot. This keeps the state small, however often the lot is counted. */
-const MOST_DIFFERENCES = 20;
+const MAX_DIFFERENCES = 20;
 
 type Differences = readonly CountDifference[] | undefined;
 
@@ -56,7 +56,7 @@ export function updateCountDifferences(
     return before?.map((one) => (one.position === corrects ? { ...one, change: add(one.change, change) } : one));
   if (partOf?.kind !== 'count') return before;
   return [...(before ?? []), { count: partOf.id, position, at, cause, change, ...defined({ staysOffBooks }) }].slice(
-    -MOST_DIFFERENCES,
+    -MAX_DIFFERENCES,
   );
 }
 

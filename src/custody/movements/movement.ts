@@ -30,7 +30,7 @@ import { placeFieldsOf, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
 
 /** The most lots in one command. More would block other commands for too long. */
-export const MOST_LOTS = 200;
+export const MAX_LOTS = 200;
 
 /** How far ahead a phone's clock may be, in milliseconds. */
 const CLOCK_SLACK = 5 * 60_000;

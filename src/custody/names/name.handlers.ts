@@ -11,7 +11,7 @@ import { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';
 import {
   sourceCorrectionDecider,
   findLoadInLedger,
-  MOST_RELABELLED,
+  MAX_RELABELLED,
   materialRenameDecider,
   placeRenameDecider,
 } from './renaming.ts';
@@ -41,7 +41,7 @@ export class RenamePlaceHandler extends DeciderHandler(placeRenameDecider, Renam
     const host = loadHolder(state.party, charter, load);
     const there = await load.closedSet(materialCustodyView, load.positionAt(act.now), (tables) => ({
       isTaken: isNameTaken(tables.place.scan({ party: state.party }), place, name),
-      lots: Array.from(tables.lot.scan({ place }), ({ key }) => key).slice(-MOST_RELABELLED),
+      lots: Array.from(tables.lot.scan({ place }), ({ key }) => key).slice(-MAX_RELABELLED),
     }));
     return { membership, host, ...there };
   },

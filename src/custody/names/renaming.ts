@@ -70,7 +70,7 @@ export const placeRenameDecider = decider<PlaceEvent, Place>()({
 /**
  * The most lots that one renaming updates, so that the event fits into one append. Any older lots keep the old name.
  */
-export const MOST_RELABELLED = 10_000;
+export const MAX_RELABELLED = 10_000;
 
 interface LedgerLoad {
   readonly intake: LedgerEntryRow;
@@ -94,7 +94,7 @@ export function findLoadInLedger({ entry, amendment }: LedgerTables, lot: string
       (sum, { amount }) => add(sum, quantityInUnit(intake.unit, amount)),
       quantityInUnit(intake.unit, intake.amount),
     );
-  return { intake, quantity, parts: [...lots].slice(1).slice(-MOST_RELABELLED) };
+  return { intake, quantity, parts: [...lots].slice(1).slice(-MAX_RELABELLED) };
 }
 
 /** The state is the most recently corrected source, or null. */

@@ -6,7 +6,7 @@ import { StatedQuantity } from '../lots/lot.commands.ts';
 import { IsMaterialCode } from '../lots/material.commands.ts';
 
 /** The most product lines, and the most loss lines, in one batch. */
-export const MOST_LINES = 20;
+export const MAX_LINES = 20;
 
 export class BatchMass {
   @Matches(AMOUNT, { message: 'amount must be a decimal number in a string, such as "120.5"' })

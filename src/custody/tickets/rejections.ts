@@ -18,7 +18,7 @@ export const ticketRejections = defineRejections({
   TicketFileIncomplete: [400, 'only part of the file arrived', 'Nothing was recorded. Upload it again.'],
 });
 
-export const MOST_LINES = 20_000;
+export const MAX_LINES = 20_000;
 
 export const TICKET_UPLOAD: UploadLimit = {
   bytes: 4 * 1024 * 1024,
@@ -28,7 +28,7 @@ export const TICKET_UPLOAD: UploadLimit = {
 
 /** A workbook is compressed, so it may hold more text than a CSV file. The extra rows are for titles and headings. */
 export const TICKET_SHEET: SheetLimit = {
-  rows: MOST_LINES + 100,
+  rows: MAX_LINES + 100,
   bytes: 4 * TICKET_UPLOAD.bytes,
-  tooLong: () => ticketRejections.TicketFileTooLarge({ lines: MOST_LINES }),
+  tooLong: () => ticketRejections.TicketFileTooLarge({ lines: MAX_LINES }),
 };

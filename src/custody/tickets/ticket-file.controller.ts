@@ -20,7 +20,7 @@ import {
   Views,
 } from '#http';
 import { readUploadBytes } from '#runtime';
-import { groupByReason, MOST_LISTED } from './reading/findings.ts';
+import { groupByReason, MAX_LISTED } from './reading/findings.ts';
 import { TICKET_MEANINGS } from './reading/guesses.ts';
 import { TICKET_UPLOAD, ticketRejections } from './rejections.ts';
 import { TicketFileOptions } from './ticket-file.commands.ts';
@@ -82,9 +82,9 @@ export class TicketFileController {
       position,
     } = outcome;
     if (faults.length > 0)
-      throw ticketRejections.InvalidTicketFile({ faults: faults.slice(0, MOST_LISTED), total: faults.length });
+      throw ticketRejections.InvalidTicketFile({ faults: faults.slice(0, MAX_LISTED), total: faults.length });
     if (questions.length > 0)
-      throw ticketRejections.TicketFileUnclear({ questions: questions.slice(0, MOST_LISTED), total: questions.length });
+      throw ticketRejections.TicketFileUnclear({ questions: questions.slice(0, MAX_LISTED), total: questions.length });
     return {
       file: null,
       position,

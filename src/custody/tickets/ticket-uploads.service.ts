@@ -11,7 +11,7 @@ import { CommandExecutor, runtimeRejections } from '#runtime';
 import { stockCountsView } from '../counts/counts.view.ts';
 import { yardView } from '../intake/yard.view.ts';
 import { materialCustodyView } from '../lots/material-custody.view.ts';
-import { MOST_LOTS } from '../movements/movement.ts';
+import { MAX_LOTS } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { checkTicketFile, type CheckedTicketFile } from './check.ts';
 import { readImportProgress, type Progress } from './progress.ts';
@@ -152,8 +152,8 @@ export class TicketUploads {
    */
   private async stageParts(checked: CheckedTicketFile, acting: Acting): Promise<string[]> {
     const parts: string[] = [];
-    for (let from = 0; from < checked.intakes.length; from += MOST_LOTS) {
-      const intakes = checked.intakes.slice(from, from + MOST_LOTS);
+    for (let from = 0; from < checked.intakes.length; from += MAX_LOTS) {
+      const intakes = checked.intakes.slice(from, from + MAX_LOTS);
       const step = actingForStep(acting, JSON.stringify(intakes));
       await this.commands.run(Object.assign(new StageTickets(), { intakes }), step);
       parts.push(step.commandId);

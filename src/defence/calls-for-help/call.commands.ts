@@ -4,8 +4,8 @@ import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
 import { NEED_KINDS, OCCASIONS, type NeedKind, type Occasion } from './call.events.ts';
 
-const MOST_NEEDS = 20;
-const LARGEST_AMOUNT = 1_000_000;
+const MAX_NEEDS = 20;
+const MAX_AMOUNT = 1_000_000;
 
 export class NeedAsked {
   @Doc('When changing a call: the number of the need that this one replaces. Leave it out for a new need.')
@@ -25,7 +25,7 @@ export class NeedAsked {
   @Doc('How much of it, or how many people.')
   @IsInt()
   @Min(1)
-  @Max(LARGEST_AMOUNT)
+  @Max(MAX_AMOUNT)
   readonly amount!: number;
 
   @Doc('What the amount is counted in, such as "kg" or "buckets".')
@@ -56,7 +56,7 @@ export class WrittenAppeal {
   readonly until!: string;
 
   @Doc('The things and people that are needed.')
-  @ListOf(() => NeedAsked, MOST_NEEDS)
+  @ListOf(() => NeedAsked, MAX_NEEDS)
   @ArrayMinSize(1)
   @PublicText('link')
   readonly needs!: readonly NeedAsked[];
@@ -97,7 +97,7 @@ export class MarkPledgeArrived extends OnPledge {
   @Optional()
   @IsInt()
   @Min(1)
-  @Max(LARGEST_AMOUNT)
+  @Max(MAX_AMOUNT)
   readonly amount?: number;
 }
 
@@ -119,7 +119,7 @@ export class PledgeHelp extends ByLink {
   @Doc('How much you bring, or how many of you come.')
   @IsInt()
   @Min(1)
-  @Max(LARGEST_AMOUNT)
+  @Max(MAX_AMOUNT)
   readonly amount!: number;
 
   @Doc('When you will be there. After that, the pledge counts as missing again until it is marked as arrived.')

@@ -3,7 +3,7 @@ import { accept, decider, defined, instantOf, msOf, refuse, type Act, type Decis
 import type { PledgeHelp, WithdrawPledge } from './call.commands.ts';
 import type { CallEvent } from './call.events.ts';
 import { callFold, tallyNeed, type Call } from './call.ts';
-import { callRejections as rejections, MOST_PLEDGES } from './rejections.ts';
+import { callRejections as rejections, MAX_PLEDGES } from './rejections.ts';
 
 interface LinkContext extends Act {
   /** Whether the command carries the correct link code for the call. */
@@ -30,7 +30,7 @@ export const pledgeDecider = decider<CallEvent, Call>()({
       const dueAt = instantOf(msOf(command.dueAt));
       if (dueAt < now || dueAt > state.until) return refuse(rejections.PledgeNotInTime());
       if (!hasAccount && name === undefined) return refuse(rejections.HelperNeedsName());
-      if (pledges.length >= MOST_PLEDGES) return refuse(rejections.TooManyPledges());
+      if (pledges.length >= MAX_PLEDGES) return refuse(rejections.TooManyPledges());
       const helper = defined({ by: hasAccount ? context.actor : undefined, name });
       return accept({ type: 'HelpPledged', data: { call, pledge: context.newId(), need, amount, dueAt, ...helper } });
     },

@@ -1,7 +1,7 @@
 import { defineRejections } from '#kernel';
 
 /** The maximum number of pledges per call, not counting withdrawn or removed ones. */
-export const MOST_PLEDGES = 1_000;
+export const MAX_PLEDGES = 1_000;
 
 /**
  * The hourly limit on pledges per IP address. All of them may come in one burst, because a hall full of people can

@@ -29,7 +29,7 @@ export interface GroupCount {
 
 const PAGE = 50;
 /** A page ends early once it has skipped this many entries, so that a rare filter cannot make it slow. */
-const MOST_SKIPPED = 1_000;
+const MAX_SKIPPED = 1_000;
 const CURSOR = /^([1-9]\d{3}-\d\d-\d\d)\.([1-9]\d{0,14})$/;
 
 export const timeZoneOf = ({ timeZone }: Tables): string => timeZone.get(TIME_ZONE_ROW)?.name ?? 'UTC';
@@ -163,7 +163,7 @@ export function listEntries<R>(
   let last: Place | undefined;
   for (const entry of walkEntries(tables, selection, after === undefined ? undefined : parseCursor(after))) {
     const row = findRow(entry.id);
-    if (last && (row === undefined ? skipped === MOST_SKIPPED : rows.length === limit))
+    if (last && (row === undefined ? skipped === MAX_SKIPPED : rows.length === limit))
       return { rows, next: toCursor(last) };
     if (row === undefined) skipped += 1;
     else rows.push(row);

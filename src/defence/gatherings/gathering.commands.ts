@@ -2,7 +2,7 @@
 import { IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
 
-const MOST_ITEMS = 100;
+const MAX_ITEMS = 100;
 
 export class PlannedItem {
   @Doc('What happens.')
@@ -59,7 +59,7 @@ export class PlanGathering {
 
   @Doc('What happens when, in any order.')
   @Optional()
-  @ListOf(() => PlannedItem, MOST_ITEMS)
+  @ListOf(() => PlannedItem, MAX_ITEMS)
   @PublicText()
   readonly programme?: readonly PlannedItem[];
 }

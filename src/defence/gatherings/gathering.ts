@@ -23,7 +23,7 @@ import type {
   TakeDownAnnouncement,
 } from './gathering.commands.ts';
 import type { GatheringEvent, Plan } from './gathering.events.ts';
-import { gatheringRejections as rejections, LONGEST_GATHERING, MOST_ANNOUNCEMENTS } from './rejections.ts';
+import { gatheringRejections as rejections, MAX_GATHERING_DURATION, MAX_ANNOUNCEMENTS } from './rejections.ts';
 
 export type Gathering =
   | { readonly status: 'absent' }
@@ -109,7 +109,7 @@ function checkPlan(
   { isSiteKnown, now }: PlanningContext,
 ): Rejection | undefined {
   if (endsAt <= startsAt || endsAt <= now) return rejections.GatheringEndsTooEarly();
-  if (endsAt > after(startsAt, LONGEST_GATHERING)) return rejections.GatheringTooLong();
+  if (endsAt > after(startsAt, MAX_GATHERING_DURATION)) return rejections.GatheringTooLong();
   const outside = programme.find(
     ({ startsAt: from, endsAt: to = endsAt }) => from < startsAt || to <= from || to > endsAt,
   );
@@ -145,7 +145,7 @@ export const organiseGatheringDecider = decider<GatheringEvent, Gathering>()({
 
     PostAnnouncement: ({ gathering, text }: PostAnnouncement, state, context: OrganiserContext) =>
       decideIfOrganiser(state, context, (up) =>
-        up.length < MOST_ANNOUNCEMENTS
+        up.length < MAX_ANNOUNCEMENTS
           ? accept({ type: 'AnnouncementPosted', data: { gathering, announcement: context.newId(), text } })
           : refuse(rejections.TooManyAnnouncements()),
       ),

@@ -1,8 +1,8 @@
 import { defineRejections } from '#kernel';
 
-export const LONGEST_GATHERING = { days: 31 };
+export const MAX_GATHERING_DURATION = { days: 31 };
 /** The maximum number of announcements displayed at once. */
-export const MOST_ANNOUNCEMENTS = 10;
+export const MAX_ANNOUNCEMENTS = 10;
 
 export const gatheringRejections = defineRejections({
   MayNotPlanGathering: [403, 'only members can plan a gathering', 'Ask a member to plan it for you.'],
@@ -12,7 +12,7 @@ export const gatheringRejections = defineRejections({
   GatheringEndsTooEarly: [422, 'the end must be after the start, and in the future', 'Check the dates.'],
   GatheringTooLong: [
     422,
-    `a gathering can last ${LONGEST_GATHERING.days} days at most`,
+    `a gathering can last ${MAX_GATHERING_DURATION.days} days at most`,
     'Check the dates, or plan it as several gatherings.',
   ],
   ItemOutsideGathering: [
@@ -23,7 +23,7 @@ export const gatheringRejections = defineRejections({
   NoSuchGatheringSite: [404, 'this facility or place could not be found', 'Choose another one, or none.'],
   TooManyAnnouncements: [
     409,
-    `there are already ${MOST_ANNOUNCEMENTS} announcements`,
+    `there are already ${MAX_ANNOUNCEMENTS} announcements`,
     'Take down one that is out of date.',
   ],
   NoSuchAnnouncement: [404, 'this announcement is no longer up', 'You do not need to do anything.'],

@@ -8,13 +8,13 @@ import type {
   CorrectClosingNote,
   CorrectFalseAlarmReason,
 } from './incident.commands.ts';
-import { sceneOf, type ClosingNote, type IncidentEvent, type Outcome } from './incident.events.ts';
+import { sceneOf, type ClosingNote, type IncidentEvent, type IncidentEnding } from './incident.events.ts';
 import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
 type MemberContext = Act & { readonly membership: Membership };
 type ClosingContext = MemberContext & { readonly parts: readonly KnownIncident[] };
-type ClosingDetails = ClosingNote & { readonly outcome: Outcome };
+type ClosingDetails = ClosingNote & { readonly outcome: IncidentEnding };
 
 export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
   ...incidentFold,
@@ -34,7 +34,11 @@ export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
 });
 
 /** @param all an incident and its parts */
-function mayClose(all: readonly KnownIncident[], outcome: Outcome, { membership, actor }: MemberContext): boolean {
+function mayClose(
+  all: readonly KnownIncident[],
+  outcome: IncidentEnding,
+  { membership, actor }: MemberContext,
+): boolean {
   const isOfficer = (['keeper', 'steward', 'guardian'] as const).some((role) => holdsRole(membership, role));
   // A member who tapped by mistake can close their own false alarm, unless somebody else has raised the alarm too.
   const isOwnFalseAlarm =

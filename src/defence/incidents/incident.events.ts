@@ -10,8 +10,8 @@ export const INCIDENT_KINDS = [...ALARM_KINDS, 'sabotage'] as const;
 export type AlarmKind = (typeof ALARM_KINDS)[number];
 export type IncidentKind = (typeof INCIDENT_KINDS)[number];
 
-export const OUTCOMES = ['closed', 'false-alarm'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export const INCIDENT_ENDINGS = ['closed', 'false-alarm'] as const;
+export type IncidentEnding = (typeof INCIDENT_ENDINGS)[number];
 
 /** Where an alarm was raised. All three fields are omitted if the alarm has no location. */
 export interface Site {
@@ -90,7 +90,7 @@ export type IncidentEvent =
         readonly incident: string;
         readonly scene: string;
         readonly by: string;
-        readonly outcome: Outcome;
+        readonly outcome: IncidentEnding;
       }
     >
   /** Replaces the whole closing note. The incident stays closed, and nobody is alerted. */

@@ -1,9 +1,9 @@
 // The state of an incident, folded from its events, and who is alerted by its alarms.
 import type { CommunityTables, Correctable } from '#community';
 import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
-import { OUTCOMES, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
+import { INCIDENT_ENDINGS, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
 
-export const INCIDENT_STATES = ['open', ...OUTCOMES] as const;
+export const INCIDENT_STATES = ['open', ...INCIDENT_ENDINGS] as const;
 export type IncidentState = (typeof INCIDENT_STATES)[number];
 
 export interface KnownIncident extends Site {

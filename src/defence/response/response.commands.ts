@@ -1,7 +1,7 @@
 // Commands for an incident's countdown, tasks and holds. Task reports are personal data, so they are encrypted before
 // they reach the decider.
 import { IsInt, IsUUID, Max, Min } from 'class-validator';
-import { LONGEST_HOLD_HOURS } from '#community';
+import { MAX_HOLD_HOURS } from '#community';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';
 
@@ -78,7 +78,7 @@ export class OrderHold extends OnIncident {
   @Doc('How many hours the hold lasts.')
   @IsInt()
   @Min(1)
-  @Max(LONGEST_HOLD_HOURS)
+  @Max(MAX_HOLD_HOURS)
   readonly hours!: number;
 }
 

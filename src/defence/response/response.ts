@@ -33,7 +33,7 @@ import type { OfTask, ResponseEvent, TaskEvent } from './response.events.ts';
 
 export const TASK_STATES = ['open', 'taken', 'done'] as const;
 
-const MOST_UNFINISHED = 100;
+const MAX_UNFINISHED = 100;
 
 type Task = Correctable & { readonly title: string } & (
     | { readonly state: 'open' | 'done' }
@@ -155,7 +155,7 @@ export const responseDecider = decider<ResponseEvent, Response>()({
     AddIncidentTask({ title }: AddIncidentTask, state, context: ResponseContext) {
       const data = { ...requireResponder(context), task: context.newId(), title: title.trim() };
       const waiting = Object.values(state.tasks).filter((task) => task.state !== 'done');
-      if (waiting.length >= MOST_UNFINISHED) throw rejections.TooManyTasks();
+      if (waiting.length >= MAX_UNFINISHED) throw rejections.TooManyTasks();
       return acceptWithNextDue(state, { type: 'IncidentTaskAdded', data });
     },
 

@@ -2,7 +2,7 @@
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsSha256, IsText, Optional } from '#validation';
-import { MOST_EVIDENCE } from './sabotage.ts';
+import { MAX_EVIDENCE } from './sabotage.ts';
 
 export class ReportSabotage {
   @Doc('Id of the facility. Give exactly one of `facility`, `site` and `newPlace`.')
@@ -27,7 +27,7 @@ export class ReportSabotage {
 
   @Doc('SHA-256 hashes of files uploaded with `POST /evidence`.')
   @IsArray()
-  @ArrayMaxSize(MOST_EVIDENCE)
+  @ArrayMaxSize(MAX_EVIDENCE)
   @ArrayUnique()
   @IsSha256({ each: true })
   readonly evidence!: readonly string[];
@@ -45,7 +45,7 @@ export class AddSabotageEvidence {
   @Doc('SHA-256 hashes of files uploaded with `POST /evidence`.')
   @IsArray()
   @ArrayMinSize(1)
-  @ArrayMaxSize(MOST_EVIDENCE)
+  @ArrayMaxSize(MAX_EVIDENCE)
   @ArrayUnique()
   @IsSha256({ each: true })
   readonly evidence!: readonly string[];

@@ -3,7 +3,7 @@ import { IsIn, IsUUID } from 'class-validator';
 import { listOf, rowOf, text } from '#http';
 import { DatedListing } from '../day-counts/day-counts.schemas.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
-import { OUTCOMES } from '../incidents/index.ts';
+import { INCIDENT_ENDINGS } from '../incidents/index.ts';
 import { SABOTAGE_STATES, type SabotageState } from './sabotage.ts';
 import { Doc, Optional } from '#validation';
 import { pageSchema } from '../defence-log/defence-log.schemas.ts';
@@ -22,7 +22,7 @@ const REPORT_FIELDS = {
   facility: 'Id of the facility; null if the report names a place.',
   place: 'Id of the place; null if the report names a facility.',
   location: 'The name of that place at the time; null if the report names a facility.',
-  outcome: { enum: [...OUTCOMES, null], description: 'How the report’s incident ended; null until it has.' },
+  outcome: { enum: [...INCIDENT_ENDINGS, null], description: 'How the report’s incident ended; null until it has.' },
   awaitsWitnesses: 'Whether members are asked to corroborate it: until it is confirmed or its incident is closed.',
 };
 const DECRYPTED_STATEMENT = {

@@ -22,7 +22,7 @@ export type SabotageId = string;
 export const sabotageStream = (sabotage: SabotageId): string => `sabotage-${sabotage}`;
 
 /** The maximum number of files in one report. */
-export const MOST_EVIDENCE = 50;
+export const MAX_EVIDENCE = 50;
 
 export type SabotageEvent =
   | Event<
@@ -105,7 +105,7 @@ export const sabotageRejections = defineRejections({
     'Ask one of them to add yours.',
   ],
   EvidenceAttachedAlready: [409, 'this file is already part of the report', 'You do not need to do anything else.'],
-  TooMuchEvidence: [422, `a report can have at most ${MOST_EVIDENCE} files`, 'Make a new report for the others.'],
+  TooMuchEvidence: [422, `a report can have at most ${MAX_EVIDENCE} files`, 'Make a new report for the others.'],
   SabotageConfirmedAlready: [
     409,
     'enough members have already confirmed this report',
@@ -182,7 +182,7 @@ export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
       if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
       const evidence = command.evidence.filter((hash) => !state.evidence.includes(hash));
       if (evidence.length === 0) return refuse(sabotageRejections.EvidenceAttachedAlready());
-      if (state.evidence.length + evidence.length > MOST_EVIDENCE) return refuse(sabotageRejections.TooMuchEvidence());
+      if (state.evidence.length + evidence.length > MAX_EVIDENCE) return refuse(sabotageRejections.TooMuchEvidence());
       return accept({
         type: 'SabotageEvidenceAdded',
         data: { sabotage: command.sabotage, ...defined({ facility }), by: actor, evidence },

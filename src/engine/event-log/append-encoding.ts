@@ -1,6 +1,6 @@
 // Validates an append request and serialises it to JSON, once, for either log adapter.
 import { AppendTooLarge, InvalidAppend } from './errors.ts';
-import { APPEND_LIMIT, STREAM_NAME_LIMIT, type AppendRequest, type Guard } from './event-log.ts';
+import { MAX_APPEND_BYTES, MAX_STREAM_NAME_BYTES, type AppendRequest, type Guard } from './event-log.ts';
 import { isUuid } from '#kernel';
 
 /** Bytes counted for each event in addition to its JSON: ids, revision and framing. */
@@ -18,7 +18,7 @@ export interface EncodedAppend {
   readonly types: readonly string[];
   readonly datas: readonly string[];
   readonly metadatas: readonly string[];
-  /** The size that is compared with APPEND_LIMIT. */
+  /** The size that is compared with MAX_APPEND_BYTES. */
   readonly bytes: number;
 }
 
@@ -27,8 +27,8 @@ const isCount = (n: number): boolean => Number.isSafeInteger(n) && n >= 0;
 const isRevision = (revision: number | 'none'): boolean => revision === 'none' || isCount(revision);
 
 function assertStreamName(name: string): void {
-  const fits = name.length <= STREAM_NAME_LIMIT && Buffer.byteLength(name) <= STREAM_NAME_LIMIT;
-  if (name === '' || !fits) throw new InvalidAppend(`a stream name has 1 to ${STREAM_NAME_LIMIT} bytes`);
+  const fits = name.length <= MAX_STREAM_NAME_BYTES && Buffer.byteLength(name) <= MAX_STREAM_NAME_BYTES;
+  if (name === '' || !fits) throw new InvalidAppend(`a stream name has 1 to ${MAX_STREAM_NAME_BYTES} bytes`);
   assertWellFormedText(name);
 }
 
@@ -91,7 +91,7 @@ export function encodeAppend(request: AppendRequest): EncodedAppend {
       throw new InvalidAppend('attempts and revisions are counted from 0');
     bytes += EVENT_OVERHEAD + Buffer.byteLength(guard.stream);
   }
-  if (bytes > APPEND_LIMIT) throw new AppendTooLarge(bytes, APPEND_LIMIT);
+  if (bytes > MAX_APPEND_BYTES) throw new AppendTooLarge(bytes, MAX_APPEND_BYTES);
   return {
     stream,
     expected,

@@ -36,7 +36,7 @@ export class CommandAlreadyAppended extends LogError {
   }
 }
 
-/** More than APPEND_LIMIT bytes in one append. Nothing was written. */
+/** More than MAX_APPEND_BYTES bytes in one append. Nothing was written. */
 export class AppendTooLarge extends LogError {
   readonly bytes: number;
   readonly limit: number;

@@ -3,10 +3,10 @@
 import type { LogUnavailable } from './errors.ts';
 
 /** The most bytes of JSON, events and metadata together, in one append. Both adapters use the same limit. */
-export const APPEND_LIMIT = 900 * 1024;
+export const MAX_APPEND_BYTES = 900 * 1024;
 
 /** Longest stream name in UTF-8 bytes. */
-export const STREAM_NAME_LIMIT = 512;
+export const MAX_STREAM_NAME_BYTES = 512;
 
 export interface NewEvent {
   /** The wire name: the versioned name under which the event type is stored. */

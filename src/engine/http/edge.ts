@@ -57,7 +57,7 @@ const SLOW_BYTES_PER_SECOND = 32 * 1024;
 const SWEEP = 20;
 /** How long a connection that has sent no request may stay open during shutdown, in ms. */
 const SILENCE = 500;
-const LONGEST_PARAMETER = 256;
+const MAX_PARAMETER_LENGTH = 256;
 
 /** Creates the application without listening yet. @throws CertificateUnusable */
 export async function openEdge(root: DynamicModule | Type, settings: EdgeSettings): Promise<Edge> {
@@ -81,14 +81,14 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     // Trust forwarding headers only from known proxies.
     trustProxy: trustProxy === undefined ? false : [...trustProxy],
     genReqId: () => `${run}-${(requests += 1).toString(36)}`,
-    routerOptions: { maxParamLength: LONGEST_PARAMETER, constraints: { representation } },
+    routerOptions: { maxParamLength: MAX_PARAMETER_LENGTH, constraints: { representation } },
     rewriteUrl: moveExtensionToAcceptHeader,
     skipMiddie: true,
     clientErrorHandler: refuseUnreadableRequest,
     frameworkErrors: (error: Error, request: FastifyRequest, reply: FastifyReply) =>
       sendProblem(error, request, reply, onProblem),
   } as ConstructorParameters<typeof FastifyAdapter>[0]);
-  const server = adapter.getInstance() as unknown as FastifyInstance;
+  const server = adapter.getInstance<FastifyInstance>();
   await installSecurityHeaders(server);
   if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
   server.decorateRequest(CALLER, undefined);

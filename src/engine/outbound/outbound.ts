@@ -7,7 +7,7 @@ import { httpClientFor } from './http-client.ts';
 import { isPublicHttps, isRefusedAddress, createPublicOnlyAgent } from './public-address.ts';
 import { outboundRejections } from './rejections.ts';
 
-const MOST_BYTES = 512 * 1024;
+const MAX_BYTES = 512 * 1024;
 /** The timeout for a whole request, from the DNS lookup to the last byte, in ms. */
 const TIMEOUT_MS = 10_000;
 
@@ -110,7 +110,7 @@ async function readReply(response: IncomingMessage): Promise<Reply> {
   let bytes = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > MOST_BYTES) throw outboundRejections.SiteSentTooMuch();
+    if (bytes > MAX_BYTES) throw outboundRejections.SiteSentTooMuch();
     chunks.push(chunk);
   }
   return { status, text: Buffer.concat(chunks).toString() };

@@ -86,7 +86,7 @@ export function computeInterimTally(
         ? to.get(person)
         : undefined,
   });
-  const { cap = Infinity } = row.delegation as FrozenDelegation;
+  const { cap = Infinity } = row.delegation;
   for (const [delegate, number] of carried) {
     const choice = ballots.get(delegate)?.choice as keyof PlainCounts | null | undefined;
     if (!choice) continue;

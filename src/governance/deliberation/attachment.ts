@@ -8,7 +8,7 @@ import { proposalFold, type ExistingProposal, type Proposal } from '../proposals
 import { checkUpToDate, nextRevisionOf, withOwnRevisable, type RevisingContext } from '../proposals/revising.ts';
 import type { AttachFile, RemoveAttachment } from './attachment.commands.ts';
 
-export const MOST_ATTACHMENTS = 5;
+export const MAX_ATTACHMENTS = 5;
 
 const rejections = defineRejections({
   TooManyAttachments: [409, 'a proposal can have at most five files', 'Replace one of them, or remove one first.'],
@@ -55,7 +55,7 @@ export const attachmentDecider = decider<ProposalEvent, Proposal>()({
         if (!context.filing) return refuse(evidenceRejections.EvidenceNotFiled({ missing: [hash] }));
         if (attachments.includes(attachment)) return refuse(rejections.AttachedAlready());
         if (replaces !== undefined && !attachments.includes(replaces)) return refuse(rejections.NoSuchAttachment());
-        if (kept.length >= MOST_ATTACHMENTS) return refuse(rejections.TooManyAttachments({ most: MOST_ATTACHMENTS }));
+        if (kept.length >= MAX_ATTACHMENTS) return refuse(rejections.TooManyAttachments({ most: MAX_ATTACHMENTS }));
         const { size, mediaType } = context.filing;
         return accept(
           revisionWith(present, [...kept, attachment]),

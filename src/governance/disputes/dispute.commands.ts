@@ -4,7 +4,7 @@ import { Personal } from '#runtime';
 import { combineDecorators, Doc, IsText, Optional } from '#validation';
 import { FINDINGS, IRREGULARITIES, REMEDIES, type Finding, type Irregularity, type Remedy } from './dispute.events.ts';
 import { OnProposal } from '../proposals/proposal.commands.ts';
-import { MOST_NAMED } from './panel.ts';
+import { MAX_NAMED } from './panel.ts';
 
 /** The `named` property of a complaint, about a vote or about material. */
 export const NamesMembers = (): PropertyDecorator =>
@@ -15,7 +15,7 @@ export const NamesMembers = (): PropertyDecorator =>
     ),
     Optional(),
     IsArray(),
-    ArrayMaxSize(MOST_NAMED),
+    ArrayMaxSize(MAX_NAMED),
     IsUUID(undefined, { each: true }),
   );
 

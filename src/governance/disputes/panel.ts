@@ -4,10 +4,10 @@ import { drawCandidates } from '#community';
 import { defineRejections, instantOf, msOf, type Instant, type Rejection } from '#kernel';
 import { BENCHES, JUDGE_ROLES, type Bench, type JudgeRole, type DrawPool } from './dispute.events.ts';
 
-export const MOST_NAMED = 2;
+export const MAX_NAMED = 2;
 
 /** Only this many members, the first in the draw, are recorded as candidates. A whole town would not fit in an event. */
-const MOST_MEMBERS_RECORDED = 100;
+const MAX_MEMBERS_RECORDED = 100;
 
 export const panelRejections = defineRejections({
   CannotBeNamed: [422, 'a complaint can name only other members', 'Describe anybody else in your text.'],
@@ -74,7 +74,7 @@ export function findUsualBench(terms: DrawTerms, panel: number) {
 }
 
 const shortlistOf = (seed: string, { office, candidates }: DrawPool): readonly string[] =>
-  office === 'member' ? drawCandidates(seed, candidates, MOST_MEMBERS_RECORDED).toSorted() : candidates;
+  office === 'member' ? drawCandidates(seed, candidates, MAX_MEMBERS_RECORDED).toSorted() : candidates;
 
 /** Draws from each pool in turn until the seats are filled. Returns the judges, and the pools that were needed. */
 export function fillSeats(seed: string, seats: number, pools: Iterable<DrawPool>) {

@@ -20,7 +20,7 @@ import {
   findProtocolInForce,
   isInForce,
   isBarrierLiftable,
-  LONGEST_HOLD_HOURS,
+  MAX_HOLD_HOURS,
   findRemainingEffect,
   suspensionOf,
   type Charter,
@@ -105,7 +105,7 @@ function repeatHold(id: string, proposal: string, state: CharterInForce, now: st
   const found = findHoldToRepeat(state, id);
   if (found instanceof Rejection) return { type: 'MeasureRefused', data: { proposal, cause: found.name } };
   const { hold, incident, location } = found;
-  const until = after(now, { hours: LONGEST_HOLD_HOURS });
+  const until = after(now, { hours: MAX_HOLD_HOURS });
   return { type: 'HoldRepeated', data: { proposal, hold, incident, location, until } };
 }
 
@@ -214,7 +214,7 @@ function toCharterEvent(
 }
 
 /** How long a passed proposal waits for the proposals it requires before it expires. */
-const LONGEST_WAIT = { days: 365 };
+const MAX_WAIT = { days: 365 };
 
 export const enactMeasureDecider = decider<CharterEvent, Charter>()({
   ...charter,
@@ -238,8 +238,7 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
       const others = requirementStatusOf(proposal.text, required, now);
       if (others === 'failed') return giveUp('CannotBeRequired');
       if (others === 'pending') {
-        if (proposal.passedAt !== undefined && now >= after(proposal.passedAt, LONGEST_WAIT))
-          return giveUp(NOT_IN_TIME);
+        if (proposal.passedAt !== undefined && now >= after(proposal.passedAt, MAX_WAIT)) return giveUp(NOT_IN_TIME);
         return refuse(enactmentRejections.AwaitsAnother({ requires: proposal.text.requires }));
       }
       const decided = decidedTextOf(proposal.text, electedOptionOf(proposal));

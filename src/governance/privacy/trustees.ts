@@ -1,6 +1,6 @@
 // Chooses who can open a sealed vote's ballots: trustees who submitted keys, or the service. This is fixed at the
 // freeze.
-import { MOST_REQUIRED_TRUSTEES, USUAL_PRIVACY, type Rules } from '#community';
+import { MAX_REQUIRED_TRUSTEES, USUAL_PRIVACY, type Rules } from '#community';
 import { defineRejections, Rejection } from '#kernel';
 import type { FreezeProposal } from '../proposals/proposal.commands.ts';
 import type { ExistingProposal } from '../proposals/proposal.ts';
@@ -42,7 +42,7 @@ export function buildSealingSettings(
   const { trustees: ruled, release } = privacy;
   // A vote that changes the rules does not need the charter's minimum number of trustees. Otherwise a charter that
   // demands more trustees than can be found could never be changed.
-  const least = text.measure.kind === 'change-rules' ? 0 : Math.min(ruled, MOST_REQUIRED_TRUSTEES);
+  const least = text.measure.kind === 'change-rules' ? 0 : Math.min(ruled, MAX_REQUIRED_TRUSTEES);
   const length = maxChoiceLength(isElection(text.measure) ? text.measure : undefined);
   const invalidTrustees = (fault: string): Rejection => trusteesRejections.InvalidTrustees({ fault });
   // Require an explicit list. Otherwise forgetting it would irreversibly make the service the only trustee.

@@ -29,7 +29,7 @@ import type {
   Untouchable,
 } from '#community';
 import { StatedDuration, StatedFraction } from '#community/charter/rule-values.commands.ts';
-import { AMOUNT, isUuid, msOfDuration, ROLES, type Duration, type Quantity, type Role } from '#kernel';
+import { AMOUNT, isUuid, msOfDuration, ROLES, type Quantity, type Role } from '#kernel';
 import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
 
 export const CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
@@ -120,7 +120,7 @@ class StatedMass implements Quantity {
 /** Accepts a duration from one minute to 366 days. */
 const IsClauseDuration = (): PropertyDecorator => {
   const isWithinDurationLimits = (value: unknown): boolean => {
-    const ms = msOfDuration((value ?? {}) as Duration);
+    const ms = msOfDuration(value ?? {});
     return ms >= 60_000 && ms <= msOfDuration({ days: 366 });
   };
   const within = ValidateBy({

@@ -21,7 +21,7 @@ import {
   isInForce,
   isMember,
   registerRejections,
-  SHORTEST_OUTAGE,
+  MIN_OUTAGE,
   type Charter,
   type Fraction,
   type Membership,
@@ -127,8 +127,8 @@ export const rankingTermsFor = (measure: Measure): Pick<FrozenTerms, 'equalLinks
 export function outageTermsFor({ outage }: Rules, opensAt: Instant, closesAt: Instant): Pick<FrozenTerms, 'outage'> {
   const ruled = msOfDuration(outage ?? {});
   const open = msOf(closesAt) - msOf(opensAt);
-  if (!outage || ruled === 0 || open <= SHORTEST_OUTAGE) return {};
-  const half = Math.max(SHORTEST_OUTAGE, Math.floor(open / 2_000) * 1_000);
+  if (!outage || ruled === 0 || open <= MIN_OUTAGE) return {};
+  const half = Math.max(MIN_OUTAGE, Math.floor(open / 2_000) * 1_000);
   return { outage: ruled <= half ? outage : { seconds: half / 1_000 } };
 }
 

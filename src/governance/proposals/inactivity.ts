@@ -22,12 +22,12 @@ import type { ProposalState } from './machine.ts';
  * How long an unadmitted proposal may be inactive before it expires. A year is enough, because no vote that it could be
  * waiting for takes longer.
  */
-const INACTIVITY_LIMIT = { days: 365 };
+const MAX_INACTIVITY = { days: 365 };
 /**
  * How long a proposal may wait for a rebase before it lapses. This equals the longest reading or voting period that a
  * charter can set.
  */
-const REBASE_LIMIT = { days: 90 };
+const MAX_REBASE_WAIT = { days: 90 };
 
 const UNADMITTED_STATES: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible'];
 
@@ -41,7 +41,7 @@ export const inactivityDecider = decider<ProposalEvent, Proposal>()({
       const isToBeRebased = status === 'needs-rebase';
       if (!isToBeRebased && !UNADMITTED_STATES.includes(status))
         return refuse(proposalRejections.WrongPhase({ phase: status, needed: UNADMITTED_STATES }));
-      const due = after(pursuedAt, isToBeRebased ? REBASE_LIMIT : INACTIVITY_LIMIT);
+      const due = after(pursuedAt, isToBeRebased ? MAX_REBASE_WAIT : MAX_INACTIVITY);
       if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
       if (isToBeRebased) return accept({ type: 'ProposalLapsed', data: { proposal: id, reason: 'NotRebasedInTime' } });
       return accept({ type: 'ProposalExpired', data: { proposal: id, reason: 'NotPursued', admitted } });
@@ -49,7 +49,7 @@ export const inactivityDecider = decider<ProposalEvent, Proposal>()({
   },
 });
 
-const scheduleAfter = (time: typeof INACTIVITY_LIMIT) => (event: Recorded & AboutProposal) => ({
+const scheduleAfter = (time: typeof MAX_INACTIVITY) => (event: Recorded & AboutProposal) => ({
   key: proposalIdOf(event),
   due: after(instantOf(event.time), time),
 });
@@ -58,11 +58,11 @@ export const inactivityProcess = process<ProposalEvent>()({
   name: 'pursuing',
   version: 1,
   opens: {
-    ProposalDrafted: scheduleAfter(INACTIVITY_LIMIT),
-    ProposalRevised: (event) => (event.data.admitted ? undefined : scheduleAfter(INACTIVITY_LIMIT)(event)),
-    ProposalSubmitted: scheduleAfter(INACTIVITY_LIMIT),
-    ProposalFoundInadmissible: scheduleAfter(INACTIVITY_LIMIT),
-    ProposalNeedsRebase: scheduleAfter(REBASE_LIMIT),
+    ProposalDrafted: scheduleAfter(MAX_INACTIVITY),
+    ProposalRevised: (event) => (event.data.admitted ? undefined : scheduleAfter(MAX_INACTIVITY)(event)),
+    ProposalSubmitted: scheduleAfter(MAX_INACTIVITY),
+    ProposalFoundInadmissible: scheduleAfter(MAX_INACTIVITY),
+    ProposalNeedsRebase: scheduleAfter(MAX_REBASE_WAIT),
   },
   discharges: {
     ProposalAdmitted: proposalIdOf,

@@ -12,7 +12,7 @@ import {
   Max,
   Min,
 } from 'class-validator';
-import { MOST_REQUIRED_TRUSTEES, MOST_TRUSTEES, PRIVACIES, type Privacy } from '#community';
+import { MAX_REQUIRED_TRUSTEES, MAX_TRUSTEES, PRIVACIES, type Privacy } from '#community';
 import { CHOICES, NONE, STATUS_QUO } from '../voting/choice.ts';
 import { CODE } from './clause.commands.ts';
 import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
@@ -174,7 +174,7 @@ export class FreezeProposal extends OnText {
   )
   @Optional()
   @IsArray()
-  @ArrayMaxSize(MOST_TRUSTEES)
+  @ArrayMaxSize(MAX_TRUSTEES)
   @ArrayUnique()
   @Matches(/^[A-Za-z0-9_-]{43}$/, { each: true, message: 'trusteeKeys must be 32 bytes each, as base64url' })
   readonly trusteeKeys?: readonly string[];
@@ -183,7 +183,7 @@ export class FreezeProposal extends OnText {
   @Optional()
   @IsInt()
   @Min(2)
-  @Max(MOST_REQUIRED_TRUSTEES)
+  @Max(MAX_REQUIRED_TRUSTEES)
   readonly threshold?: number;
 }
 

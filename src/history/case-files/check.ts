@@ -13,7 +13,7 @@ import { toRecordedEvent, type Inquiry } from '#runtime';
 import { assertBoundedJson } from './bounded-json.ts';
 import { findContradiction, deriveFindings, type Findings } from './findings.ts';
 import { readSignedBlock, type Cover } from './format.ts';
-import { caseFileRejections as rejections, MOST_ENTRIES, MOST_VALUES_IN_ENTRIES } from './rejections.ts';
+import { caseFileRejections as rejections, MAX_ENTRIES, MAX_VALUES_IN_ENTRIES } from './rejections.ts';
 
 /** The summary of a case file. The file's own page and the verifier both display it. */
 export interface Summary extends Cover {
@@ -58,10 +58,10 @@ export const verifyCaseFile = (file: Buffer, key: string, catalogue: EventCatalo
   rejectIfUnreadable((): { readonly summary: Summary; readonly excerpt: ProvenExcerpt } => {
     const verifier = parsePublicKey(key);
     const { checkpoint, entries, hashes, ...cover } = readSignedBlock(file, verifier);
-    if (entries.length > MOST_ENTRIES) throw rejections.CaseFileTooLarge();
+    if (entries.length > MAX_ENTRIES) throw rejections.CaseFileTooLarge();
     assertBoundedJson(
       entries.map(([, , text]) => text),
-      MOST_VALUES_IN_ENTRIES,
+      MAX_VALUES_IN_ENTRIES,
     );
     const excerpt = verifyExcerpt({ checkpoint, entries, hashes }, verifier);
     if (cover.position > excerpt.size) throw rejections.CaseFileNotInHistory();
@@ -76,12 +76,12 @@ export const verifyCaseFile = (file: Buffer, key: string, catalogue: EventCatalo
  * The time limit for checking a file. The largest real file takes about a second. The limit stops a crafted file from
  * blocking the worker thread, which also counts votes.
  */
-const LONGEST_CHECK_MS = 10_000;
+const MAX_CHECK_MS = 10_000;
 
 /** The most characters in a summary, as JSON. The request thread turns it into a page. */
-const LONGEST_SUMMARY = 2_000_000;
+const MAX_SUMMARY_LENGTH = 2_000_000;
 
-export const isSummaryTooLong = (summary: Summary): boolean => JSON.stringify(summary).length > LONGEST_SUMMARY;
+export const isSummaryTooLong = (summary: Summary): boolean => JSON.stringify(summary).length > MAX_SUMMARY_LENGTH;
 
 /** Checks an uploaded file in a worker thread, without reading this community's log. */
 export const caseFileCheck: Inquiry<{ readonly file: Uint8Array; readonly key: string }, Summary> = {
@@ -94,7 +94,7 @@ export const caseFileCheck: Inquiry<{ readonly file: Uint8Array; readonly key: s
       return summary;
     }
     return rejectIfUnreadable(
-      () => runInNewContext('check()', { check: verifyUpload }, { timeout: LONGEST_CHECK_MS }) as Summary,
+      () => runInNewContext('check()', { check: verifyUpload }, { timeout: MAX_CHECK_MS }) as Summary,
     );
   },
 };

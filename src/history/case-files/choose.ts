@@ -7,7 +7,7 @@ import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
 import { readStreamEvents, filterLog } from './partial-log.ts';
 import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts, Subject } from './subject.ts';
-import { caseFileRejections, MOST_ENTRIES } from './rejections.ts';
+import { caseFileRejections, MAX_ENTRIES } from './rejections.ts';
 import { chooseVoteEntries } from './vote.ts';
 
 export interface Selection {
@@ -81,7 +81,7 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
     const taken = new Map<number, Recorded>();
     function includeIfVisible(event: Recorded): boolean {
       if (!isShown(event)) return false;
-      if (taken.set(event.position, event).size > MOST_ENTRIES) throw caseFileRejections.TooMuchForOneFile();
+      if (taken.set(event.position, event).size > MAX_ENTRIES) throw caseFileRejections.TooMuchForOneFile();
       return true;
     }
     const includeSupportingEntries: SelectionContext['support'] = (work, concerns) =>

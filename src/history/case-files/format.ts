@@ -5,7 +5,7 @@ import { isUuid, type Instant } from '#kernel';
 import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
 import { assertBoundedJson } from './bounded-json.ts';
 import { FILE_KINDS, type StatedFacts, type Subject } from './subject.ts';
-import { caseFileRejections as rejections, LARGEST_FILE, MOST_VALUES_IN_BLOCK } from './rejections.ts';
+import { caseFileRejections as rejections, MAX_FILE_BYTES, MAX_VALUES_IN_BLOCK } from './rejections.ts';
 
 /** The complaint of somebody who is no member. Its entry is for members only, so their file cannot have it. */
 export interface OwnClaim {
@@ -66,7 +66,7 @@ const buildTextToSign = (signed: string | Uint8Array): string => `${FORMAT}\n${h
 export function signCaseFile(page: string, block: Block, signedNote: (text: string) => string): string {
   const signed = `${START}${page}${BLOCK_START}${JSON.stringify(block).replaceAll('<', '\\u003c')}${BLOCK_END}`;
   const file = `${signed}${NOTE_START}${signedNote(buildTextToSign(signed))}${NOTE_END}`;
-  if (Buffer.byteLength(file) > LARGEST_FILE) throw rejections.TooMuchForOneFile();
+  if (Buffer.byteLength(file) > MAX_FILE_BYTES) throw rejections.TooMuchForOneFile();
   return file;
 }
 
@@ -97,7 +97,7 @@ function isCover(value: Partial<Cover> | null): boolean {
  * @throws Rejection, NotProven, SyntaxError
  */
 export function readSignedBlock(file: Buffer, key: VerifierKey): Block {
-  if (file.length > LARGEST_FILE) throw rejections.CaseFileTooLarge();
+  if (file.length > MAX_FILE_BYTES) throw rejections.CaseFileTooLarge();
   if (!file.subarray(0, 256).includes(FORMAT)) throw rejections.NotACaseFile();
   const end = file.lastIndexOf(NOTE_START);
   const comment = end < 0 ? '' : file.toString('utf8', end + NOTE_START.length);
@@ -108,7 +108,7 @@ export function readSignedBlock(file: Buffer, key: VerifierKey): Block {
 
   const start = signed.lastIndexOf(BLOCK_START) + BLOCK_START.length;
   const json = signed.toString('utf8', start, end - BLOCK_END.length);
-  assertBoundedJson([json], MOST_VALUES_IN_BLOCK);
+  assertBoundedJson([json], MAX_VALUES_IN_BLOCK);
   const block = JSON.parse(json) as Block;
   if (!isCover(block)) throw rejections.NotACaseFile();
   return block;

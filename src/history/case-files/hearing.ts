@@ -38,7 +38,7 @@ export interface Hearing {
 }
 
 /** A whole town can join a dispute about a vote. */
-const MOST_COMPLAINTS_LISTED = 50;
+const MAX_COMPLAINTS_LISTED = 50;
 
 /** Where a statement's present text is, and when it was given and corrected. */
 const locateText = ({ position, time }: Recorded, correction: Recorded | undefined) =>
@@ -73,7 +73,7 @@ export function deriveVoteHearing(
   if (!opened) return undefined;
   const claims = [opened, ...filterEventsByType(events, 'DisputeJoined')];
   const corrections = new Map(filterEventsByType(events, 'DisputeCorrected').map((one) => [one.data.by, one]));
-  const complaints = claims.slice(0, MOST_COMPLAINTS_LISTED).map((claim): StatementFound => {
+  const complaints = claims.slice(0, MAX_COMPLAINTS_LISTED).map((claim): StatementFound => {
     const correction = corrections.get(claim.data.by);
     const { by, affected } = (correction ?? claim).data;
     return { ...locateText(claim, correction), by, affected };

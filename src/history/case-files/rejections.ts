@@ -1,13 +1,13 @@
 // Size limits for case files, and the reasons why one cannot be created or fails verification.
 import { defineRejections } from '#kernel';
 
-export const MOST_ENTRIES = 20_000;
+export const MAX_ENTRIES = 20_000;
 /** In bytes. */
-export const LARGEST_FILE = 32 * 1024 * 1024;
+export const MAX_FILE_BYTES = 32 * 1024 * 1024;
 /** JSON values in the block: four for each entry, and the hashes between entries. A file has room for 700,000 hashes. */
-export const MOST_VALUES_IN_BLOCK = 800_000;
+export const MAX_VALUES_IN_BLOCK = 800_000;
 /** JSON values in all entries together. A real value takes more than 20 bytes of the file, on average. */
-export const MOST_VALUES_IN_ENTRIES = 1_600_000;
+export const MAX_VALUES_IN_ENTRIES = 1_600_000;
 
 export const caseFileRejections = defineRejections({
   TooMuchForOneFile: [

@@ -34,7 +34,7 @@ import type {
 import type { CaseEvent, OfCase } from './case.events.ts';
 import { caseFold, type Case, type Docket, type KnownCase } from './case.ts';
 import type { Matter } from './matter.ts';
-import { caseRejections as rejections, MOST_STATEMENTS } from './rejections.ts';
+import { caseRejections as rejections, MAX_STATEMENTS } from './rejections.ts';
 
 export interface Speaker {
   /** The party that the actor speaks for. */
@@ -156,7 +156,7 @@ export const caseStatementDecider = decider<CaseEvent, Case>()({
         const { side: party, actor: by } = context;
         if (open.bench?.judges.includes(by)) return refuse(rejections.JudgeTakesNoSide());
         if (!hasPartIn(open, context)) return refuse(rejections.NotInTheCase());
-        if (open.statements.filter((one) => one.by === by).length >= MOST_STATEMENTS)
+        if (open.statements.filter((one) => one.by === by).length >= MAX_STATEMENTS)
           return refuse(rejections.TooManyStatements());
         const fault = checkAttachments(evidence, context);
         if (fault) return refuse(fault);

@@ -1,7 +1,7 @@
 import { defineRejections } from '#kernel';
 
 /** The maximum number of statements per person in one case. */
-export const MOST_STATEMENTS = 20;
+export const MAX_STATEMENTS = 20;
 
 export const caseRejections = defineRejections({
   NoSuchSubject: [
@@ -35,7 +35,7 @@ export const caseRejections = defineRejections({
   JudgeTakesNoSide: [403, 'you are judging this dispute, so you cannot give a statement', 'Give your opinion instead.'],
   TooManyStatements: [
     409,
-    `you have already given ${MOST_STATEMENTS} statements in this dispute`,
+    `you have already given ${MAX_STATEMENTS} statements in this dispute`,
     'Wait for the ruling.',
   ],
   NotYourStatement: [403, 'this is not one of your statements', 'You can correct only what you wrote yourself.'],

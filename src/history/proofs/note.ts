@@ -24,7 +24,7 @@ const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
  * The size limit for a signed note. The specification asks verifiers to accept 16 signatures of 5 kB each, and this
  * leaves room for them.
  */
-const LONGEST_NOTE = 128 * 1024;
+const MAX_NOTE_LENGTH = 128 * 1024;
 
 const keyIdOf = ({ name, publicKey }: VerifierKey): Buffer =>
   sha256(Buffer.from(`${name}\n`), ED25519, publicKey).subarray(0, ID_BYTES);
@@ -73,7 +73,7 @@ export function signNote(text: string, signer: Signer): string {
  */
 export function verifyNote(note: string, key: VerifierKey): string {
   const blank = note.lastIndexOf('\n\n');
-  if (note.length > LONGEST_NOTE || blank < 0 || !note.endsWith('\n') || !isPlainText(note))
+  if (note.length > MAX_NOTE_LENGTH || blank < 0 || !note.endsWith('\n') || !isPlainText(note))
     throw new NotProven('malformed', 'it is not a signed note');
   const text = note.slice(0, blank + 1);
   const id = keyIdOf(key);

@@ -17,7 +17,7 @@ import { TreeThread } from './tree-thread.ts';
  * Once this many new log rows are missing from the Merkle tree, they are hashed in the background. That takes about a
  * third of a second.
  */
-const MOST_BEHIND = 16_384;
+const MAX_BEHIND = 16_384;
 const CHECK_INTERVAL_MS = 60_000;
 
 /**
@@ -41,9 +41,9 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
 
   onApplicationBootstrap(): void {
     // Ignore errors here. The next request for a proof will hit the same error and report it.
-    const catchUpQuietly = () => this.catchUp().catch(() => {});
+    const catchUpQuietly = () => void this.catchUp().catch(() => {});
     this.looking = setInterval(catchUpQuietly, CHECK_INTERVAL_MS).unref();
-    void catchUpQuietly();
+    catchUpQuietly();
   }
 
   onApplicationShutdown(): Promise<void> {
@@ -119,7 +119,7 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
 
   private async catchUp(): Promise<void> {
     const size = this.log.head().position;
-    if (size - this.asked < MOST_BEHIND) return;
+    if (size - this.asked < MAX_BEHIND) return;
     this.asked = size;
     await this.tree.ask({ size, spans: [], positions: [] });
   }

@@ -12,7 +12,7 @@ export class LogNotReached extends Error {
   }
 }
 
-const MOST_BYTES = 128 * 1024;
+const MAX_BYTES = 128 * 1024;
 /** The request timeout. It is long because the other service may be hashing a million entries for the first time. */
 const TIMEOUT_MS = 60_000;
 
@@ -69,10 +69,10 @@ async function fetchWithLimits(url: string, timeoutMs: number): Promise<Reply> {
     const response = await fetch(url, { redirect: 'manual', signal });
     for await (const chunk of response.body ?? []) {
       bytes += chunk.length;
-      if (bytes > MOST_BYTES) break;
+      if (bytes > MAX_BYTES) break;
       chunks.push(chunk);
     }
-    if (bytes <= MOST_BYTES) return { status: response.status, text: Buffer.concat(chunks).toString() };
+    if (bytes <= MAX_BYTES) return { status: response.status, text: Buffer.concat(chunks).toString() };
   } catch (error) {
     if (signal.aborted) throw new LogNotReached(url, `did not answer within ${timeoutMs / 1000} seconds`);
     const { message, cause } = error as Error & { readonly cause?: NodeJS.ErrnoException };

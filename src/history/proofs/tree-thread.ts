@@ -8,7 +8,7 @@ import type { FromTree, TreeAnswer, TreeQuestion } from './tree-worker.ts';
  * The most requests that may wait for the worker; more are rejected. The queue can fill while a long log is being
  * hashed for the first time.
  */
-const MOST_WAITING = 256;
+const MAX_WAITING = 256;
 
 export class TreeThread {
   private readonly log: LogLocation;
@@ -23,7 +23,7 @@ export class TreeThread {
   /** @throws Rejection TooMuchContention, ShuttingDown @throws LogUnavailable */
   async ask(question: TreeQuestion): Promise<TreeAnswer> {
     if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
-    if (this.waiting.length >= MOST_WAITING) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
+    if (this.waiting.length >= MAX_WAITING) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
     const answer = Promise.withResolvers<TreeAnswer>();
     this.worker ??= this.startWorker();
     this.worker.postMessage(question);

@@ -99,7 +99,7 @@ const SEQUENCES: readonly Sequence[] = [
 ];
 
 /** A step that is further than this from its act, such as a vote that opens days after it was called, is news. */
-const LONGEST_GAP_MS = 60 * 60_000;
+const MAX_GAP_MS = 60 * 60_000;
 
 const weightOf = ({ type }: Recorded): number => (LESSER.includes(type) ? LESSER.indexOf(type) : LESSER.length);
 
@@ -118,7 +118,7 @@ function findLargerAct(act: Act, acts: readonly Act[]): Act | undefined {
   if (!sequence || id === undefined) return undefined;
   const fits = ({ type, time, data }: Recorded): boolean =>
     (sequence.of?.includes(type) ?? true) &&
-    Math.abs(time - step.time) <= LONGEST_GAP_MS &&
+    Math.abs(time - step.time) <= MAX_GAP_MS &&
     JSON.stringify(data).includes(JSON.stringify(id));
   const candidates = acts.filter((other) => other !== act && [...other.main, ...other.steps].some(fits));
   return candidates.findLast(({ main }) => main[0].position < step.position) ?? candidates[0];

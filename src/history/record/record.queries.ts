@@ -41,8 +41,8 @@ export interface FoundPositions {
   readonly hasOlder: boolean;
 }
 
-const MOST_ENTRIES = 400;
-const MOST_COUNTED = 100;
+const MAX_ENTRIES = 400;
+const MAX_COUNTED = 100;
 
 const seesBallots = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 
@@ -82,7 +82,7 @@ function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordQuery
 /** Finds the log positions of one page of the record. `tables` must be read as of `asked.upTo`. */
 export function findPositions(tables: RecordTables, viewer: Viewer, asked: RecordQuery): FoundPositions {
   const { about, by, after = 0, upTo, eachBallot = false } = asked;
-  const limit = Math.min(asked.limit, MOST_ENTRIES);
+  const limit = Math.min(asked.limit, MAX_ENTRIES);
   const tags = [about, by && actorTag(by)].filter((tag) => tag !== undefined);
   const seek = seekEntries(tables, viewer, tags, -1);
   const found: number[] = [];
@@ -104,7 +104,7 @@ export async function findBallotRuns(
   const bottom = hasOlder ? (positions.at(-1) as number) : after;
   const runs: BallotRun[] = [];
   for (let top = upTo; top > bottom;) {
-    const rows = newestBallots(await tablesAt(top), { about, by }, MOST_COUNTED + 1);
+    const rows = newestBallots(await tablesAt(top), { about, by }, MAX_COUNTED + 1);
     const position = rows[0]?.since ?? 0;
     if (position <= bottom) break;
     const below = positions.find((one) => one < position) ?? bottom;
@@ -113,8 +113,8 @@ export async function findBallotRuns(
       position,
       after: below,
       proposals: [...new Set(cast.map(({ proposal }) => proposal))],
-      count: Math.min(cast.length, MOST_COUNTED),
-      isCut: cast.length > MOST_COUNTED,
+      count: Math.min(cast.length, MAX_COUNTED),
+      isCut: cast.length > MAX_COUNTED,
     });
     top = below;
   }

@@ -61,13 +61,13 @@ const UNINDEXED_LISTS = new Set(['ballots', 'candidates']);
  * The most subjects under which one event is indexed. A view can add only a limited number of rows per event, and an
  * imported register would exceed that.
  */
-const MOST_SUBJECTS = 2_000;
+const MAX_SUBJECTS = 2_000;
 
 /** The ids, protocols and materials that an event's data mentions. */
 export function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
   const things = new Set<string>();
   const collectSubjects = (name: string, value: unknown): void => {
-    if (things.size === MOST_SUBJECTS || UNINDEXED_LISTS.has(name)) return;
+    if (things.size === MAX_SUBJECTS || UNINDEXED_LISTS.has(name)) return;
     if (isUuid(value)) things.add(value);
     else if (typeof value === 'string' && name === 'protocol') things.add(protocolSubjectKey(value));
     else if (typeof value === 'string' && name === 'material') things.add(materialSubjectKey(value));

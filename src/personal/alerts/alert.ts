@@ -34,13 +34,13 @@ export const FAILURES = ['NoDevice', 'Gone', 'NotPublic', 'Refused', 'Unavailabl
 export type Failure = (typeof FAILURES)[number];
 
 /** The result of sending to one receiver. No `cause` means that the alert was accepted. */
-export interface Outcome {
+export interface SendResult {
   readonly cause?: Failure;
   /** The HTTP status, if the receiver responded with an error. */
   readonly status?: number;
 }
 
-export interface Delivery extends Outcome {
+export interface Delivery extends SendResult {
   /** Id of a subscription or a webhook, or of a person who has no device. */
   readonly receiver: string;
   readonly person?: string;

@@ -20,7 +20,7 @@ import {
 import { listUpcomingDeadlines, deadlinePathOf, type UpcomingDeadline } from './upcoming-deadlines.ts';
 import { transferPartiesOf } from './my-page.ts';
 
-const MOST = 500;
+const MAX_ROWS = 500;
 
 const DEADLINE = objectOf<UpcomingDeadline & { readonly path: string }, 'unratified'>(
   {
@@ -69,11 +69,11 @@ export class DeadlineController {
       {
         underWay: proposalsUnderWay(governance, viewer),
         endings: upcomingExpiries(governance, mandates, viewer, now),
-        offers: recipients.flatMap((party) => listOpenOffersTo(custody, party, MOST)),
+        offers: recipients.flatMap((party) => listOpenOffersTo(custody, party, MAX_ROWS)),
         materials: (code) => custody.material.get(code)?.name ?? code,
       },
       now,
-      MOST,
+      MAX_ROWS,
     );
     return timeDependentAnswer(position, { rows: clocks.map((clock) => ({ ...clock, path: deadlinePathOf(clock) })) });
   }

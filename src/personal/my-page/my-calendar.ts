@@ -4,7 +4,7 @@ import { listOpenOffersTo } from '#custody';
 import { ballotDeadlines, listVisibleDeadlines, type Deadline } from '#governance';
 import { transferPartiesOf, type MyPageTables } from './my-page.ts';
 
-const MOST_OFFERS = 100;
+const MAX_OFFERS = 100;
 
 /**
  * The community deadlines that the viewer may see, plus the deadlines of their own ballots and of offers made to them.
@@ -15,7 +15,7 @@ export function listPersonalDeadlines(
 ): Deadline[] {
   const { person } = viewer;
   const offers = transferPartiesOf(tables, viewer).flatMap((party) =>
-    listOpenOffersTo(tables.custody, party, MOST_OFFERS),
+    listOpenOffersTo(tables.custody, party, MAX_OFFERS),
   );
   return [
     ...listVisibleDeadlines(tables.governance, viewer),

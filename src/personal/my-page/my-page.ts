@@ -84,7 +84,7 @@ import type { Role, Viewer, Instant } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 
 /** The most rows to load for each list on the page. Each list has a route of its own for the rest. */
-const MOST = 100;
+const MAX_ROWS = 100;
 
 /** The views that the page reads, all as of the same log position. */
 export interface MyPageTables {
@@ -246,17 +246,17 @@ function listStewardWork(
   const { person, roles } = viewer;
   if (!roles.includes('steward')) return { applications: [], proposals: [], freezes: [], appeals: [] };
   // List the newest first. Otherwise abandoned items would pile up and hide the recent ones.
-  const applied = community.member.list({ where: { status: 'applied' }, order: 'newest', limit: MOST }).rows;
-  const freezes = governance.proposal.list({ where: { state: 'deliberation' }, order: 'newest', limit: MOST }).rows;
+  const applied = community.member.list({ where: { status: 'applied' }, order: 'newest', limit: MAX_ROWS }).rows;
+  const freezes = governance.proposal.list({ where: { state: 'deliberation' }, order: 'newest', limit: MAX_ROWS }).rows;
   return {
     applications: applied.map(({ key }) => key),
-    proposals: proposalsAwaitingAdmission(governance, viewer, MOST).map(toTitledProposal),
+    proposals: proposalsAwaitingAdmission(governance, viewer, MAX_ROWS).map(toTitledProposal),
     freezes: freezes.map(toTitledProposal),
     appeals: listAppealsForSteward(
       comments,
       person,
       (proposal) => isInvolvedInProposal(governance, proposal, viewer),
-      MOST,
+      MAX_ROWS,
     ),
   };
 }
@@ -297,13 +297,13 @@ export function listAwaitingAttention(
   return {
     charter: charterAwaitingAcceptance(tables, person),
     ballots: votesAwaitingBallot(tables.governance, person, admissions),
-    keys: votesAwaitingKey(tables.trustees, tables.governance, person, MOST),
-    disputes: listDisputesAwaitingOpinion(tables.disputes, tables.governance, person, MOST),
-    offers: movers.flatMap((party) => listOpenOffersTo(tables.custody, party, MOST)),
-    requests: movers.flatMap((party) => listOpenRequestsTo(tables.custody, party, MOST)),
-    overdue: listOverdueLots(tables.custody, viewer, MOST, viewer.roles.includes('keeper') ? undefined : movers),
-    reports: movers.flatMap((party) => outstandingReportsOf(tables.accounts, party, MOST)),
-    sabotage: reportsToCorroborate(tables.defence, viewer, MOST).map(
+    keys: votesAwaitingKey(tables.trustees, tables.governance, person, MAX_ROWS),
+    disputes: listDisputesAwaitingOpinion(tables.disputes, tables.governance, person, MAX_ROWS),
+    offers: movers.flatMap((party) => listOpenOffersTo(tables.custody, party, MAX_ROWS)),
+    requests: movers.flatMap((party) => listOpenRequestsTo(tables.custody, party, MAX_ROWS)),
+    overdue: listOverdueLots(tables.custody, viewer, MAX_ROWS, viewer.roles.includes('keeper') ? undefined : movers),
+    reports: movers.flatMap((party) => outstandingReportsOf(tables.accounts, party, MAX_ROWS)),
+    sabotage: reportsToCorroborate(tables.defence, viewer, MAX_ROWS).map(
       ({ key: sabotage, facility, location, reportedAt, corroborations, needed }) => ({
         sabotage,
         facility,
@@ -314,25 +314,25 @@ export function listAwaitingAttention(
       }),
     ),
     ...listStewardWork(tables, viewer),
-    suspensions: listSuspensionsAwaiting(tables.community, viewer, now, MOST),
+    suspensions: listSuspensionsAwaiting(tables.community, viewer, now, MAX_ROWS),
     sessions: isEligibleForNewRolls(admissions)
-      ? sessionsToAttend(tables.sessions, tables.governance, person, MOST)
+      ? sessionsToAttend(tables.sessions, tables.governance, person, MAX_ROWS)
       : [],
-    sunsets: viewer.member ? protocolsEndingSoon(tables.governance, MOST) : [],
-    relinkings: listRelinkingsAwaiting(tables.community, viewer, now, MOST),
-    strikings: listStrikingsAwaiting(tables.community, viewer, MOST),
-    imports: listImportsAwaiting(tables.community, viewer, MOST),
-    claims: listClaimsToRuleOn(tables.polling, tables.governance, viewer, MOST),
-    objections: listObjectionsToRuleOn(tables.polling, tables.governance, viewer, MOST),
-    delegations: viewer.member ? listLostDelegations(tables.delegations, person, now, MOST) : [],
-    stations: listStationsToConfirm(tables.polling, tables.governance, viewer, MOST),
-    batches: listBatchesToCount(tables.polling, tables.governance, viewer, MOST),
+    sunsets: viewer.member ? protocolsEndingSoon(tables.governance, MAX_ROWS) : [],
+    relinkings: listRelinkingsAwaiting(tables.community, viewer, now, MAX_ROWS),
+    strikings: listStrikingsAwaiting(tables.community, viewer, MAX_ROWS),
+    imports: listImportsAwaiting(tables.community, viewer, MAX_ROWS),
+    claims: listClaimsToRuleOn(tables.polling, tables.governance, viewer, MAX_ROWS),
+    objections: listObjectionsToRuleOn(tables.polling, tables.governance, viewer, MAX_ROWS),
+    delegations: viewer.member ? listLostDelegations(tables.delegations, person, now, MAX_ROWS) : [],
+    stations: listStationsToConfirm(tables.polling, tables.governance, viewer, MAX_ROWS),
+    batches: listBatchesToCount(tables.polling, tables.governance, viewer, MAX_ROWS),
     orphans: viewer.member
-      ? proposalsAwaitingTakeover(tables.governance, viewer, isStillMember, MOST).map(toTitledProposal)
+      ? proposalsAwaitingTakeover(tables.governance, viewer, isStillMember, MAX_ROWS).map(toTitledProposal)
       : [],
-    ownFreezes: viewer.member ? ownProposalsAwaitingFreeze(tables.governance, viewer, MOST) : [],
-    rebases: proposalsAwaitingRebase(tables.governance, person, MOST).map(toTitledProposal),
-    amendments: amendmentsAwaiting(tables.amendments, tables.governance, person, MOST),
+    ownFreezes: viewer.member ? ownProposalsAwaitingFreeze(tables.governance, viewer, MAX_ROWS) : [],
+    rebases: proposalsAwaitingRebase(tables.governance, person, MAX_ROWS).map(toTitledProposal),
+    amendments: amendmentsAwaiting(tables.amendments, tables.governance, person, MAX_ROWS),
   };
 }
 

@@ -1,7 +1,7 @@
 // Follows the event log's latest position through server-sent events.
 
 /** The first and the longest delay before reconnecting, in ms. The delay doubles after each failure. */
-const [FIRST_WAIT, LONGEST_WAIT] = [1_000, 15_000];
+const [FIRST_WAIT, MAX_WAIT] = [1_000, 15_000];
 
 /**
  * Calls `onPosition` whenever the log advances. Each connection starts with the current position, so a reconnection
@@ -22,7 +22,7 @@ export function followLogPosition(onPosition: (head: number) => void): () => voi
     feed.onerror = () => {
       if (feed.readyState !== EventSource.CLOSED) return;
       timer = setTimeout(connect, wait);
-      wait = Math.min(2 * wait, LONGEST_WAIT);
+      wait = Math.min(2 * wait, MAX_WAIT);
     };
   };
   connect();

@@ -24,7 +24,7 @@ async function createSuite(): Promise<CipherSuite> {
   return new CipherSuite({ kem, kdf: new HkdfSha256(), aead: new Aes256Gcm() });
 }
 
-const encodeUtf8 = (text: string): Bytes => new TextEncoder().encode(text) as Bytes;
+const encodeUtf8 = (text: string): Bytes => new TextEncoder().encode(text);
 export const fromBase64Url = (text: string): Bytes =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (sign) => sign.charCodeAt(0));
 export const toBase64Url = (bytes: Bytes): string =>

@@ -57,7 +57,8 @@ async function poll(): Promise<void> {
     warning.remove();
   } else if (status === 401) goBlank();
   else warnOfAge();
-  setTimeout(poll, status === 401 ? REVOKED_INTERVAL : POLL_INTERVAL);
+  pollAfter(status === 401 ? REVOKED_INTERVAL : POLL_INTERVAL);
 }
 
-setTimeout(poll, POLL_INTERVAL);
+const pollAfter = (ms: number) => setTimeout(() => void poll(), ms);
+pollAfter(POLL_INTERVAL);

@@ -5,7 +5,7 @@ import { instantOf, UNITS, type Quantity } from '#kernel';
 import { publicWhenOf, type PublicWhen } from '#validation';
 import { formatExactNumber, unitName } from '../kit/amount.tsx';
 import { Checkbox, Field, FieldGroup, Radios, Select } from '../kit/form.tsx';
-import { MOST_LISTED, type Named } from '../kit/members.ts';
+import { MAX_LISTED, type Named } from '../kit/members.ts';
 import { parseAmount } from '../kit/typed-amount.ts';
 import { parseLocalTime } from '../formats.ts';
 import type { Visit } from '../visit.ts';
@@ -50,8 +50,8 @@ export interface FormField extends FieldKind {
   readonly publicWhen: PublicWhen | undefined;
 }
 
-const LONGEST_LINE = 300;
-const MOST_RADIOS = 8;
+const MAX_LINE_LENGTH = 300;
+const MAX_RADIOS = 8;
 /** The pattern of `@IsText`. */
 const NOT_BLANK = String.raw`\S`;
 
@@ -69,7 +69,7 @@ const textKind: FieldKind = {
     <Field
       {...field}
       value={initial?.toString()}
-      {...(Number(schema['maxLength']) > LONGEST_LINE ? { rows: 5 } : {})}
+      {...(Number(schema['maxLength']) > MAX_LINE_LENGTH ? { rows: 5 } : {})}
     />
   ),
   read: createTextReader((typed) => typed.replaceAll('\r\n', '\n')),
@@ -131,7 +131,7 @@ export const searchTermOf = ({ refused }: Visit, name: string): string | undefin
 
 /** Whether a list of options is incomplete: cut off at the size limit, or filtered by a search. */
 export const isPartialList = (visit: Visit, name: string, options: readonly Named[]): boolean =>
-  options.length >= MOST_LISTED || searchTermOf(visit, name) !== undefined;
+  options.length >= MAX_LISTED || searchTermOf(visit, name) !== undefined;
 
 /** Adds already selected people back to a partial list of options. */
 function withSelectedOptions({ field, options }: InputProps, chosen: readonly string[]): readonly Named[] {
@@ -168,7 +168,7 @@ const singleChoiceKind: FieldKind = {
     const { choose, none } = field.visit.words.form;
     const chosen = field.visit.refused?.typed.get(field.name) ?? initial?.toString();
     const options = withSelectedOptions(props, chosen ? [chosen] : []).map(({ id, name }) => [id, name] as const);
-    const isShort = field.required && options.length <= MOST_RADIOS;
+    const isShort = field.required && options.length <= MAX_RADIOS;
     return (
       <>
         {isShort ? (

@@ -17,7 +17,7 @@ const WIDTH = 64;
 const LEFT = 54;
 /** A mark's two lines, and air. */
 const ROOM = 46;
-const LONGEST = 19;
+const MAX_LENGTH = 19;
 
 /** Where each position lies, px from the top: spans grow with the root of their entries, so that a quiet month stays visible beside a loud one. */
 function depths({ spans, head }: Strata): (position: number) => number {
@@ -39,7 +39,7 @@ function depths({ spans, head }: Strata): (position: number) => number {
 }
 
 const shorter = (title: string): string =>
-  title.length > LONGEST ? `${title.slice(0, LONGEST - 1).trimEnd()}…` : title;
+  title.length > MAX_LENGTH ? `${title.slice(0, MAX_LENGTH - 1).trimEnd()}…` : title;
 const round = (n: number): number => Math.round(n * 10) / 10;
 
 /** Keeps labels from lying on each other: of what is too close, the newer one stays above. */

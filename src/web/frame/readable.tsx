@@ -13,7 +13,7 @@ const heading = (name: string): string => {
 /** What only programs need. */
 const isForPrograms = (name: string): boolean =>
   /^(since|cursor|names|position|version|passes)$|(Hash|Root|Revision)$/.test(name);
-const MOST_COLUMNS = 6;
+const MAX_COLUMNS = 6;
 const DEEPEST = 5;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -110,7 +110,7 @@ function Rows({
     ),
   ]
     .filter((name) => name !== 'key')
-    .slice(0, MOST_COLUMNS);
+    .slice(0, MAX_COLUMNS);
   if (fields.length === 0) return <p>{visit.words.readable.nothing}</p>;
   return (
     <div class="wide" tabindex={0} role="region" aria-label={visit.words.readable.data}>

@@ -35,7 +35,7 @@ const DAY = 86_400_000;
 const FOUNDING = 2;
 /** Entries looked at in each span. */
 const SAMPLES = 8;
-const MOST_KEPT = 500;
+const MAX_KEPT = 500;
 
 const byOf = (length: number): Strata['by'] =>
   length < 21 * DAY ? 'day' : length < 130 * DAY ? 'week' : length < 800 * DAY ? 'month' : 'year';
@@ -49,7 +49,7 @@ function beginningOf(ms: number, by: Strata['by']): number {
 }
 
 /** The next beginning lies less than so many days after the one before. */
-const LONGEST = { day: 1.5, week: 8, month: 32, year: 367 } as const;
+const MAX_DAYS = { day: 1.5, week: 8, month: 32, year: 367 } as const;
 
 const kindOf = (type: string): Kind => KINDS.find((kind) => type.startsWith(`${kind}.`)) ?? 'community';
 
@@ -70,8 +70,8 @@ export class Core {
     const by = byOf(last - first);
     const spans: Span[] = [];
     let from = FOUNDING - 1;
-    for (let begins = beginningOf(first, by); from < head; begins = beginningOf(begins + LONGEST[by] * DAY, by)) {
-      const ends = beginningOf(begins + LONGEST[by] * DAY, by);
+    for (let begins = beginningOf(first, by); from < head; begins = beginningOf(begins + MAX_DAYS[by] * DAY, by)) {
+      const ends = beginningOf(begins + MAX_DAYS[by] * DAY, by);
       const to = ends > last ? head : this.log.positionAt(ends - 1);
       if (to > from) spans.push(this.span(begins, ends, from, to));
       from = to;
@@ -96,7 +96,7 @@ export class Core {
       if (before?.kind === kind) layers[layers.length - 1] = { ...before, to: end };
       else layers.push({ kind, from: start, to: end });
     }
-    if (this.kept.size >= MOST_KEPT) this.kept.clear();
+    if (this.kept.size >= MAX_KEPT) this.kept.clear();
     const span = { begins, ends, from, to, layers };
     this.kept.set(key, span);
     return span;

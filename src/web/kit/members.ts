@@ -12,7 +12,7 @@ export interface Named {
 }
 
 /** The maximum number of members in a list, with or without a search. */
-export const MOST_LISTED = 300;
+export const MAX_LISTED = 300;
 
 type MemberRow = NonNullable<ReturnType<CommunityTables['member']['get']>>;
 
@@ -24,7 +24,7 @@ export async function findPeople(
   visit: Visit,
   search: string | undefined,
   keep: (row: MemberRow) => boolean = () => true,
-  limit = MOST_LISTED,
+  limit = MAX_LISTED,
 ): Promise<Named[]> {
   const passesFilter = (person: string): boolean => {
     const row = visit.people.member.get(person);
@@ -65,7 +65,7 @@ export function* collectPeople<R>(
   return people;
 }
 
-export const areManyMembers = ({ people }: Visit): boolean => people.member.count({ status: 'member' }) > MOST_LISTED;
+export const areManyMembers = ({ people }: Visit): boolean => people.member.count({ status: 'member' }) > MAX_LISTED;
 
 /** Lists the parties of one kind that are neither expelled nor retired, sorted by name. */
 export const listActiveParties = ({ people }: Visit, kind: 'facility' | 'external' | 'carrier'): Named[] =>

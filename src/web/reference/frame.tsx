@@ -4,7 +4,7 @@ import { renderToString } from 'preact-render-to-string';
 import { assetPath } from '#http';
 import { GROUPS_BY_HEADING } from './groups.ts';
 
-export const LONGEST_QUERY = 200;
+export const MAX_QUERY_LENGTH = 200;
 
 /** The titles of the pages that are not a group's, by their address under /docs. */
 export const TITLES = {
@@ -49,7 +49,7 @@ export const renderPage = ({ page, title, query = '', content }: Framed): string
               type="search"
               name="q"
               value={query}
-              maxLength={LONGEST_QUERY}
+              maxLength={MAX_QUERY_LENGTH}
               aria-label="Search the reference"
             />
             <button class="btn line">Search</button>

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { DocsPage, OpenApi } from '#engine/http/openapi';
 import { EventsPage } from './events.page.tsx';
-import { LONGEST_QUERY, renderPage, TITLES } from './frame.tsx';
+import { MAX_QUERY_LENGTH, renderPage, TITLES } from './frame.tsx';
 import { GroupPage } from './group.page.tsx';
 import { API_GROUPS } from './groups.ts';
 import { addressOf, readReference } from './reference.ts';
@@ -31,7 +31,7 @@ export function openPages(api: OpenApi): (name: string, query: string) => DocsPa
   let search: ReturnType<typeof createSearch> | undefined;
 
   function renderHits(page: string, title: string, Page: typeof SearchPage, typed: string): string {
-    const query = typed.trim().slice(0, LONGEST_QUERY).toWellFormed();
+    const query = typed.trim().slice(0, MAX_QUERY_LENGTH).toWellFormed();
     search ??= createSearch(reference);
     return renderPage({ page, title, query, content: <Page query={query} hits={search(query)} /> });
   }

@@ -4,7 +4,7 @@ import { Title } from './frame.tsx';
 import { Address } from './group.page.tsx';
 import type { Hit } from './search.ts';
 
-const MOST_HITS = 50;
+const MAX_HITS = 50;
 
 interface Found {
   readonly query: string;
@@ -15,7 +15,7 @@ function describeResult({ query, hits: { length } }: Found): string {
   if (query === '') return 'Type a word, a path, or the name of a field, a type, an event or a refusal.';
   if (length === 0) return `Nothing matches “${query}”. Try fewer words, or choose a group from the contents.`;
   const count = `${length === 1 ? '1 match' : `${length} matches`} for “${query}”.`;
-  return length > MOST_HITS ? `${count} These are the best ${MOST_HITS}: add a word to narrow them down.` : count;
+  return length > MAX_HITS ? `${count} These are the best ${MAX_HITS}: add a word to narrow them down.` : count;
 }
 
 export const SearchPage = (found: Found) => (
@@ -41,7 +41,7 @@ export const MissingPage = ({ query, hits }: Found) => (
 
 const Hits = ({ hits }: Pick<Found, 'hits'>) => (
   <ol class="api-hits">
-    {hits.slice(0, MOST_HITS).map(({ kind, href, title, text, route, fields }) => (
+    {hits.slice(0, MAX_HITS).map(({ kind, href, title, text, route, fields }) => (
       <li>
         <a href={href}>{title}</a> <small>{kind}</small>
         {route ? (

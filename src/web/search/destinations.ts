@@ -4,9 +4,9 @@ import { TAB_NAMES, TABS, type TabSpec } from '../frame/sections.ts';
 import type { Visit } from '../visit.ts';
 import type { Words } from '../words/index.ts';
 import type { Candidate } from './finder.ts';
-import { SHORTEST_STEM, type Word } from './query.ts';
+import { MIN_STEM_LENGTH, type Word } from './query.ts';
 
-const MOST_PAGES = 3;
+const MAX_PAGES = 3;
 
 interface Destination extends TabSpec {
   readonly name: (words: Words) => string;
@@ -32,7 +32,7 @@ const DESTINATIONS: readonly Destination[] = [
 ];
 
 const fits = (term: string, word: Word): boolean =>
-  word.some((spelling) => (spelling.length < SHORTEST_STEM ? term === spelling : term.startsWith(spelling)));
+  word.some((spelling) => (spelling.length < MIN_STEM_LENGTH ? term === spelling : term.startsWith(spelling)));
 
 /**
  * The pages that the reader may open, and that match the most words, but at least half of them.
@@ -46,7 +46,7 @@ export function findPages(visit: Visit, words: readonly Word[], languages: reado
   const needed = Math.max(1, words.length / 2, ...scored.map(({ matched }) => matched));
   return scored
     .filter(({ matched }) => matched >= needed)
-    .slice(0, MOST_PAGES)
+    .slice(0, MAX_PAGES)
     .map(({ path, name, section }) => ({
       href: path,
       title: name(visit.words),

@@ -16,9 +16,9 @@ export interface Query {
 
 type Vocabulary = Words['search']['vocabulary'];
 
-const MOST_WORDS = 8;
+const MAX_WORDS = 8;
 /** Below this length, cutting off an ending would match too many other words. */
-export const SHORTEST_STEM = 4;
+export const MIN_STEM_LENGTH = 4;
 
 export const toPhrase = (text: string): string => wordsOf(text).join(' ');
 
@@ -36,7 +36,7 @@ export function parseQuery(typed: string, vocabularies: readonly Vocabulary[]): 
   const endings = listOf((one) => one.endings);
   const stem = (word: string): string => {
     if (/\d/.test(word)) return word;
-    const ending = endings.find((one) => word.endsWith(one) && word.length - one.length >= SHORTEST_STEM);
+    const ending = endings.find((one) => word.endsWith(one) && word.length - one.length >= MIN_STEM_LENGTH);
     return ending === undefined ? word : word.slice(0, -ending.length);
   };
   const fillers = listOf((one) => one.fillers);
@@ -51,16 +51,16 @@ export function parseQuery(typed: string, vocabularies: readonly Vocabulary[]): 
   const words = [subjects, meaningful].find(({ length }) => length > 0) ?? all;
   // The whole word stays, because an index may give up on a stem that starts too many words.
   const withStems = (some: readonly Word[]): Word[] =>
-    some.slice(0, MOST_WORDS).map((word) => [...new Set([...word, ...word.map(stem)])]);
+    some.slice(0, MAX_WORDS).map((word) => [...new Set([...word, ...word.map(stem)])]);
   return { words: withStems(words), hints: withStems(meaningful.filter(isHint)), phrase: toPhrase(typed) };
 }
 
 /** The longest word to respell. Each letter costs another look-up in every index. */
-const LONGEST_RESPELLED = 14;
+const MAX_RESPELLED_LENGTH = 14;
 
 /** A word's spellings with one consonant doubled or none, so that "palets" finds "pallets". */
 function respell(word: string): string[] {
-  if (word.length < SHORTEST_STEM || word.length > LONGEST_RESPELLED) return [];
+  if (word.length < MIN_STEM_LENGTH || word.length > MAX_RESPELLED_LENGTH) return [];
   const single = word.replaceAll(/([a-z])\1/g, '$1');
   const doubled = [...single.matchAll(/(?<=[aeiou])[bcdfgklmnprstz]/g)].map(
     ({ index }) => single.slice(0, index + 1) + single.slice(index),

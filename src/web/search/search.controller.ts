@@ -10,7 +10,7 @@ import { findPages } from './destinations.ts';
 import { Finders, GROUPS, type Group } from './finder.ts';
 import { parseQuery, withSimilarSpellings, type Query } from './query.ts';
 import { searchGroups } from './ranking.ts';
-import { LONGEST_QUERY, SearchPage, type Found } from './search.page.tsx';
+import { MAX_QUERY_LENGTH, SearchPage, type Found } from './search.page.tsx';
 
 /** How many of the latest matches of each word are ranked: when all groups are shown, and when only one is. */
 const [DEPTH, DEPTH_IN_GROUP] = [25, 200];
@@ -25,7 +25,7 @@ export class SearchPages {
   @Page('search')
   async search(@Visiting() visit: Visit): Promise<Html> {
     const { search } = visit.words;
-    const typed = (visit.query['q'] ?? '').trim().slice(0, LONGEST_QUERY).toWellFormed();
+    const typed = (visit.query['q'] ?? '').trim().slice(0, MAX_QUERY_LENGTH).toWellFormed();
     const group = GROUPS.find((one) => one === visit.query['in']);
     // People often ask in the community's language, whatever their browser is set to.
     const local = wordsIn(pickNoticeLanguage(visit.community?.language ?? null));

@@ -9,7 +9,7 @@ import type { Candidate, Group } from './finder.ts';
 import type { Word } from './query.ts';
 import type { Results } from './ranking.ts';
 
-export const LONGEST_QUERY = 200;
+export const MAX_QUERY_LENGTH = 200;
 const [HITS_PER_GROUP, HITS_PER_PAGE] = [3, 20];
 
 export interface Found {
@@ -92,7 +92,7 @@ export function SearchPage(props: Props) {
           name="q"
           aria-label={search.label}
           value={typed}
-          maxLength={LONGEST_QUERY}
+          maxLength={MAX_QUERY_LENGTH}
           autofocus={typed === ''}
         />
         <button class="btn">{search.find}</button>

@@ -57,7 +57,7 @@ const toSpreadsheetDate = (say: Visit['say'], at: Instant): Date => new Date(`${
 
 function toCellValue({ say }: Visit, kind: Column['kind'], value: string): string | number | Date | null {
   if (value === '') return null;
-  if (kind === 'date') return toSpreadsheetDate(say, value as Instant);
+  if (kind === 'date') return toSpreadsheetDate(say, value);
   if (kind === 'day') return value < FIRST_DATE ? value : new Date(value);
   return kind === 'text' ? value : Number(value);
 }

@@ -7,7 +7,7 @@ import type { DatedEntry } from './entries.ts';
 
 /** For this long, the all-clear stands where the alarm stood. Afterwards it is news like any other. */
 const ALL_CLEAR_LASTS = { days: 1 };
-const MOST_CLOSING_NOTES = 30;
+const MAX_CLOSING_NOTES = 30;
 
 /** The incidents closed after `since`, the latest first. There is no all-clear where another incident is open. */
 export async function listClosedIncidents(visit: Visit, since: Instant): Promise<DatedEntry[]> {
@@ -15,7 +15,7 @@ export async function listClosedIncidents(visit: Visit, since: Instant): Promise
   const { outcome } = words.incidents;
   const tables = await visit.read(incidentsView);
   // Incidents are listed by when they opened, but their closing notes by when they were written.
-  const notes = tables.wording.list({ order: 'newest', limit: MOST_CLOSING_NOTES }).rows;
+  const notes = tables.wording.list({ order: 'newest', limit: MAX_CLOSING_NOTES }).rows;
   const entries = [...new Set(notes.map(({ of }) => of))].flatMap((id): DatedEntry[] => {
     const row = incidentById(tables, viewer, id);
     if (!row?.closedAt || row.closedAt <= since || row.partOf !== null) return [];

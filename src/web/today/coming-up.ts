@@ -14,7 +14,7 @@ import type { Visit } from '../visit.ts';
 import { withoutRepeats, type DatedEntry, type Entry } from './entries.ts';
 
 /** Of meetings, of gatherings and of deadlines. */
-const MOST_OF_EACH = 3;
+const MAX_OF_EACH = 3;
 
 export function describeDeadline(visit: Visit, deadline: UpcomingDeadline): { what: Sentence; when: string } {
   const { words, say } = visit;
@@ -50,19 +50,19 @@ export async function listComingUp(
     endings: upcomingExpiries(governance, mandates, viewer, now),
     materials: (code: string) => code,
   };
-  const deadlines = listUpcomingDeadlines(sources, now, MOST_OF_EACH + subjects.size)
+  const deadlines = listUpcomingDeadlines(sources, now, MAX_OF_EACH + subjects.size)
     .filter((deadline) => !subjects.has(deadlinePathOf(deadline)))
-    .slice(0, MOST_OF_EACH)
+    .slice(0, MAX_OF_EACH)
     .map((deadline): DatedEntry => {
       const [href, { what, when }] = [deadlinePathOf(deadline), describeDeadline(visit, deadline)];
       return { subject: href, href, at: deadline.at, title: what, detail: when };
     });
   const all = [
     ...meetings
-      .slice(0, MOST_OF_EACH)
+      .slice(0, MAX_OF_EACH)
       .map(({ session, beginsAt, title, place }) => eventAt(`/sessions/${session}`, beginsAt, title, place)),
     ...listUpcomingGatherings(gatherings, now)
-      .slice(0, MOST_OF_EACH)
+      .slice(0, MAX_OF_EACH)
       .map(({ key, startsAt, title, where, state }) =>
         eventAt(`/gatherings/${key}`, startsAt, title, state === 'cancelled' ? words.gatherings.states[state] : where),
       ),

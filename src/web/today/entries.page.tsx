@@ -5,7 +5,7 @@ import { Section } from '../kit/section.tsx';
 import type { Visit } from '../visit.ts';
 import type { Entry } from './entries.ts';
 
-const MOST_UNFOLDED = 4;
+const MAX_UNFOLDED = 4;
 
 export const Fold = ({ label, children }: { readonly label: string; readonly children: ComponentChildren }) => (
   <details class="folded">
@@ -30,7 +30,7 @@ const EntryList = ({ visit, entries }: { readonly visit: Visit; readonly entries
 export function renderEntries(visit: Visit, title: string, entries: readonly Entry[], foot?: ComponentChildren) {
   if (entries.length === 0) return null;
   // A fold would take as much room as the one entry in it.
-  const folded = entries.length > MOST_UNFOLDED + 1 ? entries.slice(MOST_UNFOLDED) : [];
+  const folded = entries.length > MAX_UNFOLDED + 1 ? entries.slice(MAX_UNFOLDED) : [];
   return (
     <Section class="digest" title={title}>
       <EntryList visit={visit} entries={entries.slice(0, entries.length - folded.length)} />

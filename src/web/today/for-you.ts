@@ -35,7 +35,7 @@ export interface ForYouShown {
   readonly comingUp: readonly Entry[];
 }
 
-const MOST_NEWS = 12;
+const MAX_NEWS = 12;
 const LAST_DECIDED = 3;
 
 export async function readOwnTables(visit: Visit): Promise<MyPageTables> {
@@ -88,7 +88,7 @@ export async function loadForYou(
   const others = await listNews(visit, tables, since, await peopleAt(since));
   // The result of the reader's proposal matters more than the comments on it.
   const own = [...withoutRepeats(comments, others), ...outcomes];
-  const news = withoutRepeats<Entry>([...own, ...closed, ...others], [...toDos, ...allClear]).slice(0, MOST_NEWS);
+  const news = withoutRepeats<Entry>([...own, ...closed, ...others], [...toDos, ...allClear]).slice(0, MAX_NEWS);
   const lately =
     news.length > 0 ? [] : withoutRepeats(decidedSince(visit, tables.governance, undefined, LAST_DECIDED), toDos);
   return {

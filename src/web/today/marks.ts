@@ -6,7 +6,7 @@ import type { Mark } from '../frame/core.tsx';
 import type { Visit } from '../visit.ts';
 
 /** More than these find no room on the core. */
-const MOST = 12;
+const MAX_ROWS = 12;
 
 export function marksOf(
   visit: Pick<Visit, 'viewer' | 'words' | 'name'>,
@@ -14,12 +14,12 @@ export function marksOf(
   defence?: DefenceTables,
 ): readonly Mark[] {
   const listed = (['protocol-enacted', 'barrier-raised'] as const).flatMap(
-    (what) => milestone.list({ where: { what }, order: 'newest', limit: MOST }).rows,
+    (what) => milestone.list({ where: { what }, order: 'newest', limit: MAX_ROWS }).rows,
   );
   const decided = listed.map(({ since, title, at }): Mark => ({ at: since, title, time: at }));
   if (!defence || !maySee(visit.viewer, ['community'])) return decided;
   const reports = defence.sabotage
-    .list({ order: 'newest', limit: MOST })
+    .list({ order: 'newest', limit: MAX_ROWS })
     .rows.filter(({ outcome }) => outcome !== 'false-alarm');
   return [
     ...decided,

@@ -36,10 +36,10 @@ export interface OutsideShown {
   readonly refused: readonly RefusedShown[];
 }
 
-const MOST = 3;
+const MAX_ROWS = 3;
 
 const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[] =>
-  rows.toSorted((a, b) => (a.at < b.at ? 1 : -1)).slice(0, MOST);
+  rows.toSorted((a, b) => (a.at < b.at ? 1 : -1)).slice(0, MAX_ROWS);
 
 type Row = ReturnType<typeof listRefusedRequests>['rows'][number];
 
@@ -67,8 +67,8 @@ export function outsidePage(
   rules: (by: string) => string | undefined,
 ): OutsideShown {
   const { parties } = viewer;
-  const asked = parties.flatMap((party) => listRequests(custody, viewer, { party, limit: MOST }).rows);
-  const refused = parties.flatMap((party) => listRefusedRequests(defence, viewer, { party, limit: MOST }).rows);
+  const asked = parties.flatMap((party) => listRequests(custody, viewer, { party, limit: MAX_ROWS }).rows);
+  const refused = parties.flatMap((party) => listRefusedRequests(defence, viewer, { party, limit: MAX_ROWS }).rows);
   return {
     parties,
     asked: newestFirst(

@@ -9,7 +9,7 @@ import { Fold } from './entries.page.tsx';
 import { arrangeToDos, type ToDo } from './to-do.ts';
 
 /** The rest are only counted, until the reader asks for all. */
-const MOST_FOLDED = 20;
+const MAX_FOLDED = 20;
 
 interface Props {
   readonly visit: Visit;
@@ -93,10 +93,10 @@ export function ToDoList({ toDos, ...of }: Props) {
           <Rows {...of} toDos={showsAll ? toDos.slice(urgent.length) : rows} />
           {!showsAll && folded.length > 0 && (
             <Fold label={today[areVotes ? 'moreVotes' : 'more']({ count: folded.length })}>
-              <Rows {...of} toDos={folded.slice(0, MOST_FOLDED)} />
-              {folded.length > MOST_FOLDED && (
+              <Rows {...of} toDos={folded.slice(0, MAX_FOLDED)} />
+              {folded.length > MAX_FOLDED && (
                 <p class="foot">
-                  <a href="/?waits=all">{today.more({ count: folded.length - MOST_FOLDED })}</a>
+                  <a href="/?waits=all">{today.more({ count: folded.length - MAX_FOLDED })}</a>
                 </p>
               )}
             </Fold>

@@ -12,8 +12,8 @@ export interface ToDo {
   readonly report?: ReportToCorroborate | undefined;
 }
 
-const MOST_UNFOLDED = { urgent: 2, rows: 4, ofOneKind: 2 };
-const LEAST_UNFOLDED = 3;
+const MAX_UNFOLDED = { urgent: 2, rows: 4, ofOneKind: 2 };
+const MIN_UNFOLDED = 3;
 
 /** Keeps the tasks' order. `reports` has one entry for each task of the kind `sabotage`, in the same order. */
 export function joinTasks(tasks: readonly JoinableTask[], reports: readonly ReportToCorroborate[]): ToDo[] {
@@ -35,13 +35,13 @@ export function joinTasks(tasks: readonly JoinableTask[], reports: readonly Repo
 
 /** Alarms are urgent, or else the first thing is. The rows show a few of each kind, so that votes do not hide an offer. */
 export function arrangeToDos(toDos: readonly ToDo[]): Record<'urgent' | 'rows' | 'folded', readonly ToDo[]> {
-  const urgent = toDos.slice(0, MOST_UNFOLDED.urgent).filter(({ task }, i) => i === 0 || task.urgency === 'alarm');
+  const urgent = toDos.slice(0, MAX_UNFOLDED.urgent).filter(({ task }, i) => i === 0 || task.urgency === 'alarm');
   const rest = toDos.slice(urgent.length);
-  if (rest.length <= MOST_UNFOLDED.rows) return { urgent, rows: rest, folded: [] };
+  if (rest.length <= MAX_UNFOLDED.rows) return { urgent, rows: rest, folded: [] };
   const varied = [...Map.groupBy(rest, ({ task }) => task.kind).values()].flatMap((ofKind) =>
-    ofKind.slice(0, MOST_UNFOLDED.ofOneKind),
+    ofKind.slice(0, MAX_UNFOLDED.ofOneKind),
   );
-  const chosen = new Set(varied.length < LEAST_UNFOLDED ? rest.slice(0, LEAST_UNFOLDED) : varied);
-  const rows = rest.filter((one) => chosen.has(one)).slice(0, MOST_UNFOLDED.rows);
+  const chosen = new Set(varied.length < MIN_UNFOLDED ? rest.slice(0, MIN_UNFOLDED) : varied);
+  const rows = rest.filter((one) => chosen.has(one)).slice(0, MAX_UNFOLDED.rows);
   return { urgent, rows, folded: rest.filter((one) => !rows.includes(one)) };
 }

@@ -12,7 +12,7 @@ import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
 import type { Entry } from './entries.ts';
 
-const MOST_IN_FORCE = 6;
+const MAX_IN_FORCE = 6;
 
 interface Props {
   readonly visit: Visit;
@@ -25,7 +25,7 @@ interface Props {
 
 function renderProtocolsInForce(visit: Visit, { protocol }: GovernanceTables) {
   const { today, people } = visit.words;
-  const entries = protocol.list({ order: 'newest', limit: MOST_IN_FORCE }).rows.map(({ key, title, prose }): Entry => {
+  const entries = protocol.list({ order: 'newest', limit: MAX_IN_FORCE }).rows.map(({ key, title, prose }): Entry => {
     const href = `/protocols/${key}`;
     return { subject: href, href, title, detail: people.said({ text: shortenToExcerpt(prose, 120) }) };
   });

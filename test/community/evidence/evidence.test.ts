@@ -89,7 +89,7 @@ describe('over HTTP', () => {
   /** Without a token or a type where they are ''. */
   async function file(
     content: Uint8Array<ArrayBuffer>,
-    { token = mira.token, type = 'image/png', key = randomUUID() as string } = {},
+    { token = mira.token, type = 'image/png', key = randomUUID() } = {},
   ): Promise<Filed> {
     const response = await fetch(`${here.url}/evidence`, {
       method: 'POST',

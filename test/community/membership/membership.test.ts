@@ -148,7 +148,7 @@ describe('becoming a member', () => {
       .then(admitted(ILMARI));
     given(admissionDecider, applied, supported, applied, two)
       .when('AdmitMember', { person: ILMARI }, { actor: ZARA })
-      .then({ ...supported, data: { ...supported.data, roles: ['member'] } } as MembershipEvent);
+      .then({ ...supported, data: { ...supported.data, roles: ['member'] } });
     expect(findRulesFault({ ...FOUNDING_RULES, admission: 2 })).toContain('roleMinimum');
     expect(findRulesFault({ ...FOUNDING_RULES, admission: 2, roleMinimum: { steward: 2 } })).toBeUndefined();
   });

@@ -194,7 +194,7 @@ test('a partly entered import stops rolls from being fixed, whatever is decided 
       for (const [command, actor] of deeds) {
         const { decision } = given(registerImportDecider, past, context()).when(
           command,
-          { import: I, persons: 3, parts: 3, reason: 'r' } as never,
+          { import: I, persons: 3, parts: 3, reason: 'r' },
           { actor },
         );
         if (decision.accepted) past = [...past, ...decision.events];
@@ -219,7 +219,7 @@ test('an applicant is checked against every name from a register, and each name 
   const renamed: Past = {
     type: 'PersonLinked',
     data: { person: 'other', purpose: 'representative', party: 'p', name: 'Uma Ek', again: true },
-  } as Past;
+  };
   const read: string[] = [];
   const namesakes = new Namesakes(
     (name) => (read.push(name), name === 'erased' ? undefined : name),

@@ -1,8 +1,8 @@
 // A heap's book stays small, and says so when it no longer reaches back to a count.
 import { expect, test } from '@jest/globals';
-import { lotAsOf, lotBookFold, MOST_CHANGES, type LotBook } from '#custody/counts/lot-book.ts';
+import { lotAsOf, lotBookFold, MAX_CHANGES, type LotBook } from '#custody/counts/lot-book.ts';
 import type { HeldLot } from '#custody';
-import { dailyStockFold, MOST_DAYS, whyNotInLotThen } from '#custody/movements/daily-stock.ts';
+import { dailyStockFold, MAX_DAYS, whyNotInLotThen } from '#custody/movements/daily-stock.ts';
 import { instantOf, msOf } from '#kernel';
 
 const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' as const });
@@ -22,7 +22,7 @@ test('a count is compared as far back as the lot’s book goes, and refused if i
     },
     changes: [],
   };
-  for (let n = 1; n <= MOST_CHANGES + 10; n += 1) {
+  for (let n = 1; n <= MAX_CHANGES + 10; n += 1) {
     const recorded = { position: n, time: n, revision: n, stream: 'lot-heap', actor: 'kim', commandId: `find-${n}` };
     book = lotBookFold.evolve(book, {
       ...recorded,
@@ -31,7 +31,7 @@ test('a count is compared as far back as the lot’s book goes, and refused if i
     });
   }
   const asOf = (time: number) => lotAsOf(book.lot as HeldLot, book, instantOf(time)).quantity;
-  expect(book.changes).toHaveLength(MOST_CHANGES);
+  expect(book.changes).toHaveLength(MAX_CHANGES);
   expect(asOf(10)).toEqual(kg(10));
   expect(() => asOf(9)).toThrow('changed too often');
 });
@@ -39,7 +39,7 @@ test('a count is compared as far back as the lot’s book goes, and refused if i
 test('a lot’s daily stock stays small, and counts days in the community’s time zone', () => {
   const fold = dailyStockFold('Pacific/Auckland');
   const recorded = { revision: 0, stream: 'lot-heap', actor: 'kim', commandId: 'entry' };
-  const [first, days] = [msOf('2030-06-01T11:00:00Z'), MOST_DAYS + 10];
+  const [first, days] = [msOf('2030-06-01T11:00:00Z'), MAX_DAYS + 10];
   const load = { ...on, quantity: kg(1), method: 'weighed', location: 'Yard', provenance: 'Quay' } as const;
   let stock = fold.evolve(fold.initial, {
     ...recorded,
@@ -59,7 +59,7 @@ test('a lot’s daily stock stays small, and counts days in the community’s ti
     });
   }
   const heldOn = (at: string) => whyNotInLotThen(stock, at, kg(days))?.details['quantity'];
-  expect(stock.days).toHaveLength(MOST_DAYS);
+  expect(stock.days).toHaveLength(MAX_DAYS);
   expect(['2030-07-01T11:59:00Z', '2030-07-01T12:00:00Z'].map(heldOn)).toEqual([kg(31), kg(32)]);
   expect(['2030-05-31T11:59:00Z', '0030-07-01T12:00:00Z'].map(heldOn)).toEqual([kg(0), kg(0)]);
 });

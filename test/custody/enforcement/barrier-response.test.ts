@@ -71,7 +71,7 @@ test('an account keeps only the attempts a clause can still count, with the same
   const protocols = closures.map((closes, i) => ({
     protocol: `p${i}`,
     title: '',
-    clauses: [{ ...closing, closes } as Clause],
+    clauses: [{ ...closing, closes }],
   }));
   fc.assert(
     fc.property(

@@ -39,8 +39,7 @@ async function settle(): Promise<void> {
       [...given(process, town.events()).owed.values()].map((one) => process.run(one)),
     );
     if (owed.length === 0) return;
-    for (const { command, body } of owed)
-      await town.does('system', COMMANDS[command as keyof typeof COMMANDS] as new () => object, body);
+    for (const { command, body } of owed) await town.does('system', COMMANDS[command as keyof typeof COMMANDS], body);
   }
 }
 

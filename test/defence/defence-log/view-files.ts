@@ -24,9 +24,9 @@ export function onDisk<T extends Tables>(
   const read = Object.assign(Object.create(log) as typeof log, { close: () => undefined });
   const directory = temporaryDirectory();
   const path = join(directory.path, `${view.name}.sqlite`);
-  const [built] = buildViews(read, catalogue, [{ view: view as View, path }]);
+  const [built] = buildViews(read, catalogue, [{ view: view, path }]);
   if (!built || 'error' in built) throw built?.error ?? new Error('nothing was built');
-  const reader = new ViewReader(path, view as View, log);
+  const reader = new ViewReader(path, view, log);
   return {
     tables: (asOf = built.position) => tablesAt(view, asOf, () => reader),
     remove() {

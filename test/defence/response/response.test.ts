@@ -1,6 +1,6 @@
 // The rules for ordering a hold, and for tasks that are overdue.
 import { describe, test } from '@jest/globals';
-import { FOUNDING_RULES, membership, MOST_CORRECTIONS, type CharterEvent, type Office, type Rules } from '#community';
+import { FOUNDING_RULES, membership, MAX_CORRECTIONS, type CharterEvent, type Office, type Rules } from '#community';
 import { incidentFold, type Site } from '#defence/incidents';
 import { orderHoldDecider } from '#defence/response/hold.decider.ts';
 import type { TaskEvent } from '#defence/response';
@@ -74,7 +74,7 @@ describe('with several tasks', () => {
 
 test('a task’s corrections count towards the limit, whatever happens to it in between', () => {
   const data = { incident, task: 'ice', title: 'Fetch ice', by: 'mara' };
-  const corrections = Array.from({ length: MOST_CORRECTIONS }, () => ({
+  const corrections = Array.from({ length: MAX_CORRECTIONS }, () => ({
     type: 'IncidentTaskCorrected' as const,
     data,
   }));

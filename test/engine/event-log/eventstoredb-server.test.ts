@@ -292,7 +292,7 @@ describe('what only some servers do', () => {
         });
         subscription.on('data', ({ event: read }) => {
           last = read!.position!;
-          seen.push(read!.position!.commit);
+          seen.push(read!.position.commit);
           if (seen.length === 201) void subscription.unsubscribe().then(done);
         });
         subscription.on('caughtUp', () => {
@@ -329,7 +329,7 @@ describe('what only some servers do', () => {
         const beyond = { commit: 1_000_000_000n, prepare: 1_000_000_000n };
         const subscription = client.subscribeToAll({ fromPosition: beyond });
         const seen: bigint[] = [];
-        subscription.on('data', ({ event: read }) => seen.push(read!.position!.commit));
+        subscription.on('data', ({ event: read }) => seen.push(read!.position.commit));
         await new Promise((resolve) => subscription.on('confirmation', resolve));
         const { position } = await client.appendToStream(fresh(), event());
         const second = client.subscribeToAll({ fromPosition: START });

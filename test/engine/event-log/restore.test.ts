@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs';
 import { openEventStoreDbLog, restoreToCluster } from '#engine/event-log/eventstoredb';
 import { toFollowedEvent } from '#engine/event-log/eventstoredb/wire.ts';
 import {
-  APPEND_LIMIT,
+  MAX_APPEND_BYTES,
   backupLog,
   CommandAlreadyAppended,
   LogDiverged,
@@ -73,7 +73,7 @@ test('void rows, touches and the largest append keep their chain, through SQLite
   await settled(log.append(request({ stream: 'heap', expected: 0, events: notes(2) })));
   const guards = [{ stream: 'heap', revision: 0, touchedAt: touch.lastPosition }];
   await log.append(request({ stream: 'heap', expected: 2, guards }));
-  await log.append(request({ events: [{ type: 'test.long.v1', data: { text: 'x'.repeat(APPEND_LIMIT - 400) } }] }));
+  await log.append(request({ events: [{ type: 'test.long.v1', data: { text: 'x'.repeat(MAX_APPEND_BYTES - 400) } }] }));
   await log.append(request({ events: notes(1_100) }));
   expect(log.readStream('heap').map((event) => event.void)).toEqual([false, true, true, false]);
 

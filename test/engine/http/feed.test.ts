@@ -154,7 +154,7 @@ describe('the export', () => {
       const response: request.Response = await request(toy.url).get(path);
       expect(response.headers['content-type']).toBe('application/jsonl; charset=utf-8');
       seen.push(...lines(response.text).map(({ position }) => position));
-      path = /<([^>]+)>; rel="next"/.exec((response.headers['link'] as string | undefined) ?? '')?.[1];
+      path = /<([^>]+)>; rel="next"/.exec(response.headers['link'] ?? '')?.[1];
       pages += 1;
     }
     const all = toy.log.readAll(0).filter(({ type }) => type === 'toy.note-pinned.v1');

@@ -97,7 +97,7 @@ describe('with the local issuer', () => {
     const unsigned = new UnsecuredJWT(claims).encode();
     expect(await ask(toy, `Bearer ${unsigned}`)).toMatchObject({ status: 401 });
     // The public key, known to everybody, taken for a shared secret.
-    const shared = new TextEncoder().encode(await exportSPKI(toy.issuer.publicKey as never));
+    const shared = new TextEncoder().encode(await exportSPKI(toy.issuer.publicKey));
     expect(await ask(toy, `Bearer ${await signed(claims, 'HS256', shared)}`)).toMatchObject({
       status: 401,
       why: 'algorithm',

@@ -212,7 +212,7 @@ export const votesView = view<BallotEvent>()({
     VoteCast: ({ data }, { vote }) => vote.open(`${data.poll} ${data.voter}`, { poll: data.poll, choice: data.choice }),
   },
 });
-export const views: readonly View[] = [votesView as unknown as View];
+export const views: readonly View[] = [votesView];
 
 export class TallyPoll {
   readonly poll!: string;

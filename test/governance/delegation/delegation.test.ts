@@ -35,13 +35,12 @@ import {
   type DelegatedVotes,
   type DelegationEvent,
   type DelegationScope,
-  type DelegateLoad,
   type ProposalEvent,
   type InterimTally,
 } from '#governance';
 import { SimulatedClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { readLogAsOf, type Page, type WholeLog } from '#runtime';
+import { readLogAsOf, type WholeLog } from '#runtime';
 import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { append, logOf } from '../../support/log-of.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
@@ -289,7 +288,7 @@ const freezes = (fixed: { topic?: string; cap?: number }): ProposalEvent =>
 const voteOn = (fixed: { topic?: string; cap?: number }): [string, Event][] =>
   [...inDeliberation, freezes(fixed), sealed(), opened].map((event) => [proposalStream(P), event]);
 
-const loadsIn = (whole: WholeLog) => (delegateLoadsInquiry.answer(whole, { proposal: P }) as Page<DelegateLoad>).rows;
+const loadsIn = (whole: WholeLog) => delegateLoadsInquiry.answer(whole, { proposal: P }).rows;
 
 describe('the count', () => {
   const PEOPLE = ['a', 'b', 'c', 'd', 'e', 'f'];

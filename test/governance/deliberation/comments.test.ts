@@ -77,7 +77,7 @@ describe('a comment', () => {
       folded(comment, {
         type: 'CommentMade',
         data: { ...said, comment: 'first', proposal: of, text: 'x' },
-      } as CommentEvent);
+      });
     given(commentDecider, { ...on(), answered: first(P) })
       .when('MakeComment', answer, asNoor)
       .then({ type: 'CommentMade', data: { ...said, text: 'sealed', replyTo: 'first' } });

@@ -6,7 +6,7 @@ import {
   FOUNDING_RULES,
   drawCandidates,
   membership,
-  MOST_CORRECTIONS,
+  MAX_CORRECTIONS,
   decideVoteOutcome,
   type DecisionRule,
 } from '#community';
@@ -219,7 +219,7 @@ describe('a dispute', () => {
     const upheld = folded(disputes, opened(NOOR, D, 'annul'), drawn(), ruled('upheld', [2, 0], 'annul'));
     given(annulmentDecider, [...enacted], { disputes: upheld })
       .when('AnnulVote', { proposal: P, dispute: D })
-      .then({ ...annulled, data: { ...annulled.data, enacted: true } } as ProposalEvent);
+      .then({ ...annulled, data: { ...annulled.data, enacted: true } });
     given(protocolStatusView, [...enacted]).thenRow('proposal', P, { state: 'enacted', contestableUntil: until });
   });
 
@@ -286,7 +286,7 @@ describe('a dispute', () => {
     correct([opened(), joined], { id: OTHER }).thenRefused('NotTheDisputant');
     correct([opened()], { id: OTHER }).thenRefused('NoSuchDispute');
     correct([opened(), drawn(), opinion('a', 'upheld')]).thenRefused('HeardAlready');
-    correct([opened(), ...Array.from({ length: MOST_CORRECTIONS }, () => corrected())]).then(corrected());
+    correct([opened(), ...Array.from({ length: MAX_CORRECTIONS }, () => corrected())]).then(corrected());
     // What was found before somebody joined still counts.
     correct([opened(), drawn(), opinion('a', 'upheld'), joined]).thenRefused('HeardAlready');
     correct([opened(), lapsed('NoRuling')]).thenRefused('DisputeSettled');
@@ -473,7 +473,7 @@ describe('a complaint that names people', () => {
       );
     correct('m').then(corrected);
     correct('s').thenRefused('NoAnswerToCorrect');
-    const many = Array.from({ length: MOST_CORRECTIONS }, () => corrected);
+    const many = Array.from({ length: MAX_CORRECTIONS }, () => corrected);
     correct('m', ...many.slice(1)).then(corrected);
     correct('m', ...many).thenRefused('TooManyCorrections');
     correct('m', opinion('a', 'upheld')).thenRefused('HeardAlready');
@@ -733,7 +733,7 @@ describe('the ruling', () => {
     lapse([...before, again, joins(ZARA, further)], after(further, { hours: 13 })).then({
       ...again,
       data: { ...again.data, until: after(further, { days: 5, hours: 13 }) },
-    } as DisputeEvent);
+    });
   });
 });
 

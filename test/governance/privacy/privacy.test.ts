@@ -200,7 +200,7 @@ describe('a secret ballot', () => {
       .thenRefused('InvalidChoice');
     given(ballotDecider, cast(ILMARI, 'secret.3'), context)
       .when('WithdrawBallot', { proposal: P }, { actor: ILMARI, now: NOON })
-      .then({ ...withdrawn(ILMARI, 'yes'), data: { ...withdrawn(ILMARI, 'yes').data, choice: 'secret.3' } } as never);
+      .then({ ...withdrawn(ILMARI, 'yes'), data: { ...withdrawn(ILMARI, 'yes').data, choice: 'secret.3' } });
   });
 
   test('can be read only with the service’s key in its own vote; all have the same length, and no two are alike', () => {

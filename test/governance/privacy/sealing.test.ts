@@ -410,8 +410,10 @@ describe('a trustee’s key', () => {
   test('is released by its owner after the close, until enough keys are in', () => {
     const waiting = { ...deliberated, proposal: folded(proposalFold, ...underSeal, began) };
     const release = ['ReleaseTrusteeKey', { proposal: P, privateKey: keyOf(0) }, { actor: ILMARI }] as const;
-    const released = (complete: boolean): TrusteeEvent =>
-      ({ type: 'TrusteeKeyReleased', data: { ...brought().data, privateKey: keyOf(0), complete } }) as TrusteeEvent;
+    const released = (complete: boolean): TrusteeEvent => ({
+      type: 'TrusteeKeyReleased',
+      data: { ...brought().data, privateKey: keyOf(0), complete },
+    });
     given(trusteeKeyDecider, brought(), waiting)
       .when(...release)
       .then(released(false));
@@ -473,7 +475,7 @@ describe('a trustee’s key', () => {
       .then({
         type: 'TrusteeKeyReleased',
         data: { ...brought().data, privateKey: keyOf(0), complete: false },
-      } as TrusteeEvent);
+      });
     const { decision } = given(votingDecider, [...underSeal, began, again], unopened).when(
       'CertifyProposal',
       { proposal: P },
@@ -516,9 +518,9 @@ test('a released private key is shown to nobody, since enough keys would reveal 
     .when('UnsealBallots', { proposal: P })
     .then({ ...opening, data: { ...opening.data, complete: false } });
   // So it was on record before.
-  expect(
-    catalogue.visibleDataOf({ ...opening, data: { ...opening.data, serviceKey: privateKey } } as UnsealingEvent),
-  ).toEqual(opening.data);
+  expect(catalogue.visibleDataOf({ ...opening, data: { ...opening.data, serviceKey: privateKey } })).toEqual(
+    opening.data,
+  );
 });
 
 describe('a vote on overriding a veto', () => {
@@ -582,7 +584,7 @@ describe('the opening', () => {
     await happens(
       proposalStream(P),
       ...inDeliberation,
-      { ...frozen(), data: { ...frozen().data, privacy: 'sealed', sealing } } as ProposalEvent,
+      { ...frozen(), data: { ...frozen().data, privacy: 'sealed', sealing } },
       sealed(),
       opened,
     );
@@ -672,7 +674,7 @@ describe('the opening', () => {
       proposalStream(P),
       votingClosed(polled),
       { type: 'UnsealingBegan', data: { proposal: P, round: 1 } },
-      { ...certificate, data: { ...certificate.data, pollsClosedAt: polled } } as ProposalEvent,
+      { ...certificate, data: { ...certificate.data, pollsClosedAt: polled } },
     );
     expect(await recounted(honest.filter(({ voter }) => voter !== NOOR))).toMatchObject({
       agrees: false,
@@ -700,7 +702,7 @@ describe('the opening', () => {
       proposalStream(P),
       drafted(ILMARI, 1, { ...text, measure: ranked }),
       ...inDeliberation.slice(1),
-      { ...frozen(), data: { ...frozen().data, privacy: 'sealed', sealing: wide } } as ProposalEvent,
+      { ...frozen(), data: { ...frozen().data, privacy: 'sealed', sealing: wide } },
       sealed(),
       opened,
     );
@@ -711,7 +713,7 @@ describe('the opening', () => {
     await append(log, `unsealing-${P}`, {
       type: 'BallotsUnsealed',
       data: { proposal: P, round: 1, ballots, through: polled, complete: true },
-    } as UnsealingEvent);
+    });
     // Nobody makes a ballot of an abstention by saying so.
     expect(
       await ballotCountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P }),

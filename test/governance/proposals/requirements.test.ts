@@ -136,8 +136,8 @@ describe('a requirement', () => {
   });
 
   test('is part of the text, and is stored in a fixed order', () => {
-    expect(toProposedText({ ...requiring(B, A) } as never)).toEqual({ ...text, requires: [A, B] });
-    expect(toProposedText({ ...requiring() } as never)).toEqual(text);
+    expect(toProposedText({ ...requiring(B, A) })).toEqual({ ...text, requires: [A, B] });
+    expect(toProposedText({ ...requiring() })).toEqual(text);
   });
 });
 

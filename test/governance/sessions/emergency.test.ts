@@ -626,7 +626,7 @@ describe('an emergency whose vote is annulled', () => {
     };
     given(undoEmergencyProcess, [ends]).thenRuns(P, { command: 'UndoDecision', body: { proposal: P } });
     given(undoEmergencyProcess, [
-      { type: 'ProposalAnnulled', data: { proposal: P, dispute: 'd', reason: 'Irregularity' } } as ProposalEvent,
+      { type: 'ProposalAnnulled', data: { proposal: P, dispute: 'd', reason: 'Irregularity' } },
     ]).thenOwed();
     given(undoEmergencyProcess, [ends], annulled(P)).thenOwed();
   });

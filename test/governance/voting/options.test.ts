@@ -95,7 +95,7 @@ const byMember = { charter: living, membership: member, unregistered: [], uncata
 
 describe('a proposal with options', () => {
   const draft = (text: ProposedText<ChooseOne>, charter = living) =>
-    given(deliberationDecider, { ...byMember, charter }).when('DraftProposal', text as never, { actor: ILMARI });
+    given(deliberationDecider, { ...byMember, charter }).when('DraftProposal', text, { actor: ILMARI });
 
   test('is drafted with what each of them does', () => {
     expect(draft(yard).state).toMatchObject({ status: 'draft', text: yard });
@@ -135,7 +135,7 @@ describe('a proposal with options', () => {
       }));
       return given(deliberationDecider, { ...byMember, concerned: { persons, parties: {} } }).when(
         'DraftProposal',
-        choose('approval', ...options) as never,
+        choose('approval', ...options),
         { actor: ILMARI },
       );
     };
@@ -484,7 +484,7 @@ describe('a recount', () => {
       ...ofProposal(inVoting),
       ...ofBallots(fourBallots),
       ...ofProposal([pollsClosed, votingClosed(20)]),
-      [proposalStream(P), { ...stated, data: { ...stated.data, pollsClosedAt: 20 } } as Event],
+      [proposalStream(P), { ...stated, data: { ...stated.data, pollsClosedAt: 20 } }],
     );
     return recountInquiry.answer(readLogAsOf(whole, catalogue, whole.head().position), {
       proposal: P,

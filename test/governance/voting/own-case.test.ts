@@ -301,7 +301,7 @@ test('a guardian cannot suspend a clause about a party they act for, but a claus
     { kind: 'two-person', id: 'pairs', materials: ['moss'], second: 'keeper' },
   ];
   const protocol = enacted(P, 2);
-  const { does } = await village([CHARTER_STREAM, { ...protocol, data: { ...protocol.data, clauses } } as Event]);
+  const { does } = await village([CHARTER_STREAM, { ...protocol, data: { ...protocol.data, clauses } }]);
   const suspends = async (actor: string) => {
     const all: string[] = [];
     for (const { id } of clauses)

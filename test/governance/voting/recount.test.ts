@@ -2,14 +2,7 @@
 import { afterEach, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { decideVoteOutcome, type MembershipEvent } from '#community';
-import {
-  ballotStream,
-  proposalStream,
-  recountInquiry,
-  type BallotEvent,
-  type Choice,
-  type ProposalEvent,
-} from '#governance';
+import { ballotStream, proposalStream, recountInquiry, type BallotEvent, type Choice } from '#governance';
 import { derivedId, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';
@@ -82,7 +75,7 @@ async function certify(pollsClosedAt: number, counts: Record<Choice, number>, ro
   await happens(proposalStream(P), votingClosed(pollsClosedAt), {
     ...certificate,
     data: { ...certificate.data, pollsClosedAt },
-  } as ProposalEvent);
+  });
 }
 
 const recounted = (under = {}) =>

@@ -1,6 +1,6 @@
 // What a verifier makes of stored files, and of files that somebody has tampered with.
 import { describe, expect, test } from '@jest/globals';
-import { readSignedBlock, verifyCaseFile, LARGEST_FILE, signCaseFile, type Block } from '#history/case-files';
+import { readSignedBlock, verifyCaseFile, MAX_FILE_BYTES, signCaseFile, type Block } from '#history/case-files';
 import { leafHash, Rejection } from '#kernel';
 import { buildCaseFileReport } from '#history/case-files/pages';
 import {
@@ -102,7 +102,7 @@ describe('a file is refused, with the reason', () => {
     expect(['', '<!doctype html><p>Minutes', '\0'.repeat(1000)].map((text) => verdictOn(text))).toEqual(
       Array(3).fill('NotACaseFile'),
     );
-    expect(verdictOn(Buffer.alloc(LARGEST_FILE + 1))).toBe('CaseFileTooLarge');
+    expect(verdictOn(Buffer.alloc(MAX_FILE_BYTES + 1))).toBe('CaseFileTooLarge');
   });
 });
 

@@ -9,7 +9,7 @@ import {
   caseStatementDecider,
   withdrawCaseDecider,
 } from '#history/cases/case.decider.ts';
-import { membership, MOST_CORRECTIONS } from '#community';
+import { membership, MAX_CORRECTIONS } from '#community';
 import type { Bench, Finding } from '#governance';
 import { after, derivedId } from '#kernel';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
@@ -122,7 +122,7 @@ describe('correcting a statement', () => {
   });
 
   test('has a limit', () => {
-    const many = Array.from({ length: MOST_CORRECTIONS }, (_, n) => corrected(`Short by ${n} kg`));
+    const many = Array.from({ length: MAX_CORRECTIONS }, (_, n) => corrected(`Short by ${n} kg`));
     corrects({}, ...many.slice(1)).then(corrected('Too wet'));
     corrects({}, ...many).thenRefused('TooManyCorrections');
   });

@@ -1,7 +1,7 @@
 // Receivers of alerts on loopback: phones that decrypt what they get, and webhooks that verify it.
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type IncomingHttpHeaders } from 'node:http';
+import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import { Agent } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
@@ -31,13 +31,14 @@ export type Receivers = Awaited<ReturnType<typeof openReceivers>>;
 export async function openReceivers() {
   const received: Received[] = [];
   const manners = new Map<string, Manner>();
-  const server = createServer(async (request, response) => {
+  async function receive(request: IncomingMessage, response: ServerResponse) {
     const path = (request.url ?? '').slice(1);
     const manner = manners.get(path) ?? 201;
     received.push({ path, headers: request.headers, body: await buffer(request) });
     if (manner === 'vanishes') request.socket.destroy();
     else response.writeHead(await manner, { location: '/elsewhere' }).end();
-  }).listen(0, '127.0.0.1');
+  }
+  const server = createServer((request, response) => void receive(request, response)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const at = (name: string) => received.filter(({ path }) => path === name);

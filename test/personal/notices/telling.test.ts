@@ -499,7 +499,7 @@ describe('when nobody has an address', () => {
         execute: ({ command }: { readonly command: object }) =>
           Promise.resolve(put.push(command)).then(() => ({ position: 1 })),
       } as never,
-      views: views as never,
+      views: views,
       log: { head: () => ({ position: 0 }) },
       secrets: {} as never,
       mail: { kind: 'file' } as never,

@@ -25,7 +25,7 @@ export interface TestServerOptions {
 }
 
 /** RESOURCE_EXHAUSTED beyond this, as the real server. */
-const LARGEST_MESSAGE = 16 * 1024 * 1024;
+const MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
 export class TestServer implements Host {
   readonly store: Store;
@@ -90,7 +90,7 @@ export class TestServer implements Host {
   /** Answers again, on the same port. */
   async comeBack(): Promise<void> {
     const { tls } = this.options;
-    const grpc = new GrpcServer({ 'grpc.max_receive_message_length': LARGEST_MESSAGE });
+    const grpc = new GrpcServer({ 'grpc.max_receive_message_length': MAX_MESSAGE_BYTES });
     for (const [definition, implementation] of servicesOf(this)) grpc.addService(definition, implementation);
     const secured = tls
       ? ServerCredentials.createSsl(null, [

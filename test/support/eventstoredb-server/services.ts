@@ -134,7 +134,7 @@ function remove(host: Host, hard: boolean) {
     const answered = hard ? new streams.TombstoneResp() : new streams.DeleteResp();
     const position = hard ? new streams.TombstoneResp.Position() : new streams.DeleteResp.Position();
     position.setCommitPosition(String(outcome.position)).setPreparePosition(String(outcome.position));
-    answer(null, answered.setPosition(position as never));
+    answer(null, answered.setPosition(position));
   };
 }
 
@@ -202,10 +202,7 @@ export function servicesOf(host: Host): [ServiceDefinition, UntypedServiceImplem
         tombstone: remove(host, true),
       },
     ],
-    [
-      featuresService.ServerFeaturesService as unknown as ServiceDefinition,
-      { getSupportedMethods: unary(host, () => supportedMethods(host)) },
-    ],
-    [gossipService.GossipService as unknown as ServiceDefinition, { read: gossipOf(host) }],
+    [featuresService.ServerFeaturesService, { getSupportedMethods: unary(host, () => supportedMethods(host)) }],
+    [gossipService.GossipService, { read: gossipOf(host) }],
   ];
 }

@@ -7,7 +7,7 @@ import streams from '@eventstore/db-client/generated/streams_pb.js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
 import { TOMBSTONE, type Expected, type Proposed, type StoreRecord } from './store.ts';
 
-const LARGEST_LONG = '9223372036854775807';
+const MAX_LONG = '9223372036854775807';
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 
 /** A call's end with an error, as gRPC tells it. */
@@ -108,7 +108,7 @@ function serializeEvent(record: StoreRecord): Buffer {
   event.setStreamIdentifier(
     new shared.StreamIdentifier().setStreamName(Uint8Array.from(Buffer.from(record.stream, 'utf8'))),
   );
-  event.setStreamRevision(record.revision === TOMBSTONE ? LARGEST_LONG : String(record.revision));
+  event.setStreamRevision(record.revision === TOMBSTONE ? MAX_LONG : String(record.revision));
   event.setPreparePosition(String(record.position));
   event.setCommitPosition(String(record.position));
   event.setData(Uint8Array.from(record.data));

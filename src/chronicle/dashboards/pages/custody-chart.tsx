@@ -9,8 +9,8 @@ import { withMinus } from './wording.ts';
 
 const MEASURES = ['takenIn', 'wentOut'] as const;
 /** Each start needs a line of text above the columns. */
-const MOST_STARTS = 2;
-const LONGEST_TITLE = 40;
+const MAX_STARTS = 2;
+const MAX_TITLE_LENGTH = 40;
 /** The part of a step that its column fills. */
 const COLUMN = 0.68;
 /** Even the smallest amount must be visible. */
@@ -37,7 +37,7 @@ function listStarts({ dashboard }: ChartProps) {
   const refusing = starts.filter(({ refusals }) => refusals > 0).toSorted((a, b) => b.refusals - a.refusals);
   // A label runs towards the middle, so the outermost comes first and passes above the others' lines.
   return (refusing.length > 0 ? refusing : starts)
-    .slice(0, MOST_STARTS)
+    .slice(0, MAX_STARTS)
     .toSorted((a, b) => Math.abs(b.x - 0.5) - Math.abs(a.x - 0.5));
 }
 
@@ -51,7 +51,10 @@ function Starts(props: ChartProps) {
       <svg class="enacted" height={`${starts.length * 1.4}em`}>
         {starts.map(({ title, start, x }, row) => (
           <text x={percent(x)} y={`${row * 1.4 + 1}em`} dx={x > 0.5 ? -7 : 7} class={x > 0.5 ? 'before' : undefined}>
-            {words.dashboards.custody.start({ title: shortenToExcerpt(title, LONGEST_TITLE), day: formatDay(start) })}
+            {words.dashboards.custody.start({
+              title: shortenToExcerpt(title, MAX_TITLE_LENGTH),
+              day: formatDay(start),
+            })}
           </text>
         ))}
       </svg>

@@ -5,7 +5,7 @@ import { defined, type Period, type Unit } from '#kernel';
 type Filters = Readonly<Record<string, string | undefined>>;
 
 const listOf = (path: string, { from, to }: Period, filters: Filters = {}): string =>
-  `${path}?${new URLSearchParams({ ...defined(filters), from, to } as Record<string, string>).toString()}`;
+  `${path}?${new URLSearchParams({ ...defined(filters), from, to }).toString()}`;
 
 export const entryLinks = {
   movements: (

@@ -21,9 +21,9 @@ import { loadDashboard } from '../../dashboards/pages/load.ts';
 
 export const RECENT_DAYS = 30;
 /** No card has room for more rows. */
-export const MOST_ROWS = 10;
+export const MAX_ROWS = 10;
 const LAST_DECIDED = 3;
-const MOST_INCIDENTS = 500;
+const MAX_INCIDENTS = 500;
 
 interface OpenSabotage {
   /** Undefined if it happened anywhere else. */
@@ -61,7 +61,7 @@ async function findOpenSabotage(visit: Visit, viewer: Viewer): Promise<OpenSabot
     await visit.read(incidentsView),
     viewer,
     { state: 'open' },
-    { limit: MOST_INCIDENTS },
+    { limit: MAX_INCIDENTS },
   );
   const [newest, ...others] = rows.filter(({ kinds }) => kinds.includes('sabotage'));
   if (!newest) return undefined;
@@ -114,7 +114,7 @@ export async function loadWall(visit: Visit, lookups: Lookups): Promise<WallShow
     // Only members may know how a vote stands, or how many have voted.
     votes: everything ? votes : votes.map(({ proposal, title, closesAt }) => ({ proposal, title, closesAt })),
     decided: decidedSince(nameless, governance, undefined, LAST_DECIDED, viewer).filter(({ vote }) => vote),
-    deadlines: listUpcomingDeadlines({ underWay: waiting, endings, materials: (code) => code }, visit.now, MOST_ROWS),
+    deadlines: listUpcomingDeadlines({ underWay: waiting, endings, materials: (code) => code }, visit.now, MAX_ROWS),
     inForce: listInForce(await loadDashboard(visit, { from: addDays(year.today, 1 - RECENT_DAYS), to: year.today })),
     stocks: listStocks(year),
   };

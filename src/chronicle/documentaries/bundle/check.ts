@@ -24,7 +24,7 @@ export interface CheckedBundle {
 }
 
 /** The size limit, in bytes, for the three proof files, which are read into memory. */
-const LARGEST_PROOF = 64 * 1024 * 1024;
+const MAX_PROOF_BYTES = 64 * 1024 * 1024;
 /**
  * The shape of the signature file: two lines of signed text, a blank line and one signature. A second signature is
  * refused, because anybody could append one.
@@ -38,7 +38,7 @@ async function readProofFile({ path, content }: BundledFile): Promise<Buffer> {
   let size = 0;
   for await (const piece of content()) {
     size += piece.length;
-    if (size > LARGEST_PROOF) throw new NotProven('malformed', `${path} is too large`);
+    if (size > MAX_PROOF_BYTES) throw new NotProven('malformed', `${path} is too large`);
     pieces.push(piece);
   }
   return Buffer.concat(pieces);

@@ -12,8 +12,8 @@ const LOCAL = { mark: 0x04034b50, length: 30 };
 const CENTRAL = { mark: 0x02014b50, length: 46 };
 const END = { mark: 0x06054b50, length: 22 };
 /** The maximum size of the data descriptor that may follow an entry. A gap this small cannot hide another entry. */
-const LONGEST_DESCRIPTOR = 24;
-const LONGEST_DIRECTORY = 16 * 1024 * 1024;
+const MAX_DESCRIPTOR_BYTES = 24;
+const MAX_DIRECTORY_BYTES = 16 * 1024 * 1024;
 const [STORED, DEFLATED] = [0, 8];
 /** An extra field that gives an entry a second name, which some programs prefer. */
 const UNICODE_PATH = 0x7075;
@@ -106,7 +106,7 @@ export async function filesInZip(zip: string): Promise<BundledFile[]> {
     const last = (await file.stat()).size - END.length;
     const end = await readBytesAt(file, last, END.length);
     const [length, directory] = [end.readUInt32LE(12), end.readUInt32LE(16)];
-    assertWellFormed(end.readUInt32LE(0) === END.mark && length <= LONGEST_DIRECTORY && directory + length === last);
+    assertWellFormed(end.readUInt32LE(0) === END.mark && length <= MAX_DIRECTORY_BYTES && directory + length === last);
     const entries = [...readDirectoryEntries(await readBytesAt(file, directory, length))].toSorted(
       (a, b) => a.offset - b.offset,
     );
@@ -115,7 +115,7 @@ export async function filesInZip(zip: string): Promise<BundledFile[]> {
     for (const [index, entry] of entries.entries()) {
       const start = await findDataOffset(file, entry);
       const gap = (entries[index + 1]?.offset ?? directory) - start - entry.packedSize;
-      assertWellFormed(gap >= 0 && gap <= LONGEST_DESCRIPTOR);
+      assertWellFormed(gap >= 0 && gap <= MAX_DESCRIPTOR_BYTES);
       const isFolder = entry.path.endsWith('/') && entry.packedSize <= 2;
       if (!isFolder) files.push({ path: entry.path, content: () => streamEntry(zip, entry, start) });
     }

@@ -2,13 +2,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
-import {
-  documentariesView,
-  documentaryById,
-  documentaryRejections,
-  MOST_MEDIA,
-  type DocumentaryRow,
-} from '../index.ts';
+import { documentariesView, documentaryById, documentaryRejections, MAX_MEDIA, type DocumentaryRow } from '../index.ts';
 import { readAssetBytes, LogReader, PublicUrl, Views } from '#http';
 import { mediaExtensionOf, type AvailableMedium } from '../../media/index.ts';
 import { MediaLibrary } from '../../media/library.service.ts';
@@ -136,7 +130,7 @@ export class Documentaries {
   private listMediaFiles(chapters: readonly Resolved<PublishedStory>[]): BundledFile[] {
     const byPath = new Map(chapters.flatMap(availableMediaOf).map((one) => [mediumFilePath(one), one]));
     const bytes = [...byPath.values()].reduce((sum, { size }) => sum + size, 0);
-    if (bytes > MOST_MEDIA) throw documentaryRejections.DocumentaryTooLarge();
+    if (bytes > MAX_MEDIA) throw documentaryRejections.DocumentaryTooLarge();
     const { library } = this;
     return [...byPath].map(([path, { medium }]) => ({
       path,

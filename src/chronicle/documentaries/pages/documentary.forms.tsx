@@ -10,7 +10,7 @@ import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** How many of the latest stories can be chosen. */
-const MOST_OFFERED = 200;
+const MAX_OFFERED = 200;
 const PLACE = 'place';
 
 const dayField: FieldKind = {
@@ -53,7 +53,7 @@ const orderedStoriesField: FieldKind = {
 /** The stories to offer: the chosen ones in chapter order, then the others, oldest first. */
 async function listStoryOptions(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
   const tables = await visit.read(storiesView);
-  const others = listPublishedStories(tables, { limit: MOST_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
+  const others = listPublishedStories(tables, { limit: MAX_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
   const stories = [...chosen.flatMap((id) => findPublishedStory(tables, id) ?? []), ...others.toReversed()];
   return stories.map(({ key, title }) => ({ id: key, name: title }));
 }

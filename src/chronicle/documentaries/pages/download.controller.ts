@@ -11,13 +11,13 @@ import { Downloads } from './downloads.ts';
 
 /** The limit per IP address. It is generous because a whole school may share one address. */
 const DOWNLOADS_AN_HOUR = 120;
-const LONGEST_NAME = 60;
+const MAX_NAME_LENGTH = 60;
 
 function toZipFileName(title: string): string {
   const words = title
     .normalize('NFKD')
     .replaceAll(/\p{M}/gu, '')
-    .slice(0, LONGEST_NAME)
+    .slice(0, MAX_NAME_LENGTH)
     .match(/[a-z0-9]+/gi);
   return `${words?.join('-').toLowerCase() ?? 'documentary'}.zip`;
 }

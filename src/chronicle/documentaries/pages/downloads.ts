@@ -3,8 +3,8 @@ import type { ServerResponse } from 'node:http';
 import { documentaryRejections } from '../index.ts';
 
 /** The number of simultaneous downloads is capped because each one keeps its pages in memory until it ends. */
-const MOST_CONCURRENT = 16;
-const MOST_PER_ADDRESS = 4;
+const MAX_CONCURRENT = 16;
+const MAX_PER_ADDRESS = 4;
 /** A download that transfers nothing for this long is aborted, which frees its slot. */
 const STALL_TIMEOUT_MS = 60_000;
 
@@ -19,7 +19,7 @@ export class Downloads {
    */
   async prepareInSlot<R>(address: string, response: ServerResponse, prepare: () => Promise<R>): Promise<R | undefined> {
     const { addresses } = this;
-    if (addresses.length >= MOST_CONCURRENT || addresses.filter((one) => one === address).length >= MOST_PER_ADDRESS)
+    if (addresses.length >= MAX_CONCURRENT || addresses.filter((one) => one === address).length >= MAX_PER_ADDRESS)
       throw documentaryRejections.TooManyDownloads({ retryAfter: 60 });
     if (response.destroyed) return undefined;
     addresses.push(address);

@@ -24,7 +24,7 @@ interface Props {
 
 type TotalsProps = Pick<Props, 'visit' | 'isOnline'> & { readonly figures: ReportFigures; readonly totals: Totals };
 
-const MOST_UNFOLDED_VOTES = 8;
+const MAX_UNFOLDED_VOTES = 8;
 
 const formatMonth = ({ say }: Visit, at: Instant): string =>
   new Date(at).toLocaleDateString(LOCALES[say.language], { month: 'long', year: 'numeric', timeZone: say.timeZone });
@@ -134,7 +134,7 @@ export function ReportPage({ visit, report, link, isOnline = false }: Props) {
         {!report.votes && <p>{visit.words.decisions.arePrivate}</p>}
         {report.votes?.length === 0 && <p class="soft">{words.noVotes}</p>}
         {[...Map.groupBy(votes, ({ at }) => formatMonth(visit, at))].map(([month, ofMonth]) => (
-          <details open={!isOnline || votes.length <= MOST_UNFOLDED_VOTES}>
+          <details open={!isOnline || votes.length <= MAX_UNFOLDED_VOTES}>
             <summary>{words.month({ month, count: ofMonth.length })}</summary>
             <ul class="news">
               {ofMonth.map(({ proposal, at, title, result, fate }) => (

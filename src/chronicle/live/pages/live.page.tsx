@@ -13,7 +13,7 @@ import type { Visit } from '#web/visit.ts';
 import { liveWriterPath, livePath } from './paths.ts';
 
 const STONES_IN_ROW = 22;
-const MOST_STONES = 10 * STONES_IN_ROW;
+const MAX_STONES = 10 * STONES_IN_ROW;
 const STONE = { width: 46, height: 28, joint: 4 };
 
 /** Draws a wall with one stone for each refusal, from the bottom up. */
@@ -37,7 +37,7 @@ function LiveFiguresPanel({ visit, figures }: { readonly visit: Visit; readonly 
   const { say } = visit;
   const words = visit.words.live.figures;
   const { from, refusals, deniedOffers, takenIn, helpers } = figures;
-  const stones = Math.min(refusals + deniedOffers, MOST_STONES);
+  const stones = Math.min(refusals + deniedOffers, MAX_STONES);
   if (stones === 0 && helpers === 0 && !isPositive(takenIn)) return null;
   return (
     <div class="live-figures">

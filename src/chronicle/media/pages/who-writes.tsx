@@ -2,11 +2,11 @@
 import { mayWrite, listWriters } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 export function WhoMayPublishNote({ visit }: { readonly visit: Visit }) {
   if (!visit.viewer.member || visit.isPast || mayWrite(visit)) return null;
-  const writers = listWriters(visit.people).slice(0, MOST_NAMED);
+  const writers = listWriters(visit.people).slice(0, MAX_NAMED);
   const names = writers.map((person) => visit.name(person));
   return <p class="soft">{visit.words.media.whoWrites({ names: visit.say.list(names, 'disjunction') })}</p>;
 }

@@ -10,7 +10,7 @@ import { HistoryChangedWarning, hostOf, findRecentHistoryConflict, NeighbourStat
 import { Headline } from '#web/kit/headline.tsx';
 
 /** Any older ones are folded away. */
-const MOST_HEADLINES = 10;
+const MAX_HEADLINES = 10;
 
 interface Props {
   readonly visit: Visit;
@@ -72,11 +72,11 @@ function NeighbourHeadlinesSection({ visit, neighbours, kind, pathOf, action }: 
   );
   return (
     <Section title={title}>
-      {renderList(all.slice(0, MOST_HEADLINES))}
-      {all.length > MOST_HEADLINES && (
+      {renderList(all.slice(0, MAX_HEADLINES))}
+      {all.length > MAX_HEADLINES && (
         <details>
           <summary>{older}</summary>
-          {renderList(all.slice(MOST_HEADLINES))}
+          {renderList(all.slice(MAX_HEADLINES))}
         </details>
       )}
     </Section>

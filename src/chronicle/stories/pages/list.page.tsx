@@ -13,7 +13,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 
 export const FEED_PATH = '/stories.atom';
-const MOST_ON_TODAY = 3;
+const MAX_ON_TODAY = 3;
 
 export type StoryWithSummary = PublishedStory & { readonly summary?: string };
 
@@ -35,7 +35,7 @@ function StoryList({ visit, stories }: { readonly visit: Visit; readonly stories
 }
 
 export async function renderLatestStoriesSection(visit: Visit): Promise<VNode | null> {
-  const { rows } = listPublishedStories(await visit.read(storiesView), { limit: MOST_ON_TODAY });
+  const { rows } = listPublishedStories(await visit.read(storiesView), { limit: MAX_ON_TODAY });
   const { title, list } = visit.words.stories;
   return rows.length === 0 ? null : (
     <Section title={title}>

@@ -203,7 +203,7 @@ export const multipleChoiceInput = <V extends string>(
   },
 });
 
-const MOST_TOPICS = 100;
+const MAX_TOPICS = 100;
 
 export const topicsInput: Input<string[]> = {
   show: ({ value = [], ...field }) => (
@@ -212,7 +212,7 @@ export const topicsInput: Input<string[]> = {
   read(typed, _language, present = []) {
     const names = (typed() ?? '').split(/[,;]/).flatMap((name) => name.trim() || []);
     const codes = [...new Set(names.map((name) => (present.includes(name) ? name : slugify(name))))];
-    if (codes.length > MOST_TOPICS) return new InputError('maxLength');
+    if (codes.length > MAX_TOPICS) return new InputError('maxLength');
     return codes.includes('') ? new InputError('topics') : codes;
   },
 };

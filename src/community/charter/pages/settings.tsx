@@ -6,8 +6,8 @@ import {
   findPrivacyRuleFault,
   findRulesFault,
   minimumHoldersOf,
-  MOST_REQUIRED_TRUSTEES,
-  MOST_SPONSORS,
+  MAX_REQUIRED_TRUSTEES,
+  MAX_SPONSORS,
   OFFICES,
   PRIVACIES,
   VETO_GROUNDS,
@@ -38,7 +38,7 @@ const integersUpTo = (most: number): number[] => Array.from({ length: most + 1 }
  * so that the form can show an error next to the right field.
  */
 export const SETTINGS = {
-  sponsors: input.wholeNumberInput(1, MOST_SPONSORS),
+  sponsors: input.wholeNumberInput(1, MAX_SPONSORS),
   reading: waitingPeriodInput,
   voting: input.periodInput(SECOND, QUARTER),
   'decision.ordinary.quorum': input.fractionInput,
@@ -56,7 +56,7 @@ export const SETTINGS = {
   'privacy.persons': input.singleChoiceInput(PRIVACIES, privacyName),
   'privacy.allowed': input.multipleChoiceInput(PRIVACIES, privacyName, 0),
   'privacy.trustees': input.singleChoiceInput(
-    integersUpTo(MOST_REQUIRED_TRUSTEES).filter((n) => n !== 1),
+    integersUpTo(MAX_REQUIRED_TRUSTEES).filter((n) => n !== 1),
     formatNumberOrNone,
   ),
   'privacy.release': input.periodInput(HOUR, QUARTER),

@@ -14,7 +14,7 @@ import { PersonSearchForm, MembersPager, MemberLink } from './members.lists.tsx'
 import type { Members } from './members.ts';
 
 /** A list this short needs no search box. */
-const MOST_WITHOUT_SEARCH = 10;
+const MAX_WITHOUT_SEARCH = 10;
 
 /** Replaces the members page for readers who may not see members' names. */
 export function MembersOnlyNotice({ visit }: { readonly visit: Visit }) {
@@ -131,7 +131,7 @@ export function MembersPage({ visit, shown }: Props) {
       {isFirstPage && <Applicants visit={visit} shown={shown} />}
       <div class={isFirstPage ? 'two' : undefined}>
         <Section title={members.everybody}>
-          {shown.total > MOST_WITHOUT_SEARCH && <PersonSearchForm visit={visit} />}
+          {shown.total > MAX_WITHOUT_SEARCH && <PersonSearchForm visit={visit} />}
           <MemberLinkList visit={visit} people={shown.members.rows} />
           <MembersPager visit={visit} page={shown.members} />
           {isFirstPage && suspended.length > 0 && (

@@ -8,7 +8,7 @@ import type { Visit } from '#web/visit.ts';
 
 const NAMES_PER_PAGE = 32;
 /** The most applicants, or suspended members, that are listed. */
-const MOST_BY_STATUS = 200;
+const MAX_BY_STATUS = 200;
 
 interface Holder {
   readonly person: string;
@@ -37,7 +37,7 @@ function loadPeoplePage(visit: Visit, keep: (person: string) => boolean): Promis
 export async function loadMembersOverview(visit: Visit): Promise<Members> {
   const { people: tables, viewer, open } = visit;
   const listByStatus = (status: string, more = {}) =>
-    listMembers(tables, viewer, open, { status, limit: MOST_BY_STATUS, ...more });
+    listMembers(tables, viewer, open, { status, limit: MAX_BY_STATUS, ...more });
   const roles = listRoleHolders(tables, viewer, open, { limit: 500 }).rows.toSorted((a, b) =>
     compareNames(a.name ?? '', b.name ?? ''),
   );

@@ -10,7 +10,7 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const MOST = 200;
+const MAX_ROWS = 200;
 
 const describeWhoAndWhen = (visit: Visit, { vouchedBy, effectiveAt }: AnnouncedRelinking) => ({
   names: visit.say.list(vouchedBy.map((one) => visit.name(one))),
@@ -57,4 +57,4 @@ function Announcement({ visit, of }: { readonly visit: Visit; readonly of: Annou
 
 /** One card for each other person who is being let back in. */
 export const renderAnnouncedRelinkings = (visit: Visit) =>
-  listAnnouncedRelinkings(visit.people, visit.viewer, MOST).map((of) => <Announcement visit={visit} of={of} />);
+  listAnnouncedRelinkings(visit.people, visit.viewer, MAX_ROWS).map((of) => <Announcement visit={visit} of={of} />);

@@ -7,7 +7,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const MOST_LISTED = 500;
+const MAX_LISTED = 500;
 /** The invitations after these are folded away. */
 const INVITATIONS_SHOWN = 8;
 
@@ -19,7 +19,7 @@ interface Props {
 /** The invitations that can still be accepted, newest first. Empty unless the reader is a steward. */
 export function listValidInvitations({ people, viewer, now }: Visit): InvitationShown[] {
   if (!viewer.roles.includes('steward')) return [];
-  const { rows } = listOpenInvitations(people, viewer, { limit: MOST_LISTED, order: 'newest' });
+  const { rows } = listOpenInvitations(people, viewer, { limit: MAX_LISTED, order: 'newest' });
   return rows.filter(({ purpose, expiresAt }) => purpose !== 'founder' && expiresAt > now);
 }
 

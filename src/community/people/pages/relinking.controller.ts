@@ -55,16 +55,16 @@ import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage, StartRelinkingPag
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
 const PATH = '/relinkings';
-const MOST = 200;
+const MAX_ROWS = 200;
 
 /** The relinkings that the reader may see as an officer, as the person concerned, or because they can confirm them. */
 function listConfidentialRelinkings({ people, viewer, now }: Visit): readonly RelinkingShown[] {
-  const rows = listLostDeviceRelinkings(people, viewer, MOST);
+  const rows = listLostDeviceRelinkings(people, viewer, MAX_ROWS);
   if (viewer.person === undefined || viewer.roles.includes('steward')) return rows;
   return withRelinkingsOf(
     people,
     rows,
-    listRelinkingsAwaiting(people, { ...viewer, person: viewer.person }, now, MOST),
+    listRelinkingsAwaiting(people, { ...viewer, person: viewer.person }, now, MAX_ROWS),
   );
 }
 
@@ -108,7 +108,7 @@ export class RelinkingPages {
     const { people, viewer, words } = visit;
     if (viewer.person === undefined) assertMembersOnly(viewer);
     const confidential = listConfidentialRelinkings(visit);
-    const announced = listAnnouncedRelinkings(people, viewer, MOST).map(({ person }) => person);
+    const announced = listAnnouncedRelinkings(people, viewer, MAX_ROWS).map(({ person }) => person);
     const rows = withRelinkingsOf(people, confidential, announced);
     const answers = listAwaitingRecognition(visit, { ...viewer, person: viewer.person as string });
     const told = [...answers.waiting, ...answers.own];

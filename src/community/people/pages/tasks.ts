@@ -20,14 +20,14 @@ function partyRenameTasks(visit: Visit): Task[] {
     }));
 }
 
-const MOST = 200;
+const MAX_ROWS = 200;
 
 /** Reminds the steward who made a link that nobody has confirmed it yet. Its page says what to do about that. */
 function unconfirmedRelinkingTasks(visit: Visit): Task[] {
   const { viewer, people, now } = visit;
   if (!viewer.roles.includes('steward')) return [];
   const { unconfirmed } = visit.words.standing.relinking;
-  return listLostDeviceRelinkings(people, viewer, MOST)
+  return listLostDeviceRelinkings(people, viewer, MAX_ROWS)
     .filter(
       ({ movedBy, claimedBy, effectiveAt, expiresAt }) =>
         movedBy === viewer.person && claimedBy.length > 0 && effectiveAt === null && now < expiresAt,

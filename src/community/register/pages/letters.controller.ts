@@ -22,7 +22,7 @@ import { shareableOriginOf } from '../../people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { collectLetterStatus, MOST_LETTERS, type Letters } from './letters.ts';
+import { collectLetterStatus, MAX_LETTERS, type Letters } from './letters.ts';
 import { LettersPage, PrintableLettersPage } from './letters.page.tsx';
 
 class MakeLetters {
@@ -82,7 +82,7 @@ export class LetterPages {
     // Count the letters that this same form submission has already created. Submitting twice then shows the same
     // letters again, instead of creating the next hundred.
     const before = letterCreationTimes(own.map(({ person }) => person));
-    const next = without.slice(0, Math.max(0, MOST_LETTERS - before.length));
+    const next = without.slice(0, Math.max(0, MAX_LETTERS - before.length));
     await Promise.all(
       next.map((person) => {
         const command = Object.assign(new MoveRelinking(), { person, byLetter: true });

@@ -12,7 +12,7 @@ export interface LetterMade {
 export interface Letters {
   /** How many imported members have no identity yet. */
   readonly waiting: number;
-  /** Ids of the first people who need a letter, up to `MOST_LETTERS`. */
+  /** Ids of the first people who need a letter, up to `MAX_LETTERS`. */
   readonly without: readonly string[];
   /** How many people need a letter in total. */
   readonly needed: number;
@@ -24,7 +24,7 @@ export interface Letters {
 }
 
 /** The most letters created at once. Each is a page to print and an entry in the log. */
-export const MOST_LETTERS = 100;
+export const MAX_LETTERS = 100;
 /** How many people to process before yielding to the event loop. */
 const STEP = 500;
 
@@ -47,7 +47,7 @@ export function* collectLetterStatus(
     const row = relinking.get(person);
     if (!row || row.expiresAt <= now) {
       needed += 1;
-      if (without.length < MOST_LETTERS) without.push(person);
+      if (without.length < MAX_LETTERS) without.push(person);
     } else if ((row.claimedBy as readonly string[]).length > 0) claimed += 1;
     else if (row.movedBy === by && row.letter !== null)
       own.push({ person, code: deriveLetterCode(key, row.letter), madeAt: row.movedAt, until: row.expiresAt });

@@ -3,7 +3,7 @@
 import { listAnsweredLetters, type RelinkingShown, type Somebody } from '#community';
 import type { Visit } from '#web/visit.ts';
 
-const MOST = 200;
+const MAX_ROWS = 200;
 
 export interface Recognising {
   /** The people that this steward can confirm. */
@@ -13,7 +13,7 @@ export interface Recognising {
 }
 
 export function listAwaitingRecognition({ people, now }: Pick<Visit, 'people' | 'now'>, viewer: Somebody): Recognising {
-  const answered = listAnsweredLetters(people, viewer, now, MOST);
+  const answered = listAnsweredLetters(people, viewer, now, MAX_ROWS);
   return {
     waiting: answered.filter(({ movedBy }) => movedBy !== viewer.person),
     own: answered.filter(({ movedBy }) => movedBy === viewer.person),

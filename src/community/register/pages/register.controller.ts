@@ -25,8 +25,8 @@ import {
 } from './start.page.tsx';
 
 /** The file is carried to the next step zipped and in base64, and must fit into that step's form. */
-const MOST_ZIPPED = 12_000_000;
-const LONGEST_CARRIED = (MOST_ZIPPED / 3) * 4;
+const MAX_ZIPPED = 12_000_000;
+const MAX_CARRIED_LENGTH = (MAX_ZIPPED / 3) * 4;
 
 const toRegisterUpload = ({ whole, who }: SentRegister, table: RegisterUpload['table']): RegisterUpload => ({
   table,
@@ -69,7 +69,7 @@ export class RegisterPages {
     assertSteward(visit.viewer);
     const bytes = await readSubmittedFile(file, sent.kept, REGISTER_UPLOAD);
     let upload: UploadState = { visit, sent, kept: await encodeCarriedFile(bytes) };
-    if (upload.kept.length > LONGEST_CARRIED) throw registerRejections.RegisterTooLarge({ zipped: MOST_ZIPPED });
+    if (upload.kept.length > MAX_CARRIED_LENGTH) throw registerRejections.RegisterTooLarge({ zipped: MAX_ZIPPED });
     try {
       const table = await this.imports.openFile(bytes, sent);
       const { report } = table.step;

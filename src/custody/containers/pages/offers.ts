@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
 
-const MOST_OFFERS = 200;
+const MAX_OFFERS = 200;
 
 export const offersOfUnpackedLots = (custody: CustodyTables, offers: readonly TransferRow[]): TransferRow[] =>
   offers.filter(({ lot }) => !custody.lot.get(lot)?.container);
@@ -22,7 +22,7 @@ export async function containerOfferTasks(visit: Visit): Promise<Task[]> {
   const [custody, containers] = await Promise.all([visit.read(materialCustodyView), visit.read(containersView)]);
   return partiesForReaderTasks(visit).flatMap((party) => {
     const offers = Map.groupBy(
-      listOpenOffersTo(custody, party, MOST_OFFERS),
+      listOpenOffersTo(custody, party, MAX_OFFERS),
       ({ lot }) => custody.lot.get(lot)?.container,
     );
     return [...offers.keys()]

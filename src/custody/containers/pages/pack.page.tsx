@@ -16,8 +16,8 @@ interface PackPageProps {
   readonly container: ContainerRow | undefined;
 }
 
-const MOST_READ = 500;
-const MOST_SHOWN = 15;
+const MAX_READ = 500;
+const MAX_SHOWN = 15;
 
 /**
  * Each checkbox is named with this prefix plus the lot's id, because a rejected form remembers only one value per name.
@@ -35,7 +35,7 @@ function findPackableLots({ visit, tables, container }: PackPageProps) {
   const chosen = ids.flatMap((id) => lotById(tables, viewer, id) ?? []);
   const near = container ?? chosen[0];
   const search = (query['search'] ?? near?.location)?.trim().slice(0, 200) || undefined;
-  const { rows } = searchLots(tables, viewer, { custodian: near?.custodian, search, limit: MOST_READ });
+  const { rows } = searchLots(tables, viewer, { custodian: near?.custodian, search, limit: MAX_READ });
   return { chosen, search, others: rows.filter((lot) => mayPack(visit, lot) && !ids.includes(lot.key)) };
 }
 
@@ -64,7 +64,7 @@ export function PackPage(packing: PackPageProps) {
   const { visit, tables, container } = packing;
   const { pack: words, title } = visit.words.custody.containers;
   const { chosen, search, others } = findPackableLots(packing);
-  const lots = [...chosen, ...others.slice(0, MOST_SHOWN)];
+  const lots = [...chosen, ...others.slice(0, MAX_SHOWN)];
   const back = container ? `/containers/${container.key}` : '/containers';
   return (
     <div class="slim">
@@ -86,7 +86,7 @@ export function PackPage(packing: PackPageProps) {
         <fieldset class="field packable" id="lots">
           <legend>{words.lots}</legend>
           {lots.length === 0 && <span class="hint">{words.none}</span>}
-          {others.length > MOST_SHOWN && <span class="hint">{words.many}</span>}
+          {others.length > MAX_SHOWN && <span class="hint">{words.many}</span>}
           {lots.map((lot) => (
             <label class="tick-box">
               <MaterialSwatch code={lot.material} />

@@ -5,8 +5,8 @@ import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { entryPath, mayConfirmCorrection, summariseCorrection } from './corrections.ts';
 import { CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 
-const MOST_ON_A_LOT = 20;
-const MOST_WAITING = 200;
+const MAX_ON_A_LOT = 20;
+const MAX_WAITING = 200;
 
 function wasMergedInto(custody: CustodyTables, load: string, heap: string): boolean {
   let lot = findLotUnchecked(custody, load)?.mergedInto;
@@ -46,9 +46,9 @@ export const correctionsParts: StockParts = {
     const tables = await visit.read(correctionsView);
     const [entry, another] = listLotEntries(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
     const found = [{ lot }, { bookedOn: lot }].flatMap(
-      (where) => findCorrections(tables, viewer, where, { limit: MOST_ON_A_LOT }).rows,
+      (where) => findCorrections(tables, viewer, where, { limit: MAX_ON_A_LOT }).rows,
     );
-    const waiting = findCorrections(tables, viewer, { state: 'waiting' }, { limit: MOST_WAITING }).rows;
+    const waiting = findCorrections(tables, viewer, { state: 'waiting' }, { limit: MAX_WAITING }).rows;
     found.push(...waiting.filter((row) => wasMergedInto(custody, row.lot, lot)));
     const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
     return {

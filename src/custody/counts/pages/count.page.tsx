@@ -1,6 +1,6 @@
 // Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
 import type { Count, CountLine } from '../index.ts';
-import type { Outcome } from '../count.events.ts';
+import type { CountOutcome } from '../count.events.ts';
 import type { CustodyTables } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -74,7 +74,7 @@ function CountDifferenceSection(props: CountLineProps) {
   const confirms = isOpen && mayConfirmCount(visit, count);
   const path = `/counts/${line.count}/lots/${line.lot}`;
   const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
-  const state = confirms ? words.check : outcomes[line.outcome as Outcome];
+  const state = confirms ? words.check : outcomes[line.outcome as CountOutcome];
   const revised = describeRevisedDifference(props);
   return (
     <section class={confirms ? 'yours' : undefined}>

@@ -24,7 +24,7 @@ export interface ArrivalPageProps {
   readonly refusal: RefusalExplained | undefined;
 }
 
-const MOST_PLACES = 200;
+const MAX_PLACES = 200;
 
 /** Reads a field from a rejected form, or from the query string that the live preview script sends. */
 const typedValueOf = ({ refused, query }: Visit, name: string): string | undefined =>
@@ -129,7 +129,7 @@ function ArrivalPlaceAndTimeFields({ visit, tables, transfer }: ArrivalPageProps
     },
   } = visit.words;
   const places = tables.place
-    .list({ where: { party: to }, limit: MOST_PLACES })
+    .list({ where: { party: to }, limit: MAX_PLACES })
     .rows.map(({ key, name }) => [key, name] as const);
   const [last] = tables.lot.list({ where: { custodian: to }, order: 'newest', limit: 1 }).rows;
   const [hasPlaces, whoSees] = [places.length > 0, describeWhoSeesPlace(visit, transfer)];

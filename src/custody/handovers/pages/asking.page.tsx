@@ -24,8 +24,8 @@ interface RequestPageProps {
   readonly tables: CustodyTables;
 }
 
-const MOST_MATERIALS = 500;
-const MOST_LOTS = 50;
+const MAX_MATERIALS = 500;
+const MAX_LOTS = 50;
 
 export function RequestMaterialPage({
   visit,
@@ -39,7 +39,7 @@ export function RequestMaterialPage({
     },
   } = visit.words;
   const parties = visit.isPast ? [] : partiesViewerRequestsFor(visit);
-  const catalogue = sortByName(catalogueOf(tables, { limit: MOST_MATERIALS }).rows);
+  const catalogue = sortByName(catalogueOf(tables, { limit: MAX_MATERIALS }).rows);
   const options = catalogue.map(({ key, name }) => [key, name] as const);
   return (
     <div class="handover near">
@@ -77,7 +77,7 @@ export function ChooseLotForRequest({ visit, tables, request }: RequestPageProps
   } = visit.words;
   if (visit.isPast || !viewerActsFor(visit, holder, 'transfers')) return null;
   const free = partiesReaderActsFor(visit)
-    .flatMap((custodian) => searchLots(tables, visit.viewer, { material, custodian, limit: MOST_LOTS }).rows)
+    .flatMap((custodian) => searchLots(tables, visit.viewer, { material, custodian, limit: MAX_LOTS }).rows)
     .filter(({ transfer, container, inTrustFor }) => transfer === null && container === null && inTrustFor === null);
   return (
     <div class="yours deed">

@@ -21,11 +21,11 @@ import { loadBlockedOffers } from './blocked-offers.tsx';
 import { handoverTasks } from './stock-parts.tsx';
 
 /** The most offers, and the most requests, that wait for one of the reader's parties. */
-const MOST_TASKS = 20;
+const MAX_TASKS = 20;
 const OPEN_PER_PAGE = 5;
 const SETTLED_PER_PAGE = 12;
 /** The most transfers to read for each side and state of an outsider's party. The spreadsheet has them all. */
-const MOST_OWN = 100;
+const MAX_OWN = 100;
 
 async function loadTasks(visit: Visit, tables: CustodyTables): Promise<TaskLine[]> {
   const { viewer, isPast } = visit;
@@ -33,7 +33,7 @@ async function loadTasks(visit: Visit, tables: CustodyTables): Promise<TaskLine[
   if (isPast) return [];
   return [
     ...partiesForReaderTasks(visit)
-      .flatMap((party) => offersOfUnpackedLots(tables, listOpenOffersTo(tables, party, MOST_TASKS)))
+      .flatMap((party) => offersOfUnpackedLots(tables, listOpenOffersTo(tables, party, MAX_TASKS)))
       .map((offer) => ({
         title: waits.offer({
           goods: describeMaterialAmount(visit, tables, offer),
@@ -44,7 +44,7 @@ async function loadTasks(visit: Visit, tables: CustodyTables): Promise<TaskLine[
       })),
     ...(await containerOfferTasks(visit)),
     ...[viewer.person ?? '', ...viewer.parties]
-      .flatMap((party) => listOpenRequestsTo(tables, party, MOST_TASKS))
+      .flatMap((party) => listOpenRequestsTo(tables, party, MAX_TASKS))
       .map((row) => ({
         title: waits.request({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) }),
         href: `/requests/${row.key}`,
@@ -63,7 +63,7 @@ function listOwnTransfers({ viewer }: Visit, tables: CustodyTables, states: read
         { from: party, state },
       ]),
     )
-    .flatMap((filter) => listTransfers(tables, viewer, { ...filter, limit: MOST_OWN }).rows);
+    .flatMap((filter) => listTransfers(tables, viewer, { ...filter, limit: MAX_OWN }).rows);
   return [...new Map(own.map((row) => [row.key, row])).values()].toSorted((a, b) =>
     b.offeredAt.localeCompare(a.offeredAt),
   );

@@ -23,7 +23,7 @@ export const CHANGES = GROUPS.flat();
 export type ChangeForm = (typeof CHANGES)[number];
 
 /** The maximum number of lots that the merge form lists. */
-export const MOST_CHOICES = 100;
+export const MAX_CHOICES = 100;
 
 export const changePath = (lot: string, change: ChangeForm): string => `/lots/${lot}/change/${change}`;
 
@@ -43,7 +43,7 @@ export class FilledChange {
 
   @ValidateIf(({ change }: FilledChange) => change === 'merge')
   @IsUUID(undefined, { each: true })
-  @ArrayMaxSize(MOST_CHOICES)
+  @ArrayMaxSize(MAX_CHOICES)
   @ValidateBy({ name: 'ticked', validator: { validate: (lots) => Array.isArray(lots) && lots.length > 0 } })
   readonly lots: readonly string[] = [];
 

@@ -13,7 +13,7 @@ import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
-import { changePath, GROUPS, MOST_CHOICES, type ChangeForm } from './change.form.ts';
+import { changePath, GROUPS, MAX_CHOICES, type ChangeForm } from './change.form.ts';
 import { possibleDestinations, possibleChanges } from './possible-changes.ts';
 
 interface ChangePageProps {
@@ -49,7 +49,7 @@ function LotChangeForm({
 function MergeForm(seen: ChangePageProps) {
   const { visit, tables, lot } = seen;
   const { heaps } = visit.words.custody;
-  const choices = findMergeableLots(tables, lot, MOST_CHOICES);
+  const choices = findMergeableLots(tables, lot, MAX_CHOICES);
   if (choices.length === 0) return <p class="big">{heaps.nothingToMerge}</p>;
   return (
     <LotChangeForm seen={seen}>

@@ -62,14 +62,14 @@ const PLACES_PER_PAGE = 20;
 /**
  * The list of places counts at most this many lots per place, to stay fast. A place's own page shows the exact number.
  */
-const MOST_COUNTED = 200;
+const MAX_COUNTED = 200;
 
 function formatLotCount({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {
   let count = 0;
-  while (count <= MOST_COUNTED && !lots.next().done) count += 1;
+  while (count <= MAX_COUNTED && !lots.next().done) count += 1;
   return materials.lots({
     count,
-    formatted: count > MOST_COUNTED ? `${say.number(MOST_COUNTED)}+` : say.number(count),
+    formatted: count > MAX_COUNTED ? `${say.number(MAX_COUNTED)}+` : say.number(count),
   });
 }
 

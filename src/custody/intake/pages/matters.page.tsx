@@ -9,7 +9,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
-import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
+import { MAX_LISTED, mayManageYard } from './yard.queries.ts';
 import { Headline } from '#web/kit/headline.tsx';
 
 interface MatterPageProps {
@@ -34,7 +34,7 @@ function MatterSummary({ visit, tables, matter }: MatterPageProps & { readonly m
 export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard: YardTables }) {
   const { visit } = seen;
   const { matters: words, back } = visit.words.custody.intake;
-  const open = yard.matter.list({ where: { state: 'open' }, limit: MOST_LISTED }).rows;
+  const open = yard.matter.list({ where: { state: 'open' }, limit: MAX_LISTED }).rows;
   const resolved = yard.matter.list({ where: { state: 'resolved' }, order: 'newest' }).rows;
   const renderMatterRow = (matter: MatterRow) => (
     <li>

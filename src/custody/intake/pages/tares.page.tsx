@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { quantityOf } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import type { YardTables } from '../yard.view.ts';
-import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
+import { MAX_LISTED, mayManageYard } from './yard.queries.ts';
 import { Headline } from '#web/kit/headline.tsx';
 
 /**
@@ -14,7 +14,7 @@ import { Headline } from '#web/kit/headline.tsx';
  * replaces its weight.
  */
 export const listTares = ({ tare }: YardTables) =>
-  tare.list({ limit: MOST_LISTED }).rows.map(({ key, name, ...row }) => ({ key, name, mass: quantityOf(row) }));
+  tare.list({ limit: MAX_LISTED }).rows.map(({ key, name, ...row }) => ({ key, name, mass: quantityOf(row) }));
 
 export function TaresPage({ visit, yard }: { readonly visit: Visit; readonly yard: YardTables }) {
   const { tares: words, back } = visit.words.custody.intake;

@@ -23,7 +23,7 @@ import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { SentEntry } from './entry.form.ts';
 import { processEntry, recordEntry, type RecordingContext } from './entry.ts';
 import { loadRuleRefusal } from './refused.ts';
-import { checkIntake, createYardFormats, type Outcome } from './screens/index.ts';
+import { checkIntake, createYardFormats, type EntryResult } from './screens/index.ts';
 import { YardMembersOnlyNotice, YardPage, type ScreenName } from './yard.page.tsx';
 import { loadYard } from './yard.queries.ts';
 
@@ -88,7 +88,11 @@ export class YardPages {
    */
   @FormRoute('yard/entries')
   @ForLinkedPersons()
-  enter(@Command(SentEntry) entry: SentEntry, @Visiting() visit: Visit, @Acting() acting: Acting): Promise<Outcome> {
+  enter(
+    @Command(SentEntry) entry: SentEntry,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<EntryResult> {
     if (entry.keeper !== acting.actor) throw edgeRejections.TokenRequired();
     return processEntry(entry, this.recordingContext(visit, acting));
   }

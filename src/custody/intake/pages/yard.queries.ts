@@ -39,10 +39,10 @@ import {
 const NEWEST_LOTS = 200;
 const OLDEST_LOTS = 50;
 const FEW_LOTS = 5;
-const MOST_OFFERS = 50;
-const MOST_REQUESTS = 100;
+const MAX_OFFERS = 50;
+const MAX_REQUESTS = 100;
 const LATEST_CORRECTIONS = 100;
-export const MOST_LISTED = 500;
+export const MAX_LISTED = 500;
 
 const uniqueByKey = <Row extends { readonly key: string }>(rows: readonly Row[]): Row[] => [
   ...new Map(rows.map((row) => [row.key, row])).values(),
@@ -97,7 +97,7 @@ function listOpenOffers(
 ): YardOffer[] {
   const ends = parties.flatMap((party) => [{ to: party }, { from: party }]);
   const open = ends.flatMap(
-    (end) => tables.transfer.list({ where: { ...end, state: 'offered' }, order: 'newest', limit: MOST_OFFERS }).rows,
+    (end) => tables.transfer.list({ where: { ...end, state: 'offered' }, order: 'newest', limit: MAX_OFFERS }).rows,
   );
   return uniqueByKey(open).flatMap((offer) => {
     const [row, may] = [tables.lot.get(offer.lot), lotActionsFor(tables, asking, offer.lot)];
@@ -118,7 +118,7 @@ function listOpenOffers(
 
 function listOpenRequests(visit: Visit, tables: CustodyTables, parties: readonly string[]): YardRequest[] {
   const open = parties.flatMap(
-    (holder) => tables.request.list({ where: { holder, state: 'open' }, limit: MOST_REQUESTS }).rows,
+    (holder) => tables.request.list({ where: { holder, state: 'open' }, limit: MAX_REQUESTS }).rows,
   );
   return open.map((request) => {
     const { key: id, party, material, lot, amount, unit } = request;
@@ -187,7 +187,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   const heaps = (habit?.heaps ?? []) as readonly string[];
   const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], heaps).map(addHoldReason);
   const places = tables.place
-    .list({ limit: MOST_LISTED })
+    .list({ limit: MAX_LISTED })
     .rows.filter(({ party }) => actsFor.includes(party) || (people.party.get(party)?.kind ?? 'facility') === 'facility')
     .map(({ key: id, name, party }) => ({ id, name, party }));
   const unplaced = listActiveParties(visit, 'facility')
@@ -222,7 +222,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     places: [...places, ...unplaced].toSorted((a, b) => Number(b.id === habit?.place) - Number(a.id === habit?.place)),
     sources: (habit?.sources ?? []) as readonly string[],
     tares: yard.tare
-      .list({ limit: MOST_LISTED })
+      .list({ limit: MAX_LISTED })
       .rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),
     offers: listOpenOffers(visit, tables, { viewer, people, governance, now }, tended).map(addHoldReason),
     requests: listOpenRequests(visit, tables, tended),

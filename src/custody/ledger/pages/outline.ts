@@ -16,9 +16,9 @@ export interface Fork {
   rest: readonly TraceStep[];
 }
 
-const MOST_BRANCHES = 5;
-const MOST_LEVELS = 6;
-const MOST_STEPS = 30;
+const MAX_BRANCHES = 5;
+const MAX_LEVELS = 6;
+const MAX_STEPS = 30;
 
 export const farEndOfStep = ({ from, to }: TraceStep, direction: Direction): string => (direction === 'up' ? from : to);
 export const nearEndOfStep = ({ from, to }: TraceStep, direction: Direction): string =>
@@ -49,7 +49,7 @@ export function buildOutline(lot: string, steps: readonly TraceStep[], direction
   for (const { id, fork, level } of queue) {
     const own = onward.get(id) ?? [];
     onward.delete(id);
-    const room = level < MOST_LEVELS && queue.length <= MOST_STEPS ? MOST_BRANCHES : 0;
+    const room = level < MAX_LEVELS && queue.length <= MAX_STEPS ? MAX_BRANCHES : 0;
     fork.rest = own.slice(room);
     for (const step of own.slice(0, room)) {
       const next: Fork = { branches: [], rest: [] };

@@ -22,7 +22,7 @@ import {
 } from './outline.ts';
 
 const DIRECTIONS = ['up', 'down'] as const;
-const MOST_ENDS = 6;
+const MAX_ENDS = 6;
 const PAGE_SIZE = 100;
 
 type TraceSide = LedgerProps & { readonly trace: Trace; readonly direction: Direction };
@@ -177,7 +177,7 @@ function TraceOverview({ side }: WithSide) {
       {ends.length === 0 ? (
         <p>{words.nothing}</p>
       ) : (
-        <TraceEndList side={side} ends={ends.slice(0, MOST_ENDS)} rest={ends.slice(MOST_ENDS)} />
+        <TraceEndList side={side} ends={ends.slice(0, MAX_ENDS)} rest={ends.slice(MAX_ENDS)} />
       )}
       {steps.length > 0 && (
         <>

@@ -6,7 +6,7 @@ import { SeeOther, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { MOST_DUTIES } from './duties.ts';
+import { MAX_DUTIES } from './duties.ts';
 import { ReportsPage } from './reports.page.tsx';
 
 @Controller('reports')
@@ -22,7 +22,7 @@ export class ReportPages {
     const main = ReportsPage({
       visit,
       governance: await visit.read(protocolStatusView),
-      duties: listDueReports(tables, viewer, MOST_DUTIES).filter((duty) => duty.party === (party ?? duty.party)),
+      duties: listDueReports(tables, viewer, MAX_DUTIES).filter((duty) => duty.party === (party ?? duty.party)),
       filed: listFiledReports(tables, viewer, { party, after: query['cursor'] || undefined, limit: 10 }),
     });
     return this.pages.show(visit, { title: visit.words.custody.reports.title, main });

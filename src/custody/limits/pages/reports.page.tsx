@@ -10,7 +10,7 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LedgerPager } from '../../ledger/pages/links.tsx';
-import { filingPath, mayFileReport, MOST_DUTIES, protocolTitleOfDuty } from './duties.ts';
+import { filingPath, mayFileReport, MAX_DUTIES, protocolTitleOfDuty } from './duties.ts';
 
 interface ReportsPageProps {
   readonly visit: Visit;
@@ -94,7 +94,7 @@ export function ReportsPage({
 export async function renderPartyReports(visit: Visit, party: string) {
   if (!maySee(visit.viewer, ['community', { party }])) return undefined;
   const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
-  const duties = outstandingReportsOf(tables, party, MOST_DUTIES);
+  const duties = outstandingReportsOf(tables, party, MAX_DUTIES);
   const hasFiled = listFiledReports(tables, visit.viewer, { party, limit: 1 }).rows.length > 0;
   const { reports: words } = visit.words.custody;
   return duties.length === 0 && !hasFiled ? undefined : (

@@ -12,7 +12,7 @@ import { FileReport } from '../report.commands.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
-import { clauseOfDuty, filingPath, mayFileReport, MOST_DUTIES, protocolTitleOfDuty } from './duties.ts';
+import { clauseOfDuty, filingPath, mayFileReport, MAX_DUTIES, protocolTitleOfDuty } from './duties.ts';
 import { DueReports } from './reports.page.tsx';
 
 export const reportForm = commandForm(FileReport, {
@@ -36,8 +36,8 @@ export const reportsParts: StockParts = {
   /** Keepers are also reminded of reports that are due from parties without an account. */
   async tasks(visit) {
     const tables = await visit.read(accountsView);
-    const own = partiesForReaderTasks(visit).flatMap((party) => outstandingReportsOf(tables, party, MOST_DUTIES));
-    const passedOn = (isKeeper(visit) ? listDueReports(tables, visit.viewer, MOST_DUTIES) : []).filter(
+    const own = partiesForReaderTasks(visit).flatMap((party) => outstandingReportsOf(tables, party, MAX_DUTIES));
+    const passedOn = (isKeeper(visit) ? listDueReports(tables, visit.viewer, MAX_DUTIES) : []).filter(
       ({ key, party }) =>
         !own.some((one) => one.key === key) && mayFileReport(visit, party) && !isRepresented(visit, party),
     );
@@ -57,7 +57,7 @@ export const reportsParts: StockParts = {
   async onLot(visit, { custodian, material, amount }) {
     if (amount === '0' || !maySee(visit.viewer, ['community', { party: custodian }])) return {};
     const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
-    const duties = outstandingReportsOf(tables, custodian, MOST_DUTIES).filter((duty) => {
+    const duties = outstandingReportsOf(tables, custodian, MAX_DUTIES).filter((duty) => {
       const clause = clauseOfDuty(governance, duty);
       return clause !== undefined && coversMaterial(clause, material);
     });

@@ -23,7 +23,7 @@ interface Props {
   readonly note?: string | undefined;
 }
 
-const MOST_OF_ONE_PARTY = 200;
+const MAX_OF_ONE_PARTY = 200;
 
 export function LoanSection({ visit, custody, title, rows, note }: Props) {
   const { overdue, givenBack } = visit.words.custody.loans;
@@ -59,7 +59,7 @@ export async function renderLoansOf(visit: Visit, party: string, note?: string):
   const { list: words } = visit.words.custody.loans;
   const [loans, custody] = [await visit.read(loansView), await visit.read(materialCustodyView)];
   const listSide = (side: 'borrower' | 'lender') =>
-    listLoansOf(loans, side, [party], MOST_OF_ONE_PARTY).filter(({ key }) => loanOfLot(loans, visit.viewer, key));
+    listLoansOf(loans, side, [party], MAX_OF_ONE_PARTY).filter(({ key }) => loanOfLot(loans, visit.viewer, key));
   const [borrowed, lent] = [listSide('borrower'), listSide('lender')];
   const title = isReader(visit, party) ? words.yours : words.theirs;
   return (

@@ -16,7 +16,7 @@ import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 import { returnDayOf } from './describe-loan.ts';
 
-const MOST_LOANS = 50;
+const MAX_LOANS = 50;
 /** A borrower is reminded on the last day of a loan and on the day before. */
 const DUE_SOON = { days: 2 };
 
@@ -25,12 +25,12 @@ export async function loanTasks(visit: Visit): Promise<Task[]> {
   const { tasks: words } = visit.words.custody.loans;
   const [loans, custody] = [await visit.read(loansView), await visit.read(materialCustodyView)];
   const parties = partiesForReaderTasks(visit);
-  const toGiveBack = listLoansOf(loans, 'borrower', parties, MOST_LOANS).filter(
+  const toGiveBack = listLoansOf(loans, 'borrower', parties, MAX_LOANS).filter(
     (loan) => loan.accepted && isLoanOverdue(loan, after(now, DUE_SOON)),
   );
   const lent = isKeeper(visit)
-    ? listOverdueLoans(loans, viewer, now, MOST_LOANS)
-    : listLoansOf(loans, 'lender', parties, MOST_LOANS);
+    ? listOverdueLoans(loans, viewer, now, MAX_LOANS)
+    : listLoansOf(loans, 'lender', parties, MAX_LOANS);
   const toGetBack = lent.filter((loan) => isLoanOverdue(loan, now) && !parties.includes(loan.borrower));
 
   function toTasks(kind: string, rows: readonly LoanRow[], title: (loan: LoanRow, lot: LotRow) => string): Task[] {

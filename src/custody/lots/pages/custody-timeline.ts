@@ -29,7 +29,7 @@ export function splitIntoStays(chain: readonly LinkRow[], by: 'custodian' | 'own
 /** In px: the assumed width of the bar, the width of one letter, and the padding of a label. */
 const [WIDTH, LETTER, PADDING] = [900, 9.2, 10];
 /** The maximum number of labels below each half of the bar. */
-const MOST_BELOW = 4;
+const MAX_BELOW = 4;
 
 export interface LabelledStay extends Stay {
   readonly name: string;
@@ -51,7 +51,7 @@ export function placeLabels(
     part * WIDTH >= name.length * LETTER + PADDING;
   const below = named.filter((one) => !fitsAboveSegment(one));
   const [left, right] = [below.filter(({ at }) => at < 0.5).toReversed(), below.filter(({ at }) => at >= 0.5)];
-  if (Math.max(left.length, right.length) > MOST_BELOW) return undefined;
+  if (Math.max(left.length, right.length) > MAX_BELOW) return undefined;
   return named.map((one) => ({
     ...one,
     label: fitsAboveSegment(one) ? ('above' as const) : Math.max(left.indexOf(one), right.indexOf(one)),

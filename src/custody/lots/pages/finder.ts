@@ -19,9 +19,9 @@ import { withoutOutsiders } from './community-stock.ts';
 import { describeMaterialAmount, formatLotName, formatLotNumber } from './naming.ts';
 
 /** How many of the materials that match to list the lots of. */
-const MOST_MATERIALS = 4;
+const MAX_MATERIALS = 4;
 /** How many of a non-member's latest lots to search, as holder, as owner and as recipient. */
-const MOST_OWN_LOTS = 200;
+const MAX_OWN_LOTS = 200;
 
 const seesAllLots = ({ viewer }: Visit): boolean => maySee(viewer, ['community']);
 const ownParties = ({ viewer: { person, parties } }: Visit) => (person === undefined ? [] : [person, ...parties]);
@@ -61,10 +61,10 @@ function listLatestLots(visit: Visit, { lot, material }: CustodyTables, wanted: 
   if (!seesAllLots(visit))
     return ownParties(visit).flatMap((party) =>
       [{ custodian: party }, { owner: party }, { offeredTo: party }].flatMap((where) =>
-        listLatest(where, MOST_OWN_LOTS),
+        listLatest(where, MAX_OWN_LOTS),
       ),
     );
-  const materials = material.find({ ...wanted, limit: MOST_MATERIALS }).rows;
+  const materials = material.find({ ...wanted, limit: MAX_MATERIALS }).rows;
   const names = new Map(materials.map(({ key, name }) => [key, name]));
   return [...lot.find({ ...wanted, names }).rows, ...materials.flatMap(({ key }) => listLatest({ material: key }))];
 }

@@ -33,7 +33,7 @@ export interface StockPageProps {
 }
 
 /** Any further materials are folded away. */
-const MOST_MATERIALS = 14;
+const MAX_MATERIALS = 14;
 
 const hasStock = ({ rows, stock }: StockPageProps): boolean =>
   rows.length + stock.weighed.length + stock.unweighed.length > 0;
@@ -60,11 +60,11 @@ function StockTotals({ visit, asked, stock: { weighed, unweighed } }: StockPageP
   );
   return (
     <Section title={words.sums}>
-      {renderSums(sums.slice(0, MOST_MATERIALS))}
-      {sums.length > MOST_MATERIALS && (
+      {renderSums(sums.slice(0, MAX_MATERIALS))}
+      {sums.length > MAX_MATERIALS && (
         <details>
           <summary>{visit.words.materials.catalogue.next}</summary>
-          {renderSums(sums.slice(MOST_MATERIALS))}
+          {renderSums(sums.slice(MAX_MATERIALS))}
         </details>
       )}
     </Section>

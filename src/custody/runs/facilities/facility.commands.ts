@@ -12,7 +12,7 @@ import {
 } from 'class-validator';
 import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
 import { MATERIAL_CODE } from '../../lots/material.commands.ts';
-import { BatchLine, BatchLoss, BatchMass, MOST_LINES } from '../balance.commands.ts';
+import { BatchLine, BatchLoss, BatchMass, MAX_LINES } from '../balance.commands.ts';
 import { FACILITY_STATES, FACILITY_TYPES, type FacilityState, type FacilityType } from './facility.ts';
 
 export class OnFacility {
@@ -63,16 +63,16 @@ export class NamedRecipe extends OnFacility {
 
 export class AddRecipe extends NamedRecipe {
   @Doc('What goes into a typical batch. Only the proportions matter.')
-  @ListOf(() => BatchLine, MOST_LINES)
+  @ListOf(() => BatchLine, MAX_LINES)
   readonly inputs!: readonly BatchLine[];
 
   @Doc('What that batch makes.')
-  @ListOf(() => BatchLine, MOST_LINES)
+  @ListOf(() => BatchLine, MAX_LINES)
   readonly outputs!: readonly BatchLine[];
 
   @Doc('What that batch loses.')
   @Optional()
-  @ListOf(() => BatchLoss, MOST_LINES)
+  @ListOf(() => BatchLoss, MAX_LINES)
   readonly losses?: readonly BatchLoss[];
 }
 

@@ -22,7 +22,7 @@ import { runRejections } from '../rejections.ts';
 import { AddRecipe, DescribeFacility, RetireRecipe } from './facility.commands.ts';
 import { allowedNextStates, facilityFold, type Facility, type FacilityEvent } from './facility.ts';
 
-const MOST_RECIPES = 50;
+const MAX_RECIPES = 50;
 
 export function loadFacilityContext(
   command: DescribeFacility | AddRecipe | RetireRecipe,
@@ -89,7 +89,7 @@ export const facilityDecider = decider<FacilityEvent | PlaceEvent, Facility>()({
 
     AddRecipe({ name, tolerance, inputs, outputs, losses }: AddRecipe, { recipes }: Facility, context: Context) {
       const { party: facility } = assertMayManageFacility(context);
-      if (recipes.length >= MOST_RECIPES) return refuse(runRejections.TooManyRecipes());
+      if (recipes.length >= MAX_RECIPES) return refuse(runRejections.TooManyRecipes());
       const batch = { inputs: toBatchLines(inputs), outputs: toBatchLines(outputs), losses: normaliseLosses(losses) };
       assertMassBalance(batch);
       return accept({

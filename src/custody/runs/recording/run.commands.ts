@@ -1,8 +1,8 @@
 import { ArrayUnique, IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../../lots/lot.commands.ts';
-import { MOST_LOTS } from '../../movements/movement.ts';
-import { BatchLine, BatchLoss, MOST_LINES, WithMass } from '../balance.commands.ts';
+import { MAX_LOTS } from '../../movements/movement.ts';
+import { BatchLine, BatchLoss, MAX_LINES, WithMass } from '../balance.commands.ts';
 
 const EachLotOnce = () =>
   ArrayUnique((line: RunInput | null) => line?.lot, { message: '$property must name each lot once' });
@@ -22,17 +22,17 @@ export class RecordRun {
   readonly facility!: string;
 
   @Doc('The lots that went in. The facility must hold them, and they must have one owner.')
-  @ListOf(() => RunInput, MOST_LOTS)
+  @ListOf(() => RunInput, MAX_LOTS)
   @EachLotOnce()
   readonly inputs!: readonly RunInput[];
 
   @Doc('The products. Each becomes a new lot with the same owner.')
-  @ListOf(() => BatchLine, MOST_LINES)
+  @ListOf(() => BatchLine, MAX_LINES)
   readonly outputs!: readonly BatchLine[];
 
   @Doc('What was lost along the way.')
   @Optional()
-  @ListOf(() => BatchLoss, MOST_LINES)
+  @ListOf(() => BatchLoss, MAX_LINES)
   readonly losses?: readonly BatchLoss[];
 
   @Doc('Id of the facility’s recipe to compare the run with.')
@@ -77,13 +77,13 @@ export class StrikeOutRun extends RunMistake {}
 
 export class CorrectRun extends RunMistake {
   @Doc('The inputs and products whose amounts change.')
-  @ListOf(() => CorrectedRunLot, MOST_LOTS + MOST_LINES)
+  @ListOf(() => CorrectedRunLot, MAX_LOTS + MAX_LINES)
   @EachLotOnce()
   readonly lots!: readonly CorrectedRunLot[];
 
   @Doc('Replaces all losses. They stay as they are if left out.')
   @Optional()
-  @ListOf(() => BatchLoss, MOST_LINES)
+  @ListOf(() => BatchLoss, MAX_LINES)
   readonly losses?: readonly BatchLoss[];
 }
 

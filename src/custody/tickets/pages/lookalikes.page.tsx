@@ -1,5 +1,5 @@
 // Shows each line that may be a duplicate beside the recorded load that it resembles. No answer is preselected.
-import { LOOKALIKES, MOST_LISTED, type LoadFacts } from '../reading/findings.ts';
+import { LOOKALIKES, MAX_LISTED, type LoadFacts } from '../reading/findings.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { materialName, StepForm, type Step } from './step.tsx';
 
@@ -56,7 +56,7 @@ export function LookalikesPage(step: Step) {
           </fieldset>
         </div>
         <ul class="tickets">
-          {questions.slice(0, MOST_LISTED).map(
+          {questions.slice(0, MAX_LISTED).map(
             ({ line, loads }) =>
               loads && (
                 <li>
@@ -76,9 +76,9 @@ export function LookalikesPage(step: Step) {
               ),
           )}
         </ul>
-        {questions.length > MOST_LISTED && (
+        {questions.length > MAX_LISTED && (
           <p>
-            {words.more({ count: say.number(questions.length - MOST_LISTED) })} {words.unclearHow}
+            {words.more({ count: say.number(questions.length - MAX_LISTED) })} {words.unclearHow}
           </p>
         )}
         <button class="btn wide">{words.goOn}</button>

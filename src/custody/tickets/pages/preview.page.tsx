@@ -1,5 +1,5 @@
 // Previews a ticket import: totals to compare with the weighbridge's own, the first loads, and the skipped lines.
-import { groupByReason, MOST_LISTED } from '../reading/findings.ts';
+import { groupByReason, MAX_LISTED } from '../reading/findings.ts';
 import { candidateHeapsFor, NEW_HEAP, NO_HEAP } from '../heaps.ts';
 import { splitAnswer } from '../matching.ts';
 import type { TicketIntake } from '../ticket-file.events.ts';
@@ -63,10 +63,10 @@ function NameMatchFields(step: Step) {
     <details open={visit.refused !== undefined}>
       <summary>{words.matches}</summary>
       <p>{words.remembered}</p>
-      {material.slice(0, MOST_LISTED).map((match) => (
+      {material.slice(0, MAX_LISTED).map((match) => (
         <MaterialChoice {...step} {...match} />
       ))}
-      {source.slice(0, MOST_LISTED).map(({ written, means }) => {
+      {source.slice(0, MAX_LISTED).map(({ written, means }) => {
         const label = written === '' ? words.noSource : words.sourceAs({ name: written });
         return <Field visit={visit} name={sourceFieldName(written)} label={label} value={means} />;
       })}

@@ -1,5 +1,5 @@
 // Asks the keeper about anything ambiguous in a ticket file. No answer is preselected.
-import { MOST_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../reading/findings.ts';
+import { MAX_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../reading/findings.ts';
 import { UNITS } from '#kernel';
 import { formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';
@@ -97,7 +97,7 @@ function ConfirmImprobableLoads(step: Step) {
   return (
     <>
       <ul class="tickets">
-        {questions.slice(0, MOST_LISTED).map(({ line, text, quantity }) => (
+        {questions.slice(0, MAX_LISTED).map(({ line, text, quantity }) => (
           <li>
             {materialName(step, text)}
             <b>{quantity && formatExactQuantity(visit, quantity)}</b>
@@ -105,9 +105,7 @@ function ConfirmImprobableLoads(step: Step) {
           </li>
         ))}
       </ul>
-      {questions.length > MOST_LISTED && (
-        <p>{words.more({ count: visit.say.number(questions.length - MOST_LISTED) })}</p>
-      )}
+      {questions.length > MAX_LISTED && <p>{words.more({ count: visit.say.number(questions.length - MAX_LISTED) })}</p>}
       <label class="tick-box">
         <input type="checkbox" name="confirmed" value="true" required />
         {words.confirm}
@@ -118,7 +116,7 @@ function ConfirmImprobableLoads(step: Step) {
 
 export function QuestionsPage(step: Step) {
   const { tickets: words } = step.visit.words.custody;
-  const questions = step.checked.findings.questions.slice(0, MOST_LISTED);
+  const questions = step.checked.findings.questions.slice(0, MAX_LISTED);
   const hasQuestionAbout = (subject: Question['about']): boolean => questions.some(({ about }) => about === subject);
   const labels = questions.flatMap(({ text }) =>
     ['name', 'wasteCode'].map((field) => [

@@ -1,5 +1,5 @@
 // The page for choosing a ticket file, and the page that lists the errors in one.
-import { MOST_LISTED } from '../reading/findings.ts';
+import { MAX_LISTED } from '../reading/findings.ts';
 import { TICKET_UPLOAD } from '../rejections.ts';
 import type { TicketTables } from '../ticket-files.view.ts';
 import type { TicketFileOptions } from '../ticket-file.commands.ts';
@@ -114,7 +114,7 @@ export function FaultsPage(step: Step) {
       <p class="big">{words.faultyHow}</p>
       {columns && <p>{words.columns.orChange}</p>}
       <dl class="faults ticket-step">
-        {faults.slice(0, MOST_LISTED).map(({ line, fault, text }) => (
+        {faults.slice(0, MAX_LISTED).map(({ line, fault, text }) => (
           <div>
             <dt>{words.lines({ numbers: String(line), count: 1 })}</dt>
             <dd>
@@ -123,7 +123,7 @@ export function FaultsPage(step: Step) {
           </div>
         ))}
       </dl>
-      {faults.length > MOST_LISTED && <p>{words.more({ count: say.number(faults.length - MOST_LISTED) })}</p>}
+      {faults.length > MAX_LISTED && <p>{words.more({ count: say.number(faults.length - MAX_LISTED) })}</p>}
       <ChooseFileForm {...step} />
       {columns && (
         <StepForm step={step} to="check">

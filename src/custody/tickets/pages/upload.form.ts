@@ -12,7 +12,7 @@ import { Optional } from '#validation';
 import { readSubmittedFile } from '#web/kit/kept-file.ts';
 import { ChosenPlace } from '../../lots/pages/inline-registration.ts';
 
-const LONGEST_SOURCE = 200;
+const MAX_SOURCE_LENGTH = 200;
 
 /** Used instead of a material code when the keeper chooses to add the material. */
 export const NEW_MATERIAL = '-new';
@@ -59,15 +59,15 @@ export class FilledUpload extends IntersectionType(OmitType(TicketFileOptions, [
 const keepLatestAnswers = (answers: readonly string[]): string[] =>
   [...new Map(answers.map(splitAnswer))].map((pair) => pair.join('='));
 
-const isTooLong = (answer: string): boolean => splitAnswer(answer)[1].length > LONGEST_SOURCE;
+const isTooLong = (answer: string): boolean => splitAnswer(answer)[1].length > MAX_SOURCE_LENGTH;
 
 /** Rejects source names that are too long. The page is shown again with those names, and keeps the file. */
 export function checkSourceNames({ named }: FilledUpload): Rejection | undefined {
   const problems = named.filter(isTooLong).map((answer) => ({
     property: sourceFieldName(splitAnswer(answer)[0]),
-    problem: `a source must be shorter than or equal to ${LONGEST_SOURCE} characters`,
+    problem: `a source must be shorter than or equal to ${MAX_SOURCE_LENGTH} characters`,
     code: 'maxLength',
-    [CONSTRAINT]: limitConstraint('maxLength', LONGEST_SOURCE),
+    [CONSTRAINT]: limitConstraint('maxLength', MAX_SOURCE_LENGTH),
   }));
   return problems.length > 0 ? edgeRejections.MalformedRequest({ problems }) : undefined;
 }

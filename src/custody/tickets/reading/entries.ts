@@ -1,6 +1,6 @@
 // Reads each row of a ticket file: its date, its net amount, and whether it is an intake at all.
 import { AMOUNT, compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '#kernel';
-import { MOST_LINES } from '../rejections.ts';
+import { MAX_LINES } from '../rejections.ts';
 import { toStoredQuantity, parseAmountCell } from './amounts.ts';
 import type { Findings, Notation, Question } from './findings.ts';
 import { MEASURES, type Measure, type Row } from './rows.ts';
@@ -38,7 +38,7 @@ function inferNotation<Way extends string>(cells: readonly Partial<Record<Way, s
  */
 function inferNumbering(rows: readonly Row[], findings: Findings): Notation['numbers'] {
   const vague = rows.filter(({ heading, cell }) => heading('ticket')?.isAnyNumber && /[1-9]/.test(cell('ticket')));
-  const small = vague.find(({ cell }) => Number(normaliseTicketNumber(cell('ticket'))) <= MOST_LINES);
+  const small = vague.find(({ cell }) => Number(normaliseTicketNumber(cell('ticket'))) <= MAX_LINES);
   return small ? findings.ask({ about: 'numbers', line: small.line, text: small.cell('ticket') }) : 'tickets';
 }
 

@@ -140,7 +140,7 @@ export interface WrongSum {
 }
 
 /** The most faults, and the most questions, in one response. */
-export const MOST_LISTED = 100;
+export const MAX_LISTED = 100;
 
 export class Findings {
   readonly skipped: SkippedGroup[] = [];

@@ -9,7 +9,7 @@ import type { Row, SumRow } from './rows.ts';
  * The most total lines to check in one file. The cost grows quadratically: to allow for nested subtotals, each total is
  * tried against the lines after each earlier total.
  */
-const MOST_SUMS = 100;
+const MAX_SUMS = 100;
 
 /** Running totals, keyed by what they cover. Floating point is good enough, since they only decide whether to warn. */
 type Totals = Map<string, number>;
@@ -54,7 +54,7 @@ export function* findWrongSums(
   const wrong: WrongSum[] = [];
   let next = 0;
   let usualUnit = '';
-  for (const sum of sums.slice(0, MOST_SUMS)) {
+  for (const sum of sums.slice(0, MAX_SUMS)) {
     // A total above the first load covers the whole file.
     const upTo = sum.line < (rows[0]?.line ?? 0) ? Infinity : sum.line;
     for (let row = rows[next]; row && row.line < upTo; row = rows[(next += 1)]) {

@@ -1,7 +1,7 @@
 // Splits a file's text into tables. Handles two-line headings, repeated headings, and subheadings between the loads.
 import { CsvError, parse, type Options } from 'csv-parse/sync';
-import { MOST_COLUMNS, readSheetText } from '#community';
-import { MOST_LINES, ticketRejections } from '../rejections.ts';
+import { MAX_COLUMNS, readSheetText } from '#community';
+import { MAX_LINES, ticketRejections } from '../rejections.ts';
 import { parseAmountCell } from './amounts.ts';
 import { namesPeriod, parseDateCells } from './dates.ts';
 import type { Findings } from './findings.ts';
@@ -38,7 +38,7 @@ const tidyCell = (cell: string): string =>
     .normalize();
 
 /** The most bytes in one record. */
-const LONGEST_RECORD = 100_000;
+const MAX_RECORD_LENGTH = 100_000;
 
 /** Parses the record at the start of the text. Returns undefined if a quotation mark is never closed. */
 function parseFirstRecord(text: Buffer, delimiter: string) {
@@ -74,18 +74,18 @@ function* parseCsvLines(csv: Buffer, findings: Findings) {
   }
   whole = whole.replace(/\r{1,2}\n|\r/g, '\n').trimEnd();
   if (whole.includes('\0')) return findings.addFault('not-csv', 1);
-  if (whole.split('\n', MOST_LINES + 2).length > MOST_LINES + 1)
-    throw ticketRejections.TicketFileTooLarge({ lines: MOST_LINES });
+  if (whole.split('\n', MAX_LINES + 2).length > MAX_LINES + 1)
+    throw ticketRejections.TicketFileTooLarge({ lines: MAX_LINES });
   for (let line = 1; line <= above; line += 1) findings.skipLines('title', line);
   const lines: WrittenLine[] = [];
   let line = above + 1;
   for (let rest = Buffer.from(whole && `${whole}\n`); rest.length > 0;) {
     yield;
-    const record = parseFirstRecord(rest.subarray(0, LONGEST_RECORD), delimiter);
+    const record = parseFirstRecord(rest.subarray(0, MAX_RECORD_LENGTH), delimiter);
     if (!record) return findings.addFault('quotes', line);
     const { cells, bytes } = record;
-    if (cells.length > MOST_COLUMNS) return findings.addFault('too-large', line);
-    if (bytes >= LONGEST_RECORD) return findings.addFault('text', line, cells.join(' | '));
+    if (cells.length > MAX_COLUMNS) return findings.addFault('too-large', line);
+    if (bytes >= MAX_RECORD_LENGTH) return findings.addFault('text', line, cells.join(' | '));
     // A stray quotation mark can swallow the tickets that follow it.
     const containsFollowingLines = (cell: string): boolean =>
       cell.includes('\n') && cell.split(delimiter).length >= Math.max(cells.length, 3);

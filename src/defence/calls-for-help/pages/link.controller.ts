@@ -25,13 +25,13 @@ import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
 import { describeCallStatus } from './wording.ts';
 
 const COOKIE = 'pledges';
-const MOST_REMEMBERED = 20;
+const MAX_REMEMBERED = 20;
 const REMEMBERED_SECONDS = 90 * 86_400;
 
 const readLinkParams = ({ params: { call = '', code = '' } }: Visit): Link => ({ call, code });
 
 const receiptsFromCookie = (visit: Visit): string[] =>
-  (visit.cookie(COOKIE)?.match(/[0-9a-f.-]+/g) ?? []).slice(-MOST_REMEMBERED);
+  (visit.cookie(COOKIE)?.match(/[0-9a-f.-]+/g) ?? []).slice(-MAX_REMEMBERED);
 
 @Controller('help/:call/:code')
 export class CallLinkPages {

@@ -20,8 +20,8 @@ export interface Line {
   readonly at: Instant;
 }
 
-const MOST_OF_A_KIND = 2;
-const MOST = 5;
+const MAX_OF_A_KIND = 2;
+const MAX_ROWS = 5;
 
 /** The titles of the protocols and barriers that refused a request or an offer. */
 export function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
@@ -48,7 +48,7 @@ export function describeRefusedRequest(visit: Visit, names: SummaryNames, row: R
 export async function listLatestAttempts(visit: Visit, names: SummaryNames): Promise<Line[]> {
   const { viewer, words } = visit;
   const { attempts } = words.defence;
-  const newest = { limit: MOST_OF_A_KIND };
+  const newest = { limit: MAX_OF_A_KIND };
   const requests = listRefusedRequests(await visit.read(defenceLogView), viewer, {
     ...newest,
     party: findOnlyOwnParty(viewer),
@@ -76,5 +76,5 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
     })),
   ]
     .toSorted((a, b) => b.at.localeCompare(a.at))
-    .slice(0, MOST);
+    .slice(0, MAX_ROWS);
 }

@@ -17,8 +17,8 @@ import { listLatestAttempts } from './lately.ts';
 import { DefenceOverviewPage } from './overview.page.tsx';
 import { renderLockedNotice } from '#governance/sessions/pages/mandates/locked-notice.tsx';
 
-const MOST_SUMMARIES = 5;
-const MOST_REPORTS = 3;
+const MAX_SUMMARIES = 5;
+const MAX_REPORTS = 3;
 
 @Controller('defence')
 export class DefenceOverviewPages {
@@ -45,7 +45,7 @@ export class DefenceOverviewPages {
       .filter((group) => countRefusals(group) > 0)
       .toSorted((a, b) => countRefusals(b) - countRefusals(a));
     const monthsOf = await this.trends.monthlyRefusals(position, say.now);
-    const reports = listSabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS });
+    const reports = listSabotageReports(defence, viewer, this.secrets, { limit: MAX_REPORTS });
     const main = DefenceOverviewPage({
       visit,
       incidents: await loadOpenIncidents(visit),
@@ -56,9 +56,9 @@ export class DefenceOverviewPages {
       blocked: isInside ? await this.trends.deniedOffersSince(say.now - MONTH, position) : 0,
       summaries: {
         shown: groups
-          .slice(0, MOST_SUMMARIES)
+          .slice(0, MAX_SUMMARIES)
           .map((group) => ({ ...summariseGroup(siphoning, viewer, group), trend: monthsOf(group) })),
-        others: groups.slice(MOST_SUMMARIES),
+        others: groups.slice(MAX_SUMMARIES),
       },
       lately: await listLatestAttempts(visit, names),
       reports,

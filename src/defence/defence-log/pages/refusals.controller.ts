@@ -32,8 +32,8 @@ import { describeBlockingRules, type RuleShown } from './refusal.ts';
 import { BlockedOffersPage, SiphonAttemptsPage } from './refusals.page.tsx';
 
 const ROWS = 10;
-const MOST_REPORTS = 2;
-const MOST_MATERIALS = 100;
+const MAX_REPORTS = 2;
+const MAX_MATERIALS = 100;
 
 const requestedPage = ({ query }: Visit) => ({ limit: ROWS, after: query['cursor'] || undefined });
 
@@ -45,7 +45,7 @@ const requestedFilter = (visit: Visit): RefusalFilter => ({
 });
 
 async function listMaterialsOpenTo(visit: Visit, party: string) {
-  const catalogue = (await visit.read(materialCustodyView)).material.list({ limit: MOST_MATERIALS }).rows;
+  const catalogue = (await visit.read(materialCustodyView)).material.list({ limit: MAX_MATERIALS }).rows;
   const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
   const codes = catalogue.map(({ key }) => key);
   const open = new Set(listRequestableMaterials(party, codes, governance, mandates, visit.now));
@@ -72,7 +72,7 @@ export class RefusalPages {
     const reports = listReportedAttempts(await visit.read(siphoningView), viewer, visit, {
       period,
       party,
-      limit: MOST_REPORTS,
+      limit: MAX_REPORTS,
     });
     const main = SiphonAttemptsPage({
       visit,

@@ -4,7 +4,7 @@ import type { MaterialReport, MaterialTotal } from '../index.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const MOST_UNFOLDED = 4;
+const MAX_UNFOLDED = 4;
 
 interface Props {
   readonly visit: Visit;
@@ -16,7 +16,7 @@ interface Props {
 export function MaterialReportSection({ visit, custody, site, report }: Props) {
   const { material: words } = visit.words.gatherings;
   const renderTotalsTable = (title: string, totals: readonly MaterialTotal[]) => (
-    <details open={totals.length <= MOST_UNFOLDED}>
+    <details open={totals.length <= MAX_UNFOLDED}>
       <summary>{title}</summary>
       {totals.length === 0 ? (
         <p class="soft">{words.nothing}</p>

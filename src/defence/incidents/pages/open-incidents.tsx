@@ -7,7 +7,7 @@ import { incidentsView, listIncidentAlarms, listIncidentParts, listWholeIncident
 import type { IncidentRow } from '../index.ts';
 import { incidentTitle } from './subject.ts';
 
-const MOST_OPEN = 500;
+const MAX_OPEN = 500;
 
 export interface OpenIncidents {
   readonly count: number;
@@ -34,7 +34,7 @@ export async function describeIncidentNeeds(visit: Visit, row: IncidentRow): Pro
 /** Injuries come first, and then the newest incidents. */
 export async function loadOpenIncidents(visit: Visit, most = 3): Promise<OpenIncidents> {
   const tables = await visit.read(incidentsView);
-  const { rows } = listWholeIncidents(tables, visit.viewer, { state: 'open' }, { limit: MOST_OPEN });
+  const { rows } = listWholeIncidents(tables, visit.viewer, { state: 'open' }, { limit: MAX_OPEN });
   const first = rows.toSorted((a, b) => Number(b.kinds.includes('hurt')) - Number(a.kinds.includes('hurt')));
   const shown = first.slice(0, most).map(async (row) => ({ row, needs: await describeIncidentNeeds(visit, row) }));
   return { count: rows.length, shown: await Promise.all(shown) };

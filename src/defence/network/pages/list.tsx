@@ -5,8 +5,8 @@ import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { barrierCoverage, isPlaceSelected, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
 
-const MOST_NAMED = 3;
-const MOST_UNFOLDED = 6;
+const MAX_NAMED = 3;
+const MAX_UNFOLDED = 6;
 
 function PlaceListItem({ seen, place }: { readonly seen: NetworkPageData; readonly place: NetworkPlace }) {
   const { visit, custody, all } = seen;
@@ -15,8 +15,8 @@ function PlaceListItem({ seen, place }: { readonly seen: NetworkPageData; readon
   const { key, name, gate, stored, routes } = place;
   const formatShortList = (names: readonly string[]): string =>
     say.list(
-      names.length > MOST_NAMED + 1
-        ? [...names.slice(0, MOST_NAMED), list.more({ count: say.number(names.length - MOST_NAMED) })]
+      names.length > MAX_NAMED + 1
+        ? [...names.slice(0, MAX_NAMED), list.more({ count: say.number(names.length - MAX_NAMED) })]
         : names,
     );
   const materials = stored.map(({ material }) => materialInSentence(visit, custody, material));
@@ -49,7 +49,7 @@ export function PlaceList({ seen }: { readonly seen: NetworkPageData }) {
   const { list } = visit.words.network;
   return (
     <section id="list" class="fold">
-      <details open={seen.all.size <= MOST_UNFOLDED || chosen.length > 0 || 'cursor' in visit.query}>
+      <details open={seen.all.size <= MAX_UNFOLDED || chosen.length > 0 || 'cursor' in visit.query}>
         <summary>{list.title}</summary>
         <ul class="news net-list">
           {listed.rows.map((place) => (

@@ -5,7 +5,7 @@ import { buildMapFrames, layOutPlaces, listMapLinks, type Frame, type Placed } f
 import { barrierCoverage, isPlaceSelected, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
 import { drawRouteLines, drawRadiatingLines, drawWall, drawRoadsToGate } from './threads.ts';
 
-const MOST_THREADS = 300;
+const MAX_THREADS = 300;
 const LETTERS = 15;
 const LINE = 16;
 
@@ -114,7 +114,7 @@ export function NetworkMap({ seen }: { readonly seen: NetworkPageData }) {
   const ids = new Set(drawn.map(({ key }) => key));
   const ends = drawn.flatMap(({ routes }) => routes.filter(({ other }) => ids.has(other)));
   const loads = ends.reduce((sum, route) => sum + route.loads, 0) / 2;
-  const perThread = Math.max(1, Math.ceil(loads / MOST_THREADS));
+  const perThread = Math.max(1, Math.ceil(loads / MAX_THREADS));
   const sentences = [
     loads === 0 ? map.noThreads : map.threads({ count: perThread, formatted: visit.say.number(perThread) }),
     drawn.some(({ gate }) => gate) && map.roads,

@@ -16,8 +16,8 @@ import { sortByName } from '#web/kit/order.ts';
 import { buildHref, paginate } from '#custody/ledger/pages/links.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const MOST_DRAWN = 24;
-const MOST_GATES_DRAWN = 6;
+const MAX_DRAWN = 24;
+const MAX_GATES_DRAWN = 6;
 const ROWS = 30;
 
 export interface NetworkPageData {
@@ -34,8 +34,8 @@ export interface NetworkPageData {
 /** Picks the gates and the busiest places for the map, keeping their order of registration. */
 function placesToDraw(rows: readonly NetworkPlaceRow[]): NetworkPlaceRow[] {
   const busiest = rows.toSorted((a, b) => b.loads - a.loads);
-  const gates = busiest.filter(({ gate }) => gate).slice(0, MOST_GATES_DRAWN);
-  const drawn = new Set([...gates, ...busiest.filter(({ gate }) => !gate)].slice(0, MOST_DRAWN));
+  const gates = busiest.filter(({ gate }) => gate).slice(0, MAX_GATES_DRAWN);
+  const drawn = new Set([...gates, ...busiest.filter(({ gate }) => !gate)].slice(0, MAX_DRAWN));
   return rows.filter((row) => drawn.has(row));
 }
 

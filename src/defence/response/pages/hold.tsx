@@ -11,7 +11,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeHold } from './hold-words.ts';
 
-const MOST_LISTED = 12;
+const MAX_LISTED = 12;
 
 interface Props {
   readonly visit: Visit;
@@ -26,10 +26,10 @@ const HoldPanel = ({ title, children }: { readonly title: string; readonly child
 
 /** @param isElsewhere whether to show each lot's location */
 function HeldLotList({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRow[]; isElsewhere?: boolean }) {
-  const more = lots.length - MOST_LISTED;
+  const more = lots.length - MAX_LISTED;
   return (
     <ul>
-      {lots.slice(0, MOST_LISTED).map((lot) => (
+      {lots.slice(0, MAX_LISTED).map((lot) => (
         <li>
           <MaterialSwatch code={lot.material} />
           <span>
@@ -67,7 +67,7 @@ function ActiveHold({ visit, hold, there, moved }: Props & ReturnType<typeof lot
         {describeHold(visit, hold)} {words.onlyMoved}
       </p>
       {there.length > 0 && <HeldLotList visit={visit} lots={there} />}
-      {there.length > MOST_LISTED && hold.place !== null && (
+      {there.length > MAX_LISTED && hold.place !== null && (
         <a href={visit.to(`/places/${hold.place}`)}>{words.seePlace}</a>
       )}
       {moved.length > 0 && <h3>{words.moved}</h3>}

@@ -1,5 +1,5 @@
 // The forms for an incident's countdown, tasks and hold.
-import { holdRejections, LONGEST_HOLD_HOURS } from '#community';
+import { holdRejections, MAX_HOLD_HOURS } from '#community';
 import { holdsView } from '#custody';
 import { maySeeIncidents } from '../../incidents/index.ts';
 import { responseRejections, responseView } from '../index.ts';
@@ -116,8 +116,8 @@ export const responseForms = [
     path: 'incidents/:incident/hold',
     subject: requireIncident,
     text: (words) => words.holds.order,
-    initial: () => ({ hours: LONGEST_HOLD_HOURS }),
-    sample: () => ({ hours: LONGEST_HOLD_HOURS }),
+    initial: () => ({ hours: MAX_HOLD_HOURS }),
+    sample: () => ({ hours: MAX_HOLD_HOURS }),
     next: ({ incident }) => `/incidents/${incident}#hold`,
   }),
   commandForm(LiftHold, { path: 'holds/:hold/lift', subject: requireHold, text: (words) => words.holds.lift }),

@@ -10,7 +10,7 @@ import type { EventStoreDBClient } from '@eventstore/db-client';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Clock } from '#kernel';
 import { AppendTooLarge, LogUnavailable } from '../errors.ts';
-import { APPEND_LIMIT } from '../event-log.ts';
+import { MAX_APPEND_BYTES } from '../event-log.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
 import type { AppendStream, Answer, StreamedAppend } from './append-stream.ts';
 import { describeClientError, describeRefusal, WriteRefused } from './client-errors.ts';
@@ -20,11 +20,11 @@ import { toClientEvent, toWireEvents, type StreamNaming, type WireEvent } from '
  * The timeout for an append on the shared gRPC call, in ms. After a timeout, the append is resent with the same ids in
  * a call of its own.
  */
-const SHARED_LIMIT = 2_000;
-const OWN_LIMIT = 3_000;
+const SHARED_TIMEOUT = 2_000;
+const OWN_TIMEOUT = 3_000;
 /** The delay before resending an append, in ms. It doubles each time, up to the maximum. */
 const FIRST_PAUSE = 10;
-const LONGEST_PAUSE = 500;
+const MAX_PAUSE = 500;
 
 export type SendResult =
   | { readonly kind: 'written' }
@@ -77,9 +77,9 @@ export class Appender {
       const left = Math.max(until - this.clock.monotonic(), 1);
       try {
         const sent = first
-          ? await this.stream.append({ stream, expected, events }, Math.min(left, SHARED_LIMIT))
-          : await this.appendInOwnCall(stream, expected, events, Math.min(left, OWN_LIMIT));
-        if (sent.kind === 'too-large') throw new AppendTooLarge(countBytes(events), APPEND_LIMIT);
+          ? await this.stream.append({ stream, expected, events }, Math.min(left, SHARED_TIMEOUT))
+          : await this.appendInOwnCall(stream, expected, events, Math.min(left, OWN_TIMEOUT));
+        if (sent.kind === 'too-large') throw new AppendTooLarge(countBytes(events), MAX_APPEND_BYTES);
         return sent;
       } catch (cause) {
         if (cause instanceof AppendTooLarge) throw cause;
@@ -98,7 +98,7 @@ export class Appender {
       await pause(wait, undefined, { signal: cancelled }).catch(() => {
         throw new LogUnavailable('the outcome got known another way', 'unknown');
       });
-      wait = Math.min(wait * 2, LONGEST_PAUSE);
+      wait = Math.min(wait * 2, MAX_PAUSE);
     }
   }
 

@@ -12,7 +12,7 @@ const TOLERANCE = 2_000;
 const INTERVAL = 60_000;
 const AGAIN = 500;
 /** The timeout for a check, in ms. */
-const LOOK_LIMIT = 3_000;
+const CHECK_TIMEOUT = 3_000;
 /** How many probe events the cluster keeps. Each clock check writes one. */
 const KEPT = 100;
 
@@ -84,21 +84,21 @@ export class ClusterClock {
     if (this.clock.kind === 'simulated') return 0;
     const sent = this.clock.now();
     const { nextExpectedRevision } = await withTimeout(
-      LOOK_LIMIT,
+      CHECK_TIMEOUT,
       this.client.appendToStream(this.stream, jsonEvent({ type: 'looked-at', data: {} }), {
         expectedRevision: ANY,
-        deadline: LOOK_LIMIT,
+        deadline: CHECK_TIMEOUT,
       }),
     );
     const answered = this.clock.now();
     if (nextExpectedRevision === 0n)
       await withTimeout(
-        LOOK_LIMIT,
-        this.client.setStreamMetadata(this.stream, { maxCount: KEPT }, { deadline: LOOK_LIMIT }),
+        CHECK_TIMEOUT,
+        this.client.setStreamMetadata(this.stream, { maxCount: KEPT }, { deadline: CHECK_TIMEOUT }),
       );
     const [look] = await collectEvents(
       this.client.readStream(this.stream, { fromRevision: nextExpectedRevision, maxCount: 1 }),
-      LOOK_LIMIT,
+      CHECK_TIMEOUT,
     );
     const stamped = look?.event?.created.getTime();
     if (stamped === undefined) throw new Error('the look is gone');

@@ -16,7 +16,7 @@ import { assertTlsFiles, findCertificateFault } from './tls.ts';
 export function connect(connectionString: string): EventStoreDBClient {
   const options = parseOptions(connectionString);
   assertTlsFiles(options);
-  return PatchedClient.patch(EventStoreDBClient.connectionString(connectionString), options);
+  return patchClient(EventStoreDBClient.connectionString(connectionString), options);
 }
 
 function parseOptions(connectionString: string): ConnectionOptions {
@@ -29,51 +29,42 @@ function parseOptions(connectionString: string): ConnectionOptions {
   }
 }
 
-/** Cancels open calls and closes the connection. */
-export const disconnect = (client: EventStoreDBClient): Promise<void> => PatchedClient.close(client);
-
-/** Opens a long-lived append call to the cluster's leader. */
-export const openBatchAppend = (client: EventStoreDBClient): Promise<BatchAppendCall> =>
-  PatchedClient.batchAppend(client);
-
 export type BatchAppendCall = ReturnType<InstanceType<typeof grpc.StreamsClient>['batchAppend']>;
 
 /** How long closing waits for a connection that is still being opened, in ms. */
 const CLOSING = 1_000;
 
-/** A subclass whose only purpose is to reach the client's protected members. */
-class PatchedClient extends EventStoreDBClient {
-  static patch(client: EventStoreDBClient, options: ConnectionOptions): EventStoreDBClient {
-    const own = client as PatchedClient;
-    // Send each append in its own call, avoiding the client's module-level batch state (see `AppendStream`).
-    own.supports = () => Promise.resolve(false);
-    // The client does not await its own error handler. If that finds no node, as during a leader election, the
-    // unhandled rejection would crash the process. Ignoring it is safe, because the next call looks for a node again.
-    const { handleError } = own;
-    own.handleError = (...failed) => handleError(...failed).catch(() => {});
-    // When the client finds none of several nodes, it does not say why.
-    const { getChannel } = own;
-    own.getChannel = () =>
-      getChannel().catch(async (error: unknown) => {
-        throw (await findCertificateFault(options)) ?? error;
-      });
-    return client;
-  }
+// These three reach the client's protected members, which TypeScript allows in brackets.
+function patchClient(client: EventStoreDBClient, options: ConnectionOptions): EventStoreDBClient {
+  // Send each append in its own call, avoiding the client's module-level batch state (see `AppendStream`).
+  client['supports'] = () => Promise.resolve(false);
+  // The client does not await its own error handler. If that finds no node, as during a leader election, the
+  // unhandled rejection would crash the process. Ignoring it is safe, because the next call looks for a node again.
+  const handleError = client['handleError'];
+  client['handleError'] = (...failed) => handleError(...failed).catch(() => {});
+  // When the client finds none of several nodes, it does not say why.
+  const getChannel = client['getChannel'];
+  client['getChannel'] = () =>
+    getChannel().catch(async (error: unknown) => {
+      throw (await findCertificateFault(options)) ?? error;
+    });
+  return client;
+}
 
-  static batchAppend(client: EventStoreDBClient): Promise<BatchAppendCall> {
-    const own = client as PatchedClient;
-    const open = own.GRPCStreamCreator(grpc.StreamsClient, 'batchAppend', (service) =>
-      service.batchAppend(...own.callArguments({ requiresLeader: true }, { deadline: Infinity })),
-    );
-    return open();
-  }
+/** Opens a long-lived append call to the cluster's leader. */
+export function openBatchAppend(client: EventStoreDBClient): Promise<BatchAppendCall> {
+  const open = client['GRPCStreamCreator'](grpc.StreamsClient, 'batchAppend', (service) =>
+    service.batchAppend(...client['callArguments']({ requiresLeader: true }, { deadline: Infinity })),
+  );
+  return open();
+}
 
-  static async close(client: EventStoreDBClient): Promise<void> {
-    await client.dispose();
-    // `dispose` leaves the channel open, with its socket and its keep-alive timer.
-    const closed = (client as PatchedClient).getChannel().then((channel) => channel.close());
-    await withTimeout(CLOSING, closed).catch(() => {});
-  }
+/** Cancels open calls and closes the connection. */
+export async function disconnect(client: EventStoreDBClient): Promise<void> {
+  await client.dispose();
+  // `dispose` leaves the channel open, with its socket and its keep-alive timer.
+  const closed = client['getChannel']().then((channel) => channel.close());
+  await withTimeout(CLOSING, closed).catch(() => {});
 }
 
 /** Rejects after `ms` unless the promise settles first. A later result is ignored. */

@@ -12,7 +12,7 @@ import { toClusterPosition, START, type StreamNaming } from './wire.ts';
 
 /** The delay before reconnecting, in ms. It doubles each time, up to the maximum, with jitter. */
 const FIRST_PAUSE = 5;
-const LONGEST_PAUSE = 1_000;
+const MAX_PAUSE = 1_000;
 /** The timeout for unsubscribing, in ms. */
 const ENDING = 1_000;
 
@@ -88,7 +88,7 @@ export class Follower {
         if (error instanceof BufferFull) continue;
       }
       await this.sleepUnlessStopped(pause * (0.5 + Math.random()));
-      pause = Math.min(pause * 2, LONGEST_PAUSE);
+      pause = Math.min(pause * 2, MAX_PAUSE);
     }
   }
 
@@ -118,7 +118,7 @@ export class Follower {
           last = requireLaterPosition(last, resolved);
           if (!handing.bufferEvent(resolved)) reject(new BufferFull('the local copy does not keep up'));
         } catch (error) {
-          reject(error as Error);
+          reject(error);
         }
       });
       subscription.on('error', reject);

@@ -7,7 +7,7 @@ import { assertNoRetention, assertRestoreFinished } from './history.ts';
 import { isContinued, toClusterEvent, type StreamNaming } from './wire.ts';
 
 /** With this many events buffered, the subscription must stop until the local copy has stored them. */
-const BUFFER_LIMIT = 20_000;
+const MAX_BUFFERED = 20_000;
 /** A write to the local copy ends with the append that brings it to this many events. */
 const BATCH = 1_024;
 const OVERLAP = 3;
@@ -71,14 +71,14 @@ export class Handover {
     const stream = this.naming.fromClusterName(event.streamId);
     if (changed !== undefined) this.enqueue(() => assertNoRetention(this.client, this.naming, this.copy, changed));
     else if (stream !== undefined) {
-      const followed = toClusterEvent(event, stream, event.position!);
+      const followed = toClusterEvent(event, stream, event.position);
       // A subscription resumes after the last event of our own, so it repeats the foreign ones since.
-      if ('foreign' in followed && event.position!.commit <= this.copy.reachedPosition()) return true;
+      if ('foreign' in followed && event.position.commit <= this.copy.reachedPosition()) return true;
       if (stream === LOG_OPENED_STREAM && 'wasVoid' in followed)
         this.enqueue(() => assertRestoreFinished(this.client, this.naming));
       this.enqueue(followed);
     }
-    return this.waiting.length < BUFFER_LIMIT;
+    return this.waiting.length < MAX_BUFFERED;
   }
 
   /** Notes a checkpoint: the subscription has scanned everything up to this position. */

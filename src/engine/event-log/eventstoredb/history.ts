@@ -11,7 +11,7 @@ import { collectEvents } from './connection.ts';
 import { isForeign, toFollowedEvent, toClusterPosition, START, type StreamNaming } from './wire.ts';
 
 /** The timeout for reading one page, in ms. */
-const READ_LIMIT = 10_000;
+const READ_TIMEOUT = 10_000;
 /** Events per page of the comparison. */
 const PAGE = 1_000;
 
@@ -70,7 +70,7 @@ async function readOwnEvent(
 ): Promise<RecordedEvent | undefined> {
   try {
     const options = { fromRevision: BigInt(revision), maxCount: skipped + 1 };
-    const found = await collectEvents(client.readStream(stream, options), READ_LIMIT);
+    const found = await collectEvents(client.readStream(stream, options), READ_TIMEOUT);
     return found.findLast(({ event }) => event && !isForeign(event) && event.revision <= revision + skipped)?.event;
   } catch (error) {
     if (error instanceof StreamNotFoundError || error instanceof StreamDeletedError) throw gone('is deleted');
@@ -92,7 +92,7 @@ export async function assertNoRetention(
   if (!copy.reader.streamHead(name)) return;
   const stream = naming.toClusterName(name);
   const read = client.readStream(`$$${stream}`, { fromRevision: 'end', direction: 'backwards', maxCount: 1 });
-  const [last] = await collectEvents(read, READ_LIMIT);
+  const [last] = await collectEvents(read, READ_TIMEOUT);
   const metadata = (last?.event?.data ?? {}) as Readonly<Record<string, unknown>>;
   const set = RETENTION.filter((key) => metadata[key] !== undefined && metadata[key] !== null);
   if (set.length > 0)
@@ -102,7 +102,7 @@ export async function assertNoRetention(
 /** Whether a restore into the namespace has been verified against its backup. @throws the client's errors */
 export async function isRestoreFinished(client: EventStoreDBClient, naming: StreamNaming): Promise<boolean> {
   try {
-    return (await collectEvents(client.readStream(naming.restored, { maxCount: 1 }), READ_LIMIT)).length > 0;
+    return (await collectEvents(client.readStream(naming.restored, { maxCount: 1 }), READ_TIMEOUT)).length > 0;
   } catch (error) {
     if (error instanceof StreamNotFoundError) return false;
     throw error;
@@ -183,7 +183,7 @@ export async function* readAllInPages(
     const fromPosition = from === undefined ? START : toClusterPosition(from);
     const page: AllStreamResolvedEvent[] = await collectEvents(
       client.readAll({ fromPosition, maxCount: PAGE }),
-      READ_LIMIT,
+      READ_TIMEOUT,
     );
     // A read includes its start position, so drop the event that ended the previous page.
     const fresh = from === undefined ? page : page.slice(1);

@@ -30,7 +30,7 @@ export interface EventStoreDbOptions extends Pick<LocalCopyOptions, 'onCommit' |
   readonly patience?: number;
 }
 
-const LIMIT = 10_000;
+const DEFAULT_WAIT = 10_000;
 
 /**
  * Returns a clock whose monotonic time is real even if the clock is simulated, because network timeouts must use real
@@ -50,7 +50,7 @@ const withRealTimeouts = (clock: Clock): Clock =>
  * @throws LogDiverged
  */
 export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise<EventStoreDbLog> {
-  const { connectionString, namespace, clock, maxLag = LIMIT, patience = LIMIT } = options;
+  const { connectionString, namespace, clock, maxLag = DEFAULT_WAIT, patience = DEFAULT_WAIT } = options;
   const naming = new StreamNaming(namespace);
   const client = connect(connectionString);
   const copy = await openLocalCopy(options).catch(async (error: unknown) => {

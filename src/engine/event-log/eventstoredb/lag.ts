@@ -11,7 +11,7 @@ import { BACKWARDS, END, type StreamNaming } from './wire.ts';
 /** How often to poll the cluster's last position, in ms. */
 const INTERVAL = 500;
 /** The timeout for a poll, in ms. */
-const LOOK_LIMIT = 3_000;
+const CHECK_TIMEOUT = 3_000;
 /**
  * How many recent events to search for one of ours when other applications share the cluster. This is more than a
  * filtered subscription skips between two checkpoints.
@@ -164,7 +164,7 @@ export class Lag {
   }
 
   private readLatest(maxCount: number): Promise<AllStreamResolvedEvent[]> {
-    return collectEvents(this.client.readAll({ direction: BACKWARDS, fromPosition: END, maxCount }), LOOK_LIMIT);
+    return collectEvents(this.client.readAll({ direction: BACKWARDS, fromPosition: END, maxCount }), CHECK_TIMEOUT);
   }
 
   private restartSubscriptionIfStalled(): void {

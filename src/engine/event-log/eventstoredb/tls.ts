@@ -7,7 +7,7 @@ import { LogError } from '../errors.ts';
 import { UNAVAILABLE } from './client-errors.ts';
 
 /** The timeout for a handshake, in ms. */
-const HANDSHAKE_LIMIT = 1_000;
+const HANDSHAKE_TIMEOUT = 1_000;
 
 /** @throws LogError if a file that the connection string names cannot be used */
 export function assertTlsFiles(options: ConnectionOptions): void {
@@ -36,7 +36,7 @@ export async function findCertificateFault({ tls, tlsCAFile, hosts }: Connection
   const trusted = tlsCAFile ? { ca: readFileSync(tlsCAFile) } : {};
   const faults = hosts.map(({ address, port }) => {
     const { promise, resolve: settle } = Promise.withResolvers<Error | undefined>();
-    const socket = connect({ host: address, port, ALPNProtocols: ['h2'], timeout: HANDSHAKE_LIMIT, ...trusted });
+    const socket = connect({ host: address, port, ALPNProtocols: ['h2'], timeout: HANDSHAKE_TIMEOUT, ...trusted });
     socket.on('error', ({ message }: Error) =>
       settle(socket.authorizationError ? Object.assign(new Error(message), { code: UNAVAILABLE }) : undefined),
     );

@@ -4,7 +4,7 @@ import { describeRefusal } from './client-errors.ts';
 
 /** The delay between tries, and the timeout for one, in ms. */
 const AGAIN = 1_000;
-const TRY_LIMIT = 3_000;
+const TRY_TIMEOUT = 3_000;
 /** No stream gets this long. The cluster checks rights before revisions, so a try never writes anything. */
 const IMPOSSIBLE_REVISION = 2n ** 52n;
 
@@ -35,7 +35,7 @@ export class WriteAccess {
   }
 
   private async tryToWrite(stream: string): Promise<void> {
-    const options = { expectedRevision: IMPOSSIBLE_REVISION, deadline: TRY_LIMIT };
+    const options = { expectedRevision: IMPOSSIBLE_REVISION, deadline: TRY_TIMEOUT };
     try {
       await this.client.appendToStream(stream, jsonEvent({ type: 'tried', data: {} }), options);
     } catch (error) {

@@ -6,7 +6,7 @@ const IO_ERROR = 10;
 const DISK_FULL = 13;
 const CANNOT_OPEN = 14;
 /** A disk with less room than this counts as full, in bytes. SQLite gives back what it could not finish writing. */
-const LEAST_ROOM = 1024 * 1024;
+const MIN_FREE_BYTES = 1024 * 1024;
 const MESSAGE_BY_CODE: Readonly<Record<number, string>> = {
   3: 'the log file may not be accessed',
   5: 'the log file is locked by another program',
@@ -44,7 +44,7 @@ export function isOutOfSpace(error: unknown, directory: string): boolean {
   if (![IO_ERROR, CANNOT_OPEN].includes(sqliteCode(error) ?? 0)) return false;
   try {
     const { bavail, bsize } = statfsSync(directory);
-    return bavail * bsize < LEAST_ROOM;
+    return bavail * bsize < MIN_FREE_BYTES;
   } catch {
     return false;
   }

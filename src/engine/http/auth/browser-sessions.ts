@@ -14,7 +14,7 @@ export interface SignedInBrowser {
   readonly signIn: string;
 }
 
-const COOKIE_MAX_AGE = 400 * 86_400;
+const MAX_COOKIE_AGE = 400 * 86_400;
 
 /**
  * A sign-in is renewed once this fraction of its lifetime has passed. With the default lifetime, that writes one
@@ -44,7 +44,7 @@ export class BrowserSessions {
       request,
       this.cookieSettings.name,
       `${person}.${signIn}.${computeSignedCode(this.cookieSettings.key, 'cookie', person, signIn)}`,
-      COOKIE_MAX_AGE,
+      MAX_COOKIE_AGE,
     );
   }
 

@@ -4,7 +4,7 @@
 const BURST_SECONDS = 10;
 
 /** The most buckets kept. Beyond that, the oldest is dropped, which resets its limit. */
-const MOST_BUCKETS = 65_536;
+const MAX_BUCKETS = 65_536;
 
 interface Bucket {
   left: number;
@@ -28,7 +28,7 @@ export class RateLimit {
     if (this.most === 0) return true;
     const bucket = this.buckets.get(who);
     if (bucket === undefined) {
-      if (this.buckets.size >= MOST_BUCKETS) this.buckets.delete(this.buckets.keys().next().value as string);
+      if (this.buckets.size >= MAX_BUCKETS) this.buckets.delete(this.buckets.keys().next().value as string);
       this.buckets.set(who, { left: this.most - 1, at: now });
       return true;
     }

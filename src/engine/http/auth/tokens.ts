@@ -18,7 +18,7 @@ import { edgeRejections } from '../problems/rejections.ts';
 const MAX_CACHED_TOKENS = 65_536;
 
 /** No reasonable issuer makes longer tokens. */
-const LONGEST_TOKEN = 8_192;
+const MAX_TOKEN_LENGTH = 8_192;
 
 const CLOCK_TOLERANCE_SECONDS = 5;
 
@@ -93,7 +93,7 @@ export class TokenVerifier {
    * @throws Rejection InvalidToken (401), IssuerUnavailable (503)
    */
   identify(token: string, mayVerify?: () => void): Identity | Promise<Identity> {
-    if (token.length > LONGEST_TOKEN) throw edgeRejections.InvalidToken({ why: 'too long' });
+    if (token.length > MAX_TOKEN_LENGTH) throw edgeRejections.InvalidToken({ why: 'too long' });
     const key = hash('sha256', token, 'base64');
     const known = this.verified.get(key);
     if (known === undefined) {

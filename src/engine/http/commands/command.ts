@@ -20,7 +20,7 @@ const bodyAndPathParameter = createParamDecorator((_: unknown, context: Executio
       });
     }
   }
-  return { ...(body as object | undefined), ...params };
+  return { ...body, ...params };
 });
 
 /** Gives the route a validated instance of the class. Unknown properties are refused. */

@@ -91,8 +91,8 @@ export const PUBLISHED_EVENT = {
 export const FEED_EVENT = { $ref: '#/components/schemas/FeedEvent' };
 
 /** The most log positions to scan for one page of `GET /events`. */
-const MOST_SCANNED = 50_000;
-const MOST_BYTES = 4 * 1024 * 1024;
+const MAX_SCANNED = 50_000;
+const MAX_BYTES = 4 * 1024 * 1024;
 const DEFAULT_EVENTS = 1_000;
 const PAGE = 1_024;
 
@@ -187,7 +187,7 @@ export class EventsController {
     // Reading `limit` events is enough unless some are filtered out, so start with that and double it.
     let page = Math.min(PAGE, limit);
     let [text, lines, cursor] = ['', 0, after];
-    while (cursor < end && lines < limit && text.length < MOST_BYTES && cursor - after < MOST_SCANNED) {
+    while (cursor < end && lines < limit && text.length < MAX_BYTES && cursor - after < MAX_SCANNED) {
       const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
       for (const { position, type, audience, json } of this.feed.toFeedEntries(events)) {
         if ((wanted && !wanted.has(type)) || !sight.maySee(audience)) continue;

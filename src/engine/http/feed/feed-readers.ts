@@ -6,10 +6,10 @@ import { edgeRejections } from '../problems/rejections.ts';
  * The most feed connections in total. Anonymous clients share a lower limit (below), because they might all be one
  * person.
  */
-const MOST_READERS = 1_024;
-const MOST_ANONYMOUS = 512;
-const MOST_OF_ONE_PERSON = 32;
-const MOST_OF_ONE_ADDRESS = 64;
+const MAX_READERS = 1_024;
+const MAX_ANONYMOUS = 512;
+const MAX_OF_ONE_PERSON = 32;
+const MAX_OF_ONE_ADDRESS = 64;
 const HEARTBEAT = 15_000;
 
 export class FeedReaders {
@@ -28,11 +28,11 @@ export class FeedReaders {
    * @throws Rejection TooManyListeners (503)
    */
   assertBelowConnectionLimits(person: string | undefined, address: string): void {
-    const most = person === undefined ? MOST_OF_ONE_ADDRESS : MOST_OF_ONE_PERSON;
+    const most = person === undefined ? MAX_OF_ONE_ADDRESS : MAX_OF_ONE_PERSON;
     if ((this.counts.get(person ?? address) ?? 0) >= most) throw edgeRejections.TooManyListeners({ most });
-    if (person === undefined && this.anonymous >= MOST_ANONYMOUS)
-      throw edgeRejections.TooManyListeners({ most: MOST_ANONYMOUS });
-    if (this.closed || this.readers.size >= MOST_READERS) throw edgeRejections.TooManyListeners({ most: MOST_READERS });
+    if (person === undefined && this.anonymous >= MAX_ANONYMOUS)
+      throw edgeRejections.TooManyListeners({ most: MAX_ANONYMOUS });
+    if (this.closed || this.readers.size >= MAX_READERS) throw edgeRejections.TooManyListeners({ most: MAX_READERS });
   }
 
   add(person: string | undefined, address: string, start: (onEnd: () => void) => FeedReader): void {

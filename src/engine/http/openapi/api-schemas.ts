@@ -81,7 +81,7 @@ export class ApiSchemas {
       type = 'object',
       properties = {},
       ...rest
-    } = targetConstructorToSchema(of as never, {
+    } = targetConstructorToSchema(of, {
       classTransformerMetadataStorage: types as never,
       additionalConverters: {
         [ValidationTypes.CUSTOM_VALIDATION]: schemaFromPropertyType as never,

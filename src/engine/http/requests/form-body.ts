@@ -21,7 +21,7 @@ const HEADERS: Readonly<Record<string, string>> = {
  */
 export const OPENED_OVER = 'opened-over';
 
-const MOST_FIELDS = 2_000;
+const MAX_FIELDS = 2_000;
 const DEEPEST = 8;
 
 type Fields = Record<string, unknown>;
@@ -56,7 +56,7 @@ export function formToBody(entries: Iterable<readonly [string, string]>): Fields
   const lists = new Map<string, unknown[]>();
   let count = 0;
   for (const [field, text] of entries) {
-    if ((count += 1) > MOST_FIELDS) throw edgeRejections.ListTooLong({ longest: MOST_FIELDS });
+    if ((count += 1) > MAX_FIELDS) throw edgeRejections.ListTooLong({ longest: MAX_FIELDS });
     if (text === '' || field in HEADERS || field === OPENED_OVER) continue;
     if (!text.isWellFormed() || text.includes('\0'))
       throw edgeRejections.NotJson({ why: 'text with unpaired surrogates or NUL' });

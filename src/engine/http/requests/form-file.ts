@@ -49,7 +49,7 @@ function readUntilFile(request: FastifyRequest, payload: Readable): Promise<File
         request.body = applyFormToRequest(request, entries);
         resolve(file);
       } catch (error) {
-        reject(error as Error);
+        reject(error);
       }
     };
     form.on('field', (name, value, _isNameCut, isCut) => {

@@ -45,8 +45,8 @@ const ForBrowsers: MethodDecorator = (target, name) => describeRoute(target, nam
 
 /** Declares a page route, which can share its path with an API route. */
 export const PageRoute = (path: string): MethodDecorator =>
-  applyDecorators(Get(path), RouteConstraints(PAGE), ForBrowsers) as MethodDecorator;
+  applyDecorators(Get(path), RouteConstraints(PAGE), ForBrowsers);
 
 /** Declares a route that receives a page's form. Use 'file' if the form can upload one. */
 export const FormRoute = (path: string, kind: FormKind = 'fields'): MethodDecorator =>
-  applyDecorators(Post(path), RouteConstraints(PAGE), RouteConfig({ [FORM]: kind }), ForBrowsers) as MethodDecorator;
+  applyDecorators(Post(path), RouteConstraints(PAGE), RouteConfig({ [FORM]: kind }), ForBrowsers);

@@ -6,7 +6,7 @@ import type { Upload, UploadQueue } from './upload-queue.ts';
 /** This much is read without admission, so a small file never waits for a large one to arrive. */
 const FREE_BYTES = 512 * 1024;
 /** An admitted upload that is slower than this gives way if others are waiting. A phone with poor reception is twice as fast. */
-const LEAST_PROGRESS = { bytes: 240 * 1024, ms: 15_000 };
+const MIN_PROGRESS = { bytes: 240 * 1024, ms: 15_000 };
 
 export class UploadGate extends Transform {
   private readonly queue: UploadQueue;
@@ -68,8 +68,8 @@ export class UploadGate extends Transform {
   private watchProgress(): NodeJS.Timeout {
     let before = this.received;
     return setInterval(() => {
-      if (this.received - before < LEAST_PROGRESS.bytes && this.queue.isCrowded) this.destroy(edgeRejections.TooSlow());
+      if (this.received - before < MIN_PROGRESS.bytes && this.queue.isCrowded) this.destroy(edgeRejections.TooSlow());
       before = this.received;
-    }, LEAST_PROGRESS.ms);
+    }, MIN_PROGRESS.ms);
   }
 }

@@ -6,7 +6,7 @@ const BUDGET = 64 * 1024 * 1024;
 /** The most that one person may hold, or all visitors together, so that nobody can lock the others out. */
 const SHARE = BUDGET / 2;
 /** How many uploads one sender may have open, admitted or not. */
-const MOST_OPEN = 32;
+const MAX_OPEN = 32;
 /** How long an upload waits for room, and then for its turn, in ms. */
 const PATIENCE_MS = 30_000;
 
@@ -43,7 +43,7 @@ export class UploadQueue {
 
   /** @throws Rejection TooManyUploads */
   open(upload: Upload): void {
-    if ([...this.opened].filter(({ sender }) => sender === upload.sender).length >= MOST_OPEN) throw busy();
+    if ([...this.opened].filter(({ sender }) => sender === upload.sender).length >= MAX_OPEN) throw busy();
     this.opened.add(upload);
   }
 

@@ -15,7 +15,7 @@ export interface PropertyProblem {
   readonly [CONSTRAINT]?: Constraint | undefined;
 }
 
-const MOST_PROBLEMS = 50;
+const MAX_PROBLEMS = 50;
 
 /** Type checks. If one of these fails, the value's other errors are only noise. */
 const TYPE_CHECKS = ['isObject', 'isArray', 'isString', 'isInt', 'isBoolean'];
@@ -42,7 +42,7 @@ function* listPropertyProblems(errors: readonly ValidationError[], under = ''): 
 }
 
 const toMalformedRequest = (errors: readonly ValidationError[]): Rejection =>
-  edgeRejections.MalformedRequest({ problems: [...listPropertyProblems(errors)].slice(0, MOST_PROBLEMS) });
+  edgeRejections.MalformedRequest({ problems: [...listPropertyProblems(errors)].slice(0, MAX_PROBLEMS) });
 
 /**
  * Patches class-validator to cache each class's rules, including inherited ones, on first use. By default it scans the

@@ -99,6 +99,6 @@ export class Acknowledgement {
   dataOf<E extends Event>(type: E['type']): E['data'] {
     const event = this.events.find((one) => one.type === type);
     if (!event) throw new Error(`the command left no ${type}`);
-    return event.data as E['data'];
+    return event.data;
   }
 }

@@ -21,7 +21,7 @@ export const Shared = (variant: Variant = () => ''): MethodDecorator => RouteCon
 /** How long a response is cached, in ms. */
 const LIFETIME = 1_000;
 /** The most cached responses per route. */
-const MOST_COPIES = 200;
+const MAX_COPIES = 200;
 
 /** Matches a URL whose query holds only tracking parameters from social networks and newsletters. */
 const TRACKING = /^([^?]*)\?(?:(?:utm_\w+|[a-z]+clid|igsh(?:id)?|mibextid|mc_[ce]id)(?:=[^&]*)?(?:&|$))+$/;
@@ -68,7 +68,7 @@ class ResponseCache {
       return void entry.copy.then((copy) => (copy ? sendCached(copy, request, reply) : goOn()));
     const { promise: copy, resolve } = Promise.withResolvers<CachedResponse | undefined>();
     this.entries.delete(key);
-    if (this.entries.size >= MOST_COPIES) this.entries.delete(this.entries.keys().next().value as string);
+    if (this.entries.size >= MAX_COPIES) this.entries.delete(this.entries.keys().next().value as string);
     this.entries.set(key, { begunAt: performance.now(), copy });
     this.makers.set(request, resolve);
     reply.raw.once('close', () => resolve(undefined));

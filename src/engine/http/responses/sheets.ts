@@ -41,7 +41,7 @@ export function requestedSheetFormat({ headers: { accept = '' }, method }: Fasti
 const isPage = (body: unknown): body is PageOfRows =>
   Array.isArray((body as { readonly rows?: unknown } | undefined)?.rows);
 
-const MOST_ROWS = 100_000;
+const MAX_ROWS = 100_000;
 const PAGE = 500;
 
 /**
@@ -82,7 +82,7 @@ async function fetchRemainingPages(
     });
     const page = answer.json<PageOfRows>();
     if (!isPage(page)) throw edgeRejections.Unavailable({ why: 'list' });
-    if (rows.push(...page.rows) > MOST_ROWS) throw edgeRejections.TooManyRows({ most: MOST_ROWS });
+    if (rows.push(...page.rows) > MAX_ROWS) throw edgeRejections.TooManyRows({ most: MAX_ROWS });
     next = page.next;
   }
   return rows;

@@ -5,7 +5,7 @@
 // they would match almost anything.
 
 /** Words are cut to this length before they are compared. */
-const LONGEST = 64;
+const MAX_LENGTH = 64;
 /** Replacements for letters that Unicode normalisation does not decompose. */
 const FOLDED: Readonly<Record<string, string>> = {
   ø: 'o',
@@ -36,7 +36,9 @@ export function wordsOf(text: string): string[] {
     .toLowerCase()
     .replace(FOLDABLE, (letter) => FOLDED[letter] as string);
   const words = folded.replace(UNSPACED, ' $& ').match(WORD) ?? [];
-  return words.map((word) => (word.length > LONGEST ? word.slice(0, LONGEST).replace(HALF_A_LETTER, '\ufffd') : word));
+  return words.map((word) =>
+    word.length > MAX_LENGTH ? word.slice(0, MAX_LENGTH).replace(HALF_A_LETTER, '\ufffd') : word,
+  );
 }
 
 const UMLAUT = /([aou])\u0308/gi;

@@ -54,9 +54,11 @@ async function runInquiry({ inquiry: name, asked, asOf }: Question): Promise<Ans
   }
 }
 
-port.on('message', async (question: Question) => {
+async function reply(question: Question): Promise<void> {
   const answer = await runInquiry(question);
   const ends = getHeapStatistics().total_heap_size > MAX_HEAP_BYTES;
   port.postMessage({ ...answer, ends } satisfies FromInquiry);
   if (ends) port.close();
-});
+}
+
+port.on('message', (question: Question) => void reply(question));

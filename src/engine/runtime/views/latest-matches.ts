@@ -5,9 +5,9 @@ import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { quoteIdentifier, type TextLayout } from './layout.ts';
 import { createPhraseLister, isVaguePrefix, toPrefixPhrase } from './tokens.ts';
 
-const MOST_TOKENS_PER_PREFIX = 24;
+const MAX_TOKENS_PER_PREFIX = 24;
 /** The index also holds the texts that rows once had. A search gives up after this many documents. */
-const MOST_DOCUMENTS = 5_000;
+const MAX_DOCUMENTS = 5_000;
 
 type Document = { readonly doc: number; readonly _from: number };
 
@@ -24,7 +24,7 @@ export class LatestMatches {
     this.lastDocument = db.prepare(`SELECT doc, _from FROM ${versions} ORDER BY doc DESC LIMIT 1`);
     this.writtenAt = db.prepare(`SELECT _from FROM ${versions} WHERE doc = ?`);
     this.matches = db.prepare(
-      `SELECT _id FROM (SELECT rowid AS doc FROM ${index} WHERE ${index} MATCH ? AND rowid <= CAST(? AS INTEGER) ORDER BY rowid DESC LIMIT ${MOST_DOCUMENTS}) ` +
+      `SELECT _id FROM (SELECT rowid AS doc FROM ${index} WHERE ${index} MATCH ? AND rowid <= CAST(? AS INTEGER) ORDER BY rowid DESC LIMIT ${MAX_DOCUMENTS}) ` +
         `CROSS JOIN ${versions} USING (doc) WHERE _to IS NULL OR _to > ? LIMIT ?`,
     );
   }
@@ -59,14 +59,14 @@ export class LatestMatches {
    */
   private expand(prefix: string, documents: number): string[] {
     const phrases: string[] = [];
-    for (let from = prefix; phrases.length <= MOST_TOKENS_PER_PREFIX;) {
+    for (let from = prefix; phrases.length <= MAX_TOKENS_PER_PREFIX;) {
       const token = this.nextToken.get(from)?.['term'] as string | undefined;
       if (!token?.startsWith(prefix)) return phrases;
       phrases.push(`"${token}"`);
       from = `${token} `;
     }
     if (isVaguePrefix(prefix)) return [`"${prefix}"`];
-    return documents <= MOST_DOCUMENTS ? [toPrefixPhrase(prefix)] : phrases;
+    return documents <= MAX_DOCUMENTS ? [toPrefixPhrase(prefix)] : phrases;
   }
 
   /** Documents are numbered from 1 in the order of the log. Returns 0 if there was none yet. */

@@ -70,7 +70,7 @@ export class LiveViews implements Views {
     else if (asOf === undefined) await this.catchUpIfClose(serving);
     const wanted = Math.max(asOf ?? 0, waitFor ?? 0);
     if ((serving.position ?? -1) < wanted) await this.waitForPosition(serving, wanted);
-    const position = asOf ?? (serving.position as number);
+    const position = asOf ?? serving.position ?? wanted;
     return {
       position,
       tables: tablesAt(

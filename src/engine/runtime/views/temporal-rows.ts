@@ -114,7 +114,7 @@ export class TemporalRowsWriter {
     const held = this.findRow(key);
     if (held?.to === null) throw new Error(`${this.layout.name} ${key} is open already`);
     if (held) {
-      this.savePastVersion(held, held.to as number);
+      this.savePastVersion(held, held.to);
       held.from = position;
       held.to = null;
       held.values = values;
@@ -203,9 +203,11 @@ export class TemporalRowsWriter {
 
   current(key: string): Record<string, unknown> | undefined {
     const held = this.findRow(key);
-    if (held?.to !== null) return undefined;
-    held.row ??= decodeRow(this.layout.forms, held.values, 0);
-    return { ...held.row };
+    return held?.to === null ? this.copyOf(held) : undefined;
+  }
+
+  require(key: string): Record<string, unknown> {
+    return this.copyOf(this.requireOpenRow(key));
   }
 
   cell(key: string, column: string): unknown {
@@ -300,6 +302,11 @@ export class TemporalRowsWriter {
       return true;
     });
     return row;
+  }
+
+  private copyOf(held: CachedRow): Record<string, unknown> {
+    held.row ??= decodeRow(this.layout.forms, held.values, 0);
+    return { ...held.row };
   }
 
   private requireOpenRow(key: string): CachedRow {

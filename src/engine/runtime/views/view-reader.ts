@@ -79,6 +79,11 @@ export function tablesAt<T extends Tables>(
     name,
     {
       get: (key) => withErrorMapping(() => reader().table(name).get(position, key)),
+      require(key) {
+        const row = withErrorMapping(() => reader().table(name).get(position, key));
+        if (!row) throw new Error(`view ${view.name} has no ${name} ${key} at position ${position}`);
+        return row;
+      },
       list: (options: ListOptions<Columns> = {}) =>
         withErrorMapping(() => reader().table(name).list(position, options)),
       find: (options: FindOptions<Columns>) => withErrorMapping(() => reader().table(name).find(position, options)),

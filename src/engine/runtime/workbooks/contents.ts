@@ -3,10 +3,10 @@ import { isDateFormat, tidyText, type CellContext } from './cell-text.ts';
 import { isTrue, parsePart, resolvePath, unescapeText, WorkbookRefused, type Part, type XmlListener } from './parts.ts';
 
 /** The most texts in a workbook, and the most of anything else that it lists. Both are far above what programs write. */
-const MOST_TEXTS = 3_000_000;
-const MOST_LISTED = 200_000;
+const MAX_TEXTS = 3_000_000;
+const MAX_LISTED = 200_000;
 /** Excel's own limit. */
-const LONGEST_TEXT = 32_767;
+const MAX_TEXT_LENGTH = 32_767;
 
 export interface Sheet {
   readonly name: string;
@@ -25,7 +25,7 @@ function forEachElement(part: Part | undefined, names: readonly string[], take: 
   parsePart(part, {
     open(name, attribute, parent) {
       if (!names.includes(name)) return;
-      if ((count += 1) > MOST_LISTED) throw new WorkbookRefused('too-large');
+      if ((count += 1) > MAX_LISTED) throw new WorkbookRefused('too-large');
       take(name, attribute, parent);
     },
   });
@@ -34,7 +34,7 @@ function forEachElement(part: Part | undefined, names: readonly string[], take: 
 /** Adds a closing element to a cell's text. A text may consist of runs, and its phonetic guide is no part of it. */
 export function appendText(before: string, name: string, text: string, parent: string | undefined): string {
   if (name !== 't' || parent === 'rPh') return before;
-  if (before.length + text.length > LONGEST_TEXT) throw new WorkbookRefused('too-large');
+  if (before.length + text.length > MAX_TEXT_LENGTH) throw new WorkbookRefused('too-large');
   return before + text;
 }
 
@@ -47,7 +47,7 @@ function readSharedTexts(part: Part | undefined): string[] {
     close(name, text, parent) {
       current = appendText(current, name, text, parent);
       if (name !== 'si') return;
-      if (texts.push(tidyText(current)) > MOST_TEXTS) throw new WorkbookRefused('too-large');
+      if (texts.push(tidyText(current)) > MAX_TEXTS) throw new WorkbookRefused('too-large');
       current = '';
     },
   });

@@ -3,13 +3,13 @@ import { decode, Parser } from 'saxen';
 import { fromBufferPromise } from 'yauzl';
 import type { WorkbookFault } from './read-workbook.ts';
 
-const MOST_UNPACKED = 64 * 1024 * 1024;
-const MOST_PARTS = 10_000;
+const MAX_UNPACKED = 64 * 1024 * 1024;
+const MAX_PARTS = 10_000;
 /** The record that ends a zip, with the length of its fixed part. Its last field is the length of a comment. */
 const END = { mark: 'PK\x05\x06', length: 22 };
 const XML_PIECE = 64 * 1024;
 /** The most bytes from one element to the next. */
-const LONGEST_ELEMENT = 1024 * 1024;
+const MAX_ELEMENT_BYTES = 1024 * 1024;
 const DEEPEST = 100;
 
 export class WorkbookRefused extends Error {
@@ -36,12 +36,12 @@ function withoutTrailingBytes(zip: Buffer): Buffer {
 /** Unzips the XML parts that the archive's central directory lists, by path. */
 export async function unzipParts({ buffer, byteOffset, length }: Uint8Array): Promise<ReadonlyMap<string, Part>> {
   const archive = await fromBufferPromise(withoutTrailingBytes(Buffer.from(buffer, byteOffset, length)));
-  if (archive.entryCount > MOST_PARTS) throw new WorkbookRefused('too-large');
+  if (archive.entryCount > MAX_PARTS) throw new WorkbookRefused('too-large');
   const parts = new Map<string, Part>();
   let [packed, unpacked] = [0, 0];
   for await (const entry of archive.eachEntry()) {
     if (!/\.(xml|rels)$/i.test(entry.fileName)) continue;
-    if ((unpacked += entry.uncompressedSize) > MOST_UNPACKED) throw new WorkbookRefused('too-large');
+    if ((unpacked += entry.uncompressedSize) > MAX_UNPACKED) throw new WorkbookRefused('too-large');
     // Entries that share their bytes would have them unpacked again and again.
     if ((packed += entry.compressedSize) > length) throw new WorkbookRefused('unreadable');
     const stream = await archive.openReadStreamPromise(entry);
@@ -98,7 +98,7 @@ export function parsePart(part: Part, { open, close, isDone }: XmlListener): voi
   for (const piece of part) {
     for (let from = 0; from < piece.length; from += XML_PIECE) {
       const bytes = piece.subarray(from, from + XML_PIECE);
-      if ((sinceElement += bytes.length) > LONGEST_ELEMENT) throw new WorkbookRefused('too-large');
+      if ((sinceElement += bytes.length) > MAX_ELEMENT_BYTES) throw new WorkbookRefused('too-large');
       parser.write(decoder.decode(bytes, { stream: true }));
       if (isDone?.()) return;
     }

@@ -5,7 +5,7 @@ import { isTrue, parsePart, WorkbookRefused } from './parts.ts';
 import type { ReadSheet, SheetRequest } from './read-workbook.ts';
 
 /** Empty cells between the filled ones count too, because the CSV has to write them. */
-const MOST_CELLS = 5_000_000;
+const MAX_CELLS = 5_000_000;
 
 interface FilledCell {
   /** Rows and columns are counted from 1. */
@@ -96,7 +96,7 @@ export function readSheetAsCsv(sheet: Sheet, context: CellContext, { skipsHidden
     current = row;
     if (isHidden && skipsHidden) return;
     width = Math.max(width, column);
-    if (width > limit.columns || row * width > MOST_CELLS) throw new WorkbookRefused('too-large');
+    if (width > limit.columns || row * width > MAX_CELLS) throw new WorkbookRefused('too-large');
     while (lines.length < row - 1) lines.push(undefined);
     while (cells.length < column - 1) cells.push('""');
     cells.push(`"${text.replaceAll('"', '""')}"`);

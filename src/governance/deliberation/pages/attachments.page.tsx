@@ -1,6 +1,6 @@
 // The page on which a proposer attaches, replaces and removes files.
 import type { ComponentChildren } from 'preact';
-import { MOST_ATTACHMENTS, type Attachment, type ProposalRow } from '#governance';
+import { MAX_ATTACHMENTS, type Attachment, type ProposalRow } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FileField } from '#web/kit/file.tsx';
@@ -68,7 +68,7 @@ function headlineOf({ visit, files, replaced, namesake, mayChange }: Props): str
   if (replaced) return words.replacing({ name: attachmentLabelOf(visit, replaced, files) });
   if (namesake) return words.sameName({ name: attachmentLabelOf(visit, namesake, files) });
   if (files.length === 0) return words.attach;
-  return files.length < MOST_ATTACHMENTS ? words.another : words.title;
+  return files.length < MAX_ATTACHMENTS ? words.another : words.title;
 }
 
 /** What a new revision would cost, or why the reader cannot make one. */
@@ -83,7 +83,7 @@ export function AttachmentsPage(props: Props) {
   const { visit, row, files, replaced, namesake, mayChange } = props;
   const isEditing = mayChange && !namesake;
   const words = visit.words.attachments;
-  const hasRoom = replaced !== undefined || files.length < MOST_ATTACHMENTS;
+  const hasRoom = replaced !== undefined || files.length < MAX_ATTACHMENTS;
   return (
     <>
       <p class="when">
@@ -94,7 +94,7 @@ export function AttachmentsPage(props: Props) {
       </Headline>
       {props.warning}
       <ErrorSummary visit={visit} labels={{ name: words.label, replaces: words.replace }} />
-      {isEditing && (hasRoom ? <UploadForm {...props} /> : <p>{words.full({ most: MOST_ATTACHMENTS })}</p>)}
+      {isEditing && (hasRoom ? <UploadForm {...props} /> : <p>{words.full({ most: MAX_ATTACHMENTS })}</p>)}
       {files.length > 0 && !replaced && (
         <section class="attached" aria-label={words.title}>
           <List>

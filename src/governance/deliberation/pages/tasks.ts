@@ -10,7 +10,7 @@ import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 
-const MOST = 100;
+const MAX_ROWS = 100;
 const DAYS_AFTER_DECLINING = 7;
 
 /** Stewards get only the declined ones, because they are asked to admit the others. */
@@ -20,8 +20,8 @@ export async function sponsorshipTasks(visit: Visit): Promise<Task[]> {
   const [tables, { sponsor }] = await Promise.all([visit.read(protocolStatusView), visit.read(sponsorsView)]);
   const { needsSupport } = visit.words.decisions;
   const since = after(visit.now, { days: -DAYS_AFTER_DECLINING });
-  const declined = proposalsDeclinedSince(tables, { person, parties }, since, MOST);
-  const submitted = roles.includes('steward') ? [] : proposalsAwaitingAdmission(tables, { person, parties }, MOST);
+  const declined = proposalsDeclinedSince(tables, { person, parties }, since, MAX_ROWS);
+  const submitted = roles.includes('steward') ? [] : proposalsAwaitingAdmission(tables, { person, parties }, MAX_ROWS);
   return [...declined, ...submitted]
     .filter(({ key, textRevision }) => sponsor.get(sponsorKey(key, person))?.textRevision !== textRevision)
     .map(({ key, title, state }) => ({

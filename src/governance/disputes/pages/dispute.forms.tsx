@@ -11,7 +11,6 @@ import {
   fewestBallotsToChangeOutcome,
   findDispute,
   REMEDIES,
-  type Certificate,
   type DisputeRow,
   type Irregularity,
   type Remedy,
@@ -36,7 +35,7 @@ async function loadDisputedVote(visit: Visit) {
   const tables = await visit.read(disputesView);
   const disputes = disputesAbout(tables, row.key).filter(({ round }) => round === row.round);
   const joined = visit.viewer.member ? disputes.find(({ key }) => key === visit.query['join']) : undefined;
-  const least = row.certificate === null ? undefined : fewestBallotsToChangeOutcome(row.certificate as Certificate);
+  const least = row.certificate === null ? undefined : fewestBallotsToChangeOutcome(row.certificate);
   const details = (
     <>
       {joined ? (

@@ -1,7 +1,7 @@
 // The trustees section on the page of a proposal with a sealed vote. It shows who has offered a key and, after the vote
 // closes, who has released theirs.
 import { USUAL_PRIVACY } from '#community';
-import type { ProposalRow, Sealing } from '#governance';
+import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -60,7 +60,7 @@ export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
     <Section class={isMyTurn ? 'procedure yours' : 'procedure'} title={words.title}>
       <p>
         {words.threshold({
-          needed: say.number((row.sealing as Sealing).threshold),
+          needed: say.number(row.sealing.threshold),
           total: say.number(trustees.length),
         })}{' '}
         {until === null

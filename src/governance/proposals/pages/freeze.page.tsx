@@ -8,14 +8,14 @@ import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
 
 /** Two trustees are needed to open the ballots, and the third is a spare. */
-const FEWEST_TRUSTEES = 3;
+const MIN_TRUSTEES = 3;
 
 function TrusteeChoice({ visit, seen: { row, keys = [] } }: ProposalProps) {
   const { calling } = visit.words.decisions;
   const required = requiredTrustees(visit, row);
   const sealed = <input type="hidden" name="sealed:boolean" value="true" />;
   if (required === 0 && keys.length === 0) return sealed;
-  const least = Math.max(FEWEST_TRUSTEES, required + 1);
+  const least = Math.max(MIN_TRUSTEES, required + 1);
   const hint = [calling.trusteesHint({ minimum: least }), ...(required === 0 ? [calling.serviceOpens] : [])].join(' ');
   const isTicked = (key: string): boolean => visit.refused?.typed.has(`trustees.${key}`) ?? keys.length >= least;
   return (

@@ -55,7 +55,7 @@ function AgendaFields({
                 <input type="checkbox" name={`proposals.${key}:boolean`} value="true" checked={isTicked(key)} />
                 <span>
                   {title}
-                  <span class="hint">{decisions.state[state as keyof typeof decisions.state]}</span>
+                  <span class="hint">{decisions.state[state]}</span>
                 </span>
               </label>
             ))}

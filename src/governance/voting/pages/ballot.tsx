@@ -7,7 +7,6 @@ import {
   type ChooseOne,
   type AllowedProposalActions,
   type ProposalRow,
-  type Sealing,
 } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
@@ -132,7 +131,7 @@ export function BallotFields({
 /** The JSON that the browser needs to encrypt a sealed ballot, so that nobody can read it before the vote closes. */
 function sealingParametersOf({ viewer }: Visit, row: ProposalRow): string | undefined {
   if (row.privacy !== 'sealed' || row.sealing === null) return undefined;
-  const { length, threshold, trustees } = row.sealing as Sealing;
+  const { length, threshold, trustees } = row.sealing;
   return JSON.stringify({
     sealing: { length, threshold, trustees: trustees.map(({ key }) => ({ key })) },
     whose: { vote: currentVoteKey(row), voter: viewer.person },

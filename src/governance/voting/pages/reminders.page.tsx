@@ -13,7 +13,7 @@ import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { ShareSection, type ChatMessage } from '../../proposals/pages/share.tsx';
-import { MOST_COUNTED } from './reminders.ts';
+import { MAX_COUNTED } from './reminders.ts';
 import { VoterNames } from './voters.page.tsx';
 import type { Voters } from './voters.ts';
 
@@ -57,13 +57,13 @@ const isTooSoon = ({ visit, seen: { last } }: Props): boolean =>
 
 const canSend = (props: Props): boolean => !props.visit.isPast && props.seen.reached > 0 && !isTooSoon(props);
 
-const mustTellSome = ({ seen: { reached, others } }: Props): boolean => reached < Math.min(others, MOST_COUNTED);
+const mustTellSome = ({ seen: { reached, others } }: Props): boolean => reached < Math.min(others, MAX_COUNTED);
 
 function describeReached({ visit: { words, say }, seen: { reached } }: Props): string {
   const { reaches, reachesMany, reachesNobody } = words.reminders;
   const formatted = say.number(reached);
   if (reached === 0) return reachesNobody;
-  return reached === MOST_COUNTED ? reachesMany({ formatted }) : reaches({ count: reached, formatted });
+  return reached === MAX_COUNTED ? reachesMany({ formatted }) : reaches({ count: reached, formatted });
 }
 
 /** Names the people whom no reminder reaches, if everybody who has not voted fits on this page. */

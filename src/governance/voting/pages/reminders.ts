@@ -6,7 +6,7 @@ import { addressVote, reminderNotice, recipientAddressOf, type NoticesTables } f
 import type { Visit } from '#web/visit.ts';
 
 /** Counting stops here, so that the page stays quick with a large roll. */
-export const MOST_COUNTED = 1_000;
+export const MAX_COUNTED = 1_000;
 /** How many people to look up before yielding to other requests. */
 const STEP = 50;
 
@@ -36,13 +36,13 @@ export function reminderReach(
   };
 }
 
-/** Counts up to `MOST_COUNTED`. Run this generator with `runInSteps`. */
+/** Counts up to `MAX_COUNTED`. Run this generator with `runInSteps`. */
 export function* countReached(reaches: Reaches, { alerts, emails }: Channels): Generator<void, number> {
   const reached = new Set<string>();
   let read = 0;
   for (const rows of [alerts.subscriber.scan(), emails?.contact.scan({ state: 'in-use' }) ?? []])
     for (const { key: person } of rows) {
-      if (reaches(person) && reached.add(person).size === MOST_COUNTED) return MOST_COUNTED;
+      if (reaches(person) && reached.add(person).size === MAX_COUNTED) return MAX_COUNTED;
       if (++read % STEP === 0) yield;
     }
   return reached.size;

@@ -2,7 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { withUploadBytes } from '#runtime';
-import { caseFileCheck, caseFileRejections, LARGEST_FILE, rejectIfUnreadable } from '../index.ts';
+import { caseFileCheck, caseFileRejections, MAX_FILE_BYTES, rejectIfUnreadable } from '../index.ts';
 import { HourlyLimits, Inquiries, Public, SentFile, type FileContent, type Html } from '#http';
 import { formatPublicKey } from '../../proofs/index.ts';
 import { Proofs } from '../../proofs/proofs.service.ts';
@@ -15,7 +15,7 @@ import { VerifiedPage, VerifyForm } from './verify.page.tsx';
 const CHECKS_AN_HOUR = 60;
 
 const UPLOAD = {
-  bytes: LARGEST_FILE,
+  bytes: MAX_FILE_BYTES,
   tooLarge: caseFileRejections.CaseFileTooLarge,
   incomplete: caseFileRejections.CaseFileCut,
 };

@@ -1,5 +1,5 @@
 // The form and the result page for verifying a case file in the browser.
-import { LARGEST_FILE } from '../index.ts';
+import { MAX_FILE_BYTES } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -27,7 +27,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
           visit={visit}
           name="file"
           label={words.file}
-          limit={LARGEST_FILE}
+          limit={MAX_FILE_BYTES}
           accept=".html,text/html"
           required
         />

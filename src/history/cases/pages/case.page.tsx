@@ -84,7 +84,7 @@ function NextSteps({ visit, row }: Props) {
   );
 }
 
-function Outcome(props: Props) {
+function RulingSummary(props: Props) {
   const { visit, row, remedy } = props;
   if (row.state === 'open') return <NextSteps {...props} />;
   const main = remedy?.links.find(({ isMain }) => isMain);
@@ -187,7 +187,7 @@ export function CasePage(props: Props) {
       dispute={dispute}
       subject={href === undefined ? undefined : { href, text: words.see[row.about] }}
       actions={[MainButton(props), RareActions(props)]}
-      outcome={Outcome(props)}
+      outcome={RulingSummary(props)}
       aside={
         <>
           <JudgesSection

@@ -9,9 +9,9 @@ import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, summariseCase } from './subject.ts';
 
 /** A title names a party or a lot in the reader's words, so it has no index. This many of the latest are searched. */
-const MOST_LATEST = 200;
+const MAX_LATEST = 200;
 /** How many of the materials that match to list older disputes about. */
-const MOST_MATERIALS = 4;
+const MAX_MATERIALS = 4;
 
 const toCandidate = (visit: Visit, dispute: DisputeSummary): Candidate => ({
   href: dispute.href,
@@ -22,9 +22,9 @@ const toCandidate = (visit: Visit, dispute: DisputeSummary): Candidate => ({
 
 async function findCases(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   const [cases, tables] = [await visit.read(casesView), await readSubjectTables(visit)];
-  const materials = tables.custody.material.find({ ...wanted, limit: MOST_MATERIALS }).rows;
+  const materials = tables.custody.material.find({ ...wanted, limit: MAX_MATERIALS }).rows;
   return [
-    ...listCases(cases, visit.viewer, {}, { limit: MOST_LATEST }).rows,
+    ...listCases(cases, visit.viewer, {}, { limit: MAX_LATEST }).rows,
     ...materials.flatMap(({ key }) => listCases(cases, visit.viewer, { material: key }, { limit: wanted.limit }).rows),
   ].map((row) => ({ ...toCandidate(visit, summariseCase(visit, tables, row)), keywords: row.lot ?? '' }));
 }

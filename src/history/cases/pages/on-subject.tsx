@@ -18,7 +18,7 @@ import {
 import { InvitationForm, listPartiesToInvite } from './parts.tsx';
 import { newCasePath, readSubjectTables, summariseCase } from './subject.ts';
 
-const MOST = 10;
+const MAX_ROWS = 10;
 
 /** Something that can be disputed, and the parties entitled to dispute it. */
 interface Disputable {
@@ -36,7 +36,7 @@ const toDisputableHandover = ({ key, lot, from, owner, to }: TransferRow, text: 
 const listCasesAbout = async (
   visit: Visit,
   where: { subject: string } | { lot: string },
-): Promise<readonly CaseRow[]> => listCases(await visit.read(casesView), visit.viewer, where, { limit: MOST }).rows;
+): Promise<readonly CaseRow[]> => listCases(await visit.read(casesView), visit.viewer, where, { limit: MAX_ROWS }).rows;
 
 /** Links only to the disputes that the reader can open now. */
 function listDisputeLinks(
@@ -109,7 +109,7 @@ export const casesOnLots: StockParts = {
   async onLot(visit, { key: lot, owner, custodian, since }, tables) {
     const { cases: words } = visit.words;
     const rows = await listCasesAbout(visit, { lot });
-    const latest = listTransfers(tables, visit.viewer, { lot, limit: MOST }).rows.find(
+    const latest = listTransfers(tables, visit.viewer, { lot, limit: MAX_ROWS }).rows.find(
       ({ state }) => state !== 'offered',
     );
     const loan = (await visit.read(loansView)).loan.get(lot);

@@ -16,7 +16,7 @@ import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
 
-const MOST = 50;
+const MAX_ROWS = 50;
 /** How long a closed case's outcome stays on the Today page. */
 export const OUTCOME_SHOWN_FOR = { days: 7 };
 /**
@@ -105,8 +105,8 @@ export async function caseTasks(visit: Visit): Promise<Task[]> {
   if (visit.isPast) return [];
   const [cases, tables] = [await visit.read(casesView), await readSubjectTables(visit)];
   const rows = [
-    ...listCases(cases, viewer, { state: 'open' }, { limit: MOST }).rows,
-    ...listCases(cases, viewer, {}, { limit: MOST }).rows.filter(({ state }) => state !== 'open'),
+    ...listCases(cases, viewer, { state: 'open' }, { limit: MAX_ROWS }).rows,
+    ...listCases(cases, viewer, {}, { limit: MAX_ROWS }).rows.filter(({ state }) => state !== 'open'),
   ];
   return [
     ...rows.flatMap((row) => taskForCase(visit, tables, cases, row) ?? []),

@@ -11,7 +11,7 @@ import { Histories, recordPath } from './histories.ts';
 import { RecordPage, SEARCHES, type RecordPageData } from './record.page.tsx';
 import { searchPeople, findRecordSubject, searchSubjects } from './subjects.ts';
 
-const MOST_MOMENTS = 200;
+const MAX_MOMENTS = 200;
 
 async function searchTypedFilters(visit: Visit): Promise<RecordPageData['choices']> {
   const [thing, person] = [visit.query[SEARCHES.about]?.trim(), visit.query[SEARCHES.by]?.trim()];
@@ -68,7 +68,7 @@ export class RecordPages {
     const subject = await findRecordSubject(visit, about);
     if (!subject?.kind) return notFound('thing', about);
     const factsOf = FACTS[subject.kind];
-    const latest = await this.histories.load(visit, { about, after: (subject.since ?? 1) - 1, limit: MOST_MOMENTS });
+    const latest = await this.histories.load(visit, { about, after: (subject.since ?? 1) - 1, limit: MAX_MOMENTS });
     const picked = [
       positionFromQuery(visit, 'from') ?? latest.lines.at(-1)?.position ?? visit.position,
       positionFromQuery(visit, 'to') ?? visit.position,

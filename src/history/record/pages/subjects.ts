@@ -56,23 +56,23 @@ export async function findRecordSubject(visit: Visit, about: string): Promise<Su
 }
 
 /** The maximum number of search results of each kind. */
-const MOST_FOUND = 8;
+const MAX_FOUND = 8;
 
 export const searchPeople = (visit: Visit, search: string): Promise<Named[]> =>
-  findPeople(visit, search, undefined, MOST_FOUND * 3);
+  findPeople(visit, search, undefined, MAX_FOUND * 3);
 
 /** Searches the subjects that the reader may see. Each result has its kind appended to its name. */
 export async function searchSubjects(visit: Visit, search: string): Promise<Named[]> {
   const { viewer, people, words } = visit;
   const things = await RecordNames.of(visit);
   const { governance, custody } = things;
-  const asked = { search, limit: MOST_FOUND };
-  const filterBySearch = (all: readonly Named[]): Named[] => filterByName(all, search).slice(0, MOST_FOUND);
+  const asked = { search, limit: MAX_FOUND };
+  const filterBySearch = (all: readonly Named[]): Named[] => filterByName(all, search).slice(0, MAX_FOUND);
   const lots = [...searchLots(custody, viewer, asked).rows, findEmptyLotByNumber(custody, viewer, search) ?? []].flat();
   const protocols = [...(await visit.read(textsView)).protocolTexts.scan()];
   const parties = [...people.party.scan()].filter(({ key }) => viewer.member || viewer.parties.includes(key));
   const places = viewer.member
-    ? custody.place.find({ text: search, limit: MOST_FOUND }).rows
+    ? custody.place.find({ text: search, limit: MAX_FOUND }).rows
     : [viewer.person ?? '', ...viewer.parties].flatMap((party) => [...custody.place.scan({ party })]);
   // The index also matches a barrier's reasons, which the filter leaves out again.
   const barriers = filterBySearch(
@@ -94,7 +94,7 @@ export async function searchSubjects(visit: Visit, search: string): Promise<Name
     place: filterBySearch(places.map(({ key, name }) => ({ id: key, name }))),
     barrier: barriers,
     party: filterBySearch(parties.map(({ key, name }) => ({ id: key, name }))),
-    person: await findPeople(visit, search, undefined, MOST_FOUND),
+    person: await findPeople(visit, search, undefined, MAX_FOUND),
     lot: lots.map((row) => ({
       id: row.key,
       name: `${formatLotName(visit, row.key)}, ${describeMaterialAmount(visit, custody, row)}`,

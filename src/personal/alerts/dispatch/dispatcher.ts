@@ -6,7 +6,7 @@ import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Clock } from '#kern
 import { noticesView } from '../../notices/index.ts';
 import { runInSteps, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
 import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
-import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type Outcome } from '../alert.ts';
+import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type SendResult } from '../alert.ts';
 import { alertsView } from '../alerts.view.ts';
 import { addressAlert, type ReadView } from './addressing.ts';
 import { buildPushMessage, buildWebhookPayload } from './messages.ts';
@@ -38,7 +38,7 @@ const MARGIN = RESPONSE_TIMEOUT_MS + 2_000;
 
 interface PendingSend {
   readonly to: Receiver;
-  readonly send: () => Promise<Outcome>;
+  readonly send: () => Promise<SendResult>;
 }
 
 interface Round {
@@ -48,7 +48,7 @@ interface Round {
   readonly isObsolete?: true;
 }
 
-const toDelivery = (to: Receiver, outcome: Outcome): Delivery => ({
+const toDelivery = (to: Receiver, outcome: SendResult): Delivery => ({
   receiver: to.receiver,
   ...('webhook' in to ? { webhook: to.webhook.number } : { person: to.person }),
   ...outcome,
@@ -115,7 +115,7 @@ export class Dispatcher {
     if (!about || !here) return { title: '', errands: [], isObsolete: true };
 
     const place = { timeZone: here.timeZone, url: site.url };
-    const sendToReceiver = async (to: Receiver): Promise<Outcome> => {
+    const sendToReceiver = async (to: Receiver): Promise<SendResult> => {
       if ('webhook' in to)
         return sendWebhook(
           to.webhook,
@@ -174,7 +174,7 @@ export class Dispatcher {
    * Sends to one receiver, and never throws. An error for one person, such as a missing key, must not stop the alarm
    * from reaching the others.
    */
-  private async trySend(owed: AlertOwed, { to, send }: PendingSend): Promise<Outcome> {
+  private async trySend(owed: AlertOwed, { to, send }: PendingSend): Promise<SendResult> {
     if (this.parts.clock.now() >= alertExpiryOf(owed)) return { cause: 'Expired' };
     try {
       const outcome = await send();

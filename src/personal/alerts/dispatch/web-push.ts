@@ -3,7 +3,7 @@ import { createECDH, type ECDH } from 'node:crypto';
 import type { Agent } from 'node:https';
 import { systemClock } from '#kernel';
 import { isPublicHttps, isRefusedAddress, createPublicOnlyAgent } from '#outbound';
-import type { Outcome } from '../alert.ts';
+import type { SendResult } from '../alert.ts';
 import { isSuccess, sendHttpPost } from './http-post.ts';
 
 /** The name of the service-wide secret that is used as the private VAPID key. */
@@ -49,7 +49,7 @@ export async function encryptPushPayload(
   return ece.encrypt(Buffer.from(text), { version: 'aes128gcm', dh: p256dh, authSecret: auth, privateKey, salt });
 }
 
-function toPushOutcome(answer: number | Error): Outcome {
+function toSendResult(answer: number | Error): SendResult {
   if (typeof answer !== 'number') return { cause: isRefusedAddress(answer) ? 'NotPublic' : 'Unavailable' };
   if (isSuccess(answer)) return {};
   if (answer === 404 || answer === 410) return { cause: 'Gone', status: answer };
@@ -74,7 +74,7 @@ export class WebPush {
     this.agent = agent;
   }
 
-  async send(target: PushTarget, { payload, isUrgent, seconds }: PushMessage): Promise<Outcome> {
+  async send(target: PushTarget, { payload, isUrgent, seconds }: PushMessage): Promise<SendResult> {
     if (!isPublicHttps(target.endpoint)) return { cause: 'NotPublic' };
     const { href, origin } = new URL(target.endpoint);
     const [agent, authorization, body] = await Promise.all([
@@ -89,7 +89,7 @@ export class WebPush {
       ttl: String(seconds),
       urgency: isUrgent ? 'high' : 'normal',
     };
-    return toPushOutcome(await sendHttpPost({ url: href, headers, body, agent }));
+    return toSendResult(await sendHttpPost({ url: href, headers, body, agent }));
   }
 
   async close(): Promise<void> {

@@ -8,7 +8,7 @@ import { Fold } from '#web/today/entries.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ListedDevice } from './my-page-data.ts';
 
-const MOST_UNFOLDED = 2;
+const MAX_UNFOLDED = 2;
 
 export interface DevicesProps {
   readonly visit: Visit;
@@ -40,7 +40,7 @@ export function SignedInDevicesSection({ visit, devices, isOnlyWayIn }: DevicesP
       </ActionButton>
     </ListItem>
   );
-  const folded = others.slice(MOST_UNFOLDED);
+  const folded = others.slice(MAX_UNFOLDED);
   return (
     <Section id="devices" title={mine.devices}>
       <List>
@@ -49,7 +49,7 @@ export function SignedInDevicesSection({ visit, devices, isOnlyWayIn }: DevicesP
             {!isOnlyWayIn && signOut}
           </ListItem>
         )}
-        {others.slice(0, MOST_UNFOLDED).map(renderOther)}
+        {others.slice(0, MAX_UNFOLDED).map(renderOther)}
       </List>
       {folded.length > 0 && (
         <Fold label={visit.words.today.more({ count: folded.length })}>

@@ -1,5 +1,5 @@
 // The yard app's HTTP requests. Each throws unless the server gives a definite answer.
-import { YARD_DATA, type Entry, type Outcome, type Yard, type YardWords } from '#custody/intake/pages/screens';
+import { YARD_DATA, type Entry, type EntryResult, type Yard, type YardWords } from '#custody/intake/pages/screens';
 import { timeLimit } from '../time-limit.ts';
 
 const TIMEOUT_MS = 20_000;
@@ -36,15 +36,15 @@ async function postOrStatus<T>(
   return (await answer.json()) as T;
 }
 
-export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words: YardWords): Promise<Outcome> {
-  const toRefusedOutcome = (status: number, badContent: string): Outcome => ({
+export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words: YardWords): Promise<EntryResult> {
+  const toRefusedResult = (status: number, badContent: string): EntryResult => ({
     state: 'refused',
     why: BAD_CONTENT.includes(status) ? badContent : `${words.entries.turnedAway} (HTTP ${status})`,
   });
   const filed =
     photo &&
     (await postOrStatus<{ hash: string }>('/evidence', { 'idempotency-key': `${key}-photo` }, photo, PHOTO_TIMEOUT_MS));
-  if (typeof filed === 'number') return toRefusedOutcome(filed, words.entries.badPhoto);
+  if (typeof filed === 'number') return toRefusedResult(filed, words.entries.badPhoto);
   const entry = {
     ...draft,
     keeper,
@@ -53,6 +53,6 @@ export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words:
   };
   // This is a page route, not an API route, so the router only finds it if `accept` includes HTML.
   const headers = { accept: 'application/json, text/html', 'content-type': 'application/json', 'idempotency-key': key };
-  const outcome = await postOrStatus<Outcome>('/yard/entries', headers, JSON.stringify(entry), TIMEOUT_MS);
-  return typeof outcome === 'number' ? toRefusedOutcome(outcome, words.entries.unreadable) : outcome;
+  const outcome = await postOrStatus<EntryResult>('/yard/entries', headers, JSON.stringify(entry), TIMEOUT_MS);
+  return typeof outcome === 'number' ? toRefusedResult(outcome, words.entries.unreadable) : outcome;
 }

@@ -178,7 +178,7 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
         typed={url === first ? typed : {}}
         outbox={outbox}
         say={say}
-        commit={saveAndGoHome}
+        commit={(change) => void saveAndGoHome(change)}
       />
     </>
   );

@@ -1,7 +1,7 @@
 // What the pages of materials say: whose a lot is and where it has been, what there is in stock, and how each material looks.
 import { describe, expect, test } from '@jest/globals';
-import { PUBLIC, type MembershipEvent, type PartyEvent, type PersonEvent } from '#community';
-import { materialCustodyView, type Balances, type CustodyTables, type LinkRow, type LotRow } from '#custody';
+import { PUBLIC, type PartyEvent, type PersonEvent } from '#community';
+import { materialCustodyView, type Balances, type LinkRow, type LotRow } from '#custody';
 import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
 import { toPlainText } from '#messages';
 import { patternStyleOf } from '#web/kit/material.tsx';
@@ -18,8 +18,10 @@ import { NOON, recorded } from '../../../support/given.ts';
 import { tablesAfter } from '../../../support/memory-tables.ts';
 import { COMMUNITY, reader, type Reading } from '../../../web/reader.ts';
 
-const linked = (person: string, name: string): PersonEvent =>
-  ({ type: 'PersonLinked', data: { person, name: name as never, again: false, purpose: 'member' } }) as PersonEvent;
+const linked = (person: string, name: string): PersonEvent => ({
+  type: 'PersonLinked',
+  data: { person, name: name, again: false, purpose: 'member' },
+});
 const party = (id: string, name: string, kind: 'facility' | 'carrier' | 'external'): PartyEvent => ({
   type: 'PartyRegistered',
   data: { party: id, kind, name },
@@ -27,7 +29,7 @@ const party = (id: string, name: string, kind: 'facility' | 'carrier' | 'externa
 const PEOPLE: readonly Event[] = [
   linked('zara', 'Zara Okonkwo'),
   linked('hana', 'Hana Xu'),
-  { type: 'MemberAdmitted', data: { person: 'zara', roles: ['member'], as: 'admitted' } } as MembershipEvent,
+  { type: 'MemberAdmitted', data: { person: 'zara', roles: ['member'], as: 'admitted' } },
   party('ground', 'Carnival Ground', 'facility'),
   party('tidal', 'Tidal Carriers', 'carrier'),
   party('meridian', 'Meridian', 'external'),
@@ -45,7 +47,7 @@ const catalogue = tablesAfter(
       data: { material: 'silk', name: 'Biosilk, spun from bioplastic', productClass: 'silk' },
     },
   ]),
-) as CustodyTables;
+);
 
 const LOT: LotRow = {
   key: 'c22e3d1c-0000',

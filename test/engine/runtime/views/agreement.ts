@@ -65,7 +65,7 @@ function filtersOf(table: Tables[string], rows: readonly Cells[]): (Where | unde
       filters.set(JSON.stringify(where), where);
     }
     if (list.join() === 'owner' || list.join() === 'what')
-      filters.set(`never ${list[0]}`, { [list[0] as string]: 'whoever' } as Where);
+      filters.set(`never ${list[0]}`, { [list[0] as string]: 'whoever' });
   }
   return [...filters.values()];
 }
@@ -79,8 +79,11 @@ function agreeOn(
   filters: readonly (Where | undefined)[],
   limit: number,
 ): void {
-  for (const key of [...keys, 'never', '1.0', '1.x', '-1.0'])
-    same(read.get(key), remembered.get(key), () => `${name} ${key}`);
+  for (const key of [...keys, 'never', '1.0', '1.x', '-1.0']) {
+    const row = remembered.get(key);
+    same(read.get(key), row, () => `${name} ${key}`);
+    if (row) same(read.require(key), row, () => `require ${name} ${key}`);
+  }
   for (const where of filters) {
     const asked = `${name} where ${JSON.stringify(where)}`;
     const rows = [...remembered.scan(where)];

@@ -6,6 +6,7 @@ import { facts, temporal, view, viewsOf, type Tables, type View } from '#runtime
 import { layoutOf } from '#engine/runtime/views/layout.ts';
 import { LiveViewFile } from '#engine/runtime/views/view-file.ts';
 import { tablesAt, ViewReader } from '#engine/runtime/views/view-reader.ts';
+import { tablesAfter } from '../../../support/memory-tables.ts';
 import { catalogue, diary, yard } from '../../../support/registry-views.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../../../support/temporary.ts';
 
@@ -47,7 +48,7 @@ describe('a view is refused', () => {
 
 type Told = Event<
   'Told',
-  { readonly act: 'open' | 'change' | 'close' | 'add'; readonly key?: string; readonly row?: object }
+  { readonly act: 'open' | 'change' | 'close' | 'add' | 'bump'; readonly key?: string; readonly row?: object }
 >;
 
 const columns = {
@@ -68,6 +69,7 @@ const obedient = view<Told>()({
       if (act === 'open') rows.open(key, row as never);
       else if (act === 'change') rows.change(key, row);
       else if (act === 'close') rows.close(key);
+      else if (act === 'bump') rows.change(key, { integer: rows.require(key).integer + 1 });
       else of.add(row as never);
     },
   },
@@ -104,7 +106,7 @@ describe('a projection', () => {
         commandId: '',
         actor: 'ada',
       } as Recorded<Told>;
-      file.writer.apply(event as Recorded<Event>, catalogue);
+      file.writer.apply(event, catalogue);
     }
   };
   const rowsNow = () => {
@@ -130,6 +132,7 @@ describe('a projection', () => {
       [{ act: 'open', row }, { act: 'close' }, { act: 'change', row: {} }],
       'rows k is not open',
     ],
+    ['that requires a closed key', [{ act: 'open', row }, { act: 'close' }, { act: 'bump' }], 'rows k is not open'],
     ['that closes a closed key', [{ act: 'open', row }, { act: 'close' }, { act: 'close' }], 'rows k is not open'],
     [
       'that names no column',
@@ -183,6 +186,20 @@ describe('a projection', () => {
     );
   });
 
+  test('reads its own changes with `require`', () => {
+    project({ act: 'open', row }, { act: 'bump' }, { act: 'bump' });
+    expect(rowsNow()).toMatchObject([{ integer: 2 }]);
+  });
+
+  test('leaves readers an error that names the row, if they require one that it never opened', () => {
+    project({ act: 'open', row });
+    file.commit({ position, chain: 'same' });
+    const reader = new ViewReader(file.path, obedient, history);
+    const { rows } = tablesAt(obedient, position, () => reader);
+    expect(() => rows.require('other')).toThrow('view obedient has no rows other at position 1');
+    reader.close();
+  });
+
   test('that changes nothing creates no new row version', () => {
     project(
       { act: 'open', row },
@@ -211,4 +228,18 @@ describe('a projection', () => {
       ['lost', 'found', 2],
     ]);
   });
+});
+
+test('when several parts of a view handle one event, all run: the parts in order, then the view itself', () => {
+  const ran: string[] = [];
+  const part = (name: string) => ({ Told: () => void ran.push(name) });
+  const composed = view<Told>()({
+    name: 'composed',
+    version: 1,
+    tables: {},
+    parts: [part('first'), {}, part('second')],
+    project: part('own'),
+  });
+  tablesAfter(composed, [{ type: 'Told', position: 1 } as Recorded]);
+  expect(ran).toEqual(['first', 'second', 'own']);
 });

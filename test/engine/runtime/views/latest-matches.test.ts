@@ -1,6 +1,6 @@
 // A search with `anyOf` returns the latest rows with each word, as of any position.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import type { Event, Recorded } from '#kernel';
+import type { Event } from '#kernel';
 import { temporal, view } from '#runtime';
 import { layoutOf } from '#engine/runtime/views/layout.ts';
 import { LiveViewFile } from '#engine/runtime/views/view-file.ts';
@@ -46,7 +46,7 @@ function index(name: string, events: readonly Written[]): ViewReader {
     chain: 'same',
   });
   file.begin();
-  for (const event of recorded(events)) file.writer.apply(event as Recorded<Event>, catalogue);
+  for (const event of recorded(events)) file.writer.apply(event, catalogue);
   file.commit({ position: events.length, chain: 'same' });
   file.close();
   return new ViewReader(file.path, notes, { chainAt: () => 'same' });

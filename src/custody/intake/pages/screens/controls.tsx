@@ -25,12 +25,12 @@ export const toCheckResult = (faults: Fields, draft: Draft | undefined): CheckRe
 });
 
 /** The maximum length of the names and reasons that a keeper types. */
-const LONGEST_TEXT = 200;
+const MAX_TEXT_LENGTH = 200;
 
 /** Validates a required text. Pass undefined if the form does not currently ask for it. */
 export function validateText({ words: { faults } }: YardFormats, text: string | undefined): string | undefined {
   if (text === '') return faults.missing;
-  return text !== undefined && text.length > LONGEST_TEXT ? faults.tooLong({ maximum: LONGEST_TEXT }) : undefined;
+  return text !== undefined && text.length > MAX_TEXT_LENGTH ? faults.tooLong({ maximum: MAX_TEXT_LENGTH }) : undefined;
 }
 
 /** Holds a yard form's state. Errors appear only after the first attempt to save. */

@@ -14,7 +14,7 @@ export interface Listing extends Screen {
   readonly hrefOf: (lot: string) => string;
 }
 
-const MOST_SHOWN = 25;
+const MAX_SHOWN = 25;
 
 export function LotList({
   say,
@@ -36,8 +36,8 @@ export function LotList({
   return (
     <>
       <h2>{title}</h2>
-      <ul class="yard-rows">{lots.slice(0, MOST_SHOWN).map(renderLotRow)}</ul>
-      {lots.length > MOST_SHOWN && <p class="soft">{say.words.lots.more({ count: lots.length - MOST_SHOWN })}</p>}
+      <ul class="yard-rows">{lots.slice(0, MAX_SHOWN).map(renderLotRow)}</ul>
+      {lots.length > MAX_SHOWN && <p class="soft">{say.words.lots.more({ count: lots.length - MAX_SHOWN })}</p>}
     </>
   );
 }

@@ -160,7 +160,7 @@ interface Refused {
   readonly question?: CountQuestion;
 }
 
-export type Outcome = Recorded | Refused | { readonly state: 'needs-second' };
+export type EntryResult = Recorded | Refused | { readonly state: 'needs-second' };
 
 export interface FilledForm {
   readonly draft: Draft;
@@ -177,7 +177,7 @@ export interface Entry extends FilledForm {
   /** When the entry was made, in epoch ms by the server's clock. */
   readonly at: number;
   /** `sent` means that no response has arrived, so the entry may or may not have been recorded. */
-  readonly status: Outcome | { readonly state: 'waiting' | 'sent' };
+  readonly status: EntryResult | { readonly state: 'waiting' | 'sent' };
 }
 
 export const isPending = ({ status }: Entry): boolean => ['waiting', 'sent', 'needs-second'].includes(status.state);

@@ -18,7 +18,7 @@ type AtFacility = ProductionPageProps & { readonly facility: FacilityShown };
  * busy heap is often old.
  */
 const LOTS_LISTED = 100;
-const MOST_WAITING = 20;
+const MAX_WAITING = 20;
 
 /** Weights are listed and typed in kilograms. */
 export const displayQuantityOf = (lot: LotRow): Quantity => massOf(quantityOf(lot)) ?? quantityOf(lot);
@@ -80,7 +80,7 @@ export function BringStockForm({
 export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacility) {
   const { supply } = visit.words.custody.runs;
   const mayAnswer = mayMoveMaterialFor(visit, facility);
-  const offers = visit.viewer.member || mayAnswer ? listOpenOffersTo(custody, facility, MOST_WAITING) : [];
+  const offers = visit.viewer.member || mayAnswer ? listOpenOffersTo(custody, facility, MAX_WAITING) : [];
   if (offers.length === 0) return null;
   return (
     <Section class={mayAnswer ? 'yours' : undefined} title={supply.waiting}>

@@ -1,8 +1,8 @@
 // The forms for recording and correcting a run. A recipe's amounts are only hints: the user types the weighed amounts.
 import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
-import { MOST_LINES } from '../../balance.commands.ts';
-import { MOST_LOTS } from '#custody/movements/movement.ts';
+import { MAX_LINES } from '../../balance.commands.ts';
+import { MAX_LOTS } from '#custody/movements/movement.ts';
 import { runRejections } from '../../rejections.ts';
 import { totalMass, type WeighedLine, type Recipe } from '../../balance.ts';
 import type { LotLine } from '../../recording/run.ts';
@@ -50,7 +50,7 @@ interface LinesProps {
 function ExpandableFormLines({ visit, list, known, line }: LinesProps) {
   const { form, run } = visit.words.custody.runs;
   const shown = Math.max(1, known);
-  const names = Array.from({ length: Math.min(shown + SPARE_LINES, MOST_LINES) }, (_, n) => `${list}.${n}`);
+  const names = Array.from({ length: Math.min(shown + SPARE_LINES, MAX_LINES) }, (_, n) => `${list}.${n}`);
   const lines = names.map(line);
   const renderSpareLinesFrom = (n: number): VNode | false =>
     n < lines.length && (
@@ -253,7 +253,7 @@ function InputLotFields({
 function listUsableInputLots({ custody, facility }: FacilityPageProps, recipe: Recipe | undefined): LotRow[] {
   const lots: LotRow[] = [];
   for (const lot of custody.lot.scan({ custodian: facility.facility }))
-    if (isUsableAsInput(lot, facility, recipe) && lots.push(lot) === MOST_LOTS) break;
+    if (isUsableAsInput(lot, facility, recipe) && lots.push(lot) === MAX_LOTS) break;
   return lots;
 }
 

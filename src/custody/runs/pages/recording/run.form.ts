@@ -4,8 +4,8 @@ import { applyDecorators } from '@nestjs/common';
 import { plainToInstance, Transform } from 'class-transformer';
 import { ArrayMaxSize, IsBoolean, IsIn, IsUUID, Matches, ValidateIf, ValidateNested } from 'class-validator';
 import { CorrectRun, RecordRun, RunMistake } from '../../recording/run.commands.ts';
-import { MOST_LINES } from '../../balance.commands.ts';
-import { MOST_LOTS } from '#custody/movements/movement.ts';
+import { MAX_LINES } from '../../balance.commands.ts';
+import { MAX_LOTS } from '#custody/movements/movement.ts';
 import { NamedRecipe, OnFacility } from '../../facilities/facility.commands.ts';
 import { edgeRejections } from '#http';
 import { defined, UNITS, type Unit } from '#kernel';
@@ -59,21 +59,21 @@ export class FilledRun extends OnFacility {
   @IsText(40)
   readonly when?: string;
 
-  @IsFormLines(MOST_LOTS)
+  @IsFormLines(MAX_LOTS)
   readonly inputs: readonly FilledLine[] = [];
 
-  @IsFormLines(MOST_LINES)
+  @IsFormLines(MAX_LINES)
   readonly outputs: readonly FilledLine[] = [];
 
-  @IsFormLines(MOST_LINES)
+  @IsFormLines(MAX_LINES)
   readonly losses: readonly FilledLine[] = [];
 }
 
 export class FilledRunCorrection extends RunMistake {
-  @IsFormLines(MOST_LOTS + MOST_LINES)
+  @IsFormLines(MAX_LOTS + MAX_LINES)
   readonly lots: readonly FilledLine[] = [];
 
-  @IsFormLines(MOST_LINES)
+  @IsFormLines(MAX_LINES)
   readonly losses: readonly FilledLine[] = [];
 
   @Optional()

@@ -2,7 +2,7 @@
 import type { ProposalRow } from '#governance';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { MOST_LISTED, type Named } from '#web/kit/members.ts';
+import { MAX_LISTED, type Named } from '#web/kit/members.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PeopleSearchForm } from '../people-search.tsx';
@@ -83,7 +83,7 @@ function RollSearch({ visit, of, roll, people }: Props) {
   const mayObject = roll.stage.is === 'open' && visit.viewer.member && !visit.isPast;
   return (
     <section>
-      <PeopleSearchForm visit={visit} label={words.search} found={people.length} most={MOST_LISTED} />
+      <PeopleSearchForm visit={visit} label={words.search} found={people.length} most={MAX_LISTED} />
       <ul class="news roster">
         {people.map(({ id, name }) => (
           <li>

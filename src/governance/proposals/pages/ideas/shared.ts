@@ -9,13 +9,13 @@ import {
 import type { Viewer } from '#kernel';
 
 /** How many of the newest drafts to search for shared ones. */
-const SEARCH_LIMIT = 200;
+const MAX_SEARCHED = 200;
 
 /** An idea is stored as a resolution until its author chooses what it should decide. */
 export const isOnlyWords = ({ kind }: ProposalRow): boolean => kind === 'resolution';
 
 /** The drafts that are only words or are being discussed, newest first. */
 export const listSharedIdeas = (tables: GovernanceTables, comments: CommentTables, viewer: Viewer): ProposalRow[] =>
-  newestVisibleProposals(tables, viewer, 'draft', SEARCH_LIMIT).filter(
+  newestVisibleProposals(tables, viewer, 'draft', MAX_SEARCHED).filter(
     (row) => isOnlyWords(row) || countStandingComments(comments, row.key) > 0,
   );

@@ -81,7 +81,7 @@ function measureWithWordingInput<M extends Measure>(sheet: Sheet, measure: Input
       if (!does || !sheet.isSound) return undefined;
       // If the measure is unchanged, keep its generated title, so that the title does not switch language.
       const isSame = before && hasGeneratedTitle(sheet, before) && isDeepStrictEqual(does, before.measure);
-      const title = typed?.title ?? (isSame ? before.title : (generateProposalTitle(sheet, does) as string));
+      const title = (typed?.title ?? (isSame ? before.title : generateProposalTitle(sheet, does))) as string;
       return { ...before, title, prose: typed?.prose ?? title, measure: assignProtocolCode(sheet, does, title) };
     },
     show(at, before) {
