@@ -47,7 +47,7 @@ import { DeliberationModule } from '#governance/deliberation/deliberation.module
 import { DepartureModule } from '#governance/departure/departure.module.ts';
 import { DisputesModule } from '#governance/disputes/disputes.module.ts';
 import { EnactmentModule } from '#governance/enactment/enactment.module.ts';
-import { PollingModule } from '#governance/polling/polling.module.ts';
+import { PaperVotesModule } from '#governance/paper-votes/paper-votes.module.ts';
 import { PrivacyModule } from '#governance/privacy/privacy.module.ts';
 import { ProposalsModule } from '#governance/proposals/proposals.module.ts';
 import { SessionsModule } from '#governance/sessions/sessions.module.ts';
@@ -78,7 +78,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   EnactmentModule,
   SuspensionsModule,
   DepartureModule,
-  PollingModule,
+  PaperVotesModule,
   PrivacyModule,
   SessionsModule,
   ShowOfHandsModule,

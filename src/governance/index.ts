@@ -4,7 +4,7 @@ export * from './deliberation/index.ts';
 export * from './departure/index.ts';
 export * from './disputes/index.ts';
 export * from './enactment/index.ts';
-export * from './polling/index.ts';
+export * from './paper-votes/index.ts';
 export * from './privacy/index.ts';
 export * from './proposals/index.ts';
 export * from './sessions/index.ts';

@@ -44,7 +44,7 @@ import { deliberation } from '../governance/deliberation/tour.ts';
 import { departure } from '../governance/departure/tour.ts';
 import { disputes } from '../governance/disputes/tour.ts';
 import { enactment } from '../governance/enactment/tour.ts';
-import { polling } from '../governance/polling/tour.ts';
+import { paperVotes } from '../governance/paper-votes/tour.ts';
 import { privacy } from '../governance/privacy/tour.ts';
 import { proposals } from '../governance/proposals/tour.ts';
 import { sessions } from '../governance/sessions/tour.ts';
@@ -80,7 +80,7 @@ export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   departure,
   enactment,
   disputes,
-  polling,
+  paperVotes,
   lots,
   enforcement,
   limits,

@@ -1,9 +1,9 @@
 // Loads the state that the decisions in dispute.handlers.ts need.
 import type { Load } from '#runtime';
-import { claimJudgesIn, claims, claimsStream } from '../polling/claim.ts';
-import { objections, objectionsStream } from '../polling/objections.ts';
-import { pollingStream } from '../polling/polling.events.ts';
-import { polling, stationsInRound } from '../polling/polling.ts';
+import { claimJudgesIn, claims, claimsStream } from '../paper-votes/claim.ts';
+import { objections, objectionsStream } from '../paper-votes/objections.ts';
+import { pollingStream } from '../paper-votes/paper-votes.events.ts';
+import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
 import { BALLOTS_KEY } from '../privacy/secrecy.ts';
 import { voteKey } from '../proposals/ballots.rows.ts';
 import { recountInquiry } from '../voting/recount.ts';

@@ -3,7 +3,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { provisionalBallotFold } from '../polling/provisional.ts';
+import { provisionalBallotFold } from '../paper-votes/provisional.ts';
 import { overrideVoteSealing } from '../privacy/privacy.context.ts';
 import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { loadRepresentatives } from '../proposals/representatives.ts';

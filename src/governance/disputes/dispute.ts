@@ -20,7 +20,7 @@ import { MAX_DISPUTES_PER_VOTE } from './draw-secrets.ts';
 import { couldChangeOutcome, fewestBallotsToChangeOutcome } from './margin.ts';
 import { answerDeadline, checkNames, type Candidates, type DrawTerms, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
-import type { Provisional } from '../polling/provisional.ts';
+import type { Provisional } from '../paper-votes/provisional.ts';
 import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
 import {
   lastCertifiedVote,

@@ -30,7 +30,12 @@ import {
   type Rules,
 } from '#community';
 import { enactmentDelaysFor, earliestEnactment } from '../enactment/contest.ts';
-import { rollCorrectionsOf, timeSinceRollOpened, whyCannotFixRoll, type Objections } from '../polling/objections.ts';
+import {
+  rollCorrectionsOf,
+  timeSinceRollOpened,
+  whyCannotFixRoll,
+  type Objections,
+} from '../paper-votes/objections.ts';
 import { privacyNotAllowedRejection, privacyOf } from '../privacy/privacy.ts';
 import { hasHumanTrustees } from '../privacy/sealing.ts';
 import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';

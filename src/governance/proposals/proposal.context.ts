@@ -15,7 +15,7 @@ import {
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { objections, objectionsStream } from '../polling/objections.ts';
+import { objections, objectionsStream } from '../paper-votes/objections.ts';
 import { serviceKeyFor } from '../privacy/privacy.context.ts';
 import { trusteeKeyDecider, trusteeKeyStream } from '../privacy/trustee.ts';
 import type { Sealers } from '../privacy/trustees.ts';

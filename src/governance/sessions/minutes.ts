@@ -3,7 +3,7 @@
 import { contentHash, type Event, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { withoutNames } from '../deliberation/generated-titles.ts';
-import type { PollingEvent } from '../polling/polling.events.ts';
+import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { readAttendeesAt, type PresenceEvent } from './presence.ts';

@@ -1,6 +1,6 @@
 // Reads the count of a show of hands from the log.
 import type { WholeLog } from '#runtime';
-import type { OfVote, PollingEvent } from '../polling/polling.events.ts';
+import type { OfVote, PollingEvent } from '../paper-votes/paper-votes.events.ts';
 import type { ShowOfHands } from '../voting/certificate.ts';
 
 export interface HandCount {

@@ -12,10 +12,10 @@ import {
 } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type Load } from '#runtime';
-import { objections, objectionsStream } from '../polling/objections.ts';
-import { pollingStream } from '../polling/polling.events.ts';
-import { isStillOnRoll } from '../polling/polling.context.ts';
-import { officersOf, polling } from '../polling/polling.ts';
+import { objections, objectionsStream } from '../paper-votes/objections.ts';
+import { pollingStream } from '../paper-votes/paper-votes.events.ts';
+import { isStillOnRoll } from '../paper-votes/paper-votes.context.ts';
+import { officersOf, polling } from '../paper-votes/paper-votes.ts';
 import { proposalFold, proposalStream, type Proposal } from '../proposals/proposal.ts';
 import { loadRepresentatives } from '../proposals/representatives.ts';
 import { loadDirectRequirements } from '../proposals/requirements.ts';

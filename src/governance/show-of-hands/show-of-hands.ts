@@ -4,7 +4,7 @@
 import { accept, after, decider, defineRejections, refuse, type Act, type Decision, type Instant } from '#kernel';
 import type { Rules } from '#community';
 import { commandToRun, process } from '#runtime';
-import type { PollingEvent } from '../polling/polling.events.ts';
+import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
 import { privacyOf } from '../privacy/privacy.ts';
 import { decideFreeze, type FreezeContext } from '../proposals/freezing.ts';
 import { decisionClassOf, isElection, type ProposedText } from '../proposals/measure.ts';

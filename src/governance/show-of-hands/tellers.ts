@@ -2,8 +2,8 @@
 // count as that station's only batch.
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole } from '#community';
-import type { PollingEvent } from '../polling/polling.events.ts';
-import { pollingRejections } from '../polling/polling.rejections.ts';
+import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
+import { pollingRejections } from '../paper-votes/rejections.ts';
 import {
   officersWithSameCount,
   nominateOfficers,
@@ -14,7 +14,7 @@ import {
   type Polling,
   type StaffingContext,
   type Station,
-} from '../polling/polling.ts';
+} from '../paper-votes/paper-votes.ts';
 import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import { findActiveSession, type Sessions } from '../sessions/session.events.ts';

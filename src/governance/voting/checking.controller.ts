@@ -39,8 +39,8 @@ import {
   withCounts,
 } from './result.schemas.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { claimStateIn } from '../polling/polling.queries.ts';
-import { pollingView } from '../polling/polling.view.ts';
+import { claimStateIn } from '../paper-votes/paper-votes.queries.ts';
+import { pollingView } from '../paper-votes/paper-votes.view.ts';
 import { ballotKey } from '../proposals/ballots.rows.ts';
 import {
   assertCountsVisible,

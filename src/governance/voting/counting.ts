@@ -2,9 +2,9 @@
 import { msOf } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { readHandCount, type HandCount } from '../show-of-hands/hands.ts';
-import type { MarkEvent } from '../polling/marking.ts';
-import { countPaperBallots, type Papers } from '../polling/papers.ts';
-import { readProvisionalBallots } from '../polling/provisional-count.ts';
+import type { MarkEvent } from '../paper-votes/marking.ts';
+import { countPaperBallots, type Papers } from '../paper-votes/papers.ts';
+import { readProvisionalBallots } from '../paper-votes/provisional-count.ts';
 import type { BallotEvent } from './ballot.ts';
 import { unsealedChoiceToCount, type Choice } from './choice.ts';
 import { countElection, type Choices } from './election.ts';

@@ -13,7 +13,7 @@ import {
   type Instant,
 } from '#kernel';
 import { communityRejections, holdsRole, type Membership, type Rules } from '#community';
-import type { MarkEvent } from '../polling/marking.ts';
+import type { MarkEvent } from '../paper-votes/marking.ts';
 import type { CloseEarly } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';

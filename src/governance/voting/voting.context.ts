@@ -1,10 +1,10 @@
 // Loads the state that the decisions in voting.handlers.ts need.
 import { communityView, listRollAtFreeze } from '#community';
 import type { Load } from '#runtime';
-import { claims, claimsStream, countSettledClaims } from '../polling/claim.ts';
-import { countClaims } from '../polling/counts-at-close.ts';
-import { pollingStream } from '../polling/polling.events.ts';
-import { polling, stationsInRound } from '../polling/polling.ts';
+import { claims, claimsStream, countSettledClaims } from '../paper-votes/claim.ts';
+import { countClaims } from '../paper-votes/counts-at-close.ts';
+import { pollingStream } from '../paper-votes/paper-votes.events.ts';
+import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
 import { choiceConcealerFor } from '../privacy/concealing.ts';
 import { hasEnoughKeys } from '../privacy/privacy.context.ts';
 import { BALLOTS_KEY } from '../privacy/secrecy.ts';

@@ -5,7 +5,7 @@ import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { drawSecretOf } from '../disputes/draw-secrets.ts';
-import { paperMarkFold, stationMarkedAt } from '../polling/marking.ts';
+import { paperMarkFold, stationMarkedAt } from '../paper-votes/marking.ts';
 import { voteKey } from '../proposals/ballots.rows.ts';
 import {
   CertifyProposal,

@@ -42,7 +42,7 @@ import { siphoning } from '#defence/siphoning/texts.ts';
 import { attachments } from '#governance/deliberation/attachment.texts.ts';
 import { disputes } from '#governance/disputes/texts.ts';
 import { guardians } from '#governance/enactment/texts.ts';
-import { polling } from '#governance/polling/texts.ts';
+import { polling } from '#governance/paper-votes/texts.ts';
 import { clauses, decisions, roll, turning } from '#governance/proposals/texts.ts';
 import { sharing } from '#governance/proposals/sharing.texts.ts';
 import { sessions } from '#governance/sessions/texts.ts';

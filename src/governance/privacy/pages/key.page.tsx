@@ -5,7 +5,7 @@ import type { Subject } from '#web/command-form/form.page.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { SubpageHeading } from '../../polling/pages/heading.tsx';
+import { SubpageHeading } from '../../paper-votes/pages/heading.tsx';
 
 interface Props {
   readonly visit: Visit;

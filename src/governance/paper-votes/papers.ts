@@ -1,8 +1,8 @@
 // Adds up a vote's paper ballots from the log, and reconciles them with the voters marked as having voted on paper.
 import { contentHash } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { totalPapersIn } from './polling.ts';
-import type { Batch, PollingEvent } from './polling.events.ts';
+import { totalPapersIn } from './paper-votes.ts';
+import type { Batch, PollingEvent } from './paper-votes.events.ts';
 import type { PaperVotes } from '../voting/certificate.ts';
 
 export interface Papers {

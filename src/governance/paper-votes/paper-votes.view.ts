@@ -6,8 +6,8 @@ import { CLAIM_FINDINGS, type ClaimEvent, type ClaimFinding } from './claim.ts';
 import type { MarkEvent } from './marking.ts';
 import type { ObjectionEvent } from './objections.ts';
 import type { ProvisionalEvent } from './provisional.ts';
-import { totalPapersIn } from './polling.ts';
-import type { PollingEvent } from './polling.events.ts';
+import { totalPapersIn } from './paper-votes.ts';
+import type { PollingEvent } from './paper-votes.events.ts';
 
 const tables = {
   /** Keyed by `stationKey`. `vote` is the round's `voteKey`. */

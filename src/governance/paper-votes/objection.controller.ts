@@ -29,8 +29,8 @@ import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts'
 import { hasVote } from '../voting/on-roll.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { OBJECTION_FINDINGS, objectionRejections, OBJECTIONS } from './objections.ts';
-import { objectionStateIn } from './polling.queries.ts';
-import { CLAIM_STATES, pollingView, type FindingShown, type ObjectionFound } from './polling.view.ts';
+import { objectionStateIn } from './paper-votes.queries.ts';
+import { CLAIM_STATES, pollingView, type FindingShown, type ObjectionFound } from './paper-votes.view.ts';
 
 const objectionRow = rowOf(pollingView.tables.objection, {
   key: { format: 'uuid', description: 'The objection’s id.' },

@@ -3,8 +3,8 @@ import { canvassEndProcess } from './canvass.process.ts';
 import { claimEvents } from './claim.ts';
 import { markEvents } from './marking.ts';
 import { objectionEvents } from './objections.ts';
-import { pollingEvents } from './polling.events.ts';
-import { pollingView } from './polling.view.ts';
+import { pollingEvents } from './paper-votes.events.ts';
+import { pollingView } from './paper-votes.view.ts';
 import { provisionalEvents } from './provisional.ts';
 
 export * from './canvass.process.ts';
@@ -13,15 +13,15 @@ export * from './claim.ts';
 export * from './marking.ts';
 export * from './objections.ts';
 export * from './papers.ts';
-export * from './polling.events.ts';
-export * from './polling.queries.ts';
-export * from './polling.rejections.ts';
-export * from './polling.ts';
-export * from './polling.view.ts';
+export * from './paper-votes.events.ts';
+export * from './paper-votes.queries.ts';
+export * from './rejections.ts';
+export * from './paper-votes.ts';
+export * from './paper-votes.view.ts';
 export * from './provisional-count.ts';
 export * from './provisional.ts';
 
-export const pollingRegistry: Registered = {
+export const paperVotesRegistry: Registered = {
   events: [pollingEvents, markEvents, provisionalEvents, claimEvents, objectionEvents],
   views: [pollingView],
   processes: [canvassEndProcess],

@@ -26,10 +26,10 @@ import { claimDecider, claimOutcomeOf, claims, claimsStream, countSettledClaims 
 import { countClaims, countMarkedVoters } from './counts-at-close.ts';
 import { paperMarkDecider, paperMarkFold, stationMarkedAt } from './marking.ts';
 import { hasPaperDiscrepancy } from './papers.ts';
-import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './polling.commands.ts';
-import { isStillOnRoll, wasOnRollAtFreeze } from './polling.context.ts';
-import { pollingStream } from './polling.events.ts';
-import { officersOf, polling, pollingDecider } from './polling.ts';
+import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './paper-votes.commands.ts';
+import { isStillOnRoll, wasOnRollAtFreeze } from './paper-votes.context.ts';
+import { pollingStream } from './paper-votes.events.ts';
+import { officersOf, polling, pollingDecider } from './paper-votes.ts';
 import { provisionalBallotDecider, provisionalBallotFold, type Provisional } from './provisional.ts';
 
 const pollingStreams: StreamsOf<typeof pollingDecider> = {

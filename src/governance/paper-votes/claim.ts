@@ -17,7 +17,7 @@ import type { ProposalState } from '../proposals/machine.ts';
 import { hasConflictOfInterest, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { FindOnClaim } from './claim.commands.ts';
-import { pollingRejections } from './polling.rejections.ts';
+import { pollingRejections } from './rejections.ts';
 import { findSecondOpinion } from './second-opinion.ts';
 import type { Provisional } from './provisional.ts';
 

@@ -4,9 +4,9 @@ import { holdsRole, type Membership } from '#community';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { hasConflictOfInterest, proposalFold, type Proposal } from '../proposals/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
-import type { CloseCanvass } from './polling.commands.ts';
-import { pollingRejections } from './polling.rejections.ts';
-import { isOfficer, countPendingCorrections, type Polling } from './polling.ts';
+import type { CloseCanvass } from './paper-votes.commands.ts';
+import { pollingRejections } from './rejections.ts';
+import { isOfficer, countPendingCorrections, type Polling } from './paper-votes.ts';
 import type { PaperDifference } from '../voting/certificate.ts';
 import { restartsAfterOutage } from '../voting/extensions.ts';
 

@@ -28,8 +28,8 @@ import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../propos
 import { ballotKey } from '../proposals/ballots.rows.ts';
 import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { CLAIM_FINDINGS } from './claim.ts';
-import { claimStateIn } from './polling.queries.ts';
-import { CLAIM_STATES, pollingView, type ClaimRow, type FindingShown } from './polling.view.ts';
+import { claimStateIn } from './paper-votes.queries.ts';
+import { CLAIM_STATES, pollingView, type ClaimRow, type FindingShown } from './paper-votes.view.ts';
 
 const claimRow = rowOf(pollingView.tables.claim, {
   voter: { format: 'uuid' },

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
-import { CorrectBatch, EnterBatch } from '../../polling.commands.ts';
+import { CorrectBatch, EnterBatch } from '../../paper-votes.commands.ts';
 import { pollingRejections } from '#governance';
 import {
   Acting,

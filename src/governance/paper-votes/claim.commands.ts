@@ -4,7 +4,7 @@ import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';
 import { OnProposal } from '../proposals/proposal.commands.ts';
 import { CLAIM_FINDINGS, type ClaimFinding } from './claim.ts';
-import { IsChoice } from './polling.commands.ts';
+import { IsChoice } from './paper-votes.commands.ts';
 
 export class CastProvisionalBallot extends OnProposal {
   @Doc('The choice, written as for an online ballot in this vote.')

@@ -28,9 +28,9 @@ import {
   type Proposal,
 } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import type { CorrectBatch, EnterBatch, OpenStation } from './polling.commands.ts';
-import type { Agreement, Batch, StationStaff, OfVote, PollingEvent } from './polling.events.ts';
-import { pollingRejections } from './polling.rejections.ts';
+import type { CorrectBatch, EnterBatch, OpenStation } from './paper-votes.commands.ts';
+import type { Agreement, Batch, StationStaff, OfVote, PollingEvent } from './paper-votes.events.ts';
+import { pollingRejections } from './rejections.ts';
 import { findSecondOpinion } from './second-opinion.ts';
 import type { ProposalState } from '../proposals/machine.ts';
 

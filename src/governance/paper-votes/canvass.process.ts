@@ -1,7 +1,7 @@
 // The process that ends a canvass (the count of paper ballots) at its deadline.
 import { commandToRun, process } from '#runtime';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import type { CloseCanvass } from './polling.commands.ts';
+import type { CloseCanvass } from './paper-votes.commands.ts';
 
 export const canvassEndProcess = process<ProposalEvent>()({
   name: 'canvass-ending',

@@ -25,9 +25,9 @@ import {
 } from '#http';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { assertMembersOnly, currentVoteKey, findVisibleProposal, type ProposalRow } from '../proposals/queries.ts';
-import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './polling.commands.ts';
-import type { PaperCount } from './polling.events.ts';
-import { pollingView, type CorrectionShown } from './polling.view.ts';
+import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './paper-votes.commands.ts';
+import type { PaperCount } from './paper-votes.events.ts';
+import { pollingView, type CorrectionShown } from './paper-votes.view.ts';
 
 const officers = {
   type: 'array',

@@ -3,7 +3,7 @@ import type { Somebody } from '#community';
 import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
 import { isInvolvedInProposal } from '../proposals/awaiting.queries.ts';
 import { CLAIM_RULING_STATES } from './claim.ts';
-import { STATION_OPENING_STATES } from './polling.ts';
+import { STATION_OPENING_STATES } from './paper-votes.ts';
 import {
   stationKey,
   type ClaimRow,
@@ -12,7 +12,7 @@ import {
   type ObjectionRow,
   type PollingTables,
   type StationProposal,
-} from './polling.view.ts';
+} from './paper-votes.view.ts';
 
 /** A claim to a place on the roll that needs a steward's finding. */
 export interface AwaitedClaim {

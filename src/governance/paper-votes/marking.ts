@@ -21,9 +21,9 @@ import {
   type BallotEvent,
 } from '../voting/ballot.ts';
 import { VOTING_STATES, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
-import type { MarkVoter, StrikeMark } from './polling.commands.ts';
-import { pollingRejections } from './polling.rejections.ts';
-import { whyCannotOfficiate, type Polling } from './polling.ts';
+import type { MarkVoter, StrikeMark } from './paper-votes.commands.ts';
+import { pollingRejections } from './rejections.ts';
+import { whyCannotOfficiate, type Polling } from './paper-votes.ts';
 
 interface OfMark {
   readonly proposal: string;

@@ -1,7 +1,7 @@
 // Serves the polling stations' pages and their one-button forms.
 import { Controller } from '@nestjs/common';
 import { REGISTER_KEY } from '#community';
-import { MarkVoter, OpenStation, StrikeMark } from '../../polling.commands.ts';
+import { MarkVoter, OpenStation, StrikeMark } from '../../paper-votes.commands.ts';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';
 import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';

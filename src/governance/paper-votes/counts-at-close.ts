@@ -3,7 +3,7 @@ import type { Load } from '#runtime';
 import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { voteKey } from '../proposals/ballots.rows.ts';
-import { pollingView } from './polling.view.ts';
+import { pollingView } from './paper-votes.view.ts';
 
 /** The number of voters marked at a polling station by the close of the polls. */
 export const countMarkedVoters = (state: Proposal, station: string, load: Load): Promise<number> | number =>

@@ -2,7 +2,7 @@
 import { AUDITORS, DECISION_READERS, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
-export const polling: CastTour = {
+export const paperVotes: CastTour = {
   sight: {
     RollCorrected: MEMBERS,
     StationProposed: MEMBERS,

@@ -2,11 +2,11 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
 import { ClaimController } from './claim.controller.ts';
-import { pollingRegistry } from './index.ts';
+import { paperVotesRegistry } from './index.ts';
 import { ObjectionController } from './objection.controller.ts';
 import * as objectionHandlers from './objection.handlers.ts';
-import { PollingController } from './polling.controller.ts';
-import * as pollingHandlers from './polling.handlers.ts';
+import { PollingController } from './paper-votes.controller.ts';
+import * as pollingHandlers from './paper-votes.handlers.ts';
 import { ClaimPages } from './pages/claims.controller.ts';
 import { BatchPages } from './pages/papers/count.controller.ts';
 import { closeCanvassForm, newStationForm, officersForm } from './pages/papers/station.forms.ts';
@@ -17,7 +17,7 @@ import { pollingTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
-    registry: pollingRegistry,
+    registry: paperVotesRegistry,
     handlers: [objectionHandlers, pollingHandlers],
     controllers: [PollingController, ClaimController, ObjectionController],
     pages: [
@@ -35,4 +35,4 @@ import { pollingTasks } from './pages/tasks.ts';
     providers: [provideTasks(pollingTasks)],
   }),
 )
-export class PollingModule {}
+export class PaperVotesModule {}

@@ -1,6 +1,6 @@
 // The forms on which stewards appoint a polling station's officers, and the form that ends the count of paper ballots.
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsUUID } from 'class-validator';
-import { CloseCanvass, OpenStation } from '../../polling.commands.ts';
+import { CloseCanvass, OpenStation } from '../../paper-votes.commands.ts';
 import { isAboutViewer, type ProposalRow } from '#governance';
 import { contentHash } from '#kernel';
 import { IsText, PublicText } from '#validation';
