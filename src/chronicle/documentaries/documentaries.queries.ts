@@ -8,7 +8,7 @@ import { documentaryRejections } from './rejections.ts';
 export function documentaryById(tables: DocumentaryTables, present: DocumentaryTables, id: string): DocumentaryRow {
   const row = present.documentary.get(id) && tables.documentary.get(id);
   if (!row) throw documentaryRejections.NoSuchDocumentary();
-  return row as DocumentaryRow;
+  return row;
 }
 
 /** A page of documentaries, newest first, excluding any that have since been withdrawn. */
@@ -17,6 +17,6 @@ export function listDocumentaries(
   present: DocumentaryTables,
   asked: RequestedPage = {},
 ): Page<DocumentaryRow> {
-  const page = tables.documentary.list({ order: 'newest', ...toPageOptions(asked) }) as Page<DocumentaryRow>;
+  const page = tables.documentary.list({ order: 'newest', ...toPageOptions(asked) });
   return { ...page, rows: page.rows.filter(({ key }) => present.documentary.get(key)) };
 }

@@ -1,14 +1,14 @@
 // The view of published documentaries. A withdrawn one has no row.
 import { instantOf } from '#kernel';
-import { temporal, view, type ReaderOf } from '#runtime';
+import { json, nullable, temporal, view, type Read, type ReaderOf } from '#runtime';
 import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';
 
 const tables = {
   documentary: temporal({
     title: 'text',
     introduction: 'text?',
-    stories: 'json',
-    period: 'json?',
+    stories: json<readonly string[]>(),
+    period: nullable(json<Period>()),
     figuresAsOf: 'integer?',
     publishedAt: 'instant',
     changedAt: 'instant?',
@@ -17,10 +17,7 @@ const tables = {
 
 export type DocumentaryTables = ReaderOf<typeof tables>;
 
-export type DocumentaryRow = NonNullable<ReturnType<DocumentaryTables['documentary']['get']>> & {
-  readonly stories: readonly string[];
-  readonly period: Period | null;
-};
+export type DocumentaryRow = Read<typeof tables.documentary.columns>;
 
 const toDocumentaryColumns = ({ title, introduction, stories, period }: Contents) => ({
   title,

@@ -1,14 +1,14 @@
 // The view of live pages and their lines, without the delay. The delay is applied when reading.
 import { instantOf } from '#kernel';
-import { temporal, view } from '#runtime';
-import type { LiveEvent } from './live.events.ts';
+import { oneOf, temporal, view } from '#runtime';
+import type { LiveEvent, LiveOccasion } from './live.events.ts';
 
 export const liveView = view<LiveEvent>()({
   name: 'live',
   version: 1,
   tables: {
     page: temporal({
-      occasion: 'text',
+      occasion: oneOf<LiveOccasion>(),
       sentence: 'text',
       delayMinutes: 'integer',
       isOn: 'boolean',

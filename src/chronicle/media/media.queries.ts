@@ -2,7 +2,7 @@
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Consent, MediumFile } from './media.events.ts';
-import type { mediaView, Places } from './media.view.ts';
+import type { mediaView } from './media.view.ts';
 import { mediaRejections } from './rejections.ts';
 
 export type MediaTables = ReaderOf<typeof mediaView.tables>;
@@ -31,11 +31,11 @@ export interface MediaAccess {
 export function resolveMediumForReader(tables: MediaTables, medium: string, looking: MediaAccess): ShownMedium {
   const row = tables.medium.get(medium);
   if (row?.isWithdrawn) return { medium, state: 'withdrawn' };
-  if (!row || row.description === null) return { medium, state: 'withheld' };
-  const isPublic = looking.arePicturesPublic && Object.values(row.places as Places).some((from) => from <= looking.now);
+  if (!row || row.description === null || row.consent === null) return { medium, state: 'withheld' };
+  const isPublic = looking.arePicturesPublic && Object.values(row.places).some((from) => from <= looking.now);
   if (!isPublic && !looking.isWriter) return { medium, state: 'withheld' };
   const { file, description, consent } = row;
-  return { medium, state: 'available', ...(file as MediumFile), description, consent: consent as Consent };
+  return { medium, state: 'available', ...file, description, consent };
 }
 
 /** @throws Rejection MediumIsWithdrawn, NoSuchMedium */

@@ -1,10 +1,7 @@
 // The view of pictures, sound and film, and of the pages that show them.
 import type { Instant } from '#kernel';
-import { temporal, view } from '#runtime';
-import type { MediaPlaced, MediumEvent } from './media.events.ts';
-
-/** When a medium becomes public on each page that shows it, keyed by the page's path. */
-export type Places = Readonly<Record<string, Instant>>;
+import { json, nullable, oneOf, temporal, view } from '#runtime';
+import type { Consent, MediaPlaced, MediumEvent, MediumFile } from './media.events.ts';
 
 export const mediaView = view<MediumEvent | MediaPlaced>()({
   name: 'media',
@@ -12,16 +9,17 @@ export const mediaView = view<MediumEvent | MediaPlaced>()({
   tables: {
     medium: temporal(
       {
-        file: 'json',
+        file: json<MediumFile>(),
         description: 'text?',
-        consent: 'text?',
-        places: 'json',
+        consent: nullable(oneOf<Consent>()),
+        /** When the medium becomes public on each page that shows it, keyed by the page's path. */
+        places: json<Readonly<Record<string, Instant>>>(),
         isWithdrawn: 'boolean',
       },
       [['isWithdrawn']],
     ),
     /** The media on each page, keyed by the page's path. */
-    place: temporal({ media: 'json' }),
+    place: temporal({ media: json<readonly string[]>() }),
   },
   project: {
     MediumAdded({ data: { medium, ...file } }, rows) {
@@ -32,9 +30,9 @@ export const mediaView = view<MediumEvent | MediaPlaced>()({
     MediumDescribed: ({ data: { medium, ...described } }, rows) => rows.medium.change(medium, described),
     MediumWithdrawn: ({ data }, rows) => rows.medium.change(data.medium, { description: null, isWithdrawn: true }),
     MediaPlaced({ data: { on, media, from } }, rows) {
-      const before = rows.place.cell(on, 'media') as readonly string[] | undefined;
+      const before = rows.place.cell(on, 'media');
       for (const medium of new Set([...(before ?? []), ...media])) {
-        const places = rows.medium.cell(medium, 'places') as Places | undefined;
+        const places = rows.medium.cell(medium, 'places');
         if (!places) continue;
         const { [on]: _, ...others } = places;
         rows.medium.change(medium, { places: media.includes(medium) ? { ...others, [on]: from } : others });

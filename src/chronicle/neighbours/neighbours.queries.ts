@@ -1,8 +1,8 @@
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import { MAX_ITEMS, type Bulletin } from './bulletin.ts';
-import type { Checkpoint, Conflict, Trouble } from './neighbour.events.ts';
+import { MAX_ITEMS } from './bulletin.ts';
+import type { Conflict } from './neighbour.events.ts';
 import type { neighboursView } from './neighbours.view.ts';
 
 type Tables = ReaderOf<typeof neighboursView.tables>;
@@ -10,18 +10,15 @@ type Row = Read<typeof neighboursView.tables.neighbour.columns>;
 
 export type ConflictFound = Conflict & { readonly foundAt: Instant };
 
-export type NeighbourDetails = Row &
-  Bulletin & {
-    readonly checkpoint: Checkpoint | null;
-    readonly trouble: Trouble | null;
-    /** The most recent times that the neighbour was caught rewriting or shortening its log, newest first. */
-    readonly conflicts: readonly ConflictFound[];
-  };
+export type NeighbourDetails = Row & {
+  /** The most recent times that the neighbour was caught rewriting or shortening its log, newest first. */
+  readonly conflicts: readonly ConflictFound[];
+};
 
 function toNeighbourDetails({ conflict }: Tables, row: Row): NeighbourDetails {
   const { rows } = conflict.list({ where: { neighbour: row.key }, order: 'newest', limit: MAX_ITEMS });
   const conflicts = rows.map(({ foundAt, breach, before, after }) => ({ foundAt, breach, before, after }));
-  return { ...row, conflicts } as NeighbourDetails;
+  return { ...row, conflicts };
 }
 
 /** Also finds neighbours that were removed. */

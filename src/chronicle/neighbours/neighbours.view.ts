@@ -1,7 +1,8 @@
 // The view of neighbours, with their latest news and any conflicts found in their history.
 import { instantOf } from '#kernel';
-import { facts, temporal, view } from '#runtime';
-import type { NeighbourEvent } from './neighbour.events.ts';
+import { facts, json, nullable, oneOf, temporal, view } from '#runtime';
+import type { Headline, Rally } from './bulletin.ts';
+import type { Checkpoint, Conflict, NeighbourEvent, Trouble } from './neighbour.events.ts';
 
 const tables = {
   /** Removed neighbours keep their row, so that their news and checkpoint survive if they are added again. */
@@ -11,19 +12,26 @@ const tables = {
       name: 'text',
       address: 'text',
       publicKey: 'text',
-      rules: 'json',
-      stories: 'json',
-      rallies: 'json',
-      checkpoint: 'json?',
+      rules: json<readonly Headline[]>(),
+      stories: json<readonly Headline[]>(),
+      rallies: json<readonly Rally[]>(),
+      checkpoint: nullable(json<Checkpoint>()),
       keptAt: 'instant?',
-      trouble: 'text?',
+      trouble: nullable(oneOf<Trouble>()),
       troubleSince: 'instant?',
     },
     [['isListed']],
   ),
-  conflict: facts({ neighbour: 'text', foundAt: 'instant', breach: 'text', before: 'json', after: 'json' }, [
-    ['neighbour'],
-  ]),
+  conflict: facts(
+    {
+      neighbour: 'text',
+      foundAt: 'instant',
+      breach: oneOf<Conflict['breach']>(),
+      before: json<Checkpoint>(),
+      after: json<Checkpoint>(),
+    },
+    [['neighbour']],
+  ),
 };
 
 const NO_NEWS = { rules: [], stories: [], rallies: [] };

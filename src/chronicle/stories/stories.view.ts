@@ -1,7 +1,15 @@
 // The view of stories. Drafts have their own table, so that queries for published stories cannot leak them.
 import { instantOf, type Instant, type Recorded } from '#kernel';
-import { temporal, view, type Row, type RowsOf } from '#runtime';
-import { withoutItem, type Items, type StoryEvent, type Wording } from './story.events.ts';
+import { json, nullable, temporal, view, type Row, type RowsOf } from '#runtime';
+import {
+  withoutItem,
+  type Claim,
+  type Items,
+  type Quote,
+  type StoryEvent,
+  type StoryMedium,
+  type Wording,
+} from './story.events.ts';
 
 export interface Correction {
   readonly note: string;
@@ -10,7 +18,13 @@ export interface Correction {
   readonly position: number;
 }
 
-const content = { title: 'text', text: 'text', claim: 'json?', quotes: 'json', media: 'json' } as const;
+const content = {
+  title: 'text',
+  text: 'text',
+  claim: nullable(json<Claim>()),
+  quotes: json<readonly Quote[]>(),
+  media: json<readonly StoryMedium[]>(),
+} as const;
 
 const tables = {
   /** Unpublished stories, and corrections that are being written. */
@@ -22,7 +36,7 @@ const tables = {
       byline: 'text?',
       publishedAt: 'instant',
       /** The story's published corrections, oldest first. */
-      corrections: 'json',
+      corrections: json<readonly Correction[]>(),
     },
     [],
     { text: ['title', 'text'] },
@@ -43,8 +57,8 @@ function changeDraft(
   change: (items: Items) => Partial<Row<typeof content>>,
 ): void {
   const draft = rows.draft.current(story);
-  const { title, text, claim, quotes, media } = draft ?? (rows.story.current(story) as Row<typeof content>);
-  const changed = { title, text, claim, quotes, media, ...change({ quotes, media } as Items) };
+  const { title, text, claim, quotes, media } = draft ?? rows.story.require(story);
+  const changed = { title, text, claim, quotes, media, ...change({ quotes, media }) };
   rows.draft[draft ? 'change' : 'open'](story, { ...changed, savedAt: instantOf(time) });
 }
 
@@ -71,8 +85,7 @@ export const storiesView = view<StoryEvent>()({
     },
     StoryCorrected({ data, time, position }, rows) {
       const { story, quotes, media, note } = data;
-      const earlier = rows.story.cell(story, 'corrections') as readonly Correction[];
-      const corrections = [...earlier, { note, at: instantOf(time), position }];
+      const corrections = [...rows.story.require(story).corrections, { note, at: instantOf(time), position }];
       rows.draft.close(story);
       rows.story.change(story, { ...toWordingColumns(data), quotes, media, corrections });
     },

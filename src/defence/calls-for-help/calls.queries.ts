@@ -3,8 +3,7 @@
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import type { Need, Occasion } from './call.events.ts';
-import { pledgeStateAt, tallyNeed, type Pledge, type Tally } from './call.ts';
+import { pledgeStateAt, tallyNeed, type Tally } from './call.ts';
 import type { callsView } from './calls.view.ts';
 import { isCallCode, pledgeIdFromReceipt, type Keys } from './links.ts';
 import { callRejections } from './rejections.ts';
@@ -14,7 +13,7 @@ export const CALL_STATES = ['open', 'enough', 'ended'] as const;
 type Tables = typeof callsView.tables;
 export type CallTables = ReaderOf<Tables>;
 type CallRow = Read<Tables['call']['columns']>;
-export type PledgeRow = Read<Tables['pledge']['columns']> & Pledge;
+export type PledgeRow = Read<Tables['pledge']['columns']>;
 
 /** The part of a call that anybody with its link can see. */
 export interface Board {
@@ -26,7 +25,7 @@ export interface Board {
   readonly needs: readonly Tally[];
 }
 
-export type CallDetails = CallRow & Board & { readonly occasion: Occasion };
+export type CallDetails = Omit<CallRow, 'needs'> & Board;
 
 /** How many of the newest calls to search for ones that are still running. */
 const RECENT_CALLS = 50;
@@ -35,7 +34,7 @@ const withCurrentState = (row: PledgeRow, now: Instant): PledgeRow => ({ ...row,
 
 /** A call's pledges, oldest first, excluding withdrawn and removed ones. */
 export const listPledges = ({ pledge }: CallTables, call: string, now: Instant): PledgeRow[] =>
-  ([...pledge.scan({ call })] as PledgeRow[])
+  [...pledge.scan({ call })]
     .filter(({ state }) => state !== 'withdrawn' && state !== 'removed')
     .map((row) => withCurrentState(row, now));
 
@@ -43,9 +42,9 @@ const isRunning = ({ endedAt, until }: CallRow, now: Instant): boolean => endedA
 
 function toCallDetails(tables: CallTables, row: CallRow, now: Instant): CallDetails {
   const pledges = listPledges(tables, row.key, now);
-  const needs = (row.needs as readonly Need[]).map((need) => tallyNeed(need, pledges, now));
+  const needs = row.needs.map((need) => tallyNeed(need, pledges, now));
   const running = needs.some(({ missing }) => missing > 0) ? 'open' : 'enough';
-  return { ...row, occasion: row.occasion as Occasion, needs, state: isRunning(row, now) ? running : 'ended' };
+  return { ...row, needs, state: isRunning(row, now) ? running : 'ended' };
 }
 
 export function callById(tables: CallTables, id: string, now: Instant): CallDetails | undefined {
@@ -108,6 +107,6 @@ export function pledgeByReceipt(
   now: Instant,
 ): PledgeRow | undefined {
   const id = pledgeIdFromReceipt(keys, receipt);
-  const row = id === undefined ? undefined : (tables.pledge.get(id) as PledgeRow | undefined);
+  const row = id === undefined ? undefined : tables.pledge.get(id);
   return row?.call === call ? withCurrentState(row, now) : undefined;
 }

@@ -2,20 +2,21 @@
 import type { GatheringEvent } from '../gatherings/index.ts';
 import type { IncidentEvent } from '../incidents/index.ts';
 import { instantOf } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
-import type { Appeal, CallEvent } from './call.events.ts';
+import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
+import type { Appeal, CallEvent, Need, Occasion } from './call.events.ts';
+import type { PledgeState } from './call.ts';
 
 const tables = {
   call: temporal(
     {
-      occasion: 'text',
+      occasion: oneOf<Occasion>(),
       subject: 'text',
       by: 'text',
       title: 'text',
       message: 'text?',
       where: 'text',
       until: 'instant',
-      needs: 'json',
+      needs: json<readonly Need[]>(),
       openedAt: 'instant',
       /** When the call was ended early. Stays null if the call simply passes its deadline. */
       endedAt: 'instant?',
@@ -24,11 +25,19 @@ const tables = {
   ),
   /** One row for each pledge. The helper's `name` is encrypted. */
   pledge: temporal(
-    { call: 'text', need: 'integer', amount: 'integer', dueAt: 'instant', by: 'text?', name: 'text?', state: 'text' },
+    {
+      call: 'text',
+      need: 'integer',
+      amount: 'integer',
+      dueAt: 'instant',
+      by: 'text?',
+      name: 'text?',
+      state: oneOf<PledgeState>(),
+    },
     [['call']],
   ),
   /** The ids of the calls for each incident, gathering or rally. */
-  calls: temporal({ ids: 'json' }),
+  calls: temporal({ ids: json<readonly string[]>() }),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -40,9 +49,6 @@ const toAppealColumns = ({ title, message, where, until, needs }: Appeal) => ({
   until,
   needs,
 });
-
-const callIdsForSubject = (rows: Rows, subject: string) =>
-  rows.calls.cell(subject, 'ids') as readonly string[] | undefined;
 
 function endCalls(rows: Rows, calls: readonly string[] | undefined, time: number): void {
   for (const call of calls ?? [])
@@ -64,13 +70,13 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent>()({
         openedAt: instantOf(time),
         endedAt: null,
       });
-      const earlier = callIdsForSubject(rows, subject);
+      const earlier = rows.calls.cell(subject, 'ids');
       rows.calls[earlier ? 'change' : 'open'](subject, { ids: [...(earlier ?? []), call] });
     },
     CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, toAppealColumns(data)),
     CallForHelpEnded: ({ data, time }, rows) => endCalls(rows, [data.call], time),
-    IncidentClosed: ({ data, time }, rows) => endCalls(rows, callIdsForSubject(rows, data.incident), time),
-    GatheringCancelled: ({ data, time }, rows) => endCalls(rows, callIdsForSubject(rows, data.gathering), time),
+    IncidentClosed: ({ data, time }, rows) => endCalls(rows, rows.calls.cell(data.incident, 'ids'), time),
+    GatheringCancelled: ({ data, time }, rows) => endCalls(rows, rows.calls.cell(data.gathering, 'ids'), time),
     HelpPledged: ({ data: { pledge, call, need, amount, dueAt, by = null, name = null } }, rows) =>
       rows.pledge.open(pledge, { call, need, amount, dueAt, by, name, state: 'on-its-way' }),
     PledgeArrived: ({ data: { pledge, amount } }, rows) => rows.pledge.change(pledge, { amount, state: 'here' }),

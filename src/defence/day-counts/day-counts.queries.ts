@@ -6,7 +6,6 @@ import {
   spanKey,
   SPANS,
   TIME_ZONE_ROW,
-  type Counts,
   type dayCountTables,
   type Group,
   type Kind,
@@ -34,16 +33,15 @@ const CURSOR = /^([1-9]\d{3}-\d\d-\d\d)\.([1-9]\d{0,14})$/;
 
 export const timeZoneOf = ({ timeZone }: Tables): string => timeZone.get(TIME_ZONE_ROW)?.name ?? 'UTC';
 
-const listCountedMonths = ({ counted }: Tables, kind: Kind) => (counted.get(kind)?.months ?? []) as readonly Day[];
+const listCountedMonths = ({ counted }: Tables, kind: Kind) => counted.get(kind)?.months ?? [];
 
-const readCounts = ({ spanCounts }: Tables, key: string) =>
-  Object.entries((spanCounts.get(key)?.counts ?? {}) as Counts);
+const readCounts = ({ spanCounts }: Tables, key: string) => Object.entries(spanCounts.get(key)?.counts ?? {});
 
 /** Looks groups up by their number, each only once. */
 function createGroupLookup(tables: Tables, kind: Kind): (number: string) => Group {
   const known = new Map<string, Group>();
   return (number) => {
-    const group = known.get(number) ?? (tables.group.get(`${kind}/${number}`)?.of as Group);
+    const group = known.get(number) ?? tables.group.require(`${kind}/${number}`).of;
     known.set(number, group);
     return group;
   };

@@ -1,7 +1,7 @@
 // Tables that a view includes to count and list its entries by the day on which they happened. Weeks and months have
 // counts of their own, so that a long period costs by its steps and not by its entries.
 import { countingDayOf, stepAround, type Day } from '#kernel';
-import { facts, temporal, type RowsOf } from '#runtime';
+import { facts, json, temporal, type RowsOf } from '#runtime';
 
 export type Kind = 'attempt' | 'offer' | 'sabotage' | 'report';
 
@@ -22,20 +22,20 @@ export type Span = (typeof SPANS)[number];
 export const spanKey = (kind: Kind, span: Span, start: Day): string => `${kind}/${span}/${start}`;
 
 /** How many entries each group has, by the group's number. */
-export type Counts = Readonly<Record<string, number>>;
+type Counts = Readonly<Record<string, number>>;
 
 export const TIME_ZONE_ROW = 'community';
 
 export const dayCountTables = {
   timeZone: temporal({ name: 'text' }),
   /** Keyed by kind: how many groups it has, and the first days of the months that have entries, in order. */
-  counted: temporal({ groups: 'integer', months: 'json' }),
+  counted: temporal({ groups: 'integer', months: json<readonly Day[]>() }),
   /** Each `Group`, keyed by `<kind>/<number>`. Groups are numbered because every version of a count repeats them. */
-  group: temporal({ of: 'json' }),
+  group: temporal({ of: json<Group>() }),
   /** The reverse, keyed by the kind and the group as JSON. */
   groupNumber: temporal({ number: 'integer' }),
   /** The `Counts` of one day, week or month, keyed by `spanKey`. */
-  spanCounts: temporal({ counts: 'json' }),
+  spanCounts: temporal({ counts: json<Counts>() }),
   /** Each entry's id, under `<its day's spanKey>/<its group's number>`. An event adds at most one. */
   countedEntry: facts({ under: 'text', id: 'text' }, [['under']]),
 };
@@ -71,7 +71,7 @@ function numberOfGroup(rows: Rows, { kind, group: { party, isOutside, material, 
 function changeCounts(rows: Rows, kind: Kind, group: number, day: Day, by: number): void {
   for (const span of SPANS) {
     const key = spanKey(kind, span, stepAround(day, span).from);
-    const before = rows.spanCounts.cell(key, 'counts') as Counts | undefined;
+    const before = rows.spanCounts.cell(key, 'counts');
     const counts = { ...before, [group]: (before?.[group] ?? 0) + by };
     rows.spanCounts[before ? 'change' : 'open'](key, { counts });
   }
@@ -82,7 +82,7 @@ export function addEntry(rows: Rows, entry: Entry): void {
   const [day, group] = [dayOfEntry(rows, entry), numberOfGroup(rows, entry)];
   changeCounts(rows, kind, group, day, 1);
   rows.countedEntry.add({ under: `${spanKey(kind, 'day', day)}/${group}`, id });
-  const [month, months] = [stepAround(day, 'month').from, rows.counted.cell(kind, 'months') as readonly Day[]];
+  const [month, months] = [stepAround(day, 'month').from, rows.counted.require(kind).months];
   if (!months.includes(month)) rows.counted.change(kind, { months: [...months, month].toSorted() });
 }
 

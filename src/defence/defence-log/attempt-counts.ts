@@ -13,11 +13,7 @@ export interface AttemptCounts {
 
 type Row = NonNullable<ReturnType<DefenceTables['attempts']['get']>>;
 
-const toAttemptCounts = ({ key: party, all, under }: Row): AttemptCounts => ({
-  party,
-  all,
-  under: under as AttemptCounts['under'],
-});
+const toAttemptCounts = ({ key: party, all, under }: Row): AttemptCounts => ({ party, all, under });
 
 /**
  * Each party's count of refused requests so far. Members get the counts of all parties. Other viewers get only those of

@@ -1,7 +1,6 @@
 // Counts refusals and sabotage reports in periods. Does no access control.
 import type { Period } from '#kernel';
 import { countEntriesBySteps, countGroups, listEntries, type GroupCount } from '../day-counts/index.ts';
-import type { AttemptCounts } from './attempt-counts.ts';
 import type { DefenceTables, SabotageRow } from './defence-log.queries.ts';
 
 export interface RefusalCount {
@@ -40,8 +39,7 @@ export function countRefusalsByRule({ attempts, outsider }: DefenceTables): Read
   const sums = new Map<string, number>();
   for (const { key, under } of attempts.scan()) {
     if (!outsider.get(key)) continue;
-    for (const [rule, count] of Object.entries(under as AttemptCounts['under']))
-      sums.set(rule, (sums.get(rule) ?? 0) + count);
+    for (const [rule, count] of Object.entries(under)) sums.set(rule, (sums.get(rule) ?? 0) + count);
   }
   return sums;
 }

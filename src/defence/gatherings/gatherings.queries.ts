@@ -4,7 +4,7 @@ import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import { msOf, type Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import type { ProgrammeItem } from './gathering.events.ts';
-import type { Announcement, gatheringsView } from './gatherings.view.ts';
+import type { gatheringsView } from './gatherings.view.ts';
 
 export const GATHERING_STATES = ['coming', 'on', 'over', 'cancelled'] as const;
 type GatheringState = (typeof GATHERING_STATES)[number];
@@ -15,10 +15,9 @@ export type TimedItem = ProgrammeItem & { readonly timing: (typeof TIMINGS)[numb
 type Tables = ReaderOf<typeof gatheringsView.tables>;
 type Row = Read<typeof gatheringsView.tables.gathering.columns>;
 
-export type GatheringDetails = Omit<Row, 'programme' | 'announcements'> & {
+export type GatheringDetails = Omit<Row, 'programme'> & {
   readonly state: GatheringState;
   readonly programme: readonly TimedItem[];
-  readonly announcements: readonly Announcement[];
 };
 
 /** How many of the most recently planned gatherings to search for upcoming ones. */
@@ -51,12 +50,7 @@ function toGatheringDetails(row: Row, now: Instant): GatheringDetails {
     ...row,
     state,
     // Treat a cancelled gathering as ended, so that all its programme items show as over.
-    programme: withTimings(
-      row.programme as readonly ProgrammeItem[],
-      row.endsAt,
-      state === 'cancelled' ? row.endsAt : now,
-    ),
-    announcements: row.announcements as readonly Announcement[],
+    programme: withTimings(row.programme, row.endsAt, state === 'cancelled' ? row.endsAt : now),
   };
 }
 

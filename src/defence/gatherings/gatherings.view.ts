@@ -1,7 +1,7 @@
 // The view of gatherings, with their programmes and current announcements.
 import { instantOf, type Instant } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
-import type { GatheringEvent, Plan } from './gathering.events.ts';
+import { json, temporal, view } from '#runtime';
+import type { GatheringEvent, Plan, ProgrammeItem } from './gathering.events.ts';
 
 export interface Announcement {
   readonly announcement: string;
@@ -17,10 +17,10 @@ const tables = {
     site: 'text?',
     startsAt: 'instant',
     endsAt: 'instant',
-    programme: 'json',
+    programme: json<readonly ProgrammeItem[]>(),
     by: 'text',
     /** The announcements that are currently displayed, newest first. */
-    announcements: 'json',
+    announcements: json<readonly Announcement[]>(),
     cancelledBecause: 'text?',
   }),
 };
@@ -34,9 +34,6 @@ const toPlanColumns = ({ title, description, where, site, startsAt, endsAt, prog
   endsAt,
   programme,
 });
-
-const announcementsOf = (rows: RowsOf<typeof tables>, gathering: string) =>
-  rows.gathering.cell(gathering, 'announcements') as readonly Announcement[];
 
 export const gatheringsView = view<GatheringEvent>()({
   name: 'gatherings',
@@ -54,11 +51,16 @@ export const gatheringsView = view<GatheringEvent>()({
     GatheringCancelled: ({ data }, rows) =>
       rows.gathering.change(data.gathering, { cancelledBecause: data.reason, announcements: [] }),
     AnnouncementPosted({ data: { gathering, announcement, text }, time }, rows) {
-      const announcements = [{ announcement, text, at: instantOf(time) }, ...announcementsOf(rows, gathering)];
+      const announcements = [
+        { announcement, text, at: instantOf(time) },
+        ...rows.gathering.require(gathering).announcements,
+      ];
       rows.gathering.change(gathering, { announcements });
     },
     AnnouncementTakenDown({ data: { gathering, announcement } }, rows) {
-      const announcements = announcementsOf(rows, gathering).filter((one) => one.announcement !== announcement);
+      const announcements = rows.gathering
+        .require(gathering)
+        .announcements.filter((one) => one.announcement !== announcement);
       rows.gathering.change(gathering, { announcements });
     },
   },

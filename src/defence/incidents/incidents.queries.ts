@@ -1,7 +1,6 @@
 // Queries on incidents and alarm plans. Only members may read them; the emergency number is public.
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
-import type { IncidentKind } from './incident.events.ts';
 import { union, type IncidentState } from './incident.ts';
 import { EMERGENCY_ROW, type incidentsView } from './incidents.view.ts';
 
@@ -11,20 +10,16 @@ type RowIn<T extends keyof IncidentTables> = NonNullable<ReturnType<IncidentTabl
 /** Decrypts a personal text; undefined if its author's key was destroyed. */
 type Decrypt = (sealed: string) => string | undefined;
 
-export type IncidentRow = RowIn<'incident'> & {
-  readonly kind: IncidentKind;
-  readonly kinds: readonly IncidentKind[];
-  readonly state: IncidentState;
-};
-export type AlarmRow = RowIn<'alarm'> & { readonly kind: IncidentKind; readonly contacts: readonly string[] };
-export type NoteRow = RowIn<'note'> & { readonly evidence: readonly string[] };
+export type IncidentRow = RowIn<'incident'>;
+export type AlarmRow = RowIn<'alarm'>;
+export type NoteRow = RowIn<'note'>;
 export type ClosingWording = RowIn<'wording'>;
-export type PlanRow = RowIn<'plan'> & { readonly contacts: readonly string[] };
+export type PlanRow = RowIn<'plan'>;
 
 export const maySeeIncidents = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 
 export const incidentById = (tables: IncidentTables, viewer: Viewer, id: string): IncidentRow | undefined =>
-  maySeeIncidents(viewer) ? (tables.incident.get(id) as IncidentRow | undefined) : undefined;
+  maySeeIncidents(viewer) ? tables.incident.get(id) : undefined;
 
 /** A page of incidents, newest first. Empty for non-members. */
 export const listIncidents = (
@@ -33,13 +28,12 @@ export const listIncidents = (
   where: { readonly state?: IncidentState; readonly scene?: string },
   asked: { readonly after?: string; readonly limit?: number } = {},
 ): Page<IncidentRow> =>
-  maySeeIncidents(viewer)
-    ? (tables.incident.find({ where, order: 'newest', ...asked }) as Page<IncidentRow>)
-    : { rows: [] };
+  maySeeIncidents(viewer) ? tables.incident.find({ where, order: 'newest', ...asked }) : { rows: [] };
 
 /** The incidents that have become part of this one. */
-export const listIncidentParts = (tables: IncidentTables, { key }: IncidentRow): IncidentRow[] =>
-  [...tables.incident.scan({ partOf: key })] as IncidentRow[];
+export const listIncidentParts = (tables: IncidentTables, { key }: IncidentRow): IncidentRow[] => [
+  ...tables.incident.scan({ partOf: key }),
+];
 
 /** Adds the kinds of its parts to an incident, as the pages show it. */
 export const withKindsOfParts = (tables: IncidentTables, row: IncidentRow): IncidentRow => ({
@@ -58,20 +52,21 @@ export function listWholeIncidents(...query: Parameters<typeof listIncidents>): 
 }
 
 /** An incident's alarms, oldest first. */
-export const listIncidentAlarms = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>
-  [...tables.alarm.scan({ incident: key })] as AlarmRow[];
+export const listIncidentAlarms = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] => [
+  ...tables.alarm.scan({ incident: key }),
+];
 
 const decryptOrNull = (encrypted: string | null, open: Decrypt): string | null =>
   encrypted === null ? null : (open(encrypted) ?? null);
 
 /** An incident's notes, decrypted, oldest first. */
 export const listIncidentNotes = (tables: IncidentTables, { key }: IncidentRow, open: Decrypt): NoteRow[] =>
-  [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: decryptOrNull(row.text, open) }) as NoteRow);
+  [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: decryptOrNull(row.text, open) }));
 
 /** The alarm plan of the first of `sites` that has one. */
 export function findAlarmPlan(tables: IncidentTables, sites: readonly string[], open: Decrypt): PlanRow | undefined {
   const row = sites.map((site) => tables.plan.get(site)).find((plan) => plan !== undefined);
-  return row && ({ ...row, call: decryptOrNull(row.call, open), phone: decryptOrNull(row.phone, open) } as PlanRow);
+  return row && { ...row, call: decryptOrNull(row.call, open), phone: decryptOrNull(row.phone, open) };
 }
 
 export const findEmergencyNumber = (tables: IncidentTables): string | null =>

@@ -1,23 +1,23 @@
 // The view of incidents with their alarms and notes, plus alarm plans and the emergency number.
 import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
 import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
-import { union } from './incident.ts';
+import { union, type IncidentState } from './incident.ts';
 import { isEmptyPlan, type PlanEvent } from './alarm-plan.ts';
 
 const tables = {
   incident: temporal(
     {
-      kind: 'text',
+      kind: oneOf<IncidentKind>(),
       /** The distinct kinds of the incident's alarms. */
-      kinds: 'json',
+      kinds: json<readonly IncidentKind[]>(),
       scene: 'text',
       place: 'text?',
       facility: 'text?',
       location: 'text?',
       by: 'text',
-      state: 'text',
+      state: oneOf<IncidentState>(),
       openedAt: 'instant',
       closedAt: 'instant?',
       closedBy: 'text?',
@@ -33,9 +33,9 @@ const tables = {
   alarm: temporal(
     {
       incident: 'text',
-      kind: 'text',
+      kind: oneOf<IncidentKind>(),
       by: 'text',
-      contacts: 'json',
+      contacts: json<readonly string[]>(),
       repeats: 'boolean',
       sabotage: 'text?',
       tappedAt: 'instant?',
@@ -46,11 +46,13 @@ const tables = {
     [['incident'], ['sabotage']],
   ),
   /** Members' notes on incidents, keyed by log position. The text is encrypted. */
-  note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: 'json', at: 'instant' }, [['incident']]),
+  note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: json<readonly string[]>(), at: 'instant' }, [
+    ['incident'],
+  ]),
   /** Every wording of each incident's closing note. */
   wording: wordingsTable({ cause: 'text', lost: 'text?', change: 'text?' }),
   /** Alarm plans, keyed by place or facility id. `call` and `phone` are encrypted. */
-  plan: temporal({ contacts: 'json', firstStep: 'text?', call: 'text?', phone: 'text?' }),
+  plan: temporal({ contacts: json<readonly string[]>(), firstStep: 'text?', call: 'text?', phone: 'text?' }),
   /** The public emergency number. This table has at most one row. */
   emergency: temporal({ number: 'text' }),
 };
@@ -83,14 +85,13 @@ export const incidentsView = view<IncidentEvent | PlanEvent>()({
     IncidentOpened(event, rows) {
       const { incident, kind, by, place = null, facility = null, location = null } = event.data;
       const site = { scene: sceneOf(event.data, kind), place, facility, location, partOf: null };
-      const open = { state: 'open', closedAt: null, closedBy: null, cause: null, lost: null, change: null };
+      const open = { state: 'open', closedAt: null, closedBy: null, cause: null, lost: null, change: null } as const;
       rows.incident.open(incident, { kind, kinds: [kind], by, openedAt: instantOf(event.time), ...site, ...open });
       addAlarm(event, rows);
     },
     AlarmJoined(event, rows) {
       const { incident, kind } = event.data;
-      const kinds = rows.incident.cell(incident, 'kinds') as readonly IncidentKind[];
-      rows.incident.change(incident, { kinds: union(kinds, [kind]) });
+      rows.incident.change(incident, { kinds: union(rows.incident.require(incident).kinds, [kind]) });
       addAlarm(event, rows);
     },
     IncidentLocated: (

@@ -43,7 +43,7 @@ function materialsStoredAt(
   const sums = new Map<string, StoredMaterial>();
   for (const { material, madeOf, lots } of [place.key, place.name].flatMap((spot) => [...stored.scan({ spot })])) {
     const sum = sums.get(material) ?? { lots: 0, covered: 0 };
-    const covered = [material, ...(madeOf as readonly string[])].some(isUnderBarrier) ? lots : 0;
+    const covered = [material, ...madeOf].some(isUnderBarrier) ? lots : 0;
     sums.set(material, { material, lots: sum.lots + lots, covered: sum.covered + covered });
   }
   return [...sums.values()].toSorted((a, b) => b.lots - a.lots);

@@ -3,7 +3,7 @@
 import type { PartyEvent } from '#community';
 import type { AnyLotEvent, PlaceEvent } from '#custody';
 import type { Quantity } from '#kernel';
-import { temporal, view, type Row, type RowsOf } from '#runtime';
+import { json, temporal, view, type Row, type RowsOf } from '#runtime';
 import type { GateEvent } from './gate.ts';
 
 const tables = {
@@ -18,8 +18,14 @@ const tables = {
    * Where each lot is. `spot` is a place id or a free-text location. `last` is the last of the community's places that
    * the lot was at.
    */
-  lot: temporal({ spot: 'text', last: 'text?', material: 'text', madeOf: 'json', isEmpty: 'boolean' }),
-  stored: temporal({ spot: 'text', material: 'text', madeOf: 'json', lots: 'integer' }, [['spot']]),
+  lot: temporal({
+    spot: 'text',
+    last: 'text?',
+    material: 'text',
+    madeOf: json<readonly string[]>(),
+    isEmpty: 'boolean',
+  }),
+  stored: temporal({ spot: 'text', material: 'text', madeOf: json<readonly string[]>(), lots: 'integer' }, [['spot']]),
 } as const;
 
 type Rows = RowsOf<typeof tables>;

@@ -1,14 +1,13 @@
 // Queries on an incident's tasks and their reports. Anybody who may see the incident may read them.
 import type { ReaderOf } from '#runtime';
 import type { IncidentRow } from '../incidents/index.ts';
-import type { TASK_STATES } from './response.ts';
 import type { responseView } from './response.view.ts';
 
 export type ResponseTables = ReaderOf<typeof responseView.tables>;
 type RowIn<T extends keyof ResponseTables> = NonNullable<ReturnType<ResponseTables[T]['get']>>;
 
 export type CountdownRow = RowIn<'countdown'>;
-export type TaskRow = RowIn<'task'> & { readonly state: (typeof TASK_STATES)[number] };
+export type TaskRow = RowIn<'task'>;
 
 /** Who has said that they are on their way, earliest first. */
 export const listResponders = (tables: ResponseTables, { key }: IncidentRow): RowIn<'responder'>[] => [
@@ -16,8 +15,9 @@ export const listResponders = (tables: ResponseTables, { key }: IncidentRow): Ro
 ];
 
 /** An incident's tasks, oldest first. */
-export const listIncidentTasks = (tables: ResponseTables, { key }: IncidentRow): TaskRow[] =>
-  [...tables.task.scan({ incident: key })] as TaskRow[];
+export const listIncidentTasks = (tables: ResponseTables, { key }: IncidentRow): TaskRow[] => [
+  ...tables.task.scan({ incident: key }),
+];
 
 /** A task's reports, decrypted, oldest first. `text` is null if the author's key was destroyed. */
 export const listTaskReports = (

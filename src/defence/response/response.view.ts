@@ -1,8 +1,9 @@
 // The view of who is coming to each incident, and of its countdown, tasks and task reports.
 import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { oneOf, temporal, view, type RowsOf } from '#runtime';
 import type { ResponseEvent } from './response.events.ts';
+import type { TASK_STATES } from './response.ts';
 
 const tables = {
   /** The members who are on their way, keyed by `<incident id>/<person id>`. */
@@ -13,7 +14,7 @@ const tables = {
     {
       incident: 'text',
       title: 'text',
-      state: 'text',
+      state: oneOf<(typeof TASK_STATES)[number]>(),
       by: 'text?',
       reportBy: 'instant?',
       overdue: 'boolean',
@@ -34,7 +35,7 @@ function addReport({ data: { task, by, report }, position, time }: Reported, row
 }
 
 const openTaskColumns = (time: number) => ({
-  state: 'open',
+  state: 'open' as const,
   by: null,
   reportBy: null,
   overdue: false,

@@ -1,6 +1,5 @@
 // Detects patterns in what a party and its affiliates did. A pattern is only an observation: nothing is scored, and no
 // rule depends on it. Members' reports are ignored, because they are unverified.
-import type { Quantity } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
 import type { Entry, siphoningTables } from './siphoning.tables.ts';
 
@@ -49,7 +48,7 @@ export function findPatterns({ followed }: SiphoningTables, tallies: readonly Ta
       const found: Record<PatternKind, boolean> = {
         'repeated-tries': later === party && refused > 1,
         'asked-by-affiliate': later !== party && lastAsked !== null && lastAsked > firstRefused,
-        'through-a-member': (received as Quantity[]).length > 0 && followed.list({ where, limit: 1 }).rows.length > 0,
+        'through-a-member': received.length > 0 && followed.list({ where, limit: 1 }).rows.length > 0,
       };
       return PATTERN_KINDS.filter((kind) => found[kind]).map((kind) => ({ kind, material, party, later }));
     });
@@ -62,7 +61,7 @@ export const toHandoverEntry = ({ key: id, party, quantity, position, at }: Hand
   kind: 'handover',
   id,
   party,
-  quantity: quantity as Quantity,
+  quantity,
   position,
   at,
 });
@@ -73,15 +72,9 @@ function requestsAfterRefusal({ asking }: SiphoningTables, { kind, material, par
   const listEntries = (who: string, what: Entry['kind'], order: 'oldest' | 'newest', limit: number): Entry[] =>
     asking
       .list({ where: { party: who, material, kind: what }, order, limit })
-      .rows.map(({ id, quantity, since, at }) => ({
-        kind: what,
-        id,
-        party: who,
-        quantity: quantity as Quantity,
-        position: since,
-        at,
-      }));
-  const [first] = listEntries(party, 'refusal', 'oldest', 1) as [Entry];
+      .rows.map(({ id, quantity, since, at }) => ({ kind: what, id, party: who, quantity, position: since, at }));
+  const [first] = listEntries(party, 'refusal', 'oldest', 1);
+  if (!first) return { entries: [], hasMore: false };
   const kinds = kind === 'repeated-tries' ? (['refusal'] as const) : (['refusal', 'request'] as const);
   const after = kinds
     .flatMap((what) => listEntries(later, what, 'newest', LATEST_ENTRIES + 1))
@@ -94,8 +87,8 @@ function handoversAfterRefusal({ followed, handover }: SiphoningTables, { materi
   const where = { party, receiver: later, material };
   const { rows, next } = followed.list({ where, order: 'newest', limit: LATEST_ENTRIES });
   const entries = rows.flatMap(({ refusal, transfer, member }): PatternEntry[] => [
-    refusal as Entry,
-    { ...toHandoverEntry(handover.get(transfer) as HandoverRow), member },
+    refusal,
+    { ...toHandoverEntry(handover.require(transfer)), member },
   ]);
   // Remove duplicates: if several handovers follow the same refusal, that refusal was listed once for each.
   const distinct = new Map(entries.map((entry) => [entry.id, entry]));

@@ -1,7 +1,8 @@
 // The tables of the siphoning view. It keeps running totals, so reads do not slow down as the log grows.
-import type { Instant, Quantity } from '#kernel';
-import { facts, temporal } from '#runtime';
+import type { Instant, Quantity, Unit } from '#kernel';
+import { facts, json, nullable, oneOf, temporal } from '#runtime';
 import { dayCountTables } from '../day-counts/index.ts';
+import type { Channel } from './report.ts';
 
 export const ENTRY_KINDS = ['request', 'refusal', 'handover'] as const;
 
@@ -18,9 +19,6 @@ export interface Entry {
 
 /** The number of refusals, by protocol code or barrier id. */
 export type RuleCounts = Readonly<Record<string, number>>;
-
-/** Amounts, by the id of the outsider that handed them over. */
-export type FromOutsiders = Readonly<Record<string, readonly Quantity[]>>;
 
 export const tallyKey = (party: string, material: string): string => `${party}/${material}`;
 
@@ -39,7 +37,7 @@ export const siphoningTables = {
    */
   ours: temporal({}),
   /** Each lot's current amount. It is tracked here because handover events do not carry the amount. */
-  lot: temporal({ amount: 'text', unit: 'text' }),
+  lot: temporal({ amount: 'text', unit: oneOf<Unit>() }),
   /**
    * Totals per party and material, keyed by `tallyKey`. `asked` includes refused requests. `received` has one quantity
    * each for mass, volume and pieces.
@@ -50,34 +48,41 @@ export const siphoningTables = {
       material: 'text',
       asked: 'integer',
       refused: 'integer',
-      rules: 'json',
-      received: 'json',
-      /** The part of `received` that other outside parties handed over, by giver. Its type is `FromOutsiders`. */
-      fromOutsiders: 'json',
+      rules: json<RuleCounts>(),
+      received: json<readonly Quantity[]>(),
+      /** The part of `received` that other outside parties handed over, by giver. */
+      fromOutsiders: json<Readonly<Record<string, readonly Quantity[]>>>(),
       /** The log position of the first refusal. `lastAsked` is the position of the latest request. */
       firstRefused: 'integer?',
       lastAsked: 'integer?',
-      /** The latest refusal, as an `Entry`. */
-      lastRefusal: 'json?',
+      lastRefusal: nullable(json<Entry>()),
     },
     [['party']],
   ),
   /** The parties that have ever been refused a material, keyed by the material's code. */
-  refusedTo: temporal({ parties: 'json' }),
+  refusedTo: temporal({ parties: json<readonly string[]>() }),
   /** Every request by an outside party, whether or not it was refused. */
-  asking: facts({ kind: 'text', id: 'text', party: 'text', material: 'text', quantity: 'json', at: 'instant' }, [
-    ['party', 'material', 'kind'],
-  ]),
+  asking: facts(
+    {
+      kind: oneOf<Entry['kind']>(),
+      id: 'text',
+      party: 'text',
+      material: 'text',
+      quantity: json<Quantity>(),
+      at: 'instant',
+    },
+    [['party', 'material', 'kind']],
+  ),
   /** Handovers accepted by outside parties, keyed by transfer id. */
   handover: temporal(
     {
       party: 'text',
       from: 'text',
       material: 'text',
-      quantity: 'json',
+      quantity: json<Quantity>(),
       position: 'integer',
       at: 'instant',
-      turnedAway: 'json?',
+      turnedAway: nullable(json<Quantity>()),
     },
     [['party']],
   ),
@@ -87,7 +92,7 @@ export const siphoningTables = {
    * Unrelated parties are recorded too, because they may be declared affiliates later.
    */
   followed: facts(
-    { party: 'text', receiver: 'text', material: 'text', refusal: 'json', transfer: 'text', member: 'text' },
+    { party: 'text', receiver: 'text', material: 'text', refusal: json<Entry>(), transfer: 'text', member: 'text' },
     [['party', 'receiver', 'material']],
   ),
   /** A running count of the community's own offers that were denied. */
@@ -96,7 +101,7 @@ export const siphoningTables = {
   report: temporal(
     {
       reporter: 'text',
-      channel: 'text',
+      channel: oneOf<Channel>(),
       party: 'text?',
       material: 'text?',
       statement: 'text',

@@ -5,14 +5,7 @@ import { instantOf, msOf, negated, quantityOf, subtract, type Quantity, type Rec
 import { view, type Row, type RowsOf } from '#runtime';
 import { addEntry, removeEntry, setTimeZone } from '../day-counts/index.ts';
 import type { AttemptReportEvent } from './report.ts';
-import {
-  TOTAL_ROW,
-  siphoningTables,
-  tallyKey,
-  type Entry,
-  type FromOutsiders,
-  type RuleCounts,
-} from './siphoning.tables.ts';
+import { TOTAL_ROW, siphoningTables, tallyKey } from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
 /** A handover is linked to an earlier refusal of the same material if it happens within this many days. */
@@ -63,17 +56,14 @@ function recordOutsiderActivity(rows: Rows, party: string, time: number, counted
   return before !== undefined;
 }
 
-const lotQuantityOf = (rows: Rows, lot: string): Quantity => quantityOf(rows.lot.current(lot) as Quantity);
+const lotQuantityOf = (rows: Rows, lot: string): Quantity => quantityOf(rows.lot.require(lot));
 
 function addToReceived(rows: Rows, { party, from, material }: Handover, ...amounts: readonly Quantity[]): void {
   const withAmountsAdded = (before: readonly Quantity[] = []) => sumQuantities([...before, ...amounts]);
-  changeTally(rows, party, material, (before) => {
-    const givers = before.fromOutsiders as FromOutsiders;
-    return {
-      received: withAmountsAdded(before.received as readonly Quantity[]),
-      fromOutsiders: rows.outsider.current(from) ? { ...givers, [from]: withAmountsAdded(givers[from]) } : givers,
-    };
-  });
+  changeTally(rows, party, material, ({ received, fromOutsiders: givers }) => ({
+    received: withAmountsAdded(received),
+    fromOutsiders: rows.outsider.current(from) ? { ...givers, [from]: withAmountsAdded(givers[from]) } : givers,
+  }));
 }
 
 function recordRequest({ data, position, time }: RecordedOfType<'MaterialRequested'>, rows: Rows): void {
@@ -93,18 +83,17 @@ function recordRefusal({ data, position, time }: RecordedOfType<'SiphonAttempted
   changeTally(rows, party, material, (before) => ({
     asked: before.asked + 1,
     refused: before.refused + 1,
-    rules: sumCounts([before.rules as RuleCounts, Object.fromEntries(rules.map((rule) => [rule, 1]))]),
+    rules: sumCounts([before.rules, Object.fromEntries(rules.map((rule) => [rule, 1]))]),
     firstRefused: before.firstRefused ?? position,
     lastAsked: position,
-    lastRefusal: { ...entry, position } satisfies Entry,
+    lastRefusal: { ...entry, position },
   }));
   const parties = listPartiesRefusedMaterial(rows, material);
   if (parties.length === 0) rows.refusedTo.open(material, { parties: [party] });
   else if (!parties.includes(party)) rows.refusedTo.change(material, { parties: [...parties, party] });
 }
 
-const listPartiesRefusedMaterial = (rows: Rows, material: string) =>
-  (rows.refusedTo.cell(material, 'parties') ?? []) as string[];
+const listPartiesRefusedMaterial = (rows: Rows, material: string) => rows.refusedTo.cell(material, 'parties') ?? [];
 
 /**
  * The member responsible for a handover: the one who held the lot, or else the owner who sold it. Undefined if neither
@@ -132,8 +121,8 @@ function recordHandover({ data, position, time }: RecordedOfType<'OfferAccepted'
   const member = responsibleMember(data, rows);
   if (member === undefined) return;
   for (const party of listPartiesRefusedMaterial(rows, material)) {
-    const refusal = rows.tally.cell(tallyKey(party, material), 'lastRefusal') as Entry;
-    if (time - msOf(refusal.at) <= FOLLOW_UP_MS)
+    const refusal = rows.tally.cell(tallyKey(party, material), 'lastRefusal');
+    if (refusal && time - msOf(refusal.at) <= FOLLOW_UP_MS)
       rows.followed.add({ party, receiver: to, material, refusal, transfer, member });
   }
 }
@@ -143,9 +132,9 @@ function recordQuantityChange({ data: { lot, left, reweighed } }: RecordedOfType
   const before = reweighed && rows.handover.current(reweighed.transfer);
   if (!before) return;
   const { arrived, transfer } = reweighed;
-  const quantity = before.turnedAway ? subtract(arrived, before.turnedAway as Quantity) : arrived;
+  const quantity = before.turnedAway ? subtract(arrived, before.turnedAway) : arrived;
   rows.handover.change(transfer, { quantity });
-  addToReceived(rows, before, quantity, negated(before.quantity as Quantity));
+  addToReceived(rows, before, quantity, negated(before.quantity));
 }
 
 const toCountedReport = (id: string, { party, occurredAt }: Pick<Report, 'party' | 'occurredAt'>) =>
@@ -160,7 +149,7 @@ function recordReport({ data, time }: RecordedOfType<'AttemptReported'>, rows: R
 }
 
 function removeReport({ data: { report } }: RecordedOfType<'AttemptReportWithdrawn'>, rows: Rows): void {
-  const withdrawn = rows.report.current(report) as Report;
+  const withdrawn = rows.report.require(report);
   rows.report.close(report);
   removeEntry(rows, toCountedReport(report, withdrawn));
   const { party } = withdrawn;

@@ -12,7 +12,7 @@ import {
   type SiphoningTables,
   type TallyRow,
 } from './patterns.queries.ts';
-import type { Entry, FromOutsiders, RuleCounts, siphoningTables } from './siphoning.tables.ts';
+import type { Entry, siphoningTables } from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
 /** Ids of a party and its affiliates, the party first. */
@@ -107,15 +107,15 @@ export function listActiveGroups(tables: SiphoningTables, people: People, viewer
  * that material.
  */
 const receivedFromOutsideGroup = (group: Group, { received, fromOutsiders }: TallyRow): Quantity[] => [
-  ...(received as readonly Quantity[]),
-  ...group.flatMap((giver) => (fromOutsiders as FromOutsiders)[giver] ?? []).map(negated),
+  ...received,
+  ...group.flatMap((giver) => fromOutsiders[giver] ?? []).map(negated),
 ];
 
 const summariseMaterial = (group: Group, material: string, tallies: readonly TallyRow[]): MaterialSummary => ({
   material,
   asked: sum(tallies.map(({ asked }) => asked)),
   refused: sum(tallies.map(({ refused }) => refused)),
-  refusedBy: Object.entries(sumCounts(tallies.map(({ rules }) => rules as RuleCounts)))
+  refusedBy: Object.entries(sumCounts(tallies.map(({ rules }) => rules)))
     .map(([rule, refused]) => ({ rule, refused }))
     .toSorted((a, b) => b.refused - a.refused),
   received: sumQuantities(tallies.flatMap((tally) => receivedFromOutsideGroup(group, tally))),

@@ -1,41 +1,28 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
 import { listPersonalWordings, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { membersAnd } from '#custody';
-import type { JudgeRole } from '#governance';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
-import type { SubjectKind } from './case.events.ts';
 import type { CaseState } from './case.ts';
-import type { CaseOpinion, casesView } from './cases.view.ts';
+import type { casesView } from './cases.view.ts';
 
 export type CaseTables = ReaderOf<typeof casesView.tables>;
 type RowIn<T extends keyof CaseTables> = NonNullable<ReturnType<CaseTables[T]['get']>>;
 
-export type CaseRow = RowIn<'case'> & {
-  readonly about: SubjectKind;
-  readonly state: CaseState;
-  readonly parties: readonly string[];
-  readonly acted: readonly string[];
-  readonly named: readonly string[];
-  readonly heard: readonly string[];
-  readonly office: JudgeRole | null;
-  readonly steppedAside: readonly string[];
-  readonly opinions: readonly CaseOpinion[];
-};
+export type CaseRow = RowIn<'case'>;
 
-export type StatementRow = Omit<RowIn<'statement'>, 'statement' | 'evidence'> & {
+export type StatementRow = Omit<RowIn<'statement'>, 'statement'> & {
   /** Null if the author's encryption key was destroyed. */
   readonly statement: string | null;
-  readonly evidence: readonly string[];
   readonly wordings: readonly (Omit<RowIn<'wording'>, 'text'> & { readonly text: string | null })[];
 };
 
 const audienceOf = ({ parties }: CaseRow) => membersAnd(...parties);
 
-export const judgesOf = ({ judges }: RowIn<'case'>): readonly string[] => (judges ?? []) as readonly string[];
+export const judgesOf = ({ judges }: CaseRow): readonly string[] => judges ?? [];
 
 export function caseById(tables: CaseTables, viewer: Viewer, id: string): CaseRow | undefined {
-  const row = tables.case.get(id) as CaseRow | undefined;
+  const row = tables.case.get(id);
   return row && maySee(viewer, audienceOf(row)) ? row : undefined;
 }
 
@@ -46,15 +33,13 @@ export const listCases = (
   where: { readonly subject?: string; readonly lot?: string; readonly material?: string; readonly state?: CaseState },
   asked: RequestedPage = {},
 ): Page<CaseRow> =>
-  readVisiblePage(
-    viewer,
-    audienceOf,
-    (later) => tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }) as Page<CaseRow>,
+  readVisiblePage(viewer, audienceOf, (later) =>
+    tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }),
   );
 
 /** The judges who stepped aside from any case about a handover, lot or refusal. */
 export const listSteppedAside = (tables: CaseTables, subject: string): string[] =>
-  [...tables.case.scan({ subject })].flatMap(({ steppedAside }) => steppedAside as CaseRow['steppedAside']);
+  [...tables.case.scan({ subject })].flatMap(({ steppedAside }) => steppedAside);
 
 /** A case's statements, decrypted, oldest first. The first one is the complaint. */
 export const listCaseStatements = (
@@ -67,9 +52,8 @@ export const listCaseStatements = (
     .map((row) => ({
       ...row,
       statement: open(row.statement) ?? null,
-      evidence: row.evidence as readonly string[],
       wordings: listPersonalWordings(tables.wording, row.key, open),
     }));
 
 export const isAttachedToCase = (tables: CaseTables, { key }: CaseRow, hash: string): boolean =>
-  [...tables.statement.scan({ case: key })].some(({ evidence }) => (evidence as readonly string[]).includes(hash));
+  [...tables.statement.scan({ case: key })].some(({ evidence }) => evidence.includes(hash));

@@ -1,9 +1,9 @@
 // The view of cases, with their statements, judges and outcomes.
 import { wordingColumns, wordingsTable } from '#community';
-import type { Finding } from '#governance';
+import type { Finding, JudgeRole } from '#governance';
 import { instantOf, type Instant, type Recorded } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
-import type { CaseEvent } from './case.events.ts';
+import { json, nullable, oneOf, temporal, view, type RowsOf } from '#runtime';
+import type { CaseEvent, SubjectKind } from './case.events.ts';
 import { heardAfter, type CaseState } from './case.ts';
 
 export interface CaseOpinion {
@@ -16,31 +16,31 @@ export interface CaseOpinion {
 const tables = {
   case: temporal(
     {
-      about: 'text',
+      about: oneOf<SubjectKind>(),
       subject: 'text',
       lot: 'text?',
       material: 'text',
-      parties: 'json',
+      parties: json<readonly string[]>(),
       party: 'text',
       by: 'text',
-      acted: 'json',
-      named: 'json',
+      acted: json<readonly string[]>(),
+      named: json<readonly string[]>(),
       /** The parties and named people that have given a statement. */
-      heard: 'json',
-      state: 'text',
+      heard: json<readonly string[]>(),
+      state: oneOf<CaseState>(),
       openedAt: 'instant',
       until: 'instant',
       closedAt: 'instant?',
-      office: 'text?',
-      judges: 'json?',
-      steppedAside: 'json',
-      opinions: 'json',
+      office: nullable(oneOf<JudgeRole>()),
+      judges: nullable(json<readonly string[]>()),
+      steppedAside: json<readonly string[]>(),
+      opinions: json<readonly CaseOpinion[]>(),
     },
     [['subject'], ['lot'], ['material'], ['state']],
   ),
   /** The statements given in cases, keyed by log position. Their text is encrypted. */
   statement: temporal(
-    { case: 'text', by: 'text', party: 'text?', statement: 'text', evidence: 'json', at: 'instant' },
+    { case: 'text', by: 'text', party: 'text?', statement: 'text', evidence: json<readonly string[]>(), at: 'instant' },
     [['case']],
   ),
   /** Every wording of each statement. The text is encrypted. */
@@ -56,9 +56,6 @@ function addStatement({ data, position, time }: StatementEvent, rows: Rows): voi
   rows.wording.add({ ...wordingColumns(String(position), by, time), text: statement });
 }
 
-const idsIn = (rows: Rows, id: string, column: 'heard' | 'named' | 'judges' | 'steppedAside') =>
-  rows.case.cell(id, column) as readonly string[];
-
 const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseState): void =>
   rows.case.change(data.case, { state, closedAt: instantOf(time) });
 
@@ -70,14 +67,14 @@ export const casesView = view<CaseEvent>()({
     CaseOpened(event, rows) {
       const { about, subject, lot = null, material, parties, party, by, until, acted = [], named = [] } = event.data;
       const terms = { about, subject, lot, material, parties, party, by, until, openedAt: instantOf(event.time) };
-      const undecided = { state: 'open', closedAt: null, office: null, judges: null, opinions: [] };
+      const undecided = { state: 'open', closedAt: null, office: null, judges: null, opinions: [] } as const;
       const heard = heardAfter({ heard: [], named }, event.data);
       rows.case.open(event.data.case, { ...terms, ...undecided, acted, named, heard, steppedAside: [] });
       addStatement(event, rows);
     },
     CaseStatementAdded(event, rows) {
       const id = event.data.case;
-      const before = { heard: idsIn(rows, id, 'heard'), named: idsIn(rows, id, 'named') };
+      const before = rows.case.require(id);
       const heard = heardAfter(before, event.data);
       if (heard.length > before.heard.length) rows.case.change(id, { heard });
       addStatement(event, rows);
@@ -87,13 +84,13 @@ export const casesView = view<CaseEvent>()({
       rows.wording.add({ ...wordingColumns(String(entry), by, time), text: statement });
     },
     CaseJudgesDrawn: ({ data }, rows) => rows.case.change(data.case, { office: data.office, judges: data.judges }),
-    CaseJudgeReplaced: ({ data: { case: id, before, judge } }, rows) =>
-      rows.case.change(id, {
-        judges: idsIn(rows, id, 'judges').map((one) => (one === before ? judge : one)),
-        steppedAside: [...idsIn(rows, id, 'steppedAside'), before],
-      }),
+    CaseJudgeReplaced({ data: { case: id, before, judge } }, rows) {
+      const { judges, steppedAside } = rows.case.require(id);
+      const replaced = judges && judges.map((one) => (one === before ? judge : one));
+      rows.case.change(id, { judges: replaced, steppedAside: [...steppedAside, before] });
+    },
     CaseOpinionGiven({ data: { case: id, judge, finding, reasons }, time }, rows) {
-      const others = (rows.case.cell(id, 'opinions') as readonly CaseOpinion[]).filter((one) => one.judge !== judge);
+      const others = rows.case.require(id).opinions.filter((one) => one.judge !== judge);
       rows.case.change(id, { opinions: [...others, { judge, finding, reasons, at: instantOf(time) }] });
     },
     CaseRuled: (event, rows) => closeCase(event, rows, event.data.finding),

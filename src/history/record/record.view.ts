@@ -2,7 +2,7 @@
 // intersect those lists.
 // Storing a list for every combination would make the index three times the size of the log.
 import { isUuid, type Audience, type Event } from '#kernel';
-import { facts, temporal, view } from '#runtime';
+import { facts, oneOf, temporal, view } from '#runtime';
 import { isBookkeepingEvent, subjectsMentionedIn } from './subjects.ts';
 
 /**
@@ -37,7 +37,7 @@ export const recordView = view<Event>()({
   // Raise this version also when the audience of an existing event type changes, because the index stores audiences.
   version: 4,
   tables: {
-    entry: facts({ reach: 'text', tag: 'text' }, [['reach', 'tag']]),
+    entry: facts({ reach: oneOf<Reach>(), tag: 'text' }, [['reach', 'tag']]),
     /** Ballots have their own table, so that a large vote does not bury everything else. Only members see them. */
     ballot: facts({ proposal: 'text', by: 'text' }, [['proposal'], ['by']]),
     /**

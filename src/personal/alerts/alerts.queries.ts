@@ -5,7 +5,7 @@ import type { AlertKind, Failure } from './alert.ts';
 import type { AlertTables, Device } from './alerts.view.ts';
 
 export const pushDevicesOf = ({ subscriber }: AlertTables, person: string): readonly Device[] =>
-  (subscriber.get(person)?.devices ?? []) as readonly Device[];
+  subscriber.get(person)?.devices ?? [];
 
 export interface Reach {
   readonly people: number;
@@ -39,15 +39,10 @@ export function listUndeliveredAlerts(
 ): Page<Undelivered> {
   const where = about === undefined ? { isDelivered: false } : { subject: about, isDelivered: false };
   const found = delivery.list({ ...page, where, order: 'newest' });
-  const rows = found.rows.map(({ kind, subject, title, person, webhook, cause, status, at }) => ({
-    kind: kind as AlertKind,
-    subject,
-    title,
-    person: kind === 'alarm' ? person : null,
-    webhook,
-    cause: cause as Failure,
-    status,
-    at,
-  }));
+  const rows = found.rows.flatMap(({ kind, subject, title, person, webhook, cause, status, at }) =>
+    cause === null
+      ? []
+      : { kind, subject, title, person: kind === 'alarm' ? person : null, webhook, cause, status, at },
+  );
   return { ...found, rows };
 }

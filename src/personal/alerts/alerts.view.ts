@@ -1,9 +1,9 @@
 // View of who has alerts switched on, and of each alert's delivery status per receiver.
 import type { PersonErased, PersonEvent, SignInEvent } from '#community';
 import { instantOf, type Instant, type Recorded } from '#kernel';
-import { temporal, view, type ReaderOf, type RowsOf } from '#runtime';
+import { json, nullable, oneOf, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import { isEnding } from '../notices/index.ts';
-import type { AlertEvent } from './alert.ts';
+import type { AlertEvent, AlertKind, Failure } from './alert.ts';
 import type { Subscription, SubscriptionEvent } from './subscription.ts';
 
 export interface Device extends Subscription {
@@ -12,19 +12,19 @@ export interface Device extends Subscription {
 
 const tables = {
   /** Keyed by person. Only people with at least one device have a row. */
-  subscriber: temporal({ devices: 'json' }),
+  subscriber: temporal({ devices: json<readonly Device[]>() }),
   /** Whose a relinked identity is, keyed by the identity. Its first device signs out under that id. */
   relinked: temporal({ person: 'text' }),
   /** Keyed by `<alert>/<receiver>`. */
   delivery: temporal(
     {
-      kind: 'text',
+      kind: oneOf<AlertKind>(),
       subject: 'text',
       title: 'text',
       person: 'text?',
       webhook: 'integer?',
       isDelivered: 'boolean',
-      cause: 'text?',
+      cause: nullable(oneOf<Failure>()),
       status: 'integer?',
       at: 'instant',
     },
@@ -41,7 +41,7 @@ export type AlertTables = ReaderOf<typeof tables>;
 type Rows = RowsOf<typeof tables>;
 
 function changeDevices({ subscriber }: Rows, person: string, change: (devices: readonly Device[]) => Device[]): void {
-  const before = (subscriber.current(person)?.devices ?? []) as readonly Device[];
+  const before = subscriber.current(person)?.devices ?? [];
   const devices = change(before);
   if (devices.length === before.length) return;
   if (before.length === 0) subscriber.open(person, { devices });

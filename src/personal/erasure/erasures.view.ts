@@ -1,17 +1,19 @@
 // A view of each person's erasure status.
 import type { ErasureEvent, MembershipEvent } from '#community';
 import { instantOf, type Recorded } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { oneOf, temporal, view, type RowsOf } from '#runtime';
+
+type ErasureState = 'requested' | 'dropped' | 'erased';
 
 const tables = {
-  /** Keyed by person. `state` is requested, dropped or erased. `by` and `at` describe the latest step. */
-  erasure: temporal({ state: 'text', by: 'text', at: 'instant' }, [['state']]),
+  /** Keyed by person. `by` and `at` describe the latest step. */
+  erasure: temporal({ state: oneOf<ErasureState>(), by: 'text', at: 'instant' }, [['state']]),
 };
 
 type Rows = RowsOf<typeof tables>;
 
 const setErasureState =
-  (state: string) =>
+  (state: ErasureState) =>
   ({ data: { person, by }, time }: Recorded<ErasureEvent>, { erasure }: Rows): void => {
     const row = { state, by, at: instantOf(time) };
     if (erasure.current(person)) erasure.change(person, row);

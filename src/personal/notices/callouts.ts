@@ -30,8 +30,7 @@ const ENDING_LIFETIME = { days: 1 };
 export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person: string): boolean =>
   community.member.get(person)?.status === 'member';
 
-const findIncident = ({ incidents }: CalloutTables, id: string) =>
-  incidents.incident.get(id) as IncidentRow | undefined;
+const findIncident = ({ incidents }: CalloutTables, id: string) => incidents.incident.get(id);
 
 export function addressAlarm(
   { subject, since, facts = {} }: PendingNotice,

@@ -7,7 +7,7 @@ import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { RecordReturn } from './notice.commands.ts';
 import { noticeEvents, noticeStream, parseLetterId, type MailTransport } from './notice.ts';
 import { noticeKey } from './notices.process.ts';
-import { CONTACT_STATES, type noticesView } from './notices.view.ts';
+import { CONTACT_STATES, type noticesView, type ServiceState } from './notices.view.ts';
 
 type T = (typeof noticesView)['tables'];
 export type NoticesTables = ReaderOf<T>;
@@ -68,7 +68,7 @@ export function readOwnContact(
     sealed ? (secrets.open(sealed) ?? null) : null;
   const awaiting = decryptOrNull(row?.awaitingAddress);
   return {
-    state: (row?.state ?? 'none') as ContactShown['state'],
+    state: row?.state ?? 'none',
     address: decryptOrNull(row?.address),
     cause: row?.cause ?? null,
     awaiting: awaiting !== null && row?.awaitingUntil ? { address: awaiting, until: row.awaitingUntil } : null,
@@ -79,8 +79,8 @@ export function readOwnNotices(tables: NoticesTables, secrets: Pick<Secrets, 'op
   const row = tables.contact.get(person);
   return {
     ...readOwnContact(tables, secrets, person),
-    language: (row?.language ?? null) as Language | null,
-    off: (row?.off ?? []) as readonly OptionalNotice[],
+    language: row?.language ?? null,
+    off: row?.off ?? [],
     optional: OPTIONAL_NOTICES,
     binding: BINDING_NOTICES,
     onRecord: tables.service.list({ where: { person }, order: 'newest' }).rows,
@@ -134,5 +134,5 @@ export function findBouncedLetter(
 /** The notices recorded per person, newest first, optionally filtered by delivery status. */
 export const listRecordedNotices = (
   { service }: NoticesTables,
-  { state, ...page }: { readonly state?: string; readonly after?: string; readonly limit?: number },
+  { state, ...page }: { readonly state?: ServiceState; readonly after?: string; readonly limit?: number },
 ): Page<ServiceRow> => service.list({ order: 'newest', ...page, ...(state === undefined ? {} : { where: { state } }) });

@@ -1,18 +1,20 @@
 // The view of each person's email address and notice settings, and of which notices reached whom.
-import { unwantedNoticesOf, type ContactEvent, type PersonErased } from '#community';
-import { instantOf } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
-import { isConfidential, type NoticeEvent } from './notice.ts';
+import { unwantedNoticesOf, type ContactEvent, type OptionalNotice, type PersonErased } from '#community';
+import { instantOf, type Recorded } from '#kernel';
+import type { Language } from '#messages';
+import { json, nullable, oneOf, temporal, view, type Row, type RowsOf } from '#runtime';
+import { isConfidential, type MailTransport, type NoticeEvent, type NoticeKind } from './notice.ts';
 
 /** `refused` means that a mail server rejected an email, so nothing more is sent to the address. */
 export const CONTACT_STATES = ['none', 'in-use', 'refused'] as const;
 export const SERVICE_STATES = ['served', 'failed'] as const;
+export type ServiceState = (typeof SERVICE_STATES)[number];
 
 const tables = {
   /** Keyed by person. Addresses are encrypted. */
   contact: temporal(
     {
-      state: 'text',
+      state: oneOf<(typeof CONTACT_STATES)[number]>(),
       contact: 'text?',
       address: 'text?',
       confirmedAt: 'instant?',
@@ -25,8 +27,8 @@ const tables = {
       awaiting: 'text?',
       awaitingAddress: 'text?',
       awaitingUntil: 'instant?',
-      off: 'json',
-      language: 'text?',
+      off: json<readonly OptionalNotice[]>(),
+      language: nullable(oneOf<Language>()),
     },
     [['state'], ['contact']],
   ),
@@ -34,11 +36,11 @@ const tables = {
   service: temporal(
     {
       person: 'text',
-      kind: 'text',
+      kind: oneOf<NoticeKind>(),
       subject: 'text',
-      state: 'text',
+      state: oneOf<ServiceState>(),
       cause: 'text?',
-      by: 'text?',
+      by: nullable(oneOf<MailTransport>()),
       letter: 'text?',
       at: 'instant',
     },
@@ -47,7 +49,7 @@ const tables = {
 };
 
 type Rows = RowsOf<typeof tables>;
-type Contact = NonNullable<ReturnType<Rows['contact']['current']>>;
+type Contact = Row<typeof tables.contact.columns>;
 
 const EMPTY_CONTACT: Contact = {
   state: 'none',
@@ -70,24 +72,8 @@ function updateContact({ contact }: Rows, person: string, patch: (now: Contact) 
 
 function recordDelivery(
   { service }: Rows,
-  {
-    data,
-    time,
-  }: {
-    readonly data: {
-      readonly notice: string;
-      readonly person: string;
-      readonly kind: string;
-      readonly subject: string;
-    };
-    readonly time: number;
-  },
-  rest: {
-    readonly state: string;
-    readonly cause: string | null;
-    readonly by: string | null;
-    readonly letter: string | null;
-  },
+  { data, time }: Recorded<Extract<NoticeEvent, { type: 'NoticeServed' | 'NoticeFailed' }>>,
+  rest: Pick<Row<typeof tables.service.columns>, 'state' | 'cause' | 'by' | 'letter'>,
 ): void {
   const { notice, person, kind, subject } = data;
   const key = `${notice}/${person}`;

@@ -91,8 +91,8 @@ export class UnsubscriptionController {
     return {
       person: row.key,
       language: pickNoticeLanguage(row.language, readCommunity(community.tables)?.language ?? null),
-      chosen: row.language as Language | null,
-      isUnsubscribed: OPTIONAL_NOTICES.every((kind) => (row.off as readonly string[]).includes(kind)),
+      chosen: row.language,
+      isUnsubscribed: OPTIONAL_NOTICES.every((kind) => row.off.includes(kind)),
       position,
     };
   }

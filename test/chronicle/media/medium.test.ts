@@ -43,7 +43,7 @@ test('withdrawing needs the link and nothing else', () => {
 });
 
 describe('the view', () => {
-  const row = { file, description: 'Kaito sings.', consent: 'agreed', isWithdrawn: false };
+  const row = { file, description: 'Kaito sings.', consent: 'agreed', isWithdrawn: false } as const;
   const placed = [
     added,
     described,

@@ -1,6 +1,6 @@
 // The form for changing the description of a picture, a recording or a film.
 import { DescribeMedium } from '../medium.commands.ts';
-import { mayWrite, mediaRejections, mediaView, type Consent, type MediumFile } from '../index.ts';
+import { mayWrite, mediaRejections, mediaView } from '../index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -8,9 +8,9 @@ async function requireMedium(visit: Visit) {
   if (!mayWrite(visit)) throw mediaRejections.NotAChronicler();
   const row = (await visit.read(mediaView)).medium.get(visit.params['medium'] ?? '');
   if (row?.isWithdrawn) throw mediaRejections.MediumIsWithdrawn();
-  if (!row?.description) throw mediaRejections.NoSuchMedium();
-  const saved = { description: row.description, consent: row.consent as Consent };
-  return { title: visit.words.media.kinds[(row.file as MediumFile).kind], href: `/media/${row.key}`, saved };
+  if (!row?.description || !row.consent) throw mediaRejections.NoSuchMedium();
+  const saved = { description: row.description, consent: row.consent };
+  return { title: visit.words.media.kinds[row.file.kind], href: `/media/${row.key}`, saved };
 }
 
 export const describeForm = commandForm(DescribeMedium, {

@@ -1,7 +1,7 @@
 // Finds incidents by kind, place and outcome. Their notes are encrypted, so they are not searched.
 import type { Finder } from '#web/search/finder.ts';
 import { maySeeIncidents } from '../incidents.queries.ts';
-import { incidentsView, type IncidentRow } from '../index.ts';
+import { incidentsView } from '../index.ts';
 import { incidentTitle } from './subject.ts';
 
 export const finder: Finder = {
@@ -9,9 +9,9 @@ export const finder: Finder = {
     if (!maySeeIncidents(visit.viewer)) return [];
     const { wrong, states } = visit.words.incidents;
     const { incident } = await visit.read(incidentsView);
-    const found = incident.find({ ...wanted, names: new Map(Object.entries(wrong)) }).rows as readonly IncidentRow[];
+    const found = incident.find({ ...wanted, names: new Map(Object.entries(wrong)) }).rows;
     return found.map((row) => {
-      const whole = row.partOf === null ? row : (incident.get(row.partOf) as IncidentRow);
+      const whole = row.partOf === null ? row : incident.require(row.partOf);
       return {
         href: `/incidents/${whole.key}`,
         title: incidentTitle(visit, row),

@@ -2,7 +2,7 @@
 import type { Period } from '#kernel';
 import type { Page } from '#runtime';
 import { AboutList, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
-import type { Channel, ReportedAttempt } from '../index.ts';
+import type { ReportedAttempt } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { More } from '#web/kit/more.tsx';
@@ -49,7 +49,7 @@ function ReportList({ visit, names, page, isBrief = false }: Props & { readonly 
           <span class="small">
             {[
               reports.by({ name: visit.name(reporter) }),
-              form.fields.channel.options[channel as Channel],
+              form.fields.channel.options[channel],
               ...(material === null ? [] : [names.stuff(material)]),
             ].join(' · ')}
           </span>

@@ -1,7 +1,7 @@
 // Suggests what to do after a complaint is upheld: correct the records, or propose a rule change. The ruling itself
 // changes nothing.
 import type { CaseRow } from '../index.ts';
-import { correctionsView, findCorrections, listLotEntries, type DecidingBarrier, type DecidingClause } from '#custody';
+import { correctionsView, findCorrections, listLotEntries } from '#custody';
 import { protocolStatusView } from '#governance';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { entryPath, summariseCorrection } from '#custody/corrections/pages/corrections.ts';
@@ -19,8 +19,8 @@ async function suggestRuleChanges(visit: Visit, tables: SubjectTables, { subject
   const { remedy } = visit.words.cases;
   const [row, governance] = [findRefusal(visit, tables, subject), await visit.read(protocolStatusView)];
   const deciding = new Set([
-    ...((row?.clauses ?? []) as readonly DecidingClause[]).map(({ protocol }) => protocol),
-    ...((row?.barriers ?? []) as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
+    ...(row?.clauses ?? []).map(({ protocol }) => protocol),
+    ...(row?.barriers ?? []).map(({ barrier }) => barrier),
   ]);
   const rules = [...deciding].flatMap((code) => findRuleLink(governance, code) ?? []);
   return {

@@ -28,7 +28,7 @@ export class RecordPages {
     if (!roles.some((role) => viewer.roles.includes(role))) throw edgeRejections.RoleRequired({ roles });
     // Without a mail server, a notice counts as served once it is written to a file, although nobody has received it.
     // So list those notices too.
-    const state = this.post.means === 'file' ? {} : { state: 'failed' };
+    const state = this.post.means === 'file' ? {} : ({ state: 'failed' } as const);
     const { rows: all, next } = listRecordedNotices(await visit.read(noticesView), {
       ...readPagingOptions(visit),
       ...state,

@@ -39,7 +39,7 @@ export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>
             misses={rows.map((row) => ({
               person: row.person,
               name: visit.name(row.person),
-              why: `${words.about({ kind: kinds[row.kind as NoticeKind], when: visit.formatDayAndTime(row.at) })}. ${words.causes[whyUndelivered(row)]}`,
+              why: `${words.about({ kind: kinds[row.kind], when: visit.formatDayAndTime(row.at) })}. ${words.causes[whyUndelivered(row)]}`,
             }))}
           />
         </section>
