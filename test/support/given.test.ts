@@ -48,6 +48,14 @@ describe('given', () => {
       .leaving({ type: 'Knocked', data: { by: 'zara' } });
   });
 
+  test('thenNothing passes only if the command is accepted without events', () => {
+    const opens = (locked: boolean, ...past: DoorEvent[]) =>
+      given(door, past, { house: { locked } }).when(...opening('zara'));
+    opens(false, opened('ines')).thenNothing();
+    expect(() => opens(false).thenNothing()).toThrow(/DoorOpened/);
+    expect(() => opens(true).thenNothing()).toThrow(/refused: TestDoorLocked/);
+  });
+
   test('a wrong expectation fails the test', () => {
     const locked = given(door, { house: { locked: true } });
     expect(() => locked.when(...opening('zara')).then(opened('zara'))).toThrow(/refused: TestDoorLocked/);

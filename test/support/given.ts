@@ -76,7 +76,16 @@ class Decided<E extends Event, S> {
 
   /** The decision accepts exactly these events. */
   // oxlint-disable-next-line unicorn/no-thenable -- given, when, then
-  then(...events: readonly E[]): this {
+  then(...events: readonly [E, ...E[]]): this {
+    return this.accepts(events);
+  }
+
+  /** The command is accepted, and there is nothing to record. */
+  thenNothing(): this {
+    return this.accepts([]);
+  }
+
+  private accepts(events: readonly E[]): this {
     if (!this.decision.accepted)
       throw new Error(`refused: ${this.decision.rejection.name}: ${this.decision.rejection.message}`);
     expect(this.decision.events.map(plain)).toEqual(events.map(plain));

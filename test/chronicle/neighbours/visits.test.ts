@@ -38,11 +38,11 @@ const past = (...more: NeighbourEvent[]) => given(neighbourVisitDecider, [...kno
 
 describe('a visit', () => {
   test.each(['unchanged', 'lagging'] as const)('records nothing if the log is %s', (verdict) => {
-    past().when(VISIT, found(verdict), TOMORROW).then();
+    past().when(VISIT, found(verdict), TOMORROW).thenNothing();
   });
 
   test('keeps one checkpoint a day of a log that grows', () => {
-    past().when(VISIT, found('grown')).then();
+    past().when(VISIT, found('grown')).thenNothing();
     past()
       .when(VISIT, found('grown'), TOMORROW)
       .then({ type: 'NeighbourWitnessed', data: { neighbour, checkpoint: later } });
@@ -53,22 +53,22 @@ describe('a visit', () => {
   });
 
   test('does not record what another replica has just recorded', () => {
-    past(changed).when(VISIT, found('rewritten')).then();
+    past(changed).when(VISIT, found('rewritten')).thenNothing();
   });
 
   test('records once that a neighbour is gone, and once that it is back', () => {
     past().when(VISIT, silence).then(missed);
-    past(missed).when(VISIT, silence, TOMORROW).then();
+    past(missed).when(VISIT, silence, TOMORROW).thenNothing();
     past(missed).when(VISIT, found('unchanged')).then(back);
   });
 
   test('records a flapping neighbour as gone at most once a day', () => {
-    past(missed, back).when(VISIT, silence).then();
+    past(missed, back).when(VISIT, silence).thenNothing();
     past(missed, back).when(VISIT, silence, TOMORROW).then(missed);
   });
 
   test('records nothing of a neighbour that was removed meanwhile', () => {
-    past({ type: 'NeighbourRemoved', data: named }).when(VISIT, found('rewritten')).then();
+    past({ type: 'NeighbourRemoved', data: named }).when(VISIT, found('rewritten')).thenNothing();
   });
 });
 

@@ -25,7 +25,7 @@ test('a second read on the same day is not recorded again', () => {
     .then(read('claim', 'nils'));
   given(disclosureDecider, read('claim', 'mara'))
     .when(...reading('claim', 'mara'))
-    .then();
+    .thenNothing();
   given(disclosureDecider, read('claim', 'mara'))
     .when(...reading('suspension', 'mara'))
     .then(read('suspension', 'mara'));
@@ -34,7 +34,7 @@ test('a second read on the same day is not recorded again', () => {
     .then(read('log'));
   given(disclosureDecider, read('log'))
     .when(...reading('log'))
-    .then();
+    .thenNothing();
 });
 
 test('each reader has a stream for each day', () => {

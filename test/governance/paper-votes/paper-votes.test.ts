@@ -285,7 +285,7 @@ describe('a polling station', () => {
       station(),
       station([ASTA, NOOR]),
     ]).then(stationProposed([ASTA, BELA], ZARA));
-    opens([ASTA, BELA], {}, [station()]).then();
+    opens([ASTA, BELA], {}, [station()]).thenNothing();
     // A last steward waits for nobody: else a town that votes on paper could not even elect another.
     opens([ASTA, BELA], { stewards: 1 }, []).then(station());
   });
@@ -498,7 +498,7 @@ describe('a batch of papers', () => {
       corrects([agreed], BELA, { reason: 'One no was with the yes.' }).then(stated);
       corrects([agreed, stated], BELA).thenRefused('SecondOfficerNeeded');
       corrects([agreed, stated], ASTA).then(corrected);
-      corrects([agreed, stated, corrected], ASTA).then();
+      corrects([agreed, stated, corrected], ASTA).thenNothing();
       corrects([agreed], ZARA).thenRefused('NotAnOfficer');
       corrects([], ASTA).thenRefused('BatchNotAgreed');
       corrects([agreed], ASTA, {}, {}, ENDS).thenRefused('CanvassOver');
