@@ -130,13 +130,67 @@ async function assembleService(
   stores: Stores,
   example?: ExampleCast,
 ): Promise<Service> {
-  const { clock, log, views, inquiries, secrets, blobs } = stores;
+  let url = '';
+  const site = {
+    get url() {
+      // A wildcard address cannot be used in links, so use localhost instead.
+      return config.publicUrl ?? url.replace(/\/\/(0\.0\.0\.0|\[::\])(?=:|$)/, '//localhost');
+    },
+  };
+  const runtime = createRuntime(config, logger, metrics, stores, site);
+  const { clock, log, executor, obligations, alerts, post, issuer } = runtime;
+  const parts = createEdgeParts(runtime, () => edge, example);
+  registerGauges(runtime, parts.readers);
+  const edge: Edge = await openServiceEdge(runtime, parts);
+  try {
+    url = await edge.listen(config.host, config.port);
+  } catch (error) {
+    parts.readers.close();
+    parts.feed.close();
+    await edge.close();
+    throw error;
+  }
+  announceAddress(config, url, logger);
+  runtime.outages.start();
+  runtime.erasureRunner.start();
+  // Alerts start at once, whereas mail waits until the overdue obligations have run.
+  const ready = Promise.all([obligations.start(), alerts.start()])
+    .then(() => obligations.ready)
+    .then(() => post.start());
+  // If the obligations view cannot be read, the service stays up but not ready, and logs why.
+  ready.catch((error: unknown) => logger.error({ err: error }, 'what is owed cannot be read'));
+  logger.info({ url, position: log.head().position, clock: clock.kind, now: instantOf(clock.now()) }, 'listening');
+  let closing: Promise<void> | undefined;
+  return {
+    config,
+    url,
+    stores,
+    executor,
+    obligations,
+    issuer,
+    openIdIssuer: parts.openIdIssuer,
+    edge,
+    logger,
+    ready,
+    close: () => (closing ??= shutDown(runtime, parts, edge).then(() => stores.close())),
+    get isFounded() {
+      return log.streamHead(CHARTER_STREAM) !== undefined;
+    },
+    foundingUrl: () => site.url + foundingPath(stores, founderIdOf(config, issuer)),
+    passTime: runtime.moveClock ?? (() => Promise.reject(new Error('only a simulated clock can be moved'))),
+  };
+}
+
+type Runtime = ReturnType<typeof createRuntime>;
+
+/** Creates what decides commands and what works in the background. Nothing is started yet. */
+function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores: Stores, site: PublicUrl) {
+  const { clock, log, views, inquiries, secrets } = stores;
   const clockWatch = new ClockWatch(clock);
-  const bindings = bindingsOf(FEATURE_MODULES);
   const executor = new CommandExecutor({
     log,
     catalogue,
-    bindings,
+    bindings: bindingsOf(FEATURE_MODULES),
     views,
     secrets,
     inquire: (...asked) => inquiries.answerForService(...asked),
@@ -145,47 +199,38 @@ async function assembleService(
     observer: metrics,
     cacheBytes: config.cacheBytes,
   });
-  const site = {
-    get url() {
-      // A wildcard address cannot be used in links, so use localhost instead.
-      return config.publicUrl ?? url.replace(/\/\/(0\.0\.0\.0|\[::\])(?=:|$)/, '//localhost');
-    },
-  };
   const sending = { ...stores, config, executor, clockWatch, logger, site, run: randomUUID() };
   const obligations = createMainRunner(sending);
   const post = createMailRunner({ ...sending, written: (outcome) => metrics.countLetter(outcome) });
-  const outbound = new Outbound({ permitted: config.privateNeighbours ?? [], isExample: example !== undefined });
   const alerts = createAlertRunner(sending);
-  const erasureRunner = new ErasureRunner(sending);
-  const issuer =
-    config.issuer === undefined ? new SigningIssuer(secrets, config.namespace, config.audience) : undefined;
-  const feed = new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription'));
-  const readers = new FeedReaders();
-  const readiness = new ServiceReadiness({ log, views, obligations, clockWatch, maxLag: config.maxLag });
-  const move =
-    clock instanceof SimulatedClock
-      ? (to: string) => passTime(clock, combineRunners(obligations, alerts, post), to)
-      : undefined;
-  let edge: Edge | undefined;
-  let url = '';
-  const parts: EdgeParts = {
-    log,
-    clock,
-    executor,
-    views,
-    inquiries,
-    obligations,
-    secrets,
-    blobs,
-    published: stores.published,
-    feed,
-    readers,
+  return {
+    ...sending,
     metrics,
-    readiness,
+    obligations,
+    post,
+    alerts,
+    erasureRunner: new ErasureRunner(sending),
+    outages: new OutageWatch(log, logger),
+    issuer: config.issuer === undefined ? new SigningIssuer(secrets, config.namespace, config.audience) : undefined,
+    readiness: new ServiceReadiness({ log, views, obligations, clockWatch, maxLag: config.maxLag }),
+    moveClock:
+      clock instanceof SimulatedClock
+        ? (to: string) => passTime(clock, combineRunners(obligations, alerts, post), to)
+        : undefined,
+  };
+}
+
+/** @param getEdge returns the edge that is opened with these parts */
+function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: ExampleCast): EdgeParts {
+  const { config, logger, clock, log, views, executor, site, moveClock } = runtime;
+  return {
+    ...runtime,
+    feed: new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription')),
+    readers: new FeedReaders(),
     standing: new Standing(log, executor.folds, clock, isVoterOrSubject),
-    ...createIssuers(config, clock, site, issuer),
+    ...createIssuers(config, clock, site, runtime.issuer),
     document: new ApiDocument(() => ({
-      app: (edge as Edge).app,
+      app: getEdge().app,
       events: describeEventsForApi(catalogue),
       groups: API_GROUPS,
       rejectionsByPath: privateDecisionRejections,
@@ -195,14 +240,16 @@ async function assembleService(
     limit: new RateLimit(config.rateLimit),
     evidenceLimit: new EvidenceLimit(config.evidenceLimit),
     publicUrl: site,
-    post,
-    outbound,
-    ...(move ? { dial: { now: () => clock.now(), advanceTo: move } } : {}),
+    outbound: new Outbound({ permitted: config.privateNeighbours ?? [], isExample: example !== undefined }),
+    ...(moveClock ? { dial: { now: () => clock.now(), advanceTo: moveClock } } : {}),
     ...(example ? { example } : {}),
     ...(config.eventLog === 'sqlite' && clock.kind === 'system' && !example
       ? { backups: { last: () => readLastBackupTime(config.data) } }
       : {}),
   };
+}
+
+function registerGauges({ metrics, log, readiness, executor, obligations }: Runtime, readers: FeedReaders): void {
   metrics.registerGauges({
     logPosition: () => log.head().position,
     logLagSeconds: () => log.status().lag / 1000,
@@ -212,7 +259,10 @@ async function assembleService(
     overdueObligations: () => obligations.status().overdue,
     ready: () => readiness.report().ready,
   });
-  edge = await openEdge(AppModule.of(parts), {
+}
+
+const openServiceEdge = ({ config, logger, log, clock, executor, metrics }: Runtime, parts: EdgeParts) =>
+  openEdge(AppModule.of(parts), {
     bodyLimit: config.bodyLimit,
     evidenceLimit: config.evidenceLimit,
     trustProxy: config.trustProxy,
@@ -227,61 +277,22 @@ async function assembleService(
     },
     onProblem: (name) => metrics.countRejection(name),
   });
-  const outages = new OutageWatch(log, logger);
-  const stop = async (): Promise<void> => {
-    readiness.closing = true;
-    outbound.close();
-    erasureRunner.stop();
-    // Let mail and alerts record their progress while the rest shuts down.
-    const posted = Promise.all([post.stop(), alerts.stop()]);
-    readers.close();
-    feed.close();
-    await inquiries.close();
-    // Finish the accepted requests before closing the parts that they depend on.
-    await Promise.race([edge.close(), sleep(GRACE, undefined, { ref: false }).then(() => edge.closeAllConnections())]);
-    await Promise.all([obligations.stop(), posted]);
-    await executor.close();
-    outages.stop();
-    await stores.close();
-  };
-  let closing: Promise<void> | undefined;
-  const close = (): Promise<void> => (closing ??= stop());
-  try {
-    url = await edge.listen(config.host, config.port);
-  } catch (error) {
-    readers.close();
-    feed.close();
-    await edge.close();
-    throw error;
-  }
-  announceAddress(config, url, logger);
-  outages.start();
-  erasureRunner.start();
-  // Alerts start at once, whereas mail waits until the overdue obligations have run.
-  const ready = Promise.all([obligations.start(), alerts.start()])
-    .then(() => obligations.ready)
-    .then(() => post.start());
-  // If the obligations view cannot be read, the service stays up but not ready, and logs why.
-  ready.catch((error: unknown) => logger.error({ err: error }, 'what is owed cannot be read'));
-  logger.info({ url, position: log.head().position, clock: clock.kind, now: instantOf(clock.now()) }, 'listening');
-  return {
-    config,
-    url,
-    stores,
-    executor,
-    obligations,
-    issuer,
-    openIdIssuer: parts.openIdIssuer,
-    edge,
-    logger,
-    ready,
-    close,
-    get isFounded() {
-      return log.streamHead(CHARTER_STREAM) !== undefined;
-    },
-    foundingUrl: () => site.url + foundingPath(stores, founderIdOf(config, issuer)),
-    passTime: move ?? (() => Promise.reject(new Error('only a simulated clock can be moved'))),
-  };
+
+/** Stops everything that uses the stores. */
+async function shutDown(runtime: Runtime, { outbound, readers, feed }: EdgeParts, edge: Edge): Promise<void> {
+  runtime.readiness.closing = true;
+  outbound.close();
+  runtime.erasureRunner.stop();
+  // Let mail and alerts record their progress while the rest shuts down.
+  const posted = Promise.all([runtime.post.stop(), runtime.alerts.stop()]);
+  readers.close();
+  feed.close();
+  await runtime.inquiries.close();
+  // Finish the accepted requests before closing the parts that they depend on.
+  await Promise.race([edge.close(), sleep(GRACE, undefined, { ref: false }).then(() => edge.closeAllConnections())]);
+  await Promise.all([runtime.obligations.stop(), posted]);
+  await runtime.executor.close();
+  runtime.outages.stop();
 }
 
 /** The service runs without the record too: commands then have to be told the port. */
