@@ -4,21 +4,21 @@ import type { Event, Instant, NamedCommand, Recorded } from '#kernel';
 
 export { commandToRun, type NamedCommand } from '#kernel';
 
-export interface NewObligation {
+export type NewObligation<D = unknown> = {
   /** Unique among the process's open obligations. */
   readonly key: string;
   /** If omitted, the obligation is due immediately. */
   readonly due?: Instant;
-  /** Plain JSON that `run` needs in addition to the key. */
-  readonly data?: unknown;
-}
+  /** Plain JSON that `run` needs in addition to the key. Required if the process names its type. */
+  readonly data?: D;
+} & (unknown extends D ? unknown : { readonly data: D });
 
-export interface Obligation {
+export interface Obligation<D = unknown> {
   readonly key: string;
   /** Position of the event that opened the obligation. */
   readonly openedAt: number;
   readonly due: Instant;
-  readonly data: unknown;
+  readonly data: D;
 }
 
 export interface Process {
@@ -36,14 +36,17 @@ type OnEvents<E extends Event, R> = {
   readonly [Type in E['type']]?: (event: Recorded<Extract<E, { type: Type }>>) => R;
 };
 
-/** Defines a process: `process<ProposalEvent>()({ name, version, opens, discharges, run })`. */
-export function process<E extends Event>() {
+/**
+ * Defines a process: `process<ProposalEvent>()({ name, version, opens, discharges, run })`. `D` is the type of its
+ * obligations' data.
+ */
+export function process<E extends Event, D = unknown>() {
   return (definition: {
     readonly name: string;
     readonly version: number;
-    readonly opens: OnEvents<E, NewObligation | readonly NewObligation[] | undefined>;
+    readonly opens: OnEvents<E, NewObligation<D> | readonly NewObligation<D>[] | undefined>;
     readonly discharges: OnEvents<E, string | readonly string[]>;
-    readonly run: (owed: Obligation) => NamedCommand;
+    readonly run: (owed: Obligation<D>) => NamedCommand;
   }): Process => definition as Process;
 }
 
@@ -62,11 +65,6 @@ export function obligationChangesOf(of: Process, event: Recorded): ObligationCha
   const opens = of.opens[event.type]?.(event as never);
   return {
     discharged: discharges === undefined ? NOTHING : typeof discharges === 'string' ? [discharges] : discharges,
-    opened:
-      opens === undefined
-        ? NOTHING
-        : Array.isArray(opens)
-          ? (opens as readonly NewObligation[])
-          : [opens as NewObligation],
+    opened: opens === undefined ? NOTHING : 'key' in opens ? [opens] : opens,
   };
 }

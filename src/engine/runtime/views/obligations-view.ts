@@ -1,14 +1,14 @@
 // An ordinary view that holds the open obligations of all processes.
 import { instantOf, type Event, type Recorded } from '#kernel';
-import { obligationChangesOf, type Process } from '../process.ts';
-import { temporal, type ReaderOf, type TemporalRows, type View } from '../view.ts';
+import { obligationChangesOf, type Obligation, type Process } from '../process.ts';
+import { json, temporal, type ReaderOf, type RowsOf, type View } from '../view.ts';
 import { hash53 } from './columns.ts';
 
 export const OBLIGATIONS = 'obligations';
 
 const tables = {
   owed: temporal(
-    { process: 'text', owedKey: 'text', due: 'instant', openedAt: 'integer', data: 'json' },
+    { process: 'text', owedKey: 'text', due: 'instant', openedAt: 'integer', data: json<Obligation['data']>() },
     [['process']],
     { ordered: ['due'] },
   ),
@@ -27,10 +27,9 @@ export function obligationsView(processes: readonly Process[]): ObligationsView 
       byType.set(type, [...(byType.get(type) ?? []), process]);
     }
   }
-  type Rows = { readonly owed: TemporalRows<ObligationsTables['owed']['columns']> };
   const createEventHandler =
     (concerned: readonly Process[]) =>
-    (event: Recorded<Event>, { owed }: Rows) => {
+    (event: Recorded<Event>, { owed }: RowsOf<ObligationsTables>) => {
       for (const process of concerned) {
         const { discharged, opened } = obligationChangesOf(process, event);
         for (const key of discharged)
