@@ -28,7 +28,7 @@ export function recipientAddressOf(
   if (state !== 'in-use' || address === null || confirmedAt === null) return undefined;
   if (isBindingNotice(kind)) return address;
   const settings = ends?.filter(({ concerns }) => concerns(person)) ?? [{ kind }];
-  const isWanted = settings.some((one) => !off.includes(one.kind));
+  const isWanted = settings.some((one) => !off.some((unwanted) => unwanted === one.kind));
   return isWanted && confirmedAt <= since ? address : undefined;
 }
 
