@@ -42,6 +42,7 @@ import { responseRegistry } from '#defence/response';
 import { sabotageRegistry } from '#defence/sabotage';
 import { siphoningRegistry } from '#defence/siphoning';
 import {
+  countingRegistry,
   delegationRegistry,
   deliberationRegistry,
   departureRegistry,
@@ -80,6 +81,7 @@ export const features: readonly Registered[] = [
   evidenceRegistry,
   proposalsRegistry,
   votingRegistry,
+  countingRegistry,
   delegationRegistry,
   enactmentRegistry,
   disputesRegistry,

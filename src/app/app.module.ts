@@ -42,6 +42,7 @@ import { NetworkModule } from '#defence/network/network.module.ts';
 import { ResponseModule } from '#defence/response/response.module.ts';
 import { SabotageModule } from '#defence/sabotage/sabotage.module.ts';
 import { SiphoningModule } from '#defence/siphoning/siphoning.module.ts';
+import { CountingModule } from '#governance/counting/counting.module.ts';
 import { DelegationModule } from '#governance/delegation/delegation.module.ts';
 import { DeliberationModule } from '#governance/deliberation/deliberation.module.ts';
 import { DepartureModule } from '#governance/departure/departure.module.ts';
@@ -74,6 +75,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   DeliberationModule,
   ProposalsModule,
   VotingModule,
+  CountingModule,
   DelegationModule,
   EnactmentModule,
   SuspensionsModule,

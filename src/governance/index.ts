@@ -1,13 +1,193 @@
-// Governance: proposals, ballots, and the enactment of proposals that pass.
-export * from './delegation/index.ts';
-export * from './deliberation/index.ts';
-export * from './departure/index.ts';
-export * from './disputes/index.ts';
-export * from './enactment/index.ts';
-export * from './paper-votes/index.ts';
-export * from './privacy/index.ts';
-export * from './proposals/index.ts';
-export * from './sessions/index.ts';
-export * from './show-of-hands/index.ts';
-export * from './suspensions/index.ts';
-export * from './voting/index.ts';
+// Governance: proposals, ballots, and the enactment of proposals that pass. Lists only what other areas use.
+export { decryptBallotBox, readBallotBox, tallyBallotBox, type BallotBox } from './counting/counting.ts';
+export { drawSecretOf } from './counting/draw-secrets.ts';
+export { closeResultContestPeriodOf } from './counting/enactment-delays.ts';
+export { countingRegistry } from './counting/index.ts';
+export { recountInquiry, type Recount, type RecountQuery } from './counting/recount.ts';
+export {
+  delegationsOf,
+  delegatorsLeftWithout,
+  listLostDelegations,
+  type DelegationShown,
+  type DelegationTables,
+  type LostDelegation,
+} from './delegation/delegation.queries.ts';
+export { proposalOfScope, topicOfScope } from './delegation/delegation.ts';
+export { delegationsView } from './delegation/delegation.view.ts';
+export { delegationRegistry } from './delegation/index.ts';
+export { computeInterimTally, snapshotDelegations, type InterimTally } from './delegation/interim-tally.ts';
+export { summariseDelegatedVotes } from './delegation/loads.ts';
+export { amendmentsAwaiting, type AmendmentTables, type AwaitedAmendment } from './deliberation/amendments.queries.ts';
+export { amendmentsView } from './deliberation/amendments.view.ts';
+export { listAttachments } from './deliberation/attachments.queries.ts';
+export {
+  COMMENTS_PER_PAGE,
+  isStandingComment,
+  listAppealsForSteward,
+  listRepliesTo,
+  type AwaitedAppeal,
+  type CommentTables,
+} from './deliberation/comments.queries.ts';
+export { commentsView } from './deliberation/comments.view.ts';
+export { deliberationRegistry } from './deliberation/index.ts';
+export { diffPassages } from './deliberation/text-diff.ts';
+export { listProtocolVersions, type ProtocolTextRow, type TextTables } from './deliberation/texts.queries.ts';
+export { protocolTextKey, textKey, textsView } from './deliberation/texts.view.ts';
+export { departureRegistry } from './departure/index.ts';
+export type { UndertakingsEvent } from './departure/undertakings.ts';
+export {
+  disputesStream,
+  FINDINGS,
+  JUDGE_ROLES,
+  type Bench,
+  type DisputeEvent,
+  type DrawPool,
+  type Finding,
+  type Irregularity,
+  type JudgeRole,
+  type Remedy,
+} from './disputes/dispute.events.ts';
+export { disputes } from './disputes/dispute.ts';
+export {
+  claimantsOf,
+  disputesView,
+  listDisputesAwaitingOpinion,
+  listDisputeWordings,
+  type AwaitedDispute,
+  type DisputeTables,
+} from './disputes/dispute.view.ts';
+export { disputesRegistry } from './disputes/index.ts';
+export {
+  activeRoleHolders,
+  candidatesIn,
+  createRoleCheck,
+  loadCandidatesAt,
+  loadCandidatesForNames,
+  NO_CANDIDATES,
+} from './disputes/panel.context.ts';
+export {
+  answerDeadline,
+  checkNames,
+  drawPanel,
+  fillSeats,
+  findSuccessor,
+  findUsualBench,
+  panelRejections,
+  roleRequiredOf,
+  type Candidates,
+  type DrawTerms,
+  type Holds,
+} from './disputes/panel.ts';
+export { disputeRejections } from './disputes/rejections.ts';
+export { enactmentRegistry } from './enactment/index.ts';
+export { paperVotesRegistry } from './paper-votes/index.ts';
+export type { ObjectionEvent } from './paper-votes/objections.ts';
+export {
+  listBatchesToCount,
+  listClaimsToRuleOn,
+  listObjectionsToRuleOn,
+  listStationsToConfirm,
+  type AwaitedBatch,
+  type AwaitedClaim,
+  type AwaitedObjection,
+  type AwaitedStation,
+} from './paper-votes/paper-votes.queries.ts';
+export { pollingView, type ClaimState, type PollingTables } from './paper-votes/paper-votes.view.ts';
+export { privacyRegistry } from './privacy/index.ts';
+export { trusteesView, votesAwaitingKey, type AwaitedKey, type TrusteeTables } from './privacy/trustees.view.ts';
+export type { UnsealingEvent } from './privacy/unsealing.ts';
+export type { Certificate, Counted, Extended } from './proposal-state/certificate.ts';
+export { allowedChoicesFor, canonicalChoice } from './proposal-state/choice.ts';
+export { generateTitle } from './proposal-state/generated-titles.ts';
+export { isVoterOrSubject } from './proposal-state/involvement.ts';
+export type { ProposalState } from './proposal-state/machine.ts';
+export {
+  decidedTextOf,
+  ELECTION_METHODS,
+  isElection,
+  partiesConcernedBy,
+  personsConcernedBy,
+  singleMeasuresOf,
+  type ElectionMethod,
+  type Measure,
+  type ProposedText,
+  type SingleMeasure,
+} from './proposal-state/measure.ts';
+export type { ProposalEvent } from './proposal-state/proposal.events.ts';
+export { lastCertifiedVote, proposalFold, proposalStream, type CertifiedVote } from './proposal-state/proposal.ts';
+export { proposalRejections } from './proposal-state/rejections.ts';
+export {
+  CLOCK_KINDS,
+  nextDeadlineOf,
+  proposalsUnderWay,
+  upcomingExpiries,
+  type Clock,
+  type ClockKind,
+} from './proposals/clocks.ts';
+export { proposalsRegistry } from './proposals/index.ts';
+export { MAX_REFERENCES } from './proposals/text-checks.ts';
+export {
+  awaitsBallot,
+  isInvolvedInProposal,
+  ownProposalsAwaitingFreeze,
+  proposalsAwaitingAdmission,
+  proposalsAwaitingRebase,
+  proposalsAwaitingTakeover,
+  protocolsEndingSoon,
+  votesAwaitingBallot,
+  type AwaitedBallot,
+  type EndingProtocol,
+  type OwnFreeze,
+} from './protocol-status/awaiting.queries.ts';
+export {
+  barriersCovering,
+  protocolsCovering,
+  type BindingProtocol,
+  type StandingBarrier,
+} from './protocol-status/binding.queries.ts';
+export {
+  listProtocolCourses,
+  PROTOCOL_STATES,
+  type ProtocolCourse,
+  type ProtocolState,
+} from './protocol-status/courses.queries.ts';
+export type { Phase } from './protocol-status/courses.rows.ts';
+export type { DecidedVote } from './protocol-status/decided.queries.ts';
+export { withNamesInTitles } from './protocol-status/named-proposals.ts';
+export {
+  assertMembersOnly,
+  currentVoteKey,
+  findVisibleProposal,
+  isElectionVote,
+  isOnProposalRoll,
+  isVotingOpen,
+  listProposals,
+  type GovernanceTables,
+  type ProposalRow,
+  type VoteOutlook,
+} from './protocol-status/protocol-status.queries.ts';
+export type { Milestone } from './protocol-status/protocol-status.tables.ts';
+export { protocolStatusView } from './protocol-status/protocol-status.view.ts';
+export { countVotes, type VoteCount } from './protocol-status/votes.queries.ts';
+export { toCalendarEntries, type Deadline } from './sessions/deadline.words.ts';
+export { sessionsRegistry } from './sessions/index.ts';
+export { mandatesView } from './sessions/mandates.view.ts';
+export { sessionKindsCallableBy } from './sessions/possible.ts';
+export { ballotDeadlines, listVisibleDeadlines } from './sessions/proposal.deadlines.ts';
+export { describeVoteResult } from './sessions/record.ts';
+export { councilDeadlines } from './sessions/session.deadlines.ts';
+export { SESSION_KINDS, SESSIONS_STREAM, type AgendaItem, type SessionEvent } from './sessions/session.events.ts';
+export { sessionsToAttend, type AwaitedSession, type SessionTables } from './sessions/sessions.queries.ts';
+export { sessionsView } from './sessions/sessions.view.ts';
+export { showOfHandsRegistry } from './show-of-hands/index.ts';
+export { awaitsShowOfHands } from './show-of-hands/meeting.queries.ts';
+export { suspensionsRegistry } from './suspensions/index.ts';
+export type { Election } from './voting/election.ts';
+export { votingRegistry } from './voting/index.ts';
+export type { MarkEvent } from './voting/paper-mark.ts';
+export type { ReminderEvent } from './voting/reminder.ts';
+export { toCertificateCounts } from './voting/result.ts';
+export { readRoll } from './voting/roll.ts';
+export { FRACTION, parseRuleParts, THRESHOLD } from './voting/rule-asked.ts';
+export { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from './voting/sealing.ts';
+export { BALLOTS_KEY } from './voting/secrecy.ts';

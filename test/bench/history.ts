@@ -19,7 +19,10 @@ import {
   type MaterialEvent,
 } from '#custody';
 import { sabotageStream, type SabotageEvent } from '#defence/sabotage';
-import { ballotStream, proposalStream, type BallotEvent, type Choice, type ProposalEvent } from '#governance';
+import type { Choice } from '#governance/proposal-state/choice.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalStream } from '#governance/proposal-state/proposal.ts';
+import { ballotStream, type BallotEvent } from '#governance/voting/ballot.ts';
 import type { Duration, Event } from '#kernel';
 
 /** One append: events on a stream that must not exist yet, or must have this many events. */

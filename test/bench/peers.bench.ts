@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { protocolStatusView } from '#governance';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { compared, interleaved, median, type Bench, type Comparison } from './harness.ts';
 import { historyOf, memberOf, openProposal, type HistorySize } from './history.ts';
 import { Probe } from './probe.ts';

@@ -4,20 +4,13 @@
 import { DatabaseSync } from 'node:sqlite';
 import { logFileIn, openLogReader, openSqliteLog } from '#event-log';
 import { FOUNDING_RULES } from '#community';
-import {
-  ballotStream,
-  newPrivateKey,
-  openSealedBallot,
-  proposalStream,
-  publicKeyOf,
-  recountInquiry,
-  sealBallot,
-  type Certificate,
-  type Measure,
-  type ProposalEvent,
-  type Recount,
-  type Sealing,
-} from '#governance';
+import { recountInquiry, type Recount } from '#governance/counting/recount.ts';
+import type { Certificate } from '#governance/proposal-state/certificate.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalStream } from '#governance/proposal-state/proposal.ts';
+import { ballotStream } from '#governance/voting/ballot.ts';
+import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { derivedId, systemClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { Inquiries } from '#runtime';

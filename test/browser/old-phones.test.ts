@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { newPrivateKey, publicKeyOf, sealBallot } from '#governance';
+import { newPrivateKey, publicKeyOf, sealBallot } from '#governance/voting/sealing.ts';
 import { DESK, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { holdUp } from '../support/camera.ts';
 import { makeOld } from '../support/oldest-browsers/old-phone.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { begin } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { sealBallot, type Sealing } from '#governance';
+import { sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import type { Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';

@@ -37,7 +37,10 @@ import {
   yieldEvents,
 } from '#custody';
 import { photosEvents } from '#custody/handovers/photos.ts';
-import { delegationEvents, proposalEvents, undertakingEvents, undertakingsEvents } from '#governance';
+import { delegationEvents } from '#governance/delegation/delegation.ts';
+import { undertakingsEvents } from '#governance/departure/undertakings.ts';
+import { proposalEvents } from '#governance/proposal-state/proposal.events.ts';
+import { undertakingEvents } from '#governance/proposal-state/undertaking.events.ts';
 import { RegisterLot } from '#custody/lots/lot.commands.ts';
 import { RegisterMaterial } from '#custody/lots/material.commands.ts';
 import { sabotageEvents } from '#defence/sabotage';

@@ -1,7 +1,7 @@
 // What an outage is over two replicas: that one of them is away is none, that both are is one, found once by whichever comes first.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { msOf, type Recorded } from '#kernel';
-import type { ProposalEvent } from '#governance';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { BOTH, Replicas } from '../support/replicas.ts';
 import type { ServiceHere } from '../support/service.ts';
 import { done } from '../support/requests.ts';

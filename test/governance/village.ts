@@ -10,7 +10,10 @@ import {
   type Outcome,
   type Untouchable,
 } from '#community';
-import type { BallotEvent, Choice, Measure, ProposalEvent, ProposedText } from '#governance';
+import type { Choice } from '#governance/proposal-state/choice.ts';
+import type { Measure, ProposedText } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import type { BallotEvent } from '#governance/voting/ballot.ts';
 import { after, contentHash, instantOf, msOf, type Role } from '#kernel';
 import { at, folded, NOON, type Past } from '../support/given.ts';
 

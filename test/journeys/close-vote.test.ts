@@ -1,6 +1,6 @@
 // A contested vote that is turned at the last moment: it goes on, once, so that everybody else can answer; and the losers can check it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { rootFromRollEntry } from '#governance';
+import { rootFromRollEntry } from '#governance/voting/roll.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';

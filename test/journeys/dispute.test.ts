@@ -1,7 +1,7 @@
 // Who lost a vote disputes it: arbiters drawn by lot have it recounted, let it stand, or annul it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES, drawCandidates } from '#community';
-import { matchesCommitment, computeDrawSeed } from '#governance';
+import { matchesCommitment, computeDrawSeed } from '#governance/counting/draw-secrets.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';

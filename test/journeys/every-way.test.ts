@@ -1,6 +1,6 @@
 // One vote in every way at once: on a screen, on paper, by claim and by delegates, with people who leave meanwhile; everybody counts once.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { sealBallot, type Sealing } from '#governance';
+import { sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { roundsChecked } from '../support/case-file.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';

@@ -1,6 +1,6 @@
 // A clerk's polling station: people vote on paper beside those who vote on a screen, and everybody counts once.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
+import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { contentHash } from '#kernel';
 import { begin } from '../cli/biolithic.ts';
 import { roundsChecked } from '../support/case-file.ts';

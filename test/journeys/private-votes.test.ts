@@ -1,6 +1,6 @@
 // Votes that not everybody can read: a secret ballot on a person, and ballots sealed until the close.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing } from '#governance';
+import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { roundsChecked } from '../support/case-file.ts';
 import { told, type Known, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';

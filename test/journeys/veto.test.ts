@@ -1,6 +1,6 @@
 // What has passed is held: guardians stop it, and the same roll decides whether they are overridden.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { rootFromRollEntry } from '#governance';
+import { rootFromRollEntry } from '#governance/voting/roll.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';

@@ -1,14 +1,9 @@
 // What holds in every history of votes, whoever made it: checked on the events alone, by plain arithmetic of its own.
 import { expect } from '@jest/globals';
-import {
-  nextStatesFor,
-  proposalFold,
-  proposalEvents,
-  proposalStream,
-  type BallotEvent,
-  type Proposal,
-  type ProposalEvent,
-} from '#governance';
+import { nextStatesFor } from '#governance/proposal-state/machine.ts';
+import { proposalEvents, type ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream, type Proposal } from '#governance/proposal-state/proposal.ts';
+import type { BallotEvent } from '#governance/voting/ballot.ts';
 import type { Recorded } from '#kernel';
 
 const isOfProposal = (event: Recorded): event is Recorded<ProposalEvent> => Object.hasOwn(proposalEvents, event.type);

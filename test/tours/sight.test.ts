@@ -28,28 +28,26 @@ import type {
   YieldEvent,
 } from '#custody';
 import type { SabotageEvent } from '#defence/sabotage';
-import type {
-  ClaimEvent,
-  ObjectionEvent,
-  ProvisionalEvent,
-  AmendmentEvent,
-  BallotEvent,
-  CommentEvent,
-  DelegationEvent,
-  DisputeEvent,
-  MarkEvent,
-  PollingEvent,
-  ProposalEvent,
-  UndertakingEvent,
-  SponsorEvent,
-  TrusteeEvent,
-  UndertakingsEvent,
-  UnsealingEvent,
-  AvailabilityEvent,
-  ContributionEvent,
-  PresenceEvent,
-  SessionEvent,
-} from '#governance';
+import type { AvailabilityEvent } from '#governance/counting/availability.ts';
+import type { DelegationEvent } from '#governance/delegation/delegation.ts';
+import type { AmendmentEvent } from '#governance/deliberation/amendment.ts';
+import type { CommentEvent } from '#governance/deliberation/comment.ts';
+import type { ContributionEvent } from '#governance/deliberation/contributions.ts';
+import type { SponsorEvent } from '#governance/deliberation/sponsoring.ts';
+import type { UndertakingsEvent } from '#governance/departure/undertakings.ts';
+import type { DisputeEvent } from '#governance/disputes/dispute.events.ts';
+import type { ClaimEvent } from '#governance/paper-votes/claim.ts';
+import type { ObjectionEvent } from '#governance/paper-votes/objections.ts';
+import type { PollingEvent } from '#governance/paper-votes/paper-votes.events.ts';
+import type { ProvisionalEvent } from '#governance/paper-votes/provisional.ts';
+import type { TrusteeEvent } from '#governance/privacy/trustee.ts';
+import type { UnsealingEvent } from '#governance/privacy/unsealing.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import type { UndertakingEvent } from '#governance/proposal-state/undertaking.events.ts';
+import type { SessionEvent } from '#governance/sessions/session.events.ts';
+import type { BallotEvent } from '#governance/voting/ballot.ts';
+import type { MarkEvent } from '#governance/voting/paper-mark.ts';
+import type { PresenceEvent } from '#governance/voting/presence.ts';
 import type { CalendarAddressEvent } from '#personal/my-page';
 import type { NoticeEvent, PostEvent } from '#personal/notices';
 import { catalogue } from '#registry.ts';

@@ -1,7 +1,7 @@
 // What can be read of ballots: by whom, in which phase, in which event, under which privacy. Each vote is held twice, with the same people, the same totals and
 // other ballots: where somebody can read a difference between the two, and only there, something tells what people have said.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
+import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { catalogue } from '#registry.ts';
 import { routesOf, type ApiDescription } from '../support/openapi.ts';
 import { call } from '../support/requests.ts';

@@ -3,7 +3,7 @@
 import { Equals, IsIn, IsObject, IsUUID, Matches as HasPattern } from 'class-validator';
 import { PARTY_KINDS, type Clause, type PartyKind } from '#community';
 import { IsWasteCode } from '#custody/lots/material.commands.ts';
-import { CLAUSES, CODE } from '#governance/proposals/clause.commands.ts';
+import { CLAUSES, CODE } from '#governance/proposal-state/clause.commands.ts';
 import { StatedOrigin } from '#governance/proposals/measure.commands.ts';
 import { MAX_REFERENCES } from '#governance';
 import { Doc, IsText, ListOf, ListOfKinds, Nested, Optional } from '#validation';

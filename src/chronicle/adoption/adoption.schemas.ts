@@ -1,5 +1,5 @@
 // Response schemas of the routes for adopting protocols.
-import { CLAUSES } from '#governance/proposals/clause.commands.ts';
+import { CLAUSES } from '#governance/proposal-state/clause.commands.ts';
 import { StatedOrigin } from '#governance/proposals/measure.commands.ts';
 import { count, instant, listOf, objectOf, orNull, text } from '#http';
 import { StatedFileMaterial, StatedFileParty } from './adoption.commands.ts';

@@ -1,4 +1,4 @@
-import { CLAUSES } from '#governance/proposals/clause.commands.ts';
+import { CLAUSES } from '#governance/proposal-state/clause.commands.ts';
 import { FINDINGS } from '#governance';
 import { instant, integer, listOf, objectOf, rowOf, text, textOrNull } from '#http';
 import { UNITS, type Quantity } from '#kernel';

@@ -3,7 +3,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
 import { delegationDecider, delegationStream, proposalOfScope } from './delegation.ts';
 

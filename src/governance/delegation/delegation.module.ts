@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { CarriedController, DelegateController, DelegationController } from './delegation.controller.ts';
+import { DelegateController, DelegationController } from './delegation.controller.ts';
 import * as handlers from './delegation.handlers.ts';
 import { delegationRegistry } from './index.ts';
 import { DelegationPages } from './pages/delegation.controller.ts';
@@ -9,7 +9,7 @@ import { DelegationPages } from './pages/delegation.controller.ts';
   featureModule({
     registry: delegationRegistry,
     handlers: [handlers],
-    controllers: [DelegationController, DelegateController, CarriedController],
+    controllers: [DelegationController, DelegateController],
     pages: [DelegationPages],
   }),
 )

@@ -13,8 +13,8 @@ import {
 } from '#kernel';
 import { isInForce, isMember, type Charter, type DelegationRule, type Membership } from '#community';
 import type { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
-import type { Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import type { Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 
 export const delegationStream = (person: string): string => `delegation-${person}`;
 

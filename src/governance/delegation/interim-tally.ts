@@ -1,12 +1,17 @@
 // The running tally of an open vote, including delegated votes: the result if the polls closed now. Uses only views.
 import { admissionsOf, type CommunityTables } from '#community';
-import { ballotKey } from '../proposals/ballots.rows.ts';
-import { isOnProposalRoll, currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
-import { mayVoteOnline } from '../voting/on-roll.ts';
+import { ballotKey } from '../voting/ballots.rows.ts';
+import {
+  isOnProposalRoll,
+  currentVoteKey,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../protocol-status/protocol-status.queries.ts';
+import { mayVoteOnline } from '../proposal-state/on-roll.ts';
 import { countCarriedVotes } from './chains.ts';
 import { scopesCoveringProposal } from './delegation.ts';
 import type { DelegationTables } from './delegation.queries.ts';
-import type { FrozenDelegation, PlainCounts } from '../voting/certificate.ts';
+import type { FrozenDelegation, PlainCounts } from '../proposal-state/certificate.ts';
 
 /**
  * With more delegations than this, an interim tally would be too slow, so delegated votes are counted only at the

@@ -6,8 +6,8 @@ import type { WholeLog } from '#runtime';
 import { readRoll } from '../voting/roll.ts';
 import { countCarriedVotes } from './chains.ts';
 import { scopesCoveringProposal, type DelegationEvent } from './delegation.ts';
-import type { FrozenDelegation, DelegatedVotes } from '../voting/certificate.ts';
-import type { Ballots, VoteToCount } from '../voting/ballots.ts';
+import type { FrozenDelegation, DelegatedVotes } from '../proposal-state/certificate.ts';
+import type { Ballots, VoteToCount } from '../counting/ballots.ts';
 
 interface VoteAtPosition {
   readonly cast: VoteToCount;

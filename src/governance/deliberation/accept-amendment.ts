@@ -4,9 +4,9 @@ import { isMember } from '#community';
 import type { AcceptAmendment } from './amendment.commands.ts';
 import { requireOpenAmendment, type Amendment } from './amendment.ts';
 import type { DeliberationContext } from '../proposals/deliberation.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import { checkRevision, nextRevisionOf } from '../proposals/revising.ts';
 
 export const acceptAmendmentDecider = decider<ProposalEvent, Proposal>()({

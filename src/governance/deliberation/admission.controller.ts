@@ -25,7 +25,7 @@ import {
   TakeOverProposal,
   WithdrawSponsorship,
 } from '../proposals/proposal.commands.ts';
-import { assertMembersOnly } from '../proposals/queries.ts';
+import { assertMembersOnly } from '../protocol-status/protocol-status.queries.ts';
 import { sponsorsView } from './sponsors.view.ts';
 
 const sponsorRow = rowOf(sponsorsView.tables.sponsor, {

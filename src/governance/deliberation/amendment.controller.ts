@@ -24,7 +24,7 @@ import { AcceptAmendment, ProposeAmendment, RejectAmendment, WithdrawAmendment }
 import { AMENDMENT_STATES, findAmendmentWithDiff, listAmendments } from './amendments.queries.ts';
 import { amendmentsView } from './amendments.view.ts';
 import { TEXT_REJECTIONS } from '../proposals/text-checks.ts';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { differenceAnswer, measure, requires } from './texts.controller.ts';
 import { textsView } from './texts.view.ts';
 

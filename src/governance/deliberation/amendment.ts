@@ -17,9 +17,9 @@ import type { Encrypted } from '#runtime';
 import { acceptWithinLimit, type Contributions } from './contributions.ts';
 import type { ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
 import { toProposedText, type DeliberationContext } from '../proposals/deliberation.ts';
-import type { ProposedText } from '../proposals/measure.ts';
-import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import type { ProposedText } from '../proposal-state/measure.ts';
+import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import { checkRevision } from '../proposals/revising.ts';
 
 export const amendmentStream = (amendment: string): string => `amendment-${amendment}`;

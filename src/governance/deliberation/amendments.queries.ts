@@ -2,7 +2,7 @@
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { AmendmentState, amendmentsView } from './amendments.view.ts';
-import type { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import type { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { diffTexts, type Comparable, type Difference } from './text-diff.ts';
 import { textKey } from './texts.view.ts';
 import type { TextTables } from './texts.queries.ts';

@@ -2,8 +2,8 @@
 import { instantOf } from '#kernel';
 import { temporal, view } from '#runtime';
 import type { AmendmentEvent } from './amendment.ts';
-import { withoutNames } from './generated-titles.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { withoutNames } from '../proposal-state/generated-titles.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 
 /** The stored states. `lapsed` is not stored: queries derive it from the proposal. */
 export type AmendmentState = 'open' | 'withdrawn' | 'rejected' | 'accepted';

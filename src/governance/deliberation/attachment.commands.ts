@@ -1,7 +1,7 @@
 // Commands for a proposal's attachments. A file's name is personal data, encrypted before the decider sees it.
 import { Personal } from '#runtime';
 import { Doc, IsSha256, IsText, Optional } from '#validation';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 
 export class AttachFile extends OnProposal {
   @Doc('The hash that `POST /evidence` returned for the file.')

@@ -20,7 +20,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import { AttachFile, RemoveAttachment } from './attachment.commands.ts';
 import { findAttachment, listAttachments, maySeeAttachments } from './attachments.queries.ts';
 import { textsView } from './texts.view.ts';

@@ -2,7 +2,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, evidenceStream, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
-import { proposalStream } from '../proposals/proposal.ts';
+import { proposalStream } from '../proposal-state/proposal.ts';
 import { AttachFile, RemoveAttachment } from './attachment.commands.ts';
 import { attachmentDecider, filingFold } from './attachment.ts';
 

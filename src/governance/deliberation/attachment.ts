@@ -2,9 +2,9 @@
 // A revision may be public, so it lists only ids. What each id stands for is in an event that only members can read.
 import { evidenceRejections, type EvidenceEvent } from '#community';
 import { accept, contentHash, decider, defineRejections, refuse, type Decision, type Fold } from '#kernel';
-import { withAttachments } from '../proposals/measure.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
+import { withAttachments } from '../proposal-state/measure.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { checkUpToDate, nextRevisionOf, withOwnRevisable, type RevisingContext } from '../proposals/revising.ts';
 import type { AttachFile, RemoveAttachment } from './attachment.commands.ts';
 

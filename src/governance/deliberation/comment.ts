@@ -23,8 +23,8 @@ import type {
   MakeComment,
   WithdrawComment,
 } from './comment.commands.ts';
-import { hasConflictOfInterest, type Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { hasConflictOfInterest, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 
 export const commentStream = (comment: string): string => `comment-${comment}`;
 

@@ -2,7 +2,7 @@
 // contribution.
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
 import { Optional } from '#validation';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 import { CONTRIBUTIONS, type Contribution } from './contributions.ts';
 
 export class EnterContribution extends OnProposal {

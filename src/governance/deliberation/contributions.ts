@@ -16,7 +16,7 @@ import {
   type Rejection,
 } from '#kernel';
 import { commandToRun } from '#runtime';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { EnterContribution } from './contributions.commands.ts';
 
 export const contributionsStream = (proposal: string, person: string): string => `contributions-${proposal}-${person}`;

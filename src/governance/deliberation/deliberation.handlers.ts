@@ -4,7 +4,7 @@ import { charter, CHARTER_STREAM, isMember, membership, memberStream } from '#co
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load, type StreamsOf } from '#runtime';
-import { inadmissibilityDecider, sponsoredAdmissionDecider } from '../proposals/admissibility.ts';
+import { inadmissibilityDecider, sponsoredAdmissionDecider } from './admissibility.ts';
 import {
   AdmitSponsored,
   FindInadmissible,
@@ -13,8 +13,8 @@ import {
   WithdrawSponsorship,
 } from '../proposals/proposal.commands.ts';
 import { loadTextReferences, NO_TEXT_REFERENCES } from '../proposals/proposal.context.ts';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { loadRepresentatives } from '../proposals/representatives.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { acceptAmendmentDecider } from './accept-amendment.ts';
 import { AcceptAmendment, ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
 import { amendment, amendmentDecider, amendmentStream } from './amendment.ts';

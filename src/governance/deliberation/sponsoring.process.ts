@@ -1,9 +1,9 @@
 // The process that admits a proposal once it has enough sponsors.
 import { commandToRun, process } from '#runtime';
 import type { AdmitSponsored } from '../proposals/proposal.commands.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { SponsorEvent } from './sponsoring.ts';
-import { proposalIdOf } from '../proposals/proposal-id.ts';
+import { proposalIdOf } from '../proposal-state/proposal-id.ts';
 
 export const sponsoredAdmissionProcess = process<SponsorEvent | ProposalEvent>()({
   name: 'admitting-sponsored',

@@ -13,14 +13,11 @@ import {
 } from '#kernel';
 import { communityRejections, isInForce, isMember, requiredSponsors, type Charter, type Membership } from '#community';
 import type { SponsorProposal, WithdrawSponsorship } from '../proposals/proposal.commands.ts';
-import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
-import type { ProposalState } from '../proposals/machine.ts';
+import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { SPONSORABLE } from '../proposal-state/machine.ts';
 
 export const sponsorsStream = (proposal: string): string => `sponsors-${proposal}`;
-
-/** Phases in which a proposal waits for sponsors. */
-export const SPONSORABLE: readonly ProposalState[] = ['submitted', 'inadmissible'];
 
 interface Sponsorship {
   readonly proposal: string;

@@ -2,11 +2,11 @@
 // after that, any member may.
 import { accept, after, decider, defineRejections, instantOf, refuse, type Act, type Decision } from '#kernel';
 import { isMemberOrSuspended, isMember, type Membership } from '#community';
-import { measureConcerns } from '../proposals/measure.ts';
+import { measureConcerns } from '../proposal-state/measure.ts';
 import type { TakeOverProposal } from '../proposals/proposal.commands.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, TAKEOVER_STATES, type Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, TAKEOVER_STATES, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { Sponsors } from './sponsoring.ts';
 
 /** How long only sponsors may take over, counted from the end of the proposer's membership. */

@@ -25,7 +25,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { CLAUSES } from '../proposals/clause.commands.ts';
+import { CLAUSES } from '../proposal-state/clause.commands.ts';
 import { TEXT_REJECTIONS } from '../proposals/text-checks.ts';
 import { SINGLE_MEASURES } from '../proposals/measure.commands.ts';
 import { ChooseOne, ReviseProposal } from '../proposals/proposal.commands.ts';

@@ -2,9 +2,9 @@
 import { contentHash, instantOf } from '#kernel';
 import type { CharterEvent } from '#community';
 import { temporal, view, type RowsOf } from '#runtime';
-import { pickTextFields, type ProposedText } from '../proposals/measure.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { withoutNames } from './generated-titles.ts';
+import { pickTextFields, type ProposedText } from '../proposal-state/measure.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { withoutNames } from '../proposal-state/generated-titles.ts';
 
 /** How a protocol's text went out of force. */
 export const ENDINGS = ['replaced', 'repealed', 'ended'] as const;

@@ -2,8 +2,8 @@
 // holds only phase changes.
 import type { LogReader } from '#event-log';
 import { instantOf, type Instant } from '#kernel';
-import { proposalEvents, type ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalStream } from '../proposals/proposal.ts';
+import { proposalEvents, type ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalStream } from '../proposal-state/proposal.ts';
 
 export interface PhaseChange {
   readonly type: ProposalEvent['type'];

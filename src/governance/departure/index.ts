@@ -2,7 +2,4 @@ import type { Registered } from '#runtime';
 import { departureProcesses } from './undertakings.process.ts';
 import { undertakingsEvents } from './undertakings.ts';
 
-export * from './undertakings.process.ts';
-export * from './undertakings.ts';
-
 export const departureRegistry: Registered = { events: [undertakingsEvents], processes: [...departureProcesses] };

@@ -3,8 +3,8 @@ import { handles } from '#runtime';
 import { delegationStream } from '../delegation/delegation.ts';
 import { delegationsView } from '../delegation/delegation.view.ts';
 import { disputesView, listUnruledDisputesOf } from '../disputes/dispute.view.ts';
-import { proposalStream } from '../proposals/proposal.ts';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { proposalStream } from '../proposal-state/proposal.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import {
   nextDelegationsToEnd,

@@ -6,11 +6,11 @@ import type { ReplaceArbiter } from '../disputes/dispute.commands.ts';
 import { BENCHES, type DisputeEvent } from '../disputes/dispute.events.ts';
 import { arbiterReplacementKey } from '../disputes/ruling.ts';
 import type { DelegationEvent } from '../delegation/delegation.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import { delegationTaskKey, type UndertakingsEvent } from './undertakings.ts';
-import { proposalIdOf } from '../proposals/proposal-id.ts';
-import { undertakingKeyOf, type UndertakingEvent } from '../proposals/undertaking.events.ts';
+import { proposalIdOf } from '../proposal-state/proposal-id.ts';
+import { undertakingKeyOf, type UndertakingEvent } from '../proposal-state/undertaking.events.ts';
 
 const departureKey = (person: string, endedAt: number): string => `${person} ${endedAt}`;
 

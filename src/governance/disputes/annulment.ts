@@ -2,13 +2,13 @@
 // rerun at once, because the veto still applies.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import type { AnnulVote } from './dispute.commands.ts';
-import { openOverrideVote } from '../enactment/contest.ts';
+import { openOverrideVote } from '../counting/enactment-delays.ts';
 import type { Disputes } from './dispute.ts';
 import { disputeRejections } from './rejections.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { withProposalInPhase } from '../proposals/rejections.ts';
-import type { FrozenTerms } from '../voting/certificate.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { withProposalInPhase } from '../proposal-state/rejections.ts';
+import type { FrozenTerms } from '../proposal-state/certificate.ts';
 
 export const annulmentDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,

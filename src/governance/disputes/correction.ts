@@ -1,7 +1,7 @@
 // Rules for correcting a complaint about a vote, or an answer to it. Only its author can.
 import { checkCorrection } from '#community';
 import { accept, decider, refuse, type Act, type Decision, type Instant, type Rejection } from '#kernel';
-import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
+import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
 import type { CorrectDispute, CorrectDisputeAnswer } from './dispute.commands.ts';
 import type { DisputeEvent } from './dispute.events.ts';
 import { checkRemedy, claimantOf, disputes, isAwaitingRuling, type Dispute, type Disputes } from './dispute.ts';

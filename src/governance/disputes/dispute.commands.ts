@@ -3,7 +3,7 @@ import { ArrayMaxSize, IsArray, IsIn, IsInt, IsUUID, Max, Min } from 'class-vali
 import { Personal } from '#runtime';
 import { combineDecorators, Doc, IsText, Optional } from '#validation';
 import { FINDINGS, IRREGULARITIES, REMEDIES, type Finding, type Irregularity, type Remedy } from './dispute.events.ts';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 import { MAX_NAMED } from './panel.ts';
 
 /** The `named` property of a complaint, about a vote or about material. */
@@ -90,3 +90,6 @@ export class LapseDispute extends OnDispute {}
 export class RecountVote extends OnDispute {}
 
 export class AnnulVote extends OnDispute {}
+
+/** Sent by a process when an emergency session's vote is annulled. */
+export class UndoDecision extends OnProposal {}

@@ -4,13 +4,13 @@ import { claimJudgesIn, claims, claimsStream } from '../paper-votes/claim.ts';
 import { objections, objectionsStream } from '../paper-votes/objections.ts';
 import { pollingStream } from '../paper-votes/paper-votes.events.ts';
 import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
-import { BALLOTS_KEY } from '../privacy/secrecy.ts';
-import { voteKey } from '../proposals/ballots.rows.ts';
-import { recountInquiry } from '../voting/recount.ts';
+import { BALLOTS_KEY } from '../voting/secrecy.ts';
+import { voteKey } from '../voting/ballots.rows.ts';
+import { recountInquiry } from '../counting/recount.ts';
 import { DrawArbiters, RecountVote } from './dispute.commands.ts';
 import type { RecountOnRecord } from './dispute.events.ts';
 import type { Disputes } from './dispute.ts';
-import { drawSecretOf } from './draw-secrets.ts';
+import { drawSecretOf } from '../counting/draw-secrets.ts';
 
 /**
  * The people who helped to run the disputed vote: the polling officers, the people who appointed them, and anyone who

@@ -31,8 +31,8 @@ import {
 } from './dispute.commands.ts';
 import { disputeRow } from './dispute.schemas.ts';
 import { findDispute, listDisputes, disputesView } from './dispute.view.ts';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { assertMembersOnly, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 
 @Controller('proposals/:proposal/disputes')
 export class DisputeController {

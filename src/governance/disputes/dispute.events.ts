@@ -2,7 +2,7 @@
 import { describeEvents, type Event, type Instant } from '#kernel';
 import { proposalReaders, type Office } from '#community';
 import type { Encrypted } from '#runtime';
-import type { RecountedVote } from '../voting/recount.ts';
+import type { RecountedVote } from '../counting/recount.ts';
 
 export const disputesStream = (proposal: string): string => `disputes-${proposal}`;
 

@@ -3,7 +3,7 @@ import type { Instant } from '#kernel';
 import { commandToRun, process, type Process } from '#runtime';
 import type { AnnulVote, DrawArbiters, LapseDispute, RecountVote } from './dispute.commands.ts';
 import type { DisputeEvent } from './dispute.events.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 
 type OfDispute = { readonly data: { readonly proposal: string; readonly dispute: string } };
 const disputeIdOf = ({ data }: OfDispute): string => data.dispute;

@@ -1,6 +1,6 @@
 import { PERSONAL_WORDING, wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { objectOf, rowOf, text, uuid, uuids } from '#http';
-import { recountedVote } from '../voting/checking.controller.ts';
+import { recountedVote } from '../counting/checking.controller.ts';
 import {
   FINDINGS,
   IRREGULARITIES,

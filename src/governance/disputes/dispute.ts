@@ -12,24 +12,24 @@ import {
   type Rejection,
 } from '#kernel';
 import type { Correctable, Membership } from '#community';
-import { hasVote } from '../voting/on-roll.ts';
+import { hasVote } from '../proposal-state/on-roll.ts';
 import type { OpenDispute, RecountVote } from './dispute.commands.ts';
 import { effectOfResult } from '../voting/election.ts';
 import type { DisputeEvent, Finding, Irregularity, DrawPool, RecountOnRecord, Remedy } from './dispute.events.ts';
-import { MAX_DISPUTES_PER_VOTE } from './draw-secrets.ts';
-import { couldChangeOutcome, fewestBallotsToChangeOutcome } from './margin.ts';
+import { MAX_DISPUTES_PER_VOTE } from '../counting/draw-secrets.ts';
+import { couldChangeOutcome, fewestBallotsToChangeOutcome } from '../counting/margin.ts';
 import { answerDeadline, checkNames, type Candidates, type DrawTerms, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
 import type { Provisional } from '../paper-votes/provisional.ts';
-import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
+import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposal-state/person-buckets.ts';
 import {
   lastCertifiedVote,
   hasConflictOfInterest,
   type ExistingProposal,
   type Proposal,
-} from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
-import type { Certificate } from '../voting/certificate.ts';
+} from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import type { Certificate } from '../proposal-state/certificate.ts';
 
 type Persons = PersonBuckets<readonly string[]>;
 const NOBODY: Persons = emptyBuckets([]);

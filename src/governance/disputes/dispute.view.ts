@@ -12,7 +12,7 @@ import {
   type Secrets,
   type TableReader,
 } from '#runtime';
-import type { GovernanceTables } from '../proposals/queries.ts';
+import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
 import type { DisputeEvent, Finding, DrawPool } from './dispute.events.ts';
 import { answerDeadline } from './panel.ts';
 

@@ -2,9 +2,9 @@
 // deadline.
 import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
 import { holdsRole, drawCandidates, type Membership } from '#community';
-import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
-import { undertakingSettledEvent } from '../proposals/undertaking.events.ts';
+import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 import type {
   AnswerDispute,
   DrawArbiters,
@@ -27,10 +27,10 @@ import {
   type Disputes,
 } from './dispute.ts';
 import type { DisputeEvent, Finding } from './dispute.events.ts';
-import { computeDrawSeed } from './draw-secrets.ts';
+import { computeDrawSeed } from '../counting/draw-secrets.ts';
 import { drawPanel, findSuccessor, panelRejections, roleRequiredOf, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
-import { restartsAfterOutage } from '../voting/extensions.ts';
+import { restartsAfterOutage } from '../proposal-state/extensions.ts';
 
 interface Context extends BenchContext {
   readonly proposal: Proposal;

@@ -11,10 +11,10 @@ import {
   type CharterInForce,
 } from '#community';
 import { commandToRun, process } from '#runtime';
-import { proposalIdOf } from '../proposals/proposal-id.ts';
-import type { UndoDecision } from '../proposals/proposal.commands.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { enactmentRejections } from '../enactment/enact-measure.ts';
+import { proposalIdOf } from '../proposal-state/proposal-id.ts';
+import type { UndoDecision } from './dispute.commands.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { enactmentRejections } from '../proposal-state/rejections.ts';
 
 /** The events that end whatever is still in force from an emergency decision, as if it had expired. */
 function eventsEndingDecision(state: CharterInForce, proposal: string, { now }: Act): CharterEvent[] {

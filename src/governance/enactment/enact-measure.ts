@@ -4,7 +4,6 @@ import {
   accept,
   after,
   decider,
-  defineRejections,
   refuse,
   Rejection,
   type Act,
@@ -31,29 +30,14 @@ import {
   type CharterPart,
 } from '#community';
 import type { OrderOutcome } from './orders.ts';
-import { expiresBy } from '../proposals/text-checks.ts';
-import { decidedTextOf, type ProposedText, type SingleMeasure } from '../proposals/measure.ts';
-import { findCharterConflict } from '../proposals/overtaken.ts';
-import type { ConcludeEnactment, EnactMeasure } from '../proposals/proposal.commands.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { electedOptionOf, proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
-import { requirementStatusOf, type RequiredProposals } from '../proposals/requirements.ts';
-import { checkEmergencyMeasure } from '../sessions/limits.ts';
-
-export const enactmentRejections = defineRejections({
-  NotPassed: [
-    409,
-    'this proposal is not ready to be enacted',
-    'It must first be certified as passed. Reload to see where things stand.',
-  ],
-  AwaitsAnother: [
-    409,
-    'this proposal depends on another that has not been enacted yet',
-    'Wait for the outcome of that one.',
-  ],
-  AlreadyConcluded: [409, 'this proposal has already been dealt with', 'Reload to see where things stand.'],
-});
+import { decidedTextOf, expiresBy, type ProposedText, type SingleMeasure } from '../proposal-state/measure.ts';
+import { findCharterConflict } from '../proposal-state/overtaken.ts';
+import type { ConcludeEnactment, EnactMeasure } from './enactment.commands.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
+import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
+import { checkEmergencyMeasure } from './emergency-limits.ts';
 
 const NOT_IN_TIME = 'NotEnactedInTime';
 

@@ -1,8 +1,8 @@
 // Commands for the time between a vote's certification and enactment. Processes send those that have no route.
-import { IsIn } from 'class-validator';
+import { IsIn, IsUUID } from 'class-validator';
 import { VETO_GROUNDS, type VetoGround } from '#community';
 import { Doc, IsText, PublicText } from '#validation';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 
 export class EndContest extends OnProposal {}
 
@@ -19,3 +19,19 @@ export class VetoProposal extends OnProposal {
   @PublicText('decision')
   readonly reasons!: string;
 }
+
+export class EnactMeasure extends OnProposal {}
+
+/** Sent by a process to carry out a vote's order on a party. */
+export class CarryOutOnParty extends OnProposal {
+  @IsUUID()
+  readonly party!: string;
+}
+
+/** Sent by a process to carry out a vote's order on a person. */
+export class CarryOutOnPerson extends OnProposal {
+  @IsUUID()
+  readonly person!: string;
+}
+
+export class ConcludeEnactment extends OnProposal {}

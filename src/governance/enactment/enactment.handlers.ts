@@ -6,13 +6,20 @@ import { handles, type Load } from '#runtime';
 import { disputesStream } from '../disputes/dispute.events.ts';
 import { disputes } from '../disputes/dispute.ts';
 import { overrideVoteSealing } from '../privacy/privacy.context.ts';
-import { CarryOutOnParty, CarryOutOnPerson, ConcludeEnactment, EnactMeasure } from '../proposals/proposal.commands.ts';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { loadRepresentatives } from '../proposals/representatives.ts';
-import { loadDirectRequirements } from '../proposals/requirements.ts';
+import {
+  CarryOutOnParty,
+  CarryOutOnPerson,
+  ConcludeEnactment,
+  EnactMeasure,
+  EndContest,
+  EndTimelock,
+  VetoProposal,
+} from './enactment.commands.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { loadRepresentatives } from '../proposal-state/representatives.ts';
+import { loadDirectRequirements } from './requirements.ts';
 import { preEnactmentDecider } from './contest.ts';
 import { enactMeasureDecider, enactmentConclusionDecider, enactmentResultOf } from './enact-measure.ts';
-import { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
 import { findOrderTarget, loadOrderTarget, orderOutcomeOf, partyOrderDecider, personOrderDecider } from './orders.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */

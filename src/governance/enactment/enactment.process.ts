@@ -4,9 +4,9 @@ import { commandToRun, process, type Process } from '#runtime';
 import type { EndContest, EndTimelock } from './enactment.commands.ts';
 import { contestEndKey } from './contest.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalIdOf, type AboutProposal } from '../proposals/proposal-id.ts';
-import { undertakingKeyOf, type UndertakingEvent } from '../proposals/undertaking.events.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalIdOf, type AboutProposal } from '../proposal-state/proposal-id.ts';
+import { undertakingKeyOf, type UndertakingEvent } from '../proposal-state/undertaking.events.ts';
 
 const contestKeyOf = (event: AboutProposal): string => contestEndKey(proposalIdOf(event));
 const scheduleContestEnd = (event: AboutProposal, due: Instant) => ({

@@ -34,9 +34,9 @@ import {
   type PartyEvent,
 } from '#community';
 import type { Load } from '#runtime';
-import type { CarryOutOnParty, CarryOutOnPerson } from '../proposals/proposal.commands.ts';
-import type { Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import type { CarryOutOnParty, CarryOutOnPerson } from './enactment.commands.ts';
+import type { Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 
 /** An order, with the current state of the person or party it applies to. */
 export type OrderTarget =

@@ -1,6 +1,6 @@
 // The process that ends a canvass (the count of paper ballots) at its deadline.
 import { commandToRun, process } from '#runtime';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { CloseCanvass } from './paper-votes.commands.ts';
 
 export const canvassEndProcess = process<ProposalEvent>()({

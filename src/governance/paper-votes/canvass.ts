@@ -1,14 +1,14 @@
 // Ends a canvass (the count of paper ballots) once papers and marked voters match, or at its deadline.
 import { accept, after, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { holdsRole, type Membership } from '#community';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { hasConflictOfInterest, proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { hasConflictOfInterest, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import type { CloseCanvass } from './paper-votes.commands.ts';
 import { pollingRejections } from './rejections.ts';
 import { isOfficer, countPendingCorrections, type Polling } from './paper-votes.ts';
-import type { PaperDifference } from '../voting/certificate.ts';
-import { restartsAfterOutage } from '../voting/extensions.ts';
+import type { PaperDifference } from '../proposal-state/certificate.ts';
+import { restartsAfterOutage } from '../proposal-state/extensions.ts';
 
 const canvassRejections = defineRejections({
   CanvassIncomplete: [

@@ -2,7 +2,7 @@
 import { IsIn, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 import { CLAIM_FINDINGS, type ClaimFinding } from './claim.ts';
 import { IsChoice } from './paper-votes.commands.ts';
 

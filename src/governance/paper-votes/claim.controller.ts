@@ -23,9 +23,9 @@ import {
   Views,
 } from '#http';
 import { Disclosures } from '#community/people/disclosures.service.ts';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../proposals/queries.ts';
-import { ballotKey } from '../proposals/ballots.rows.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../protocol-status/protocol-status.queries.ts';
+import { ballotKey } from '../voting/ballots.rows.ts';
 import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { CLAIM_FINDINGS } from './claim.ts';
 import { claimStateIn } from './paper-votes.queries.ts';

@@ -12,10 +12,10 @@ import {
 } from '#kernel';
 import { communityRejections, holdsRole, type Membership } from '#community';
 import type { Encrypted } from '#runtime';
-import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
-import type { ProposalState } from '../proposals/machine.ts';
-import { hasConflictOfInterest, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposal-state/person-buckets.ts';
+import type { ProposalState } from '../proposal-state/machine.ts';
+import { hasConflictOfInterest, VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { FindOnClaim } from './claim.commands.ts';
 import { pollingRejections } from './rejections.ts';
 import { findSecondOpinion } from './second-opinion.ts';

@@ -1,8 +1,8 @@
 // Loads a vote's polling figures as of the close of the polls. They cannot change after that.
 import type { Load } from '#runtime';
-import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { voteKey } from '../proposals/ballots.rows.ts';
+import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { voteKey } from '../voting/ballots.rows.ts';
 import { pollingView } from './paper-votes.view.ts';
 
 /** The number of voters marked at a polling station by the close of the polls. */

@@ -1,64 +1,13 @@
 // Records who has voted on paper. Two polling officers mark the voter on the voter's ballot stream, so a mark cannot
 // race with an online ballot.
-import {
-  accept,
-  decider,
-  defineRejections,
-  describeEvents,
-  refuse,
-  type Act,
-  type Decision,
-  type Event,
-  type Fold,
-  type Recorded,
-} from '#kernel';
+import { accept, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
 import type { Membership } from '#community';
-import {
-  ballotRejections,
-  votingNotOpenRejection,
-  ballotWithdrawalEvents,
-  type Ballot,
-  type BallotEvent,
-} from '../voting/ballot.ts';
-import { VOTING_STATES, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
+import { ballotRejections, votingNotOpenRejection, ballotWithdrawalEvents, type Ballot } from '../voting/ballot.ts';
+import { VOTING_STATES, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import type { MarkVoter, StrikeMark } from './paper-votes.commands.ts';
 import { pollingRejections } from './rejections.ts';
 import { whyCannotOfficiate, type Polling } from './paper-votes.ts';
-
-interface OfMark {
-  readonly proposal: string;
-  readonly round: number;
-  readonly voter: string;
-  /** The polling station's code. */
-  readonly station: string;
-}
-
-/**
- * What an officer reports about a voter. `marked`: the person voted on paper. `struck`: an earlier mark was a mistake
- * and should be removed.
- */
-export type MarkSays = 'marked' | 'struck';
-
-export type MarkEvent =
-  /** The first officer's statement. It has no effect until a second officer confirms it. */
-  | Event<'MarkStated', OfMark & { readonly officer: string; readonly says: MarkSays; readonly assisted?: true }>
-  /** Two officers agree that the person voted on paper. The person can no longer vote any other way. */
-  | Event<
-      'VoterMarked',
-      OfMark & {
-        readonly officers: readonly [string, string];
-        /** Someone helped the voter fill in the paper. */ readonly assisted?: true;
-        /** The voter's online ballot was withdrawn as a result. */ readonly withdrew?: true;
-        /** The voter has an online identity, and can be notified. */ readonly linked?: true;
-      }
-    >
-  | Event<'VoterMarkStruck', OfMark & { readonly officers: readonly [string, string] }>;
-
-export const markEvents = describeEvents<MarkEvent>({
-  MarkStated: { wire: 'governance.mark-stated.v1', visibility: 'community' },
-  VoterMarked: { wire: 'governance.voter-marked.v1', visibility: 'community' },
-  VoterMarkStruck: { wire: 'governance.voter-mark-struck.v1', visibility: 'community' },
-});
+import { type MarkSays, type Mark, type OfVoter, paperMarkFold, stationMarkedAt } from '../voting/paper-mark.ts';
 
 const markRejections = defineRejections({
   OwnMark: [403, 'you cannot record or remove the mark for your own vote', 'Ask two other polling officers.'],
@@ -73,44 +22,6 @@ const markRejections = defineRejections({
     'Anyone who lost their vote through a wrong mark can dispute the result once it is certified.',
   ],
 });
-
-export interface Mark {
-  /** The station and round in which the person voted on paper. */
-  readonly marked?: { readonly round: number; readonly station: string };
-  /** One officer's statement, waiting for a second officer. */
-  readonly stated?: {
-    readonly round: number;
-    readonly station: string;
-    readonly officer: string;
-    readonly says: MarkSays;
-    readonly assisted?: true;
-  };
-}
-
-/** The events on a voter's ballot stream, which holds both their online ballots and their paper marks. */
-type OfVoter = MarkEvent | BallotEvent;
-
-function evolve(state: Mark, event: Recorded<OfVoter>): Mark {
-  switch (event.type) {
-    case 'MarkStated': {
-      const { proposal: _, voter: __, ...stated } = event.data;
-      return { ...state, stated };
-    }
-    case 'VoterMarked':
-      return { marked: { round: event.data.round, station: event.data.station } };
-    case 'VoterMarkStruck':
-      return {};
-    default:
-      return state;
-  }
-}
-
-/** Folds the marks on a voter's ballot stream. */
-export const paperMarkFold: Fold<OfVoter, Mark> = { name: 'paper-mark', initial: {}, evolve };
-
-/** The polling station at which the person voted on paper in a round, if any. */
-export const stationMarkedAt = ({ marked }: Mark, round: number): string | undefined =>
-  marked?.round === round ? marked.station : undefined;
 
 interface Context {
   readonly proposal: Proposal;

@@ -2,7 +2,7 @@
 import { IsIn, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 import { OBJECTION_FINDINGS, OBJECTIONS, type ObjectionFinding, type ObjectionKind } from './objections.ts';
 
 export class LayOpenRoll extends OnProposal {}

@@ -24,9 +24,9 @@ import {
   Views,
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
-import { hasVote } from '../voting/on-roll.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { assertMembersOnly, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
+import { hasVote } from '../proposal-state/on-roll.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { OBJECTION_FINDINGS, objectionRejections, OBJECTIONS } from './objections.ts';
 import { objectionStateIn } from './paper-votes.queries.ts';

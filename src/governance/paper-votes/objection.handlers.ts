@@ -14,8 +14,8 @@ import {
 } from '#community';
 import { DeciderHandler } from '#http';
 import type { Load, StreamsOf } from '#runtime';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { loadRepresentatives } from '../proposals/representatives.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { objectionDecider, objectionsStream } from './objections.ts';
 

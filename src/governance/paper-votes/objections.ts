@@ -23,9 +23,9 @@ import {
   mayProposerFreeze,
   type ExistingProposal,
   type Proposal,
-} from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
-import type { RollCorrections } from '../voting/on-roll.ts';
+} from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import type { RollCorrections } from '../proposal-state/on-roll.ts';
 import { findSecondOpinion } from './second-opinion.ts';
 import type { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 

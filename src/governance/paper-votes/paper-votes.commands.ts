@@ -14,8 +14,8 @@ import {
 } from 'class-validator';
 import { Doc, IsSha256, IsText, ListOf, Optional, PublicText } from '#validation';
 import { MAX_CHOICE_LENGTH } from '../voting/ballot.commands.ts';
-import { CODE } from '../proposals/clause.commands.ts';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { CODE } from '../proposal-state/clause.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 
 class AtStation extends OnProposal {
   @Matches(CODE, { message: 'station must be up to 64 lower-case letters, digits and hyphens' })

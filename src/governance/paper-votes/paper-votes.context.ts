@@ -1,8 +1,8 @@
 // Loads the state that the decisions in polling.handlers.ts need.
 import { admissionsOf, communityView, membership, memberStream } from '#community';
 import type { Load } from '#runtime';
-import type { Proposal } from '../proposals/proposal.ts';
-import { hasVote } from '../voting/on-roll.ts';
+import type { Proposal } from '../proposal-state/proposal.ts';
+import { hasVote } from '../proposal-state/on-roll.ts';
 
 /** Whether a person was on a vote's roll when it was fixed. */
 export async function wasOnRollAtFreeze(voted: Proposal, person: string, load: Load): Promise<boolean> {

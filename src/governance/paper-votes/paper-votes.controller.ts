@@ -23,8 +23,13 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { assertMembersOnly, currentVoteKey, findVisibleProposal, type ProposalRow } from '../proposals/queries.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import {
+  assertMembersOnly,
+  currentVoteKey,
+  findVisibleProposal,
+  type ProposalRow,
+} from '../protocol-status/protocol-status.queries.ts';
 import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './paper-votes.commands.ts';
 import type { PaperCount } from './paper-votes.events.ts';
 import { pollingView, type CorrectionShown } from './paper-votes.view.ts';

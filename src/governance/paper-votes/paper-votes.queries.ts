@@ -1,7 +1,7 @@
 // Queries for pending polling work: findings that stewards must give, and counts that officers must enter.
 import type { Somebody } from '#community';
-import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
-import { isInvolvedInProposal } from '../proposals/awaiting.queries.ts';
+import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../protocol-status/protocol-status.queries.ts';
+import { isInvolvedInProposal } from '../protocol-status/awaiting.queries.ts';
 import { CLAIM_RULING_STATES } from './claim.ts';
 import { STATION_OPENING_STATES } from './paper-votes.ts';
 import {

@@ -19,20 +19,20 @@ import {
   isMember,
   type Membership,
 } from '#community';
-import { canonicalChoice } from '../voting/choice.ts';
+import { canonicalChoice } from '../proposal-state/choice.ts';
 import {
   currentElectionOf,
   hasConflictOfInterest,
   VOTING_STATES,
   type ExistingProposal,
   type Proposal,
-} from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+} from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { CorrectBatch, EnterBatch, OpenStation } from './paper-votes.commands.ts';
 import type { Agreement, Batch, StationStaff, OfVote, PollingEvent } from './paper-votes.events.ts';
 import { pollingRejections } from './rejections.ts';
 import { findSecondOpinion } from './second-opinion.ts';
-import type { ProposalState } from '../proposals/machine.ts';
+import type { ProposalState } from '../proposal-state/machine.ts';
 
 export interface Station {
   readonly name: string;

@@ -1,9 +1,9 @@
 // The view of polling stations, paper counts, provisional ballots and objections to the roll.
 import { instantOf, type Instant } from '#kernel';
 import { temporal, view, type Read, type ReaderOf, type RowsOf, type TableReader } from '#runtime';
-import { ballotKey, voteKey } from '../proposals/ballots.rows.ts';
+import { ballotKey, voteKey } from '../voting/ballots.rows.ts';
 import { CLAIM_FINDINGS, type ClaimEvent, type ClaimFinding } from './claim.ts';
-import type { MarkEvent } from './marking.ts';
+import type { MarkEvent } from '../voting/paper-mark.ts';
 import type { ObjectionEvent } from './objections.ts';
 import type { ProvisionalEvent } from './provisional.ts';
 import { totalPapersIn } from './paper-votes.ts';

@@ -3,7 +3,7 @@ import { contentHash } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { totalPapersIn } from './paper-votes.ts';
 import type { Batch, PollingEvent } from './paper-votes.events.ts';
-import type { PaperVotes } from '../voting/certificate.ts';
+import type { PaperVotes } from '../proposal-state/certificate.ts';
 
 export interface Papers {
   readonly votes: PaperVotes;

@@ -2,7 +2,7 @@
 import type { WholeLog } from '#runtime';
 import type { ClaimEvent } from './claim.ts';
 import type { ProvisionalEvent } from './provisional.ts';
-import type { ProvisionalVotes } from '../voting/certificate.ts';
+import type { ProvisionalVotes } from '../proposal-state/certificate.ts';
 
 type ClaimSettled = Extract<ClaimEvent, { type: 'ClaimSettled' }>;
 

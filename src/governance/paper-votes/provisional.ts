@@ -13,10 +13,10 @@ import {
   type Recorded,
 } from '#kernel';
 import type { Encrypted } from '#runtime';
-import { isConcealed } from '../privacy/secrecy.ts';
+import { isConcealed } from '../voting/secrecy.ts';
 import { ballotRejections, hasBallotIn, isFixed, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
-import { canonicalChoice, allowedChoicesFor } from '../voting/choice.ts';
-import { currentElectionOf, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
+import { canonicalChoice, allowedChoicesFor } from '../proposal-state/choice.ts';
+import { currentElectionOf, VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
 import type { CastProvisionalBallot } from './claim.commands.ts';
 import { claimRejections, type ClaimFinding } from './claim.ts';
 

@@ -1,6 +1,6 @@
 // Commands for trustees, who open sealed ballots together.
 import { IsUUID, Matches } from 'class-validator';
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 import { Doc } from '#validation';
 
 const KEY = /^[A-Za-z0-9_-]{43}$/;

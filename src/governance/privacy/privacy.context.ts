@@ -1,11 +1,11 @@
 // Loads the state that the decisions in privacy.handlers.ts need.
 import type { Load } from '#runtime';
-import { voteKey } from '../proposals/ballots.rows.ts';
-import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
-import type { FrozenTerms } from '../voting/certificate.ts';
-import { privacyRejections } from './privacy.ts';
-import { publicKeyOf, SERVICE_TRUSTEE, servicePrivateKey } from './sealing.ts';
-import { BALLOTS_KEY, maxChoiceLength } from './secrecy.ts';
+import { voteKey } from '../voting/ballots.rows.ts';
+import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import type { FrozenTerms } from '../proposal-state/certificate.ts';
+import { privacyRejections } from '../proposal-state/privacy.ts';
+import { publicKeyOf, SERVICE_TRUSTEE, servicePrivateKey } from '../voting/sealing.ts';
+import { BALLOTS_KEY, maxChoiceLength } from '../voting/secrecy.ts';
 import { trusteeKeyDecider, trusteeKeyStream } from './trustee.ts';
 
 /** The service's public key for a vote. */

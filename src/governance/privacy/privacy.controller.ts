@@ -20,11 +20,11 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { currentVoteKey, findVisibleProposal } from '../proposals/queries.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { currentVoteKey, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { duration } from '../voting/result.schemas.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
-import type { Sealing, Trustee } from './sealing.ts';
+import type { Sealing, Trustee } from '../voting/sealing.ts';
 import { trusteesView } from './trustees.view.ts';
 
 /** Everything a client needs to seal a ballot, plus the status of each trustee's key. */

@@ -3,10 +3,10 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey, UnsealBallots } from './privacy.commands.ts';
 import { hasEnoughKeys, loadReleasedKeys } from './privacy.context.ts';
-import { publicKeyOf, SERVICE_TRUSTEE } from './sealing.ts';
+import { publicKeyOf, SERVICE_TRUSTEE } from '../voting/sealing.ts';
 import { trusteeKeyDecider, trusteeKeyStream } from './trustee.ts';
 import { unsealingDecider, unsealingStream, unsealInquiry } from './unsealing.ts';
 

@@ -1,6 +1,6 @@
 // The process that opens a sealed vote's ballots in batches, once enough keys are available.
 import { commandToRun, process } from '#runtime';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
 import type { TrusteeEvent } from './trustee.ts';
 import type { UnsealingEvent } from './unsealing.ts';

@@ -12,10 +12,10 @@ import {
   type Recorded,
 } from '#kernel';
 import { isMember, proposalReaders, type Membership } from '#community';
-import { proposalRejections } from '../proposals/rejections.ts';
-import type { Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import type { Proposal } from '../proposal-state/proposal.ts';
 import type { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
-import { isUsableKey } from './sealing.ts';
+import { isUsableKey } from '../voting/sealing.ts';
 
 export const trusteeKeyStream = (key: string): string => `trusteekey-${key}`;
 

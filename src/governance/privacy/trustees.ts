@@ -3,12 +3,12 @@
 import { MAX_REQUIRED_TRUSTEES, USUAL_PRIVACY, type Rules } from '#community';
 import { defineRejections, Rejection } from '#kernel';
 import type { FreezeProposal } from '../proposals/proposal.commands.ts';
-import type { ExistingProposal } from '../proposals/proposal.ts';
-import { isElection } from '../proposals/measure.ts';
-import { maxChoiceLength } from './secrecy.ts';
+import type { ExistingProposal } from '../proposal-state/proposal.ts';
+import { isElection } from '../proposal-state/measure.ts';
+import { maxChoiceLength } from '../voting/secrecy.ts';
 import type { TrusteeKey } from './trustee.ts';
-import type { FrozenTerms } from '../voting/certificate.ts';
-import { SERVICE_TRUSTEE } from './sealing.ts';
+import type { FrozenTerms } from '../proposal-state/certificate.ts';
+import { SERVICE_TRUSTEE } from '../voting/sealing.ts';
 
 const trusteesRejections = defineRejections({
   InvalidTrustees: [

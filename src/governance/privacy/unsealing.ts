@@ -3,18 +3,18 @@
 import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { ballotDecider, ballotStream, type BallotEvent } from '../voting/ballot.ts';
-import { canonicalChoice } from '../voting/choice.ts';
+import { canonicalChoice } from '../proposal-state/choice.ts';
 import {
   currentElectionOf,
   proposalFold,
   proposalStream,
   type CertifiedVote,
   type Proposal,
-} from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
-import { voteKey } from '../proposals/ballots.rows.ts';
+} from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { voteKey } from '../voting/ballots.rows.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
-import { openSealedBallot } from './sealing.ts';
+import { openSealedBallot } from '../voting/sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';
 
 export const unsealingStream = (proposal: string): string => `unsealing-${proposal}`;

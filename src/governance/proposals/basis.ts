@@ -1,9 +1,9 @@
 // Checks the charter revision that a text is based on, so that nobody overwrites changes they have not read.
 import { findProtocolInForce, lastChangedRevision, type CharterInForce, type CharterPart } from '#community';
 import type { Rejection } from '#kernel';
-import { charterChangeSince } from './charter-changes.ts';
-import { singleMeasuresOf, type Measure, type ProposedText } from './measure.ts';
-import { proposalRejections } from './rejections.ts';
+import { charterChangeSince } from '../proposal-state/charter-changes.ts';
+import { singleMeasuresOf, type Measure, type ProposedText } from '../proposal-state/measure.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 
 /**
  * Refuses a text whose base charter revision (`writtenAgainst`) is in the future or out of date. It is out of date if

@@ -2,7 +2,7 @@
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { canonicalCharterText, communityRejections, holdsRole, isInForce, isMember } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
-import { charterChangeSince } from './charter-changes.ts';
+import { charterChangeSince } from '../proposal-state/charter-changes.ts';
 import { ballotTermsFor, canonicalInstant, decideFreeze, type FreezeContext } from './freezing.ts';
 import {
   measureConcerns,
@@ -10,7 +10,7 @@ import {
   withAttachments,
   type ProposedText,
   type SingleMeasure,
-} from './measure.ts';
+} from '../proposal-state/measure.ts';
 import type {
   AdmitProposal,
   DraftProposal,
@@ -21,10 +21,10 @@ import type {
   SubmitProposal,
   WithdrawProposal,
 } from './proposal.commands.ts';
-import type { ProposalEvent } from './proposal.events.ts';
-import { proposalFold, type Proposal } from './proposal.ts';
-import { withProposalInPhase, proposalRejections } from './rejections.ts';
-import type { ProposalState } from './machine.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
+import type { ProposalState } from '../proposal-state/machine.ts';
 import { checkProposedText, type TextReferences } from './text-checks.ts';
 
 const WITHDRAWABLE: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'];

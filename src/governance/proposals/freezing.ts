@@ -29,33 +29,33 @@ import {
   type Register,
   type Rules,
 } from '#community';
-import { enactmentDelaysFor, earliestEnactment } from '../enactment/contest.ts';
+import { enactmentDelaysFor, earliestEnactment } from '../counting/enactment-delays.ts';
 import {
   rollCorrectionsOf,
   timeSinceRollOpened,
   whyCannotFixRoll,
   type Objections,
 } from '../paper-votes/objections.ts';
-import { privacyNotAllowedRejection, privacyOf } from '../privacy/privacy.ts';
-import { hasHumanTrustees } from '../privacy/sealing.ts';
+import { privacyNotAllowedRejection, privacyOf } from '../proposal-state/privacy.ts';
+import { hasHumanTrustees } from '../voting/sealing.ts';
 import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';
-import type { FrozenTerms, FrozenDelegation } from '../voting/certificate.ts';
+import type { FrozenTerms, FrozenDelegation } from '../proposal-state/certificate.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
-import { charterChangeSince } from './charter-changes.ts';
+import { charterChangeSince } from '../proposal-state/charter-changes.ts';
 import {
-  measureConcerns,
   decisionClassOf,
-  isElection,
   decisionRuleFor,
+  expiresBy,
+  isElection,
+  measureConcerns,
   type Measure,
   type ProposedText,
-} from './measure.ts';
+} from '../proposal-state/measure.ts';
 import type { FreezeProposal } from './proposal.commands.ts';
-import type { ProposalEvent } from './proposal.events.ts';
-import { mayProposerFreeze, type ExistingProposal, type Proposal } from './proposal.ts';
-import { withProposalInPhase, proposalRejections } from './rejections.ts';
-import { checkRequirements, type RequiredProposals } from './requirements.ts';
-import { expiresBy } from './text-checks.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { mayProposerFreeze, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
+import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
+import { checkRequirements, type RequiredProposals } from '../enactment/requirements.ts';
 
 /**
  * How much longer than the charter's minimum the reading period and the voting period may each be. The limit stops

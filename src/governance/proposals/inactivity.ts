@@ -12,11 +12,11 @@ import {
 } from '#kernel';
 import { commandToRun, process } from '#runtime';
 import type { EndUnpursued } from './proposal.commands.ts';
-import type { ProposalEvent } from './proposal.events.ts';
-import { proposalFold, type Proposal } from './proposal.ts';
-import { proposalRejections } from './rejections.ts';
-import { proposalIdOf, type AboutProposal } from './proposal-id.ts';
-import type { ProposalState } from './machine.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { proposalIdOf, type AboutProposal } from '../proposal-state/proposal-id.ts';
+import type { ProposalState } from '../proposal-state/machine.ts';
 
 /**
  * How long an unadmitted proposal may be inactive before it expires. A year is enough, because no vote that it could be

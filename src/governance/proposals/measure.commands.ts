@@ -2,9 +2,9 @@
 import { Equals, IsIn, IsUUID, Matches, MaxLength } from 'class-validator';
 import { OFFICES, PARTY_KINDS, type Clause, type Office, type PartyKind, type ProtocolOrigin } from '#community';
 import { StatedRules } from '#community/charter/rules.commands.ts';
-import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from '../sessions/mandate.commands.ts';
+import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from './mandate-measure.commands.ts';
 import { Doc, IsInstant, IsSha256, IsText, ListOfKinds, Nested, Optional } from '#validation';
-import { CLAUSES, CODE } from './clause.commands.ts';
+import { CLAUSES, CODE } from '../proposal-state/clause.commands.ts';
 
 export const PROTOCOL = { message: 'protocol must be up to 64 lower-case letters, digits and hyphens' };
 

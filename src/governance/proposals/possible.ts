@@ -1,12 +1,18 @@
 // Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
 import { isBallotFixed, type Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
-import { isBasedOnOutdatedCharter } from './charter-changes.rows.ts';
-import { isVotingOpen, ownBallotOf, type GovernanceTables, type OwnBallot, type ProposalRow } from './queries.ts';
-import { awaitsBallot, isAboutViewer } from './awaiting.queries.ts';
-import { proposerMayFreezeFrom } from './proposal.ts';
+import { isBasedOnOutdatedCharter } from '../protocol-status/charter-changes.rows.ts';
+import {
+  isVotingOpen,
+  ownBallotOf,
+  type GovernanceTables,
+  type OwnBallot,
+  type ProposalRow,
+} from '../protocol-status/protocol-status.queries.ts';
+import { awaitsBallot, isAboutViewer } from '../protocol-status/awaiting.queries.ts';
+import { proposerMayFreezeFrom } from '../proposal-state/proposal.ts';
 import { REVISABLE } from './revising.ts';
-import { SPONSORABLE } from '../deliberation/sponsoring.ts';
+import { SPONSORABLE } from '../proposal-state/machine.ts';
 
 export interface AllowedProposalActions {
   /** Cast or replace an online ballot. */

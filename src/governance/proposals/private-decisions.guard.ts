@@ -4,7 +4,7 @@ import { Injectable, type CanActivate, type ExecutionContext } from '@nestjs/com
 import type { FastifyRequest } from 'fastify';
 import { callerOf } from '#http';
 import { maySee } from '#kernel';
-import { proposalRejections } from './rejections.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 
 /**
  * Matches paths as the router and the API document write them. The list `/proposals` is not among them, because it

@@ -13,11 +13,12 @@ import {
   Min,
 } from 'class-validator';
 import { MAX_REQUIRED_TRUSTEES, MAX_TRUSTEES, PRIVACIES, type Privacy } from '#community';
-import { CHOICES, NONE, STATUS_QUO } from '../voting/choice.ts';
-import { CODE } from './clause.commands.ts';
+import { CHOICES, NONE, STATUS_QUO } from '../proposal-state/choice.ts';
+import { CODE } from '../proposal-state/clause.commands.ts';
 import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
-import { ELECTION_METHODS, ELECTION_TIES, type ElectionMethod, type ElectionTie } from './measure.ts';
+import { ELECTION_METHODS, ELECTION_TIES, type ElectionMethod, type ElectionTie } from '../proposal-state/measure.ts';
 import { Doc, IsInstant, IsText, ListOf, OneOf, Optional, PublicText } from '#validation';
+import { OnProposal, OnText } from '../proposal-state/on-proposal.commands.ts';
 
 /** Words with a special meaning on ballots, which cannot be option codes. */
 const RESERVED = [...CHOICES, NONE, STATUS_QUO];
@@ -121,21 +122,7 @@ export class RebaseProposal extends WrittenText {
   readonly proposal!: string;
 }
 
-export class OnProposal {
-  @IsUUID()
-  readonly proposal!: string;
-}
-
 export class SubmitProposal extends OnProposal {}
-
-/** A command that names the revision its sender read, in case the proposer has changed the text since. */
-export class OnText extends OnProposal {
-  @Doc('The proposal’s `textRevision` that you read. If the text has changed since, you get `TextChanged`.')
-  @IsInt()
-  @Min(1)
-  @Max(1_000_000_000)
-  readonly textRevision!: number;
-}
 
 export class AdmitProposal extends OnText {}
 
@@ -190,36 +177,6 @@ export class FreezeProposal extends OnText {
 /** Sent by a process when an unadmitted proposal, or one that needs a rebase, has been inactive for too long. */
 export class EndUnpursued extends OnProposal {}
 
-export class SealRoll extends OnProposal {}
-
-export class OpenVoting extends OnProposal {}
-
-export class ClosePolls extends OnProposal {}
-
-/** Sent by a steward once everyone has voted. */
-export class CloseEarly extends OnProposal {}
-
-export class CloseVoting extends OnProposal {}
-
-export class CertifyProposal extends OnProposal {}
-
-export class EnactMeasure extends OnProposal {}
-
-/** Sent by a process when an emergency session's vote is annulled. */
-export class UndoDecision extends OnProposal {}
-
-/** Sent by a process to carry out a vote's order on a party. */
-export class CarryOutOnParty extends OnProposal {
-  @IsUUID()
-  readonly party!: string;
-}
-
-/** Sent by a process to carry out a vote's order on a person. */
-export class CarryOutOnPerson extends OnProposal {
-  @IsUUID()
-  readonly person!: string;
-}
-
 export class EndProtocol {
   @Matches(CODE, PROTOCOL)
   readonly protocol!: string;
@@ -238,5 +195,3 @@ export class RenewProtocol {
   @IsInstant()
   readonly until?: string;
 }
-
-export class ConcludeEnactment extends OnProposal {}

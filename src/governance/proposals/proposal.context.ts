@@ -19,11 +19,16 @@ import { objections, objectionsStream } from '../paper-votes/objections.ts';
 import { serviceKeyFor } from '../privacy/privacy.context.ts';
 import { trusteeKeyDecider, trusteeKeyStream } from '../privacy/trustee.ts';
 import type { Sealers } from '../privacy/trustees.ts';
-import { partiesAndMaterialsIn, partiesConcernedBy, personsConcernedBy, type ProposedText } from './measure.ts';
+import {
+  partiesAndMaterialsIn,
+  partiesConcernedBy,
+  personsConcernedBy,
+  type ProposedText,
+} from '../proposal-state/measure.ts';
 import { AdmitProposal, FreezeProposal, StatedText } from './proposal.commands.ts';
-import type { Proposal } from './proposal.ts';
-import { loadRepresentatives } from './representatives.ts';
-import { loadAllRequirements, loadDirectRequirements } from './requirements.ts';
+import type { Proposal } from '../proposal-state/proposal.ts';
+import { loadRepresentatives } from '../proposal-state/representatives.ts';
+import { loadAllRequirements, loadDirectRequirements } from '../enactment/requirements.ts';
 import { MAX_REFERENCES } from './text-checks.ts';
 
 /**

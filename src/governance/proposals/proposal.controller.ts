@@ -36,15 +36,21 @@ import {
   SubmitProposal,
   WithdrawProposal,
 } from './proposal.commands.ts';
-import { findVisibleVotes, pageOfVotes } from './decided.queries.ts';
+import { findVisibleVotes, pageOfVotes } from '../protocol-status/decided.queries.ts';
 import { listedProposal, PROPOSAL_NAME_FIELDS, ProposalFilter, proposalPage } from './proposal.schemas.ts';
 import { TEXT_REJECTIONS } from './text-checks.ts';
-import { withNamesInTitles } from '../deliberation/named-proposals.ts';
-import { protocolStatusView } from './protocol-status.view.ts';
+import { withNamesInTitles } from '../protocol-status/named-proposals.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { PROPOSAL_MAY, PROPOSAL_RIVALS } from './possible.schemas.ts';
 import { proposalActionsFor } from './possible.ts';
-import { countProposals, findVisibleProposal, listProposals, toProposalShown, type ProposalShown } from './queries.ts';
-import { findRivals } from './rivals.queries.ts';
+import {
+  countProposals,
+  findVisibleProposal,
+  listProposals,
+  toProposalShown,
+  type ProposalShown,
+} from '../protocol-status/protocol-status.queries.ts';
+import { findRivals } from '../protocol-status/rivals.queries.ts';
 
 @Controller('proposals')
 export class ProposalController {

@@ -17,7 +17,7 @@ import {
   WithdrawProposal,
 } from './proposal.commands.ts';
 import { loadDeliberationContext, loadTextReferences } from './proposal.context.ts';
-import { proposalFold, proposalStream } from './proposal.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { renewalDecider } from './renewal.ts';
 import { revisionDecider } from './revising.ts';
 

@@ -15,19 +15,19 @@ import {
   rule,
   unreadCounts,
 } from '../voting/result.schemas.ts';
-import type { RollCorrections } from '../voting/on-roll.ts';
+import type { RollCorrections } from '../proposal-state/on-roll.ts';
 import { sealing } from '../privacy/privacy.controller.ts';
-import { CODE } from './clause.commands.ts';
-import type { DecidedVote } from './decided.queries.ts';
+import { CODE } from '../proposal-state/clause.commands.ts';
+import type { DecidedVote } from '../protocol-status/decided.queries.ts';
 import { ChooseOne } from './proposal.commands.ts';
 import { SINGLE_MEASURES } from './measure.commands.ts';
-import { MEASURE_KINDS, type Measure } from './measure.ts';
-import { protocolStatusView } from './protocol-status.view.ts';
-import type { VetoShown } from './protocol-status.tables.ts';
+import { MEASURE_KINDS, type Measure } from '../proposal-state/measure.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import type { VetoShown } from '../protocol-status/protocol-status.tables.ts';
 import { StatedFraction } from '#community/charter/rule-values.commands.ts';
 import { Doc, DocsFrom, IsText, Optional } from '#validation';
-import type { EarlyClose, FrozenDelegation, FrozenEmergency, EnactmentDelays } from '../voting/certificate.ts';
-import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
+import type { EarlyClose, FrozenDelegation, FrozenEmergency, EnactmentDelays } from '../proposal-state/certificate.ts';
+import { PROPOSAL_STATES, type ProposalState } from '../proposal-state/machine.ts';
 
 @DocsFrom(Paging, PeriodQuery)
 export class ProposalFilter extends IntersectionType(Paging, PeriodQuery) {

@@ -26,19 +26,19 @@ import {
 } from '#http';
 import type { Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { CLAUSES } from './clause.commands.ts';
-import { ENACTED_STATES } from './courses.rows.ts';
+import { CLAUSES } from '../proposal-state/clause.commands.ts';
+import { ENACTED_STATES } from '../protocol-status/courses.rows.ts';
 import { TEXT_REJECTIONS } from './text-checks.ts';
 import { RenewProtocol } from './proposal.commands.ts';
-import { protocolStatusView } from './protocol-status.view.ts';
-import type { SuspendedClause } from './protocol-status.tables.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import type { SuspendedClause } from '../protocol-status/protocol-status.tables.ts';
 import {
   findEnforcedProtocol,
   listProtocolsByState,
   STATE_FILTERS,
   type ProtocolWithState,
   type StateFilter,
-} from './protocols.queries.ts';
+} from '../protocol-status/protocols.queries.ts';
 
 /** Refusals are recorded by a later area, which this one may not import. The module connects the two. */
 export abstract class RefusalCounts {

@@ -11,13 +11,13 @@ import {
   type CharterEvent,
 } from '#community';
 import { commandToRun, process } from '#runtime';
-import { decidedTextOf } from './measure.ts';
+import { decidedTextOf } from '../proposal-state/measure.ts';
 import { toProposedText, type DeliberationContext } from './deliberation.ts';
 import { checkProposedText } from './text-checks.ts';
 import type { AnnounceSunset, EndProtocol, RenewProtocol } from './proposal.commands.ts';
-import type { ProposalEvent } from './proposal.events.ts';
-import { electedOptionOf, proposalFold, type Proposal } from './proposal.ts';
-import { proposalRejections } from './rejections.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 
 /** Announces and records a protocol's expiry. The protocol stops applying at the log position of `ProtocolEnded`. */
 export const sunsetDecider = decider<CharterEvent, Charter>()({

@@ -2,15 +2,15 @@
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, isInForce, isMember, type Charter } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
-import { charterChangeSince } from './charter-changes.ts';
+import { charterChangeSince } from '../proposal-state/charter-changes.ts';
 import { toProposedText, type DeliberationContext } from './deliberation.ts';
 import { checkProposedText } from './text-checks.ts';
-import { measureSubjectOf, withAttachments, type ProposedText } from './measure.ts';
+import { measureSubjectOf, withAttachments, type ProposedText } from '../proposal-state/measure.ts';
 import type { ReviseProposal } from './proposal.commands.ts';
-import type { ProposalEvent } from './proposal.events.ts';
-import { proposalFold, type ExistingProposal, type Proposal } from './proposal.ts';
-import { proposalRejections } from './rejections.ts';
-import type { ProposalState } from './machine.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import type { ProposalState } from '../proposal-state/machine.ts';
 
 /** The phases in which the text can still be revised. */
 export const REVISABLE: readonly ProposalState[] = ['draft', 'submitted', 'deliberation'];

@@ -1,5 +1,5 @@
 // Checks a proposal's text against the charter and whatever else it names.
-import { Rejection, type Act, type Instant } from '#kernel';
+import { Rejection, type Act } from '#kernel';
 import {
   applyRulesChange,
   communityRejections,
@@ -17,21 +17,21 @@ import {
   type Party,
 } from '#community';
 import { delegationRejections } from '../delegation/delegation.ts';
-import { regenerateTitles } from '../deliberation/generated-titles.ts';
+import { regenerateTitles } from '../proposal-state/generated-titles.ts';
 import { checkOrderOnParty, checkOrderOnPerson } from '../enactment/orders.ts';
 import {
+  expiresBy,
   isElection,
   singleMeasuresOf,
   type ChooseOne,
-  type Measure,
   type Option,
   type ProposedText,
   type SingleMeasure,
-} from './measure.ts';
-import { proposalRejections } from './rejections.ts';
-import { checkRequirements, type RequiredProposals } from './requirements.ts';
-import { privacyNotAllowedRejection, privacyOf } from '../privacy/privacy.ts';
-import { sessionRejections } from '../sessions/session.rejections.ts';
+} from '../proposal-state/measure.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { checkRequirements, type RequiredProposals } from '../enactment/requirements.ts';
+import { privacyNotAllowedRejection, privacyOf } from '../proposal-state/privacy.ts';
+import { emergencyRejections } from '../enactment/emergency-limits.ts';
 
 /** The state of everything that a text refers to. */
 export interface TextReferences {
@@ -51,10 +51,6 @@ export interface TextReferences {
 }
 
 type TextCheckContext = TextReferences & Pick<Act, 'now'>;
-
-/** Whether the measure, or any of its options, would have expired by `instant`. */
-export const expiresBy = (measure: Measure, instant: Instant): boolean =>
-  singleMeasuresOf(measure).some((way) => 'until' in way && way.until !== undefined && way.until <= instant);
 
 /**
  * The most parties and materials that a text can name. Each needs a lookup that blocks other commands. A clause that
@@ -180,7 +176,7 @@ function checkSingleMeasure(
     case 'ratify-emergency':
       return charter.emergencies.some(({ proposal: id }) => id === measure.decision)
         ? undefined
-        : sessionRejections.NothingToRatify();
+        : emergencyRejections.NothingToRatify();
     case 'repeat-hold': {
       const hold = findHoldToRepeat(charter, measure.hold);
       return hold instanceof Rejection ? hold : undefined;

@@ -9,11 +9,11 @@ import {
   type Charter,
   type Membership,
 } from '#community';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { CheckIn, CheckOut, MarkAbsent, MarkPresent } from './session.commands.ts';
-import { isPresent, presence, type Presence, type PresenceEvent } from './presence.ts';
+import { isPresent, presence, type Presence, type PresenceEvent } from '../voting/presence.ts';
 import { findActiveSession, type Session, type Sessions } from './session.events.ts';
-import { sessionRejections } from './session.rejections.ts';
+import { sessionRejections } from './rejections.ts';
 import { allowsRollCall } from './session.ts';
 
 const presenceRejections = defineRejections({

@@ -13,9 +13,9 @@ import {
 } from '#community';
 import type { DeliberationContext } from '../proposals/deliberation.ts';
 import { checkProposedText } from '../proposals/text-checks.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { OrderBarrier } from './mandate.commands.ts';
-import { sessionRejections } from './session.rejections.ts';
+import { emergencyRejections } from '../enactment/emergency-limits.ts';
 
 /** How long a guardian's order lasts without ratification: just long enough to hold an emergency session. */
 const MAX_ORDER_DURATION = { hours: 72 };
@@ -50,7 +50,7 @@ export const barrierOrderDecider = decider<CharterEvent, Charter>()({
       if (fault) return refuse(fault);
       if (scope.exceptions.some((one) => represented.includes(one))) return refuse(proposalRejections.OwnCase());
       const before = findUnratifiedDecision(state, [effectOfBarrierScope('closes', scope)]);
-      if (before) return refuse(sessionRejections.AwaitsRatification({ decision: before.proposal }));
+      if (before) return refuse(emergencyRejections.AwaitsRatification({ decision: before.proposal }));
       return accept({
         type: 'BarrierRaised',
         data: {

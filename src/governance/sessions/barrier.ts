@@ -3,7 +3,7 @@
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { charter, type Charter, type CharterEvent } from '#community';
 import { commandToRun, process } from '#runtime';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { UpdateBarrier } from './mandate.commands.ts';
 
 export const barrierEndDecider = decider<CharterEvent, Charter>()({

@@ -10,17 +10,17 @@ import {
   type Register,
 } from '#community';
 import { lateSwingWindowOf, outageTermsFor, rankingTermsFor } from '../proposals/freezing.ts';
-import { expiresBy } from '../proposals/text-checks.ts';
-import { charterChangeSince } from '../proposals/charter-changes.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
-import { requirementStatusOf, type RequiredProposals } from '../proposals/requirements.ts';
+import { expiresBy } from '../proposal-state/measure.ts';
+import { charterChangeSince } from '../proposal-state/charter-changes.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
+import { requirementStatusOf, type RequiredProposals } from '../enactment/requirements.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
-import { checkEmergencyMeasure } from './limits.ts';
+import { checkEmergencyMeasure, emergencyRejections } from '../enactment/emergency-limits.ts';
 import type { PutToVote } from './session.commands.ts';
 import { findActiveSession, type Sessions } from './session.events.ts';
-import { sessionRejections } from './session.rejections.ts';
+import { sessionRejections } from './rejections.ts';
 import { emergencyRuleOf, mayChair } from './session.ts';
 
 interface Context extends Act {
@@ -64,13 +64,13 @@ export const emergencyVoteDecider = decider<ProposalEvent, Proposal>()({
           const moved = charterChangeSince(charter, text.measure, writtenAgainst);
           if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
           if (text.privacy !== undefined && text.privacy !== 'open')
-            return refuse(sessionRejections.NotForEmergency({ why: 'those present vote openly' }));
+            return refuse(emergencyRejections.NotForEmergency({ why: 'those present vote openly' }));
           const fault = checkEmergencyMeasure(text.measure, charter);
           if (fault) return refuse(fault);
           // An emergency decision is enacted at once, so it cannot wait for other proposals.
           if (requirementStatusOf(text, required, now) !== 'met')
             return refuse(
-              sessionRejections.NotForEmergency({
+              emergencyRejections.NotForEmergency({
                 why: 'what it requires is not enacted yet',
                 requires: text.requires,
               }),

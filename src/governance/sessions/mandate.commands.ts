@@ -1,49 +1,7 @@
 // Validation classes for measures on barriers, rallies and emergency decisions, and commands for barriers.
-import { Equals, IsIn, IsUUID } from 'class-validator';
-import { TRANSITS, type BarrierScope, type Transit } from '#community';
-import { Doc, IsInstant, IsText, Nested, Optional, PublicText } from '#validation';
-import { IsAllOrListOf, IsParties, MATERIALS, PARTIES } from '../proposals/clause.commands.ts';
-
-export class StatedScope implements BarrierScope {
-  @Doc('Codes of the materials covered, or `all`.')
-  @IsAllOrListOf('all', MATERIALS)
-  readonly materials!: readonly string[] | 'all';
-
-  @Doc('Ids of the parties that may not receive the materials, or `all-external`.')
-  @IsAllOrListOf('all-external', PARTIES)
-  readonly parties!: readonly string[] | 'all-external';
-
-  @Doc('Ids of the parties that are exempt.')
-  @Optional()
-  @IsParties()
-  readonly exceptions: readonly string[] = [];
-}
-
-class StatedBarrier {
-  @Doc('The materials and parties the barrier covers.')
-  @Nested(() => StatedScope)
-  readonly scope!: StatedScope;
-
-  @Doc('What happens to goods already with a carrier: `finish` allows delivery, `return` only lets them come back.')
-  @Optional()
-  @IsIn(TRANSITS)
-  readonly transit: Transit = 'return';
-
-  @Doc('The reasons for the barrier, shown to anyone it blocks.')
-  @IsText(2_000)
-  @PublicText()
-  readonly reasons!: string;
-
-  @Doc('When the barrier expires.')
-  @IsInstant()
-  readonly until!: string;
-}
-
-export class RaiseBarrier extends StatedBarrier {
-  @Doc('Temporarily stops materials from leaving the community.')
-  @Equals('raise-barrier')
-  readonly kind!: 'raise-barrier';
-}
+import { IsUUID } from 'class-validator';
+import { Doc, IsText, PublicText } from '#validation';
+import { StatedBarrier } from '../proposals/mandate-measure.commands.ts';
 
 /** A guardian's order. It lasts at most 72 hours, or to `until` if it is ratified. */
 export class OrderBarrier extends StatedBarrier {
@@ -51,46 +9,6 @@ export class OrderBarrier extends StatedBarrier {
   @IsText(200)
   @PublicText()
   readonly title!: string;
-}
-
-export class LiftBarrier {
-  @Doc('Lifts a barrier.')
-  @Equals('lift-barrier')
-  readonly kind!: 'lift-barrier';
-
-  @IsUUID()
-  readonly barrier!: string;
-}
-
-export class MandateRally {
-  @Doc('Calls a rally.')
-  @Equals('mandate-rally')
-  readonly kind!: 'mandate-rally';
-
-  @Doc('The purpose of the rally.')
-  @IsText(2_000)
-  readonly purpose!: string;
-
-  @Doc('Where people should gather.')
-  @IsText(500)
-  readonly place!: string;
-
-  @Doc('When the call to rally ends.')
-  @IsInstant()
-  readonly until!: string;
-}
-
-export class RatifyEmergency {
-  @Doc(
-    'Ratifies an emergency decision or a guardian’s order, so that it runs its full term. One that has expired ' +
-      'stays expired, but its subject can be decided in an emergency again.',
-  )
-  @Equals('ratify-emergency')
-  readonly kind!: 'ratify-emergency';
-
-  @Doc('Id of the proposal that the session passed, or of the order.')
-  @IsUUID()
-  readonly decision!: string;
 }
 
 /** Sent by a process when a barrier expires, or when its temporary lifting ends. It has no route. */

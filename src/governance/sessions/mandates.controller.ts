@@ -22,7 +22,8 @@ import {
   rowOf,
 } from '#http';
 import { Doc, Optional } from '#validation';
-import { OrderBarrier, StatedScope } from './mandate.commands.ts';
+import { OrderBarrier } from './mandate.commands.ts';
+import { StatedScope } from '../proposals/mandate-measure.commands.ts';
 import { BARRIER_STATES, EMERGENCY_DECISION_KINDS, mandatesView } from './mandates.view.ts';
 
 class BarrierFilter extends Paging {

@@ -2,11 +2,11 @@
 // started.
 import { contentHash, type Event, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
-import { withoutNames } from '../deliberation/generated-titles.ts';
+import { withoutNames } from '../proposal-state/generated-titles.ts';
 import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { readAttendeesAt, type PresenceEvent } from './presence.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { readAttendeesAt, type PresenceEvent } from '../voting/presence.ts';
 import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from './session.events.ts';
 
 /** One event in the minutes, with its log position and its time in milliseconds. */

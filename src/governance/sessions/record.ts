@@ -4,7 +4,7 @@ import { markdownDocument, escapeMarkdown } from './markdown.ts';
 import type { MinutedEvent, Entry, Minutes } from './minutes.ts';
 import { paperWordsIn, type PaperWords } from './record.words.ts';
 import type { AgendaItem } from './session.events.ts';
-import type { Certificate } from '../voting/certificate.ts';
+import type { Certificate } from '../proposal-state/certificate.ts';
 
 /** The session details and formatting functions that the agenda and the minutes share. */
 export interface SessionDocument {

@@ -41,9 +41,9 @@ import {
 } from '#http';
 import { instantOf, msOf, formatTimeInWords, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { toCalendarEntries } from '../proposals/deadline.words.ts';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { findVisibleProposal } from '../proposals/queries.ts';
+import { toCalendarEntries } from './deadline.words.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { MARKDOWN } from './markdown.ts';
 import { minutesInquiry } from './minutes.ts';
 import { renderAgenda, renderMinutes, type SessionDocument } from './record.ts';

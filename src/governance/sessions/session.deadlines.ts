@@ -1,7 +1,7 @@
 // Deadlines of sessions and mandates, as calendars show them.
 import { defined, seesAllDecisions, type Viewer } from '#kernel';
 import type { ReaderOf } from '#runtime';
-import type { Deadline } from '../proposals/deadline.words.ts';
+import type { Deadline } from './deadline.words.ts';
 import type { mandatesView } from './mandates.view.ts';
 import { announcedEndOf } from './session.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';

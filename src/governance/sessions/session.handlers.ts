@@ -13,14 +13,14 @@ import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load, type StreamsOf } from '#runtime';
 import { loadTextReferences, NO_TEXT_REFERENCES } from '../proposals/proposal.context.ts';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { loadDirectRequirements } from '../proposals/requirements.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { loadDirectRequirements } from '../enactment/requirements.ts';
 import { attendanceDecider, checkInDecider } from './attendance.ts';
 import { barrierOrderDecider } from './barrier-order.ts';
 import { barrierEndDecider } from './barrier.ts';
 import { emergencyVoteDecider } from './emergency-vote.ts';
 import { OrderBarrier, UpdateBarrier } from './mandate.commands.ts';
-import { ownCheckIn, presenceStream } from './presence.ts';
+import { ownCheckIn, presenceStream } from '../voting/presence.ts';
 import {
   CallOffSession,
   CheckIn,

@@ -24,9 +24,9 @@ import {
   type Office,
 } from '#community';
 import { commandToRun, process } from '#runtime';
-import type { Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
-import { checkEmergencyMeasure } from './limits.ts';
+import type { Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { checkEmergencyMeasure } from '../enactment/emergency-limits.ts';
 import type {
   CallOffSession,
   CloseSession,
@@ -46,8 +46,8 @@ import {
   type Sessions,
   type Undecided,
 } from './session.events.ts';
-import { sessionRejections } from './session.rejections.ts';
-import type { FrozenTerms } from '../voting/certificate.ts';
+import { sessionRejections } from './rejections.ts';
+import type { FrozenTerms } from '../proposal-state/certificate.ts';
 
 /**
  * The longest that a session may last. Together with `MAX_LEAD_TIME`, this stops one emergency session from blocking

@@ -1,8 +1,8 @@
 // Queries for upcoming and past sessions, and for those that a person can attend.
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import { presenceKey, type PresenceTables } from './presence.rows.ts';
-import { isPresent, type Presence } from './presence.ts';
+import { presenceKey, type PresenceTables } from '../voting/presence.rows.ts';
+import { isPresent, type Presence } from '../voting/presence.ts';
 import type { SessionKind } from './session.events.ts';
 import type { sessionsView, SessionState } from './sessions.view.ts';
 

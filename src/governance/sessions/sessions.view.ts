@@ -1,7 +1,7 @@
 // The view of council sessions: time, place, agenda, notes and attendance.
 import { contentHash, instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
-import type { PresenceEvent } from './presence.ts';
+import type { PresenceEvent } from '../voting/presence.ts';
 import type { AgendaItem, SessionEvent } from './session.events.ts';
 
 export const SESSION_STATES = ['convened', 'open', 'closed', 'called-off', 'never-opened'] as const;

@@ -1,7 +1,7 @@
 // Commands for a show of hands.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Doc } from '#validation';
-import { OnProposal, OnText } from '../proposals/proposal.commands.ts';
+import { OnProposal, OnText } from '../proposal-state/on-proposal.commands.ts';
 
 /** The most hands that tellers could realistically count. */
 const MAX_HANDS = 1_000;

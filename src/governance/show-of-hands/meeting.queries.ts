@@ -1,8 +1,8 @@
 // Queries about shows of hands, for pages and task lists.
 import type { Rules } from '#community';
 import { stationKey, type PollingTables, type StationProposal } from '../paper-votes/paper-votes.view.ts';
-import type { ProposedText } from '../proposals/measure.ts';
-import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
+import type { ProposedText } from '../proposal-state/measure.ts';
+import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { isForShowOfHands } from './show-of-hands.ts';
 import { TELLERS } from './tellers.ts';
 

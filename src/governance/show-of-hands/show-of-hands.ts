@@ -5,15 +5,15 @@ import { accept, after, decider, defineRejections, refuse, type Act, type Decisi
 import type { Rules } from '#community';
 import { commandToRun, process } from '#runtime';
 import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
-import { privacyOf } from '../privacy/privacy.ts';
+import { privacyOf } from '../proposal-state/privacy.ts';
 import { decideFreeze, type FreezeContext } from '../proposals/freezing.ts';
-import { decisionClassOf, isElection, type ProposedText } from '../proposals/measure.ts';
-import { proposalIdOf } from '../proposals/proposal-id.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
+import { decisionClassOf, isElection, type ProposedText } from '../proposal-state/measure.ts';
+import { proposalIdOf } from '../proposal-state/proposal-id.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { findActiveSession, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
-import { sessionRejections } from '../sessions/session.rejections.ts';
+import { sessionRejections } from '../sessions/rejections.ts';
 import type { CallShowOfHands, ConcludeShowOfHands } from './meeting.commands.ts';
 
 export const meetingRejections = defineRejections({

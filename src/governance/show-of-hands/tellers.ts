@@ -15,10 +15,10 @@ import {
   type StaffingContext,
   type Station,
 } from '../paper-votes/paper-votes.ts';
-import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import { findActiveSession, type Sessions } from '../sessions/session.events.ts';
-import { sessionRejections } from '../sessions/session.rejections.ts';
+import { sessionRejections } from '../sessions/rejections.ts';
 import type { CountHands, NameTellers } from './meeting.commands.ts';
 import { meetingRejections } from './show-of-hands.ts';
 

@@ -1,6 +1,4 @@
 import type { Registered } from '#runtime';
 import { suspensionEndProcess } from './suspension.ts';
 
-export * from './suspension.ts';
-
 export const suspensionsRegistry: Registered = { processes: [suspensionEndProcess] };

@@ -2,7 +2,7 @@
 import { IsIn, Matches } from 'class-validator';
 import { SUSPENSION_GROUNDS, type SuspensionGround } from '#community';
 import { Doc, IsInstant, Optional } from '#validation';
-import { CODE } from '../proposals/clause.commands.ts';
+import { CODE } from '../proposal-state/clause.commands.ts';
 
 class OnClause {
   @Matches(CODE, { message: 'protocol must be up to 64 lower-case letters, digits and hyphens' })

@@ -28,7 +28,7 @@ import {
   type Membership,
 } from '#community';
 import { commandToRun, process } from '#runtime';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { EndSuspension, SuspendClause } from './suspension.commands.ts';
 
 /**

@@ -1,6 +1,7 @@
 // Commands with which members cast and withdraw their ballots.
 import { IsUUID, Matches, MaxLength } from 'class-validator';
 import { Doc } from '#validation';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 
 /** Long enough to rank 100 options and the status quo, each with a code of maximum length. */
 export const MAX_CHOICE_LENGTH = 101 * 65;
@@ -28,3 +29,6 @@ export class WithdrawBallot {
   @IsUUID()
   readonly proposal!: string;
 }
+
+/** Sent by a steward once everyone has voted. */
+export class CloseEarly extends OnProposal {}

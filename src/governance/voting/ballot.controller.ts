@@ -20,10 +20,9 @@ import {
   notFound,
   rowOf,
 } from '#http';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { assertMembersOnly, currentVoteKey, findVisibleProposal } from '../proposals/queries.ts';
-import { CloseEarly } from '../proposals/proposal.commands.ts';
-import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { assertMembersOnly, currentVoteKey, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
+import { CastBallot, CloseEarly, WithdrawBallot } from './ballot.commands.ts';
 import { RemindVoters } from './reminder.commands.ts';
 
 const ballotRow = rowOf(protocolStatusView.tables.ballot, {

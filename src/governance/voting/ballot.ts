@@ -12,13 +12,13 @@ import {
   type Rejection,
 } from '#kernel';
 import { type Membership } from '#community';
-import { hasVote, mayVoteOnline } from './on-roll.ts';
+import { hasVote, mayVoteOnline } from '../proposal-state/on-roll.ts';
 import type { CastBallot, WithdrawBallot } from './ballot.commands.ts';
-import { isWellFormedSealedBallot } from '../privacy/sealing.ts';
-import { canonicalChoice, allowedChoicesFor } from './choice.ts';
-import { wasPresentAt, type Presence } from '../sessions/presence.ts';
-import { currentElectionOf, VOTING_STATES, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { isWellFormedSealedBallot } from './sealing.ts';
+import { canonicalChoice, allowedChoicesFor } from '../proposal-state/choice.ts';
+import { wasPresentAt, type Presence } from './presence.ts';
+import { currentElectionOf, VOTING_STATES, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 
 export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
 

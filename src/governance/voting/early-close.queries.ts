@@ -1,8 +1,13 @@
 // Whether and when an open vote can be closed early, for pages and tasks.
 import type { Instant } from '#kernel';
-import { VOTING_STATES } from '../proposals/proposal.ts';
-import { isVotingOpen, currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
-import type { EarlyClose } from './certificate.ts';
+import { VOTING_STATES } from '../proposal-state/proposal.ts';
+import {
+  isVotingOpen,
+  currentVoteKey,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../protocol-status/protocol-status.queries.ts';
+import type { EarlyClose } from '../proposal-state/certificate.ts';
 import { earliestCloseTime } from './early-close.ts';
 
 /** How many people have yet to vote or, once all have, when the vote can be closed. */

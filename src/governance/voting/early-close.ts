@@ -13,13 +13,13 @@ import {
   type Instant,
 } from '#kernel';
 import { communityRejections, holdsRole, type Membership, type Rules } from '#community';
-import type { MarkEvent } from '../paper-votes/marking.ts';
-import type { CloseEarly } from '../proposals/proposal.commands.ts';
-import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposalFold, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
-import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
+import type { MarkEvent } from './paper-mark.ts';
+import type { CloseEarly } from './ballot.commands.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
+import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import type { BallotEvent } from './ballot.ts';
-import type { EarlyClose, FrozenTerms } from './certificate.ts';
+import type { EarlyClose, FrozenTerms } from '../proposal-state/certificate.ts';
 
 const earlyCloseRejections = defineRejections({
   NoEarlyClose: [

@@ -2,8 +2,8 @@
 // decision rule.
 import { hash } from 'node:crypto';
 import { decideApproval, hasQuorum, type DecisionRule, type Outcome } from '#community';
-import { ABSTAIN, parseApprovals, parseRanking, STATUS_QUO } from './choice.ts';
-import type { ChooseOne, ElectionMethod } from '../proposals/measure.ts';
+import { ABSTAIN, parseApprovals, parseRanking, STATUS_QUO } from '../proposal-state/choice.ts';
+import type { ChooseOne, ElectionMethod } from '../proposal-state/measure.ts';
 import { beats, rankBySchulze, unbeatenOptions, type EqualLinks, type PreferenceMatrix } from './schulze.ts';
 
 /**

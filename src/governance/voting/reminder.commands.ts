@@ -1,4 +1,4 @@
-import { OnProposal } from '../proposals/proposal.commands.ts';
+import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 
 /** Reminds everybody who has not yet voted in a proposal's open vote. */
 export class RemindVoters extends OnProposal {}

@@ -14,8 +14,8 @@ import {
   type Event,
   type Instant,
 } from '#kernel';
-import { VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import { ballotRejections } from './ballot.ts';
 import type { RemindVoters } from './reminder.commands.ts';
 

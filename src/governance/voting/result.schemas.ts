@@ -1,7 +1,7 @@
 // Response schemas for the results of votes: counts, elections and certificates.
 import { OUTCOMES } from '#community';
 import { count, logPosition, objectOf } from '#http';
-import type { MarkedCounts, UnreadCounts } from '../proposals/queries.ts';
+import type { MarkedCounts, UnreadCounts } from '../protocol-status/protocol-status.queries.ts';
 import type { Election } from './election.ts';
 import {
   EXTENSIONS,
@@ -14,7 +14,7 @@ import {
   type PaperVotes,
   type ProvisionalVotes,
   type ShowOfHands,
-} from './certificate.ts';
+} from '../proposal-state/certificate.ts';
 
 /** `rule` and `duration` refer to the schemas that the command for founding a community also uses. */
 export const rule = { $ref: '#/components/schemas/StatedDecisionRule' };

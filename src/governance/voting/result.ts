@@ -1,7 +1,7 @@
 // Turns a tally into the result of a vote.
 import { decideVoteOutcome, type DecisionRule, type Outcome } from '#community';
 import { decideElection, type Election, type ElectionCount } from './election.ts';
-import type { ChooseOne } from '../proposals/measure.ts';
+import type { ChooseOne } from '../proposal-state/measure.ts';
 import type { EqualLinks } from './schulze.ts';
 import type {
   Counted,
@@ -11,7 +11,7 @@ import type {
   PaperVotes,
   ProvisionalVotes,
   ShowOfHands,
-} from './certificate.ts';
+} from '../proposal-state/certificate.ts';
 
 /** A vote's totals. Their shape depends on the kind of vote. */
 export type Count = PlainCounts | ElectionCount | UnopenedCount;

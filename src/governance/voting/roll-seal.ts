@@ -1,10 +1,10 @@
 // Seals a large roll in a worker thread, from the log alone. Hashing that many entries would block other requests.
 import type { Inquiry, WholeLog } from '#runtime';
-import { voteKey } from '../proposals/ballots.rows.ts';
-import { proposalFold, proposalStream, type ExistingProposal } from '../proposals/proposal.ts';
-import { proposalRejections } from '../proposals/rejections.ts';
+import { voteKey } from './ballots.rows.ts';
+import { proposalFold, proposalStream, type ExistingProposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
 import { readRoll, computeRollSeal } from './roll.ts';
-import type { RollSummary } from './voting.ts';
+import type { RollSummary } from '../counting/certifying.ts';
 
 /** The number of members at which sealing moves to a worker thread. */
 export const LARGE_ROLL = 10_000;

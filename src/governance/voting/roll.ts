@@ -10,9 +10,9 @@ import {
   type RegisterEvent,
 } from '#community';
 import type { WholeLog } from '#runtime';
-import { readAttendeesAt } from '../sessions/presence.ts';
-import { applyRollCorrections } from './on-roll.ts';
-import type { ExistingProposal } from '../proposals/proposal.ts';
+import { readAttendeesAt } from './presence.ts';
+import { applyRollCorrections } from '../proposal-state/on-roll.ts';
+import type { ExistingProposal } from '../proposal-state/proposal.ts';
 
 /**
  * The salt for one voter's roll entry. It is an HMAC-SHA-256 under the service's roll key, so it can be given to that

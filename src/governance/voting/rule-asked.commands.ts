@@ -1,7 +1,7 @@
 // Query parameters for trying a vote under a different decision rule.
 import { IsIn, Matches } from 'class-validator';
 import { Doc, Optional } from '#validation';
-import { ELECTION_METHODS, type ElectionMethod } from '../proposals/measure.ts';
+import { ELECTION_METHODS, type ElectionMethod } from '../proposal-state/measure.ts';
 import { FRACTION, THRESHOLD } from './rule-asked.ts';
 
 const fractionMessage = (example: string) => ({

@@ -1,40 +1,18 @@
-// Command handlers for ballots, and for opening, closing and counting a vote.
+// Command handlers for ballots, reminders and closing a vote early.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, holdsRole, membership, memberStream, person, personStream } from '#community';
+import { holdsRole, membership, memberStream, person, personStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles, type Load } from '#runtime';
-import { drawSecretOf } from '../disputes/draw-secrets.ts';
-import { paperMarkFold, stationMarkedAt } from '../paper-votes/marking.ts';
-import { voteKey } from '../proposals/ballots.rows.ts';
-import {
-  CertifyProposal,
-  CloseEarly,
-  ClosePolls,
-  CloseVoting,
-  OpenVoting,
-  SealRoll,
-} from '../proposals/proposal.commands.ts';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { presence, presenceStream } from '../sessions/presence.ts';
-import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
-import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
-import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
+import type { Load } from '#runtime';
+import { paperMarkFold, stationMarkedAt } from './paper-mark.ts';
+import { CastBallot, CloseEarly, WithdrawBallot } from './ballot.commands.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { presence, presenceStream } from './presence.ts';
 import { ballotDecider, ballotStream, type Ballot } from './ballot.ts';
 import { earlyCloseDecider } from './early-close.ts';
 import { RemindVoters } from './reminder.commands.ts';
 import { reminderDecider, reminderStream } from './reminder.ts';
-import {
-  countFromLog,
-  countSealedBallots,
-  loadAllBallots,
-  loadCanvassStatus,
-  loadRollSeal,
-  loadSwingTallies,
-  secretVoteConcealer,
-  loadSealedVoteTally,
-} from './voting.context.ts';
-import { votingDecider } from './voting.ts';
+import { loadAllBallots, secretVoteConcealer } from './voting.context.ts';
 
 /** Each voter has their own stream, so voters never wait for each other. */
 const ballotBinding = {
@@ -84,54 +62,3 @@ export class RemindVotersHandler extends DeciderHandler(reminderDecider, RemindV
     membership: load(membership, memberStream(actor)),
   }),
 }) {}
-
-export const serviceCommands = [
-  handles(votingDecider, [SealRoll, OpenVoting, ClosePolls, CloseVoting, CertifyProposal], {
-    stream: (command) => proposalStream(command.proposal),
-    context: async (command, load, _, state) => {
-      const none = {
-        roll: undefined,
-        tally: undefined,
-        swing: undefined,
-        missed: undefined,
-        lot: undefined,
-        charter: command instanceof OpenVoting ? load(charter, CHARTER_STREAM) : undefined,
-      };
-      if (state.status === 'polls-closed' && command instanceof CloseVoting) {
-        return {
-          ...none,
-          swing: await loadSwingTallies(state, load),
-          missed: state.frozen?.outage && outagesDuringVote(state, load(availability, AVAILABILITY_STREAM)),
-          canvass: await loadCanvassStatus(state, load),
-        };
-      }
-      if (state.status === 'frozen' && command instanceof SealRoll)
-        return { ...none, roll: await loadRollSeal(state, load) };
-      const lot =
-        command instanceof CertifyProposal && state.status !== 'absent' && state.frozen?.aftermath?.disputes
-          ? drawSecretOf(load.key('lot'), voteKey(state.proposal, state.round), 0)
-          : undefined;
-      if (state.status === 'unsealing' && command instanceof CertifyProposal)
-        return { ...none, tally: await loadSealedVoteTally(state, load), lot };
-      if (state.status === 'voting-closed' && command instanceof CertifyProposal) {
-        // Without ballots there is nothing to open, so the count does not wait for trustees.
-        if (state.frozen?.sealing && (await countSealedBallots(state, load)) > 0) return none;
-        return {
-          ...none,
-          tally: await countFromLog(state.canvassedAt ?? (state.pollsClosedAt as number), state, load),
-          lot,
-        };
-      }
-      return none;
-    },
-  }),
-  handles(availabilityDecider, [WatchAvailability, ConfirmAvailability], {
-    stream: () => AVAILABILITY_STREAM,
-    context: (command, load) => ({
-      proposal:
-        command instanceof WatchAvailability
-          ? load(proposalFold, proposalStream(command.proposal))
-          : proposalFold.initial,
-    }),
-  }),
-];

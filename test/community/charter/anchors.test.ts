@@ -1,7 +1,8 @@
 // Rules by which others decide, held against ours. A row says what it comes to there and here and, where that is not the same, why.
 import { describe, expect, test } from '@jest/globals';
 import { findDecisionRuleFault, decideVoteOutcome, type DecisionRule, type Outcome } from '#community';
-import { countElection, decideElection, type ChooseOne } from '#governance';
+import type { ChooseOne } from '#governance/proposal-state/measure.ts';
+import { countElection, decideElection } from '#governance/voting/election.ts';
 
 /** More yes than no, and nothing else, but for what is said. */
 function under(parts: Partial<DecisionRule> = {}): DecisionRule {

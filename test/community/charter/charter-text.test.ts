@@ -1,7 +1,10 @@
 // The charter's text is changed by a vote, which never overwrites another.
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, isInForce, type CharterEvent } from '#community';
-import { decisionClassOf, deliberationDecider, enactMeasureDecider, proposalFold } from '#governance';
+import { enactMeasureDecider } from '#governance/enactment/enact-measure.ts';
+import { decisionClassOf } from '#governance/proposal-state/measure.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
 import { folded, given } from '../../support/given.ts';
 import { drafted, ILMARI, inForce, living, member, P, passed, text } from '../../governance/village.ts';
 

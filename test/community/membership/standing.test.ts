@@ -28,7 +28,7 @@ import {
   type MembershipEvent,
   type ReinstatementReason,
 } from '#community';
-import { readRoll } from '#governance';
+import { readRoll } from '#governance/voting/roll.ts';
 import { after, maySee, msOf, SYSTEM_ACTOR, type Recorded, type Role, type Viewer } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { living } from '../../governance/village.ts';

@@ -10,7 +10,8 @@ import {
   listVisibleShares,
 } from '#custody';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
-import { proposalStream, type ProposalEvent } from '#governance';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalStream } from '#governance/proposal-state/proposal.ts';
 import { after, instantOf, type Duration } from '#kernel';
 import { readLogAsOf } from '#runtime';
 import { catalogue, InMemoryTown, idOf, refusal } from '../in-memory-town.ts';

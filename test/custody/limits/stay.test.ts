@@ -12,7 +12,8 @@ import {
 import { MergeLots, SplitLot } from '#custody/heaps/heaps.commands.ts';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
-import { proposalStream, type ProposalEvent } from '#governance';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalStream } from '#governance/proposal-state/proposal.ts';
 import { after, instantOf, type Duration } from '#kernel';
 import { readLogAsOf } from '#runtime';
 import { given } from '../../support/given.ts';

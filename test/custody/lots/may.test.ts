@@ -12,7 +12,7 @@ import {
 } from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
-import { protocolStatusView } from '#governance';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
 
 const SECOND: Clause = { kind: 'two-person', id: 'pairs', materials: ['biosilk'], second: 'keeper' };

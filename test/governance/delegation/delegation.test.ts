@@ -9,35 +9,29 @@ import {
   type CharterEvent,
   type MembershipEvent,
 } from '#community';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import { ballotCountInquiry } from '#governance/counting/counting.ts';
+import { delegateLoadsInquiry } from '#governance/counting/delegates.ts';
+import { recountInquiry } from '#governance/counting/recount.ts';
+import { countCarriedVotes, followChain } from '#governance/delegation/chains.ts';
+import { listDelegates } from '#governance/delegation/delegation.queries.ts';
 import {
-  ballotStream,
-  countCarriedVotes,
-  followChain,
-  ballotCountInquiry,
-  snapshotDelegations,
-  delegateLoadsInquiry,
-  listDelegates,
   delegationDecider,
   delegationEvents,
-  delegationsView,
   delegationStream,
-  summariseDelegatedVotes,
-  newPrivateKey,
-  proposalFold,
-  proposalStream,
-  protocolStatusView,
-  publicKeyOf,
-  recountInquiry,
-  sealBallot,
-  computeInterimTally,
-  unsealInquiry,
-  votingDecider,
-  type DelegatedVotes,
   type DelegationEvent,
   type DelegationScope,
-  type ProposalEvent,
-  type InterimTally,
-} from '#governance';
+} from '#governance/delegation/delegation.ts';
+import { delegationsView } from '#governance/delegation/delegation.view.ts';
+import { snapshotDelegations, computeInterimTally, type InterimTally } from '#governance/delegation/interim-tally.ts';
+import { summariseDelegatedVotes } from '#governance/delegation/loads.ts';
+import { unsealInquiry } from '#governance/privacy/unsealing.ts';
+import type { DelegatedVotes } from '#governance/proposal-state/certificate.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream } from '#governance/proposal-state/proposal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { ballotStream } from '#governance/voting/ballot.ts';
+import { newPrivateKey, publicKeyOf, sealBallot } from '#governance/voting/sealing.ts';
 import { SimulatedClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf, type WholeLog } from '#runtime';

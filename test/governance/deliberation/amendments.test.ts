@@ -1,21 +1,19 @@
 // Amendments: another text against the one that there is, taken over by the proposer or not; it lapses when there is nothing left to amend.
 import { describe, expect, test } from '@jest/globals';
 import { charter } from '#community';
+import { acceptAmendmentDecider } from '#governance/deliberation/accept-amendment.ts';
+import { amendmentDecider, amendment, type AmendmentEvent } from '#governance/deliberation/amendment.ts';
 import {
-  acceptAmendmentDecider,
-  amendmentDecider,
-  amendment,
   findAmendmentWithDiff,
   amendmentsAwaiting,
   listAmendments,
-  amendmentsView,
-  proposalFold,
-  protocolStatusView,
-  textsView,
-  type AmendmentEvent,
-  type ProposalEvent,
-  type ProposedText,
-} from '#governance';
+} from '#governance/deliberation/amendments.queries.ts';
+import { amendmentsView } from '#governance/deliberation/amendments.view.ts';
+import { textsView } from '#governance/deliberation/texts.view.ts';
+import type { ProposedText } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { derivedId, type Event } from '#kernel';
 import { COMMAND, folded, given, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';

@@ -1,17 +1,14 @@
 // Files attached to a proposal: each change is a revision, and no other change of the text drops them.
 import { describe, expect, test } from '@jest/globals';
 import { charter } from '#community';
-import {
-  acceptAmendmentDecider,
-  attachmentDecider,
-  attachmentIdOf,
-  deliberationDecider,
-  proposalFold,
-  revisionDecider,
-  textsView,
-  type ProposalEvent,
-  type ProposedText,
-} from '#governance';
+import { acceptAmendmentDecider } from '#governance/deliberation/accept-amendment.ts';
+import { attachmentDecider, attachmentIdOf } from '#governance/deliberation/attachment.ts';
+import { textsView } from '#governance/deliberation/texts.view.ts';
+import type { ProposedText } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { revisionDecider } from '#governance/proposals/revising.ts';
 import { contentHash } from '#kernel';
 import { folded, given, recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';

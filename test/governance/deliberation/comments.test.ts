@@ -1,17 +1,15 @@
 // Comments: made by members, kept with every text, hidden with a reason and appealed; and who can read what of them.
 import { describe, expect, test } from '@jest/globals';
 import { membership, PUBLIC } from '#community';
+import { comment, commentDecider, type CommentEvent } from '#governance/deliberation/comment.ts';
 import {
   listAppealsForSteward,
-  comment,
-  commentDecider,
   findCommentWithHistory,
   listComments,
-  commentsView,
-  proposalFold,
-  type CommentEvent,
-  type ProposalEvent,
-} from '#governance';
+} from '#governance/deliberation/comments.queries.ts';
+import { commentsView } from '#governance/deliberation/comments.view.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
 import { COMMAND, folded, given, recorded } from '../../support/given.ts';
 import { derivedId, type Role, type Viewer } from '#kernel';
 import { tablesAfter } from '../../support/memory-tables.ts';

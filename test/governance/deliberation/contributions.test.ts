@@ -1,14 +1,13 @@
 // What one member contributes to a proposal is bounded, and entered in an account before it is made.
 import { expect, test } from '@jest/globals';
+import { comment, commentDecider } from '#governance/deliberation/comment.ts';
 import {
-  comment,
-  commentDecider,
   contributions,
   contributionDecider,
-  proposalFold,
   type Contribution,
   type ContributionEvent,
-} from '#governance';
+} from '#governance/deliberation/contributions.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
 import { derivedId, SYSTEM_ACTOR } from '#kernel';
 import { COMMAND, folded, given } from '../../support/given.ts';
 import { ILMARI, inDeliberation, member, NOOR, P } from '../village.ts';

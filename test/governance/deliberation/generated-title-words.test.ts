@@ -1,7 +1,7 @@
 // Titles in the log are recognised by their words, so no translator may change these.
 import { expect, test } from '@jest/globals';
 import type { OrderOnPerson } from '#community';
-import { generateTitle } from '#governance';
+import { generateTitle } from '#governance/proposal-state/generated-titles.ts';
 import { LANGUAGES, readCatalogue, type Language } from '#messages';
 
 const OFFICES = ['steward', 'keeper', 'guardian', 'chronicler', 'auditor', 'arbiter'];

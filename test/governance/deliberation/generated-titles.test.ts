@@ -1,6 +1,6 @@
 // Titles that name a member are kept without the name.
 import { expect, test } from '@jest/globals';
-import { regenerateTitles, withoutNames } from '#governance';
+import { regenerateTitles, withoutNames } from '#governance/proposal-state/generated-titles.ts';
 import { NOOR } from '../village.ts';
 
 const recall = { kind: 'recall-role', person: NOOR, role: 'steward' };

@@ -1,19 +1,14 @@
 // Sponsors: enough members admit a proposal, whatever a steward found of it; a proposer never judges the own one.
 import { describe, expect, test } from '@jest/globals';
 import { charter, findRulesFault, FOUNDING_RULES, areRulesEquivalent, type CharterEvent } from '#community';
-import {
-  inadmissibilityDecider,
-  sponsoredAdmissionProcess,
-  deliberationDecider,
-  proposalFold,
-  protocolStatusView,
-  sponsoredAdmissionDecider,
-  sponsorshipDecider,
-  sponsors,
-  sponsorsView,
-  type ProposalEvent,
-  type SponsorEvent,
-} from '#governance';
+import { inadmissibilityDecider, sponsoredAdmissionDecider } from '#governance/deliberation/admissibility.ts';
+import { sponsoredAdmissionProcess } from '#governance/deliberation/sponsoring.process.ts';
+import { sponsorshipDecider, sponsors, type SponsorEvent } from '#governance/deliberation/sponsoring.ts';
+import { sponsorsView } from '#governance/deliberation/sponsors.view.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { SYSTEM_ACTOR } from '#kernel';
 import { folded, given } from '../../support/given.ts';
 import {

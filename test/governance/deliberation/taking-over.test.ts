@@ -1,14 +1,12 @@
 // Taking over: a proposal that was admitted outlives the membership of its proposer.
 import { describe, expect, test } from '@jest/globals';
 import { membership, type MembershipEvent } from '#community';
-import {
-  proposalsAwaitingTakeover,
-  deliberationDecider,
-  protocolStatusView,
-  revisionDecider,
-  takeoverDecider,
-  type ProposalEvent,
-} from '#governance';
+import { takeoverDecider } from '#governance/deliberation/takeover.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { revisionDecider } from '#governance/proposals/revising.ts';
+import { proposalsAwaitingTakeover } from '#governance/protocol-status/awaiting.queries.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { after } from '#kernel';
 import { folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';

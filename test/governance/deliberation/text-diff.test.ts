@@ -1,6 +1,6 @@
 // How a text became another one, word by word.
 import { describe, expect, test } from '@jest/globals';
-import { diffPassages } from '#governance';
+import { diffPassages } from '#governance/deliberation/text-diff.ts';
 
 /** `[gone]` and `{new}`. */
 const told = (from: string, to: string): string =>

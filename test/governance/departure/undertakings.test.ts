@@ -1,32 +1,31 @@
 // What becomes of delegations and proposals when a membership ends.
 import { describe, expect, test } from '@jest/globals';
 import { memberStream, type MembershipEvent, type Office, type OfficeEvent } from '#community';
+import { delegationStream, type DelegationEvent, type DelegationScope } from '#governance/delegation/delegation.ts';
+import { delegationsView } from '#governance/delegation/delegation.view.ts';
 import {
   withdrawAbandonedProcess,
-  withdrawAbandonedDecider,
   replaceArbitersProcess,
   endDelegationsProcess,
-  nextDelegationsToEnd,
-  delegationStream,
-  delegationsView,
   departureProcesses,
-  disputesView,
+  listHearingsProcess,
+  listUndertakingsProcess,
+} from '#governance/departure/undertakings.process.ts';
+import {
+  withdrawAbandonedDecider,
+  nextDelegationsToEnd,
   endDelegationDecider,
   hearingsDecider,
-  listHearingsProcess,
-  listUnruledDisputesOf,
   nextAbandonedProposals,
-  protocolStatusView,
   undertakingsDecider,
-  listUndertakingsProcess,
-  type DelegationEvent,
-  type DelegationScope,
-  type DisputeEvent,
-  type ProposalEvent,
-  type UndertakingEvent,
   type Undertakings,
   type UndertakingsEvent,
-} from '#governance';
+} from '#governance/departure/undertakings.ts';
+import type { DisputeEvent } from '#governance/disputes/dispute.events.ts';
+import { disputesView, listUnruledDisputesOf } from '#governance/disputes/dispute.view.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import type { UndertakingEvent } from '#governance/proposal-state/undertaking.events.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { SYSTEM_ACTOR } from '#kernel';
 import { InMemoryTown, idOf } from '../../custody/in-memory-town.ts';
 import { at, given, NOON, recorded } from '../../support/given.ts';

@@ -10,40 +10,33 @@ import {
   decideVoteOutcome,
   type DecisionRule,
 } from '#community';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import { matchesCommitment, drawSecretOf, computeDrawSeed } from '#governance/counting/draw-secrets.ts';
+import { couldChangeOutcome, fewestBallotsToChangeOutcome, type Judgement } from '#governance/counting/margin.ts';
+import { annulmentDecider } from '#governance/disputes/annulment.ts';
+import { disputeCorrectionDecider } from '#governance/disputes/correction.ts';
+import type { DisputeEvent, Finding, RecountOnRecord, Remedy } from '#governance/disputes/dispute.events.ts';
 import {
-  preEnactmentDecider,
   annulmentProcess,
-  annulmentDecider,
   arbiterDrawProcess,
-  contestEndProcess,
-  couldChangeOutcome,
-  countElection,
-  disputes,
+  recountProcess,
+  rulingDeadlineProcess,
+} from '#governance/disputes/dispute.process.ts';
+import { disputes, disputeDecider } from '#governance/disputes/dispute.ts';
+import {
   listDisputesAwaitingOpinion,
   listDisputeWordings,
   findDispute,
   disputesView,
-  disputeCorrectionDecider,
-  disputeDecider,
-  decideElection,
-  matchesCommitment,
-  fewestBallotsToChangeOutcome,
-  proposalFold,
-  protocolStatusView,
-  recountProcess,
-  rulingDecider,
-  rulingDeadlineProcess,
-  drawSecretOf,
-  computeDrawSeed,
-  votingDecider,
-  type EnactmentDelays,
-  type DisputeEvent,
-  type Finding,
-  type Judgement,
-  type ProposalEvent,
-  type RecountOnRecord,
-  type Remedy,
-} from '#governance';
+} from '#governance/disputes/dispute.view.ts';
+import { rulingDecider } from '#governance/disputes/ruling.ts';
+import { preEnactmentDecider } from '#governance/enactment/contest.ts';
+import { contestEndProcess } from '#governance/enactment/enactment.process.ts';
+import type { EnactmentDelays } from '#governance/proposal-state/certificate.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { countElection, decideElection } from '#governance/voting/election.ts';
 import { after, derivedId, msOf } from '#kernel';
 import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { RememberedView, tablesAfter } from '../../support/memory-tables.ts';

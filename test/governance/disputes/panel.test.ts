@@ -2,7 +2,7 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { drawCandidates } from '#community';
-import { drawPanel, findSuccessor, type DrawTerms } from '#governance';
+import { drawPanel, findSuccessor, type DrawTerms } from '#governance/disputes/panel.ts';
 import { areDrawsRight } from '#history/case-files/draws.ts';
 import type { CaseEvent } from '#history/cases';
 import { NOON } from '../../support/given.ts';

@@ -17,28 +17,30 @@ import {
   type OrderOnPerson,
   type PartyEvent,
 } from '#community';
+import { inadmissibilityDecider } from '#governance/deliberation/admissibility.ts';
+import { preEnactmentDecider } from '#governance/enactment/contest.ts';
 import {
-  inadmissibilityDecider,
-  preEnactmentDecider,
-  orderOutcomeOf,
-  carryOutOrderProcess,
-  concludeEnactmentProcess,
   enactmentConclusionDecider,
-  decisionClassOf,
-  deliberationDecider,
-  enactMeasureProcess,
   enactMeasureDecider,
   enactmentResultOf,
+} from '#governance/enactment/enact-measure.ts';
+import { orderOutcomeOf, partyOrderDecider, personOrderDecider } from '#governance/enactment/orders.ts';
+import {
+  decisionClassOf,
   measureSubjectOf,
-  partyOrderDecider,
-  personOrderDecider,
   personsConcernedBy,
-  proposalFold,
-  protocolStatusView,
   type Measure,
   type Option,
-  type ProposalEvent,
-} from '#governance';
+} from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import {
+  carryOutOrderProcess,
+  concludeEnactmentProcess,
+  enactMeasureProcess,
+} from '#governance/proposals/proposal.process.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { canHold, classifyHolder } from '#custody/lots/holder.ts';
 import { after, derivedId } from '#kernel';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';

@@ -2,21 +2,18 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, membership, type Charter, type CharterEvent } from '#community';
-import {
-  barrierEndDecider,
-  enactMeasureDecider,
-  isBasedOnOutdatedCharter,
-  mandatesView,
-  charterChangeSince,
-  proposalFold,
-  protocolStatusView,
-  sunsetDecider,
-  suspensionDecider,
-  textsView,
-  type Measure,
-  type ExistingProposal,
-  type ProposalEvent,
-} from '#governance';
+import { textsView } from '#governance/deliberation/texts.view.ts';
+import { enactMeasureDecider } from '#governance/enactment/enact-measure.ts';
+import { charterChangeSince } from '#governance/proposal-state/charter-changes.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
+import { sunsetDecider } from '#governance/proposals/renewal.ts';
+import { isBasedOnOutdatedCharter } from '#governance/protocol-status/charter-changes.rows.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { barrierEndDecider } from '#governance/sessions/barrier.ts';
+import { mandatesView } from '#governance/sessions/mandates.view.ts';
+import { suspensionDecider } from '#governance/suspensions/suspension.ts';
 import { after, SYSTEM_ACTOR, type Decision, type Recorded } from '#kernel';
 import { at, COMMAND, folded, NOON, recorded } from '../../support/given.ts';
 import { RememberedView } from '../../support/memory-tables.ts';

@@ -11,28 +11,21 @@ import {
   type Rules,
   type VetoRule,
 } from '#community';
-import {
-  preEnactmentDecider,
-  enactmentDelaysFor,
-  ballotDecider,
-  contestEndProcess,
-  deliberationDecider,
-  enactMeasureProcess,
-  isCloseResult,
-  closePollsProcess,
-  proposalFold,
-  protocolStatusView,
-  timelockEndProcess,
-  votingDecider,
-  type EnactmentDelays,
-  type BallotEvent,
-  type Judgement,
-  type Measure,
-  type ProposalEvent,
-  type UndertakingEvent,
-  type Tally,
-  type TimelockReason,
-} from '#governance';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import { enactmentDelaysFor } from '#governance/counting/enactment-delays.ts';
+import { isCloseResult, type Judgement } from '#governance/counting/margin.ts';
+import { preEnactmentDecider } from '#governance/enactment/contest.ts';
+import { contestEndProcess, timelockEndProcess } from '#governance/enactment/enactment.process.ts';
+import type { EnactmentDelays } from '#governance/proposal-state/certificate.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent, TimelockReason } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import type { UndertakingEvent } from '#governance/proposal-state/undertaking.events.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { enactMeasureProcess, closePollsProcess } from '#governance/proposals/proposal.process.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { ballotDecider, type BallotEvent } from '#governance/voting/ballot.ts';
+import type { Tally } from '#governance/voting/result.ts';
 import { after } from '#kernel';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
 import {

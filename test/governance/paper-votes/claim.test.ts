@@ -2,27 +2,25 @@
 import { describe, expect, test } from '@jest/globals';
 import { hash } from 'node:crypto';
 import { membership } from '#community';
+import { readBallotBox, readCurrentVote, tallyBallotBox } from '#governance/counting/counting.ts';
+import { canvassDecider } from '#governance/paper-votes/canvass.ts';
 import {
-  ballotDecider,
-  ballotStream,
-  readBallotBox,
-  canvassDecider,
-  readCurrentVote,
-  provisionalBallotDecider,
   claims,
   claimsStream,
   claimDecider,
-  polling,
-  proposalFold,
-  proposalStream,
-  provisionalBallotFold,
   countSettledClaims,
-  tallyBallotBox,
   type ClaimEvent,
   type ClaimFinding,
-  type ProposalEvent,
+} from '#governance/paper-votes/claim.ts';
+import { polling } from '#governance/paper-votes/paper-votes.ts';
+import {
+  provisionalBallotDecider,
+  provisionalBallotFold,
   type ProvisionalEvent,
-} from '#governance';
+} from '#governance/paper-votes/provisional.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream } from '#governance/proposal-state/proposal.ts';
+import { ballotDecider, ballotStream } from '#governance/voting/ballot.ts';
 import { after } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';

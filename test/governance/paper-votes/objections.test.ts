@@ -2,17 +2,16 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, membership, type MembershipEvent } from '#community';
 import {
-  applyRollCorrections,
   rollCorrectionsOf,
-  deliberationDecider,
-  hasVote,
   objectionDecider,
   objections,
-  proposalFold,
   type ObjectionEvent,
   type ObjectionFinding,
   type ObjectionKind,
-} from '#governance';
+} from '#governance/paper-votes/objections.ts';
+import { applyRollCorrections, hasVote } from '#governance/proposal-state/on-roll.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
 import { after, derivedId } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { at, COMMAND, folded, given, NOON, type Past } from '../../support/given.ts';

@@ -2,24 +2,18 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { membership, type MembershipEvent } from '#community';
-import {
-  ballotDecider,
-  canvassEndProcess,
-  canvassDecider,
-  paperMarkFold,
-  stationMarkedAt,
-  paperMarkDecider,
-  polling,
-  pollingDecider,
-  pollingView,
-  proposalFold,
-  protocolStatusView,
-  votingDecider,
-  type BallotEvent,
-  type MarkEvent,
-  type PollingEvent,
-  type ProposalEvent,
-} from '#governance';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import { canvassEndProcess } from '#governance/paper-votes/canvass.process.ts';
+import { canvassDecider } from '#governance/paper-votes/canvass.ts';
+import { paperMarkDecider } from '#governance/paper-votes/marking.ts';
+import type { PollingEvent } from '#governance/paper-votes/paper-votes.events.ts';
+import { polling, pollingDecider } from '#governance/paper-votes/paper-votes.ts';
+import { pollingView } from '#governance/paper-votes/paper-votes.view.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { ballotDecider, type BallotEvent } from '#governance/voting/ballot.ts';
+import { paperMarkFold, stationMarkedAt, type MarkEvent } from '#governance/voting/paper-mark.ts';
 import { after, SYSTEM_ACTOR } from '#kernel';
 import { noticesProcess } from '#personal/notices';
 import { catalogue } from '#registry.ts';

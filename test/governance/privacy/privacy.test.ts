@@ -2,21 +2,14 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, findRulesFault, FOUNDING_RULES, membership, type Privacy, type PrivacyRule } from '#community';
-import {
-  ballotDecider,
-  canonicalChoice,
-  concealChoice,
-  deliberationDecider,
-  isConcealed,
-  maxChoiceLength,
-  privacyOf,
-  proposalFold,
-  choiceRevealerFor,
-  type ChooseOne,
-  type Measure,
-  type ProposalEvent,
-  type ProposedText,
-} from '#governance';
+import { canonicalChoice } from '#governance/proposal-state/choice.ts';
+import type { ChooseOne, Measure, ProposedText } from '#governance/proposal-state/measure.ts';
+import { privacyOf } from '#governance/proposal-state/privacy.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { ballotDecider } from '#governance/voting/ballot.ts';
+import { concealChoice, isConcealed, maxChoiceLength, choiceRevealerFor } from '#governance/voting/secrecy.ts';
 import { at, folded, given, NOON } from '../../support/given.ts';
 import {
   admitted,

@@ -4,37 +4,36 @@ import { afterEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { combine } from 'shamir-secret-sharing';
 import { findRulesFault, FOUNDING_RULES, membership, USUAL_PRIVACY } from '#community';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import { ballotCountInquiry } from '#governance/counting/counting.ts';
+import { recountInquiry } from '#governance/counting/recount.ts';
+import { preEnactmentDecider } from '#governance/enactment/contest.ts';
+import { trusteeKeyDecider, type TrusteeEvent, type TrusteeKey } from '#governance/privacy/trustee.ts';
+import { buildSealingSettings } from '#governance/privacy/trustees.ts';
 import {
-  preEnactmentDecider,
-  ballotStream,
-  certificationProcess,
-  ballotCountInquiry,
-  deliberationDecider,
+  unsealInquiry,
+  unsealingDecider,
+  type UnsealedBallot,
+  type UnsealingEvent,
+} from '#governance/privacy/unsealing.ts';
+import type { Choice } from '#governance/proposal-state/choice.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { certificationProcess } from '#governance/proposals/proposal.process.ts';
+import { ballotStream } from '#governance/voting/ballot.ts';
+import {
   isWellFormedSealedBallot,
   isUsableKey,
   newPrivateKey,
   openSealedBallot,
-  proposalFold,
-  proposalStream,
   publicKeyOf,
   decryptSealedBallot,
-  recountInquiry,
   sealBallot,
-  buildSealingSettings,
   splitIntoShares,
-  trusteeKeyDecider,
-  unsealInquiry,
-  unsealingDecider,
-  votingDecider,
-  type Choice,
-  type Measure,
-  type ProposalEvent,
   type Sealing,
-  type TrusteeEvent,
-  type TrusteeKey,
-  type UnsealedBallot,
-  type UnsealingEvent,
-} from '#governance';
+} from '#governance/voting/sealing.ts';
 import { loadReleasedKeys, serviceKeyFor } from '#governance/privacy/privacy.context.ts';
 import { after, type Event, type Rejection } from '#kernel';
 import { catalogue } from '#registry.ts';

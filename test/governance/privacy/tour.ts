@@ -1,6 +1,6 @@
 // A tour of a vote that is sealed for three trustees, two of whom open it after the close.
 import { expect } from '@jest/globals';
-import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
+import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { DECISION_READERS, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 

@@ -1,7 +1,9 @@
 // From draft to freeze.
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, type CharterEvent, type Rules } from '#community';
-import { deliberationDecider, proposalEvents, decisionRuleFor, type Measure, type ProposalEvent } from '#governance';
+import { decisionRuleFor, type Measure } from '#governance/proposal-state/measure.ts';
+import { proposalEvents, type ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
 import { loadTextReferences } from '#governance/proposals/proposal.context.ts';
 import { after, contentHash, derivedId } from '#kernel';
 import type { Load } from '#runtime';

@@ -3,20 +3,15 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import type { CharterEvent, Clause } from '#community';
-import {
-  addUpVotes,
-  countVotes,
-  findVisibleVotes,
-  listProtocolCourses,
-  pageOfVotes,
-  protocolStatusView,
-  type Certified,
-  type Counted,
-  type GovernanceTables,
-  type Measure,
-  type ProposalEvent,
-} from '#governance';
-import { listProtocolsByState, type StateFilter } from '#governance/proposals/protocols.queries.ts';
+import type { Certified, Counted } from '#governance/proposal-state/certificate.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { listProtocolCourses } from '#governance/protocol-status/courses.queries.ts';
+import { findVisibleVotes, pageOfVotes } from '#governance/protocol-status/decided.queries.ts';
+import type { GovernanceTables } from '#governance/protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { addUpVotes, countVotes } from '#governance/protocol-status/votes.queries.ts';
+import { listProtocolsByState, type StateFilter } from '#governance/protocol-status/protocols.queries.ts';
 import {
   addDays,
   dayOf,

@@ -3,16 +3,12 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { type CharterEvent } from '#community';
-import {
-  proposalsAwaitingRebase,
-  listVisibleDeadlines,
-  ownProposalsAwaitingFreeze,
-  listProposals,
-  protocolStatusView,
-  type Measure,
-  type ProposalEvent,
-  type ProposalQuery,
-} from '#governance';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalsAwaitingRebase, ownProposalsAwaitingFreeze } from '#governance/protocol-status/awaiting.queries.ts';
+import { listProposals, type ProposalQuery } from '#governance/protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { listVisibleDeadlines } from '#governance/sessions/proposal.deadlines.ts';
 import { after, msOf, type Role, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { layoutOf } from '#engine/runtime/views/layout.ts';

@@ -1,14 +1,9 @@
 // A protocol for a time: announced before it ends, and proposed anew with the text that is in force.
 import { describe, expect, test } from '@jest/globals';
 import { charter, type CharterEvent } from '#community';
-import {
-  proposalFold,
-  protocolStatusView,
-  renewalDecider,
-  sunsetDecider,
-  sunsetAnnouncementProcess,
-  type Proposal,
-} from '#governance';
+import { proposalFold, type Proposal } from '#governance/proposal-state/proposal.ts';
+import { renewalDecider, sunsetDecider, sunsetAnnouncementProcess } from '#governance/proposals/renewal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { after, derivedId } from '#kernel';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
 import { drafted, enacted, ILMARI, inForce, measure, member, outsider, P, passed, text } from '../village.ts';

@@ -1,20 +1,19 @@
 // Texts before the freeze: revised by who proposed them, numbered, readable for good, and compared line by line.
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, PUBLIC, type CharterEvent } from '#community';
+import { diffNumberedTexts } from '#governance/deliberation/text-diff.ts';
 import {
-  deliberationDecider,
   diffProtocolVersions,
   listProtocolVersions,
-  revisionDecider,
   diffRevisions,
   findVisibleRevision,
   listVisibleRevisions,
-  diffNumberedTexts,
-  textsView,
-  type Measure,
-  type ProposalEvent,
-  type ProposedText,
-} from '#governance';
+} from '#governance/deliberation/texts.queries.ts';
+import { textsView } from '#governance/deliberation/texts.view.ts';
+import type { Measure, ProposedText } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { revisionDecider } from '#governance/proposals/revising.ts';
 import { contentHash, type Viewer } from '#kernel';
 import { folded, given, NOON, recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';

@@ -1,21 +1,17 @@
 // Barriers: raised and lifted by vote, for a time, and over to the instant.
 import { describe, expect, test } from '@jest/globals';
 import { activeBarriersOf, charter, membership, type CharterEvent, type CharterInForce } from '#community';
-import {
-  barrierEndDecider,
-  barrierOrderDecider,
-  barrierEndProcess,
-  concludeEnactmentProcess,
-  deliberationDecider,
-  enactMeasureProcess,
-  enactMeasureDecider,
-  checkEmergencyMeasure,
-  mandatesView,
-  charterChangeSince,
-  proposalFold,
-  type Measure,
-  type ProposalEvent,
-} from '#governance';
+import { checkEmergencyMeasure } from '#governance/enactment/emergency-limits.ts';
+import { enactMeasureDecider } from '#governance/enactment/enact-measure.ts';
+import { charterChangeSince } from '#governance/proposal-state/charter-changes.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { concludeEnactmentProcess, enactMeasureProcess } from '#governance/proposals/proposal.process.ts';
+import { barrierOrderDecider } from '#governance/sessions/barrier-order.ts';
+import { barrierEndDecider, barrierEndProcess } from '#governance/sessions/barrier.ts';
+import { mandatesView } from '#governance/sessions/mandates.view.ts';
 import { after, instantOf, msOf } from '#kernel';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
 import {

@@ -23,23 +23,18 @@ import {
   type EmergencyRule,
   type Rules,
 } from '#community';
-import {
-  undoEmergencyProcess,
-  barrierEndDecider,
-  barrierEndProcess,
-  enactMeasureDecider,
-  checkEmergencyMeasure,
-  mandatesView,
-  charterChangeSince,
-  proposalFold,
-  protocolStatusView,
-  sunsetProcess,
-  suspensionEndProcess,
-  undoEmergencyDecider,
-  type Measure,
-  type ExistingProposal,
-  type ProposalEvent,
-} from '#governance';
+import { undoEmergencyProcess, undoEmergencyDecider } from '#governance/disputes/undo-emergency.ts';
+import { checkEmergencyMeasure } from '#governance/enactment/emergency-limits.ts';
+import { enactMeasureDecider } from '#governance/enactment/enact-measure.ts';
+import { charterChangeSince } from '#governance/proposal-state/charter-changes.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
+import { sunsetProcess } from '#governance/proposals/renewal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { barrierEndDecider, barrierEndProcess } from '#governance/sessions/barrier.ts';
+import { mandatesView } from '#governance/sessions/mandates.view.ts';
+import { suspensionEndProcess } from '#governance/suspensions/suspension.ts';
 import { after } from '#kernel';
 import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import {

@@ -1,22 +1,19 @@
 // What pages offer people to do with a session: no more than the decisions allow.
 import { describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES, type Admission, type Rules } from '#community';
+import { isForEmergency } from '#governance/enactment/emergency-limits.ts';
+import type { Measure } from '#governance/proposal-state/measure.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import {
   sessionKindsCallableBy,
-  isForEmergency,
   emergencyObstaclesFor,
   sessionActionsFor,
-  protocolStatusView,
-  upcomingSessions,
-  pastSessions,
-  sessionsView,
-  type Measure,
   type AllowedSessionActions,
-  type PresenceEvent,
-  type SessionEvent,
-  type SessionKind,
-  type SessionRow,
-} from '#governance';
+} from '#governance/sessions/possible.ts';
+import type { SessionEvent, SessionKind } from '#governance/sessions/session.events.ts';
+import { upcomingSessions, pastSessions, type SessionRow } from '#governance/sessions/sessions.queries.ts';
+import { sessionsView } from '#governance/sessions/sessions.view.ts';
+import type { PresenceEvent } from '#governance/voting/presence.ts';
 import { after, type Event, type Instant, type Role } from '#kernel';
 import { NOON, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';

@@ -2,37 +2,28 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, membership, type CharterEvent, type EmergencyRule } from '#community';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import type { ProposalState } from '#governance/proposal-state/machine.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
+import { openVotingProcess } from '#governance/proposals/proposal.process.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { checkInDecider } from '#governance/sessions/attendance.ts';
+import { toCalendarEntries } from '#governance/sessions/deadline.words.ts';
+import { emergencyVoteDecider } from '#governance/sessions/emergency-vote.ts';
+import { minutesInquiry, type Entry } from '#governance/sessions/minutes.ts';
+import { renderAgenda, renderMinutes, type SessionDocument } from '#governance/sessions/record.ts';
+import { sessions, SESSIONS_STREAM, type SessionEvent, type SessionKind } from '#governance/sessions/session.events.ts';
+import { sessionDecider, sessionEndProcess } from '#governance/sessions/session.ts';
+import { noteKey, sessionsView } from '#governance/sessions/sessions.view.ts';
+import { attendeesAt } from '#governance/voting/presence.rows.ts';
 import {
-  renderAgenda,
-  checkInDecider,
-  toCalendarEntries,
-  sessionDecider,
-  emergencyVoteDecider,
-  minutesInquiry,
-  renderMinutes,
-  noteKey,
-  openVotingProcess,
   presence,
   presenceStream,
   readAttendeesAt,
-  attendeesAt,
-  proposalFold,
-  protocolStatusView,
-  sessions,
-  SESSIONS_STREAM,
-  sessionEndProcess,
-  sessionsView,
-  votingDecider,
   wasPresentAt,
-  type Entry,
-  type SessionDocument,
   type PresenceEvent,
-  type ExistingProposal,
-  type ProposalEvent,
-  type ProposalState,
-  type SessionEvent,
-  type SessionKind,
-} from '#governance';
+} from '#governance/voting/presence.ts';
 import { after, contentHash, derivedId, SYSTEM_ACTOR, type Recorded, type Role } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent, readLogAsOf } from '#runtime';

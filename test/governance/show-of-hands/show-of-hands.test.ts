@@ -2,20 +2,16 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, communityView, membership, type EmergencyRule, type Rules } from '#community';
 import { USUAL_EMERGENCY } from '#community/charter/pages/suggested-rules.ts';
-import {
-  countHandsDecider,
-  isCloseResult,
-  nameTellersDecider,
-  proposalFold,
-  protocolStatusView,
-  showOfHandsDecider,
-  attendanceDecider,
-  TELLERS,
-  type PollingEvent,
-  type ProposalEvent,
-  type ProposedText,
-  type Session,
-} from '#governance';
+import { isCloseResult } from '#governance/counting/margin.ts';
+import type { PollingEvent } from '#governance/paper-votes/paper-votes.events.ts';
+import type { ProposedText } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { attendanceDecider } from '#governance/sessions/attendance.ts';
+import type { Session } from '#governance/sessions/session.events.ts';
+import { showOfHandsDecider } from '#governance/show-of-hands/show-of-hands.ts';
+import { countHandsDecider, nameTellersDecider, TELLERS } from '#governance/show-of-hands/tellers.ts';
 import { after } from '#kernel';
 import { addressNotice, noticesProcess, composeNoticeEmail, type NoticeTables } from '#personal/notices';
 import { folded, given, NOON, recorded } from '../../support/given.ts';

@@ -1,7 +1,8 @@
 // One member's ballot.
 import { describe, test } from '@jest/globals';
 import { membership, type MembershipEvent } from '#community';
-import { ballotDecider, proposalFold } from '#governance';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { ballotDecider } from '#governance/voting/ballot.ts';
 import { msOf } from '#kernel';
 import { at, folded, given, NOON } from '../../support/given.ts';
 import {

@@ -1,13 +1,10 @@
 // A steward closes a vote before its deadline.
 import { expect, test } from '@jest/globals';
 import { FOUNDING_RULES } from '#community';
-import {
-  earlyCloseDecider,
-  earlyCloseTermsFor,
-  votingDecider,
-  type FrozenTerms,
-  type ProposalEvent,
-} from '#governance';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import type { FrozenTerms } from '#governance/proposal-state/certificate.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { earlyCloseDecider, earlyCloseTermsFor } from '#governance/voting/early-close.ts';
 import { after } from '#kernel';
 import { given } from '../../support/given.ts';
 import {

@@ -2,14 +2,9 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { DecisionRule } from '#community';
-import {
-  canonicalChoice,
-  countElection,
-  decideElection,
-  type ChooseOne,
-  type ElectionMethod,
-  type ElectionTie,
-} from '#governance';
+import { canonicalChoice } from '#governance/proposal-state/choice.ts';
+import type { ChooseOne, ElectionMethod, ElectionTie } from '#governance/proposal-state/measure.ts';
+import { countElection, decideElection } from '#governance/voting/election.ts';
 
 const rule: DecisionRule = { quorum: { n: 0, d: 1 }, threshold: { n: 1, d: 2, strict: true }, floor: { n: 0, d: 1 } };
 

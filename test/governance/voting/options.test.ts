@@ -1,31 +1,25 @@
 // A vote between options, from draft to enactment and recount.
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, membership, type CharterEvent } from '#community';
+import { votingDecider } from '#governance/counting/certifying.ts';
+import { ballotCountInquiry, talliesAtPositionsInquiry } from '#governance/counting/counting.ts';
+import { recountInquiry } from '#governance/counting/recount.ts';
+import { sampleTallyOverTime } from '#governance/counting/tally-over-time.ts';
+import { enactMeasureDecider } from '#governance/enactment/enact-measure.ts';
+import type { Certificate } from '#governance/proposal-state/certificate.ts';
+import type { ChooseOne, ProposedText } from '#governance/proposal-state/measure.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
+import { deliberationDecider } from '#governance/proposals/deliberation.ts';
 import {
-  ballotDecider,
-  ballotStream,
-  ballotCountInquiry,
-  countElection,
-  deliberationDecider,
-  enactMeasureDecider,
-  talliesAtPositionsInquiry,
   outlookFor,
-  proposalFold,
   findVisibleProposal,
-  proposalStream,
-  protocolStatusView,
-  recountInquiry,
-  sampleTallyOverTime,
-  votingDecider,
-  type BallotEvent,
-  type Certificate,
-  type ChooseOne,
-  type ExistingProposal,
-  type ProposalEvent,
   type ProposalRow,
-  type ProposedText,
-  type Tally,
-} from '#governance';
+} from '#governance/protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { ballotDecider, ballotStream, type BallotEvent } from '#governance/voting/ballot.ts';
+import { countElection } from '#governance/voting/election.ts';
+import type { Tally } from '#governance/voting/result.ts';
 import { contentHash, msOf, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';

@@ -2,7 +2,8 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { FOUNDING_RULES, decideVoteOutcome, type DecisionRule } from '#community';
-import { FRACTION, outlookOf, parseRuleParts, THRESHOLD } from '#governance';
+import { outlookOf } from '#governance/voting/outlook.ts';
+import { FRACTION, parseRuleParts, THRESHOLD } from '#governance/voting/rule-asked.ts';
 
 const { ordinary } = FOUNDING_RULES.decision;
 const counts = (yes: number, no: number, abstain: number, roll: number) => ({ yes, no, abstain, roll });

@@ -2,18 +2,16 @@
 import { expect, test } from '@jest/globals';
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { CHARTER_STREAM, memberStream, partyStream, personStream, type Clause } from '#community';
-import {
-  listClaimsToRuleOn,
-  claimsStream,
-  commentStream,
-  disputesStream,
-  objectionsStream,
-  pollingStream,
-  pollingView,
-  proposalStream,
-  protocolStatusView,
-  type ProposalEvent,
-} from '#governance';
+import { commentStream } from '#governance/deliberation/comment.ts';
+import { disputesStream } from '#governance/disputes/dispute.events.ts';
+import { claimsStream } from '#governance/paper-votes/claim.ts';
+import { objectionsStream } from '#governance/paper-votes/objections.ts';
+import { pollingStream } from '#governance/paper-votes/paper-votes.events.ts';
+import { listClaimsToRuleOn } from '#governance/paper-votes/paper-votes.queries.ts';
+import { pollingView } from '#governance/paper-votes/paper-votes.view.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalStream } from '#governance/proposal-state/proposal.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { bindingsOf } from '#http';
 import { after, commandIdOfRequest, SimulatedClock, type Event, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';

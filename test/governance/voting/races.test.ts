@@ -3,17 +3,13 @@ import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { CHARTER_STREAM, FOUNDING_RULES, memberStream, type Rules } from '#community';
-import {
-  disputeProcesses,
-  enactmentProcesses,
-  undoEmergencyProcess,
-  canvassEndProcess,
-  proposalFold,
-  proposalStream,
-  votingProcesses,
-  type Proposal,
-  type ProposalEvent,
-} from '#governance';
+import { disputeProcesses } from '#governance/disputes/dispute.process.ts';
+import { undoEmergencyProcess } from '#governance/disputes/undo-emergency.ts';
+import { enactmentProcesses } from '#governance/enactment/enactment.process.ts';
+import { canvassEndProcess } from '#governance/paper-votes/canvass.process.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream, type Proposal } from '#governance/proposal-state/proposal.ts';
+import { proposalProcesses } from '#governance/proposals/proposal.process.ts';
 import { bindingsOf } from '#http';
 import { commandIdOfRequest, msOf, SimulatedClock, SYSTEM_ACTOR, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -42,7 +38,7 @@ const RULES: Rules = {
 };
 /** What the service owes a proposal. */
 const processes = [
-  ...votingProcesses,
+  ...proposalProcesses,
   canvassEndProcess,
   ...enactmentProcesses,
   ...disputeProcesses,

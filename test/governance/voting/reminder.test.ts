@@ -1,6 +1,7 @@
 // A steward or the proposer reminds those who have not voted.
 import { test } from '@jest/globals';
-import { proposalFold, reminderDecider, type ReminderEvent } from '#governance';
+import { proposalFold } from '#governance/proposal-state/proposal.ts';
+import { reminderDecider, type ReminderEvent } from '#governance/voting/reminder.ts';
 import { after, msOf, type Instant } from '#kernel';
 import { alertingProcess } from '#personal/alerts';
 import { noticesProcess } from '#personal/notices';

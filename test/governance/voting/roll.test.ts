@@ -4,18 +4,18 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { MembershipEvent, RegisterEvent } from '#community';
 import { merkleRoot } from '#kernel';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalStream } from '#governance/proposal-state/proposal.ts';
+import { RollEntries } from '#governance/voting/roll-entry.ts';
+import { rollSealInquiry } from '#governance/voting/roll-seal.ts';
 import {
   proveRollEntry,
-  proposalStream,
-  RollEntries,
-  rollSealInquiry,
   rootFromRollEntry,
   deriveRollSalt,
   computeRollSeal,
   buildRollTree,
-  type ProposalEvent,
   type RollEntry,
-} from '#governance';
+} from '#governance/voting/roll.ts';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';
 import { inquireIn } from '../../support/inquire.ts';

@@ -1,7 +1,7 @@
 // Schulze's method held against published examples, and its laws.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { beats, rankBySchulze, type PreferenceMatrix } from '#governance';
+import { beats, rankBySchulze, type PreferenceMatrix } from '#governance/voting/schulze.ts';
 
 /** Pairwise matrix of rankings without equals: `[voters, 'ACBED']`. */
 function pairwiseOf(rankings: readonly (readonly [number, string])[]): number[][] {

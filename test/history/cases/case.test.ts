@@ -10,7 +10,7 @@ import {
   withdrawCaseDecider,
 } from '#history/cases/case.decider.ts';
 import { membership, MAX_CORRECTIONS } from '#community';
-import type { Bench, Finding } from '#governance';
+import type { Bench, Finding } from '#governance/disputes/dispute.events.ts';
 import { after, derivedId } from '#kernel';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
 

@@ -11,17 +11,15 @@ import {
 } from '#community';
 import { accountsView, materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import {
-  amendmentsView,
-  commentsView,
-  delegationsView,
-  disputesView,
-  pollingView,
-  protocolStatusView,
-  sessionsView,
-  trusteesView,
-  type ProposalEvent,
-} from '#governance';
+import { delegationsView } from '#governance/delegation/delegation.view.ts';
+import { amendmentsView } from '#governance/deliberation/amendments.view.ts';
+import { commentsView } from '#governance/deliberation/comments.view.ts';
+import { disputesView } from '#governance/disputes/dispute.view.ts';
+import { pollingView } from '#governance/paper-votes/paper-votes.view.ts';
+import { trusteesView } from '#governance/privacy/trustees.view.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { sessionsView } from '#governance/sessions/sessions.view.ts';
 import { after, type Event, type Viewer } from '#kernel';
 import { buildMyPage, type MyPage } from '#personal/my-page';
 import { NOON, recorded } from '../../support/given.ts';

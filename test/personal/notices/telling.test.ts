@@ -17,7 +17,10 @@ import { LANGUAGES } from '#messages';
 import type { Tables, View } from '#runtime';
 import { casesView } from '#history/cases';
 import { materialCustodyView } from '#custody';
-import { disputesView, protocolStatusView, type Certificate, type ProposalEvent } from '#governance';
+import { disputesView } from '#governance/disputes/dispute.view.ts';
+import type { Certificate } from '#governance/proposal-state/certificate.ts';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import {
   addressNotice,
   ENDINGS,

@@ -1,13 +1,17 @@
 // The page where readers choose who votes for them: on one proposal, on a topic, or on everything.
 import { Controller } from '@nestjs/common';
-import { delegationsOf, delegationsView, findVisibleProposal, proposalOfScope, protocolStatusView } from '#governance';
-import { GiveDelegation, RevokeDelegation } from '../delegation.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { delegationsOf } from '../delegation.queries.ts';
+import { proposalOfScope } from '../delegation.ts';
+import { delegationsView } from '../delegation.view.ts';
+import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { GiveDelegation, RevokeDelegation } from '../delegation.commands.ts';
 import { DelegationPage } from './delegation.page.tsx';
 
 @Controller('delegations')

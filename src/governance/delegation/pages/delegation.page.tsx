@@ -1,4 +1,3 @@
-import type { DelegationShown } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -6,6 +5,7 @@ import type { Named } from '#web/kit/members.ts';
 import { describeDelegationScope } from '#web/kit/scope.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { DelegationShown } from '../delegation.queries.ts';
 
 export interface DelegationPageProps {
   readonly visit: Visit;

@@ -1,20 +1,18 @@
 // Serves an amendment's page. The proposal's proposer can accept or reject the amendment, and its author can withdraw
 // it.
 import { Controller } from '@nestjs/common';
-import {
-  amendmentsView,
-  findAmendment,
-  findVisibleProposal,
-  protocolStatusView,
-  findVisibleRevision,
-  textsView,
-} from '#governance';
-import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../amendment.commands.ts';
 import { Acting, Command, ForLinkedPersons, notFound, Secrets, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { findAmendment } from '../amendments.queries.ts';
+import { amendmentsView } from '../amendments.view.ts';
+import { findVisibleRevision } from '../texts.queries.ts';
+import { textsView } from '../texts.view.ts';
+import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../amendment.commands.ts';
 import { renderRevisionWarning } from '../../sessions/pages/emergency-offer.page.tsx';
 import { AmendmentPage } from './amendment.page.tsx';
 

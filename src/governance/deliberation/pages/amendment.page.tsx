@@ -1,14 +1,6 @@
 // Shows amendments to a proposal: what each would change, and the proposer's response.
 import { isDeepStrictEqual } from 'node:util';
 import type { ComponentChildren } from 'preact';
-import {
-  singleMeasuresOf,
-  type AmendmentShown,
-  type GovernanceTables,
-  type Measure,
-  type ProposalRow,
-  type RevisionRow,
-} from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { TextDiff, TextDiffKey } from '#web/kit/difference.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -16,6 +8,10 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { AmendmentShown } from '../amendments.queries.ts';
+import type { RevisionRow } from '../texts.queries.ts';
+import { singleMeasuresOf, type Measure } from '../../proposal-state/measure.ts';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { describeMeasureEffects } from '../../proposals/pages/effect.ts';
 
 function describeAmendmentState(

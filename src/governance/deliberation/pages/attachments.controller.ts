@@ -4,16 +4,6 @@ import { Controller } from '@nestjs/common';
 import { evidenceRejections, evidenceTypeOf } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import {
-  findVisibleProposal,
-  listAttachments,
-  maySeeAttachments,
-  proposalActionsFor,
-  proposalRejections,
-  protocolStatusView,
-  REVISABLE,
-  textsView,
-} from '#governance';
-import {
   Acting,
   Command,
   ForLinkedPersons,
@@ -27,6 +17,13 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { listAttachments, maySeeAttachments } from '../attachments.queries.ts';
+import { textsView } from '../texts.view.ts';
+import { proposalRejections } from '../../proposal-state/rejections.ts';
+import { proposalActionsFor } from '../../proposals/possible.ts';
+import { REVISABLE } from '../../proposals/revising.ts';
+import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { toValidatedCommand } from '../../proposals/pages/proposing/sheets.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { renderRevisionWarning } from '../../sessions/pages/emergency-offer.page.tsx';

@@ -1,6 +1,5 @@
 // The page on which a proposer attaches, replaces and removes files.
 import type { ComponentChildren } from 'preact';
-import { MAX_ATTACHMENTS, type Attachment, type ProposalRow } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FileField } from '#web/kit/file.tsx';
@@ -8,6 +7,9 @@ import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
+import { MAX_ATTACHMENTS } from '../attachment.ts';
+import type { Attachment } from '../attachments.queries.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { AttachmentItem, attachmentLabelOf, attachmentsPath } from './attachments.tsx';
 
 interface Props {

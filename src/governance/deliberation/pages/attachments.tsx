@@ -1,19 +1,14 @@
 // Shows a proposal's attachments beside its text.
 import type { ComponentChildren } from 'preact';
 import { canStripMetadata } from '#community';
-import {
-  currentAttachmentIds,
-  listAttachments,
-  maySeeAttachments,
-  textsView,
-  type AllowedProposalActions,
-  type Attachment,
-} from '#governance';
 import { isolate } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatFileSize } from '#web/kit/file.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
+import { currentAttachmentIds, listAttachments, maySeeAttachments, type Attachment } from '../attachments.queries.ts';
+import { textsView } from '../texts.view.ts';
+import type { AllowedProposalActions } from '../../proposals/possible.ts';
 
 export const attachmentsPath = (proposal: string): string => `/proposals/${proposal}/attachments`;
 

@@ -1,10 +1,12 @@
 // Editing, withdrawing, hiding and restoring a comment.
-import { AppealHiding, DecideAppeal, EditComment, HideComment, WithdrawComment } from '../comment.commands.ts';
-import { findCommentWithHistory, commentsView, HIDDEN_COMMENT_STATES, type CommentState } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { AppealHiding, DecideAppeal, EditComment, HideComment, WithdrawComment } from '../comment.commands.ts';
+import { HIDDEN_COMMENT_STATES, type CommentState } from '../comment.ts';
+import { findCommentWithHistory } from '../comments.queries.ts';
+import { commentsView } from '../comments.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
 /**

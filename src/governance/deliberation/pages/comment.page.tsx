@@ -1,16 +1,12 @@
 // A comment's page: its text, how stewards have moderated it, and what the reader can do.
-import {
-  HIDDEN_COMMENT_STATES,
-  type CommentPage as CommentWithHistory,
-  type CommentShown,
-  type CommentState,
-  type ProposalRow,
-} from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { HIDDEN_COMMENT_STATES, type CommentState } from '../comment.ts';
+import type { CommentPage as CommentWithHistory, CommentShown } from '../comments.queries.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { isAboutReader } from '../../proposals/pages/state.ts';
 
 interface Props<C = CommentShown> {

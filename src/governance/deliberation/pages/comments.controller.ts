@@ -1,20 +1,20 @@
 // Serves a comment's page, and loads comments for that page and for the proposal's page.
 import { Controller, Injectable } from '@nestjs/common';
 import { Disclosures } from '#community/people/disclosures.service.ts';
+import { notFound, SeeOther, Views, type Html } from '#http';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
 import {
   authorsOfRestrictedText,
   COMMENTS_PER_PAGE,
   findCommentWithHistory,
   listComments,
-  commentsView,
   type CommentsRead,
-} from '#governance';
-import { notFound, SeeOther, Views, type Html } from '#http';
-import { Pages } from '#web/pages.ts';
-import { Page, Visiting } from '#web/routing.ts';
-import type { Visit } from '#web/visit.ts';
-import { CommentPage } from './comment.page.tsx';
+} from '../comments.queries.ts';
+import { commentsView } from '../comments.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { CommentPage } from './comment.page.tsx';
 
 const pageOptionsAfter = (after: string | undefined) => ({
   limit: COMMENTS_PER_PAGE,

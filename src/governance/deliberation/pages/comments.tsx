@@ -1,10 +1,10 @@
 // The comments on a proposal, with replies nested under the comment they answer.
-import type { CommentShown } from '#governance';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { CommentListItem } from './comment.page.tsx';
+import type { CommentShown } from '../comments.queries.ts';
 import type { ProposalProps } from '../../proposals/pages/proposal.ts';
+import { CommentListItem } from './comment.page.tsx';
 
 interface CommentThread extends CommentShown {
   readonly answers: readonly CommentShown[];

@@ -1,14 +1,10 @@
 // Asks members to support the proposals that wait to be admitted, or that a steward has declined.
-import {
-  proposalsAwaitingAdmission,
-  proposalsDeclinedSince,
-  protocolStatusView,
-  sponsorKey,
-  sponsorsView,
-} from '#governance';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
+import { sponsorKey, sponsorsView } from '../sponsors.view.ts';
+import { proposalsAwaitingAdmission, proposalsDeclinedSince } from '../../protocol-status/awaiting.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 
 const MAX_ROWS = 100;
 const DAYS_AFTER_DECLINING = 7;

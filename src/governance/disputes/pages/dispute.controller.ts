@@ -1,14 +1,17 @@
 // Serves a dispute's page, including the form on which judges rule.
 import { Controller } from '@nestjs/common';
-import { GiveOpinion } from '../dispute.commands.ts';
-import { BALLOTS_KEY, findDispute, disputesView, protocolStatusView, recountInquiry, type Recount } from '#governance';
 import { Acting, Command, ForLinkedPersons, Inquiries, notFound, Secrets, SeeOther, Views, type Html } from '#http';
-import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { GiveOpinion } from '../dispute.commands.ts';
+import { recountInquiry, type Recount } from '../../counting/recount.ts';
+import { findDispute, disputesView } from '../dispute.view.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { BALLOTS_KEY } from '../../voting/secrecy.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { DisputePage } from './dispute.page.tsx';
 import { findOwnDisputeClaim, disputePathOf, disputeStageOf, mayDisputeVote } from './dispute.ts';
 

@@ -1,4 +1,7 @@
 // Forms for opening or joining a dispute, answering it, correcting either text, and stepping aside.
+import { notFound } from '#http';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Visit } from '#web/visit.ts';
 import {
   AnswerDispute,
   CorrectDispute,
@@ -6,19 +9,10 @@ import {
   OpenDispute,
   StepAsideFromDispute,
 } from '../dispute.commands.ts';
-import {
-  disputesView,
-  fewestBallotsToChangeOutcome,
-  findDispute,
-  REMEDIES,
-  type DisputeRow,
-  type Irregularity,
-  type Remedy,
-} from '#governance';
-import { notFound } from '#http';
-import { commandForm } from '#web/command-form/command-form.ts';
+import { fewestBallotsToChangeOutcome } from '../../counting/margin.ts';
+import { REMEDIES, type Irregularity, type Remedy } from '../dispute.events.ts';
+import { disputesView, findDispute, type DisputeRow } from '../dispute.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
-import type { Visit } from '#web/visit.ts';
 import { Claim } from './dispute.page.tsx';
 import { disputesAbout, disputePathOf } from './dispute.ts';
 import { listPeopleToName, namingKind } from './naming.tsx';

@@ -1,28 +1,27 @@
 // The page of a disputed vote: the complaint, the count, the judges and their ruling.
-import {
-  fewestBallotsToChangeOutcome,
-  listDisputeWordings,
-  listUnheardIn,
-  roleRequiredOf,
-  type Certificate,
-  type DisputeRow,
-  type DisputeShown,
-  type DisputeTables,
-  type Irregularity,
-  type Opinion,
-  type Panel,
-  type ProposalRow,
-  type Recount,
-  type Remedy,
-} from '#governance';
 import type { Page } from '#runtime';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
-import { CountTable } from '../../voting/pages/count.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { fewestBallotsToChangeOutcome } from '../../counting/margin.ts';
+import type { Recount } from '../../counting/recount.ts';
+import type { Irregularity, Remedy } from '../dispute.events.ts';
+import {
+  listDisputeWordings,
+  listUnheardIn,
+  type DisputeRow,
+  type DisputeShown,
+  type DisputeTables,
+  type Opinion,
+  type Panel,
+} from '../dispute.view.ts';
+import { roleRequiredOf } from '../panel.ts';
+import type { Certificate } from '../../proposal-state/certificate.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { CountTable } from '../../counting/pages/count.page.tsx';
 import { disputePathOf, remedyOutcomeOf, summariseVoteDispute, type DisputeStage } from './dispute.ts';
 import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from './layout.tsx';
 

@@ -1,6 +1,5 @@
 // The layout that disputes of votes and of material share, and its parts.
 import type { ComponentChildren } from 'preact';
-import type { Finding, JudgeRole } from '#governance';
 import type { Instant } from '#kernel';
 import { Corrected, CorrectLink, type Wording } from '#web/kit/corrected.tsx';
 import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
@@ -10,6 +9,7 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
+import type { Finding, JudgeRole } from '../dispute.events.ts';
 
 /** A dispute in a line: for lists, and for the top of its page. */
 export interface DisputeSummary {

@@ -1,9 +1,10 @@
 // The field in which a complaint, about a vote or about material, names the members that it is about.
-import { activeRoleHolders, BENCHES } from '#governance';
 import type { FieldKind } from '#web/command-form/fields.tsx';
 import { FieldGroup } from '#web/kit/form.tsx';
 import { areManyMembers, searchMembers, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { BENCHES } from '../dispute.events.ts';
+import { activeRoleHolders } from '../panel.context.ts';
 
 /** Both lists add to `named`. The suffix tells them apart when a refused form is shown again. */
 const fieldName = (which: string): string => `named[]:${which}`;

@@ -1,9 +1,11 @@
 // The disputes section of a proposal's page: existing disputes, and a link to open one.
-import { disputesView, type DisputeTables, type Irregularity, type ProposalRow } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { Irregularity } from '../dispute.events.ts';
+import { disputesView, type DisputeTables } from '../dispute.view.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import {
   findEligibleArbiters,
   listVisibleDisputes,

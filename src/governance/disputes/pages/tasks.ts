@@ -1,16 +1,11 @@
 // Asks the people named in a dispute for their side, and tells those who disputed a vote how it ended.
-import {
-  disputesView,
-  findVisibleProposal,
-  listUnheardIn,
-  protocolStatusView,
-  type DisputeTables,
-  type GovernanceTables,
-} from '#governance';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import { OUTCOME_SHOWN_FOR } from '#history/cases/pages/tasks.ts';
 import type { Visit } from '#web/visit.ts';
+import { disputesView, listUnheardIn, type DisputeTables } from '../dispute.view.ts';
+import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { findOwnDisputeClaim, disputePathOf, disputeStageOf } from './dispute.ts';
 
 const MAX_ENDED_DISPUTES = 50;

@@ -1,22 +1,17 @@
 // The page where stewards decide on people's claims that they belong on a vote's roll.
 import { Controller } from '@nestjs/common';
 import { communityRejections, type Somebody } from '#community';
-import {
-  claimStateIn,
-  mayRuleOnClaim,
-  pollingView,
-  currentVoteKey,
-  findVisibleProposal,
-  protocolStatusView,
-  type FindingShown,
-} from '#governance';
-import { FindOnClaim } from '../claim.commands.ts';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '#community/people/disclosures.service.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { claimStateIn, mayRuleOnClaim } from '../paper-votes.queries.ts';
+import { pollingView, type FindingShown } from '../paper-votes.view.ts';
+import { currentVoteKey, findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { FindOnClaim } from '../claim.commands.ts';
 import { ClaimsPage } from './claims.page.tsx';
 
 const MAX_CLAIMS = 200;

@@ -1,10 +1,11 @@
 // Lists the people who voted without being on the roll, with their reasons why they belong on it.
-import type { ClaimState, ProposalRow } from '#governance';
 import type { Instant } from '#kernel';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ClaimState } from '../paper-votes.view.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 
 export interface ClaimOnPage {
   readonly voter: string;

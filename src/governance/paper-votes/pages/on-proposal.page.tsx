@@ -1,11 +1,12 @@
 // The sections of a proposal's page for provisional ballots, objections to the roll, trustees and polling stations.
 import type { ComponentChildren } from 'preact';
-import type { AllowedProposalActions, ProposalRow } from '#governance';
 import type { Visit } from '#web/visit.ts';
+import type { AllowedProposalActions } from '../../proposals/possible.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { renderFirstTrusteeLink, renderTrusteesSection } from '../../privacy/pages/on-proposal.page.tsx';
 import { renderStationsSection } from './papers/on-proposal.page.tsx';
 import { mayAddStation, newStationPath } from './papers/stations.page.tsx';
 import { renderRollInspection, renderProvisionalBallots } from './roll/on-proposal.page.tsx';
-import { renderFirstTrusteeLink, renderTrusteesSection } from '../../privacy/pages/on-proposal.page.tsx';
 
 export async function renderPollingSections(
   visit: Visit,

@@ -1,11 +1,14 @@
 // Tasks of polling officers, trustees and the stewards who oversee a vote.
-import { pollingView, currentVoteKey, protocolStatusView, VOTING_STATES } from '#governance';
 import type { Task, Waiting } from '#personal/my-page';
 import { createTaskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
+import { pollingView } from '../paper-votes.view.ts';
+import { VOTING_STATES } from '../../proposal-state/proposal.ts';
+import { currentVoteKey } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { releaseKeyPath } from '../../privacy/pages/keys.ts';
 import { loadStations, stationsPath } from './papers/station.ts';
 import { objectionsPath } from './roll/open-roll.ts';
-import { releaseKeyPath } from '../../privacy/pages/keys.ts';
 
 /** One task for each station where the reader has voters to mark or papers to count. */
 async function officersTasks(visit: Visit, { batches }: Waiting): Promise<Task[]> {

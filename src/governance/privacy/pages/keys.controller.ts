@@ -1,13 +1,14 @@
 // Pages on which trustees offer and release their keys.
 import { Controller } from '@nestjs/common';
-import { BringTrusteeKey, ReleaseTrusteeKey } from '../privacy.commands.ts';
-import { assertMembersOnly, trusteeRejections } from '#governance';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { BringTrusteeKey, ReleaseTrusteeKey } from '../privacy.commands.ts';
+import { trusteeRejections } from '../trustee.ts';
+import { assertMembersOnly } from '../../protocol-status/protocol-status.queries.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { MakeKeyPage, ReleaseKeyPage } from './key.page.tsx';
 import { loadOfferedKeys, loadVoteTrustees } from './keys.ts';
 

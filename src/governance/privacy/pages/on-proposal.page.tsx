@@ -1,11 +1,11 @@
 // The trustees section on the page of a proposal with a sealed vote. It shows who has offered a key and, after the vote
 // closes, who has released theirs.
 import { USUAL_PRIVACY } from '#community';
-import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { loadOfferedKeys, makeKeyPath, releaseKeyPath, loadVoteTrustees, willBeSealed } from './keys.ts';
 
 /** How many trustees the charter requires for a sealed vote on this proposal. */

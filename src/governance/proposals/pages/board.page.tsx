@@ -1,15 +1,6 @@
 // The tabs Open and Decided, and the list of all proposals.
 import type { ComponentChildren } from 'preact';
 import type { Outcome } from '#community';
-import {
-  certifiedCountsOf,
-  countStandingComments,
-  isVotingOpen,
-  type Certificate,
-  type CommentTables,
-  type GovernanceTables,
-  type ProposalRow,
-} from '#governance';
 import type { Page } from '#runtime';
 import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -21,7 +12,15 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { optionTitleLookup } from '../../voting/pages/count.ts';
+import { countStandingComments, type CommentTables } from '../../deliberation/comments.queries.ts';
+import type { Certificate } from '../../proposal-state/certificate.ts';
+import {
+  certifiedCountsOf,
+  isVotingOpen,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../../protocol-status/protocol-status.queries.ts';
+import { optionTitleLookup } from '../../counting/pages/count.ts';
 import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type Group } from './board.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState, proposalStageOf } from './state.ts';
 

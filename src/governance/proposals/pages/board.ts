@@ -2,20 +2,19 @@
 import { admissionsOf } from '#community';
 import { seesAllDecisions, type Instant, type Period, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
+import type { Visit } from '#web/visit.ts';
+import type { CommentTables } from '../../deliberation/comments.queries.ts';
+import type { ProposalState } from '../../proposal-state/machine.ts';
+import { awaitsBallot } from '../../protocol-status/awaiting.queries.ts';
+import { findVisibleVotes, pageOfVotes } from '../../protocol-status/decided.queries.ts';
 import {
-  addUpVotes,
-  awaitsBallot,
   findVisibleProposal,
-  findVisibleVotes,
   listProposals,
   newestVisibleProposals,
-  pageOfVotes,
-  type CommentTables,
   type GovernanceTables,
   type ProposalRow,
-  type ProposalState,
-} from '#governance';
-import type { Visit } from '#web/visit.ts';
+} from '../../protocol-status/protocol-status.queries.ts';
+import { addUpVotes } from '../../protocol-status/votes.queries.ts';
 import { listSharedIdeas } from './ideas/shared.ts';
 
 export interface BoardEntry {

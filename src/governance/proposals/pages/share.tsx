@@ -1,10 +1,12 @@
 // A ready message about a vote or a meeting, for the group's chat. Its times are absolute, because it is read later.
 import { Copyable } from '#community/people/pages/copyable.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
-import { isVotingOpen, regenerateTitles, type ProposalRow, type SessionRow } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { cityOfTimeZone } from '#web/kit/locales.ts';
 import type { Visit } from '#web/visit.ts';
+import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
+import { isVotingOpen, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { SessionRow } from '../../sessions/sessions.queries.ts';
 
 /** A page that shows a message must list these scripts. Without them, the reader selects the text. */
 export const SHARE_SCRIPTS = ['share', 'copy-text'];

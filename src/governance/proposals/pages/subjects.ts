@@ -1,7 +1,8 @@
 // Loads the proposal or protocol that a form is about.
-import { findVisibleProposal, protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
+import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 
 /**
  * Loads the proposal named in the URL.

@@ -1,8 +1,8 @@
 // The tasks that proposals and votes put on the reader's to-do list.
-import { protocolStatusView } from '#governance';
 import type { Task, Waiting } from '#personal/my-page';
 import { createTaskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
 
 /** Leaves out what an emergency meeting is called to decide, because an ordinary vote would take it from the meeting. */

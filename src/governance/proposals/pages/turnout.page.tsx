@@ -1,7 +1,6 @@
 // The votes that were decided in a period, with the turnout of each and of all together.
 import { formatShare } from '#chronicle/dashboards/pages/wording.ts';
 import type { Outcome } from '#community';
-import type { ProposalWithVote, VoteCount } from '#governance';
 import { seesAllDecisions, type Period } from '#kernel';
 import type { Page } from '#runtime';
 import { Headline } from '#web/kit/headline.tsx';
@@ -11,6 +10,8 @@ import { Pager } from '#web/kit/pager.tsx';
 import { describePeriod } from '#web/kit/period.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalWithVote } from '../../protocol-status/decided.queries.ts';
+import type { VoteCount } from '../../protocol-status/votes.queries.ts';
 import { PrivateHeadline } from './board.page.tsx';
 
 interface Props {

@@ -1,21 +1,20 @@
 // Loads a session's agenda as the reader may see it.
 import { admissionsOf } from '#community';
+import type { Visit } from '#web/visit.ts';
+import { awaitsBallot } from '../../protocol-status/awaiting.queries.ts';
 import {
-  awaitsBallot,
-  awaitsShowOfHands,
   isVotingOpen,
-  mandatesView,
-  noteKey,
   findVisibleProposal,
-  wasDecidedAt,
-  type AgendaItem,
   type GovernanceTables,
   type ProposalRow,
-  type SessionRow,
-  type SessionTables,
-} from '#governance';
+} from '../../protocol-status/protocol-status.queries.ts';
+import { mandatesView } from '../mandates.view.ts';
+import { wasDecidedAt } from '../possible.ts';
+import type { AgendaItem } from '../session.events.ts';
+import type { SessionRow, SessionTables } from '../sessions.queries.ts';
+import { noteKey } from '../sessions.view.ts';
+import { awaitsShowOfHands } from '../../show-of-hands/meeting.queries.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
-import type { Visit } from '#web/visit.ts';
 import {
   canDecideByShowOfHands,
   loadShowOfHands,

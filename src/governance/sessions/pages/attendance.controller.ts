@@ -1,9 +1,6 @@
 // Serves the page on which a steward records who is present.
 import { Controller } from '@nestjs/common';
 import { IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
-import { readOwnCheckIn } from '../presence.ts';
-import { MarkAbsent, MarkPresent } from '../session.commands.ts';
-import { sessionActionsFor, attendeesAt, protocolStatusView, sessionsView } from '#governance';
 import {
   Acting,
   Command,
@@ -22,6 +19,12 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
+import { readOwnCheckIn } from '../../voting/presence.ts';
+import { MarkAbsent, MarkPresent } from '../session.commands.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { sessionActionsFor } from '../possible.ts';
+import { sessionsView } from '../sessions.view.ts';
+import { attendeesAt } from '../../voting/presence.rows.ts';
 import { AttendancePage } from './attendance.page.tsx';
 
 type Ticked = Readonly<Record<string, boolean>>;

@@ -1,8 +1,8 @@
 // The list of members on which a steward ticks off who is present.
-import type { SessionRow } from '#governance';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { areManyMembers, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import type { SessionRow } from '../sessions.queries.ts';
 
 interface Props {
   readonly visit: Visit;

@@ -1,25 +1,23 @@
 // Serves the pages for calling a session and changing its agenda.
 import { Controller } from '@nestjs/common';
 import { maySee } from '#kernel';
-import {
-  sessionKindsCallableBy,
-  emergencyRuleOf,
-  isDecidableInEmergency,
-  emergencyObstaclesFor,
-  sessionActionsFor,
-  protocolStatusView,
-  sessionsView,
-  type AgendaItem,
-  type GovernanceTables,
-  type ProposalRow,
-  type ProposalState,
-  type SessionKind,
-} from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, ServiceClock, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalState } from '../../proposal-state/machine.ts';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import {
+  sessionKindsCallableBy,
+  isDecidableInEmergency,
+  emergencyObstaclesFor,
+  sessionActionsFor,
+} from '../possible.ts';
+import type { AgendaItem, SessionKind } from '../session.events.ts';
+import { emergencyRuleOf } from '../session.ts';
+import { sessionsView } from '../sessions.view.ts';
 import { toReviseAgenda, FilledAgenda, FilledSession, toConveneSession } from './calling.form.ts';
 import { CallSessionPage, ReviseAgendaPage } from './calling.page.tsx';
 

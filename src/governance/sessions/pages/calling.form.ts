@@ -1,10 +1,10 @@
 // The fields of the session and agenda forms, and their conversion to commands.
 import { IsIn, IsISO8601, IsObject, IsUUID, Matches, ValidateBy, ValidateIf } from 'class-validator';
-import { SESSION_KINDS, type SessionKind } from '#governance';
-import { ConveneSession, ReviseAgenda } from '../session.commands.ts';
 import { instantOf } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseLocalTime } from '#web/formats.ts';
+import { SESSION_KINDS, type SessionKind } from '../session.events.ts';
+import { ConveneSession, ReviseAgenda } from '../session.commands.ts';
 
 const MAX_ITEM_LENGTH = 500;
 const MAX_ITEMS = 100;

@@ -1,6 +1,5 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
 import type { EmergencyRule } from '#community';
-import type { AgendaItem, EmergencyObstacles, ProposalRow, SessionKind, SessionRow } from '#governance';
 import { msOfDuration } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
@@ -10,6 +9,10 @@ import { cityOfTimeZone } from '#web/kit/locales.ts';
 import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { EmergencyObstacles } from '../possible.ts';
+import type { AgendaItem, SessionKind } from '../session.events.ts';
+import type { SessionRow } from '../sessions.queries.ts';
 
 export interface CallSessionData {
   readonly kind: SessionKind;

@@ -1,9 +1,10 @@
 // The form that confirms closing a session, and lists what would be left undone.
-import { CloseSession } from '../session.commands.ts';
-import { protocolStatusView, sessionsView } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
+import { CloseSession } from '../session.commands.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { sessionsView } from '../sessions.view.ts';
 import { loadAgendaItems } from './agenda.ts';
 
 async function loadSessionToClose(visit: Visit) {

@@ -1,12 +1,14 @@
 // Closing a vote early: the button (or the reason to wait), its form, and the task for stewards.
-import { CloseEarly } from '../../proposals/proposal.commands.ts';
-import { closableVotes, earlyCloseOutlookOf, protocolStatusView, type ProposalRow } from '#governance';
 import type { Task } from '#personal/my-page';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { buttonClass, type ButtonStyle } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { CloseEarly } from '../../voting/ballot.commands.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { closableVotes, earlyCloseOutlookOf } from '../../voting/early-close.queries.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
 export const earlyCloseForm = commandForm(CloseEarly, {
   path: 'proposals/:proposal/early-close',

@@ -1,23 +1,16 @@
 // The section of a proposal's page that leads to an emergency meeting, if one could decide it.
-import {
-  emergencyObstaclesFor,
-  emergencyRuleOf,
-  isDecidableInEmergency,
-  protocolStatusView,
-  sessionKindsCallableBy,
-  sessionsView,
-  upcomingSessions,
-  wasDecidedAt,
-  type AgendaItem,
-  type AllowedProposalActions,
-  type GovernanceTables,
-  type ProposalRow,
-  type SessionRow,
-} from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { AllowedProposalActions } from '../../proposals/possible.ts';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { emergencyObstaclesFor, isDecidableInEmergency, sessionKindsCallableBy, wasDecidedAt } from '../possible.ts';
+import type { AgendaItem } from '../session.events.ts';
+import { emergencyRuleOf } from '../session.ts';
+import { upcomingSessions, type SessionRow } from '../sessions.queries.ts';
+import { sessionsView } from '../sessions.view.ts';
 
 export const suitsEmergency = ({ community }: Visit, governance: GovernanceTables, row: ProposalRow): boolean =>
   ['submitted', 'deliberation'].includes(row.state) &&

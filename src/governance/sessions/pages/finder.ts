@@ -1,9 +1,10 @@
 // Finds meetings by their title, agenda and minutes, and barriers.
-import { mandatesView, sessionsView, type SessionRow } from '#governance';
 import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
 import type { Visit } from '#web/visit.ts';
+import { mandatesView } from '../mandates.view.ts';
+import type { SessionRow } from '../sessions.queries.ts';
+import { sessionsView, type SessionState } from '../sessions.view.ts';
 import { findProposals, mayReadEveryDecision } from '../../proposals/pages/finder.ts';
-import type { SessionState } from '../sessions.view.ts';
 
 /** How many meetings to look up for each proposal. Few are on an agenda more often. */
 const MEETINGS_PER_PROPOSAL = 5;

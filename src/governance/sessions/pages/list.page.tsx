@@ -1,4 +1,3 @@
-import type { SessionRow } from '#governance';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -8,6 +7,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { SessionRow } from '../sessions.queries.ts';
 import { describeRunningSince } from './session.page.tsx';
 
 export interface SessionsListed {

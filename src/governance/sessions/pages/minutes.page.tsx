@@ -1,4 +1,3 @@
-import { describeMinutedEvent, tellersIn, type Entry, type Minutes, type SessionRow } from '#governance';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -6,6 +5,9 @@ import { UserText } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { PrintedKeyAndCheckpoint, type KeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { Entry, Minutes } from '../minutes.ts';
+import { describeMinutedEvent, tellersIn } from '../record.ts';
+import type { SessionRow } from '../sessions.queries.ts';
 import { PaperFoot, PaperHead } from './paper.tsx';
 
 /** An item in the minutes: either from the agenda, or decided outside it. */

@@ -1,10 +1,12 @@
 // The section of a proposal's page for closing its vote early, or for deciding it by a show of hands.
 import type { ComponentChildren } from 'preact';
-import { awaitsShowOfHands, type AllowedProposalActions, type ProposalRow } from '#governance';
 import type { Visit } from '#web/visit.ts';
-import { renderEarlyCloseOffer } from './early-close.page.tsx';
+import type { AllowedProposalActions } from '../../proposals/possible.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { awaitsShowOfHands } from '../../show-of-hands/meeting.queries.ts';
 import { renderPendingShowOfHands, renderShowOfHandsOffer } from '../../show-of-hands/pages/hands.page.tsx';
 import { canDecideByShowOfHands } from '../../show-of-hands/pages/hands.ts';
+import { renderEarlyCloseOffer } from './early-close.page.tsx';
 
 export function renderWaysToDecide(
   visit: Visit,

@@ -1,10 +1,3 @@
-import {
-  announcedEndOf,
-  emergencyRuleOf,
-  type AllowedSessionActions,
-  type SessionKind,
-  type SessionRow,
-} from '#governance';
 import { after } from '#kernel';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -16,9 +9,13 @@ import { UserText } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { AgendaItemOnPage } from './agenda.ts';
+import type { AllowedSessionActions } from '../possible.ts';
+import type { SessionKind } from '../session.events.ts';
+import { announcedEndOf, emergencyRuleOf } from '../session.ts';
+import type { SessionRow } from '../sessions.queries.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { composeMeetingMessage, ShareSection } from '../../proposals/pages/share.tsx';
+import type { AgendaItemOnPage } from './agenda.ts';
 import { PaperFoot, PaperHead } from './paper.tsx';
 
 interface SessionPageData {

@@ -2,24 +2,6 @@
 import { Controller } from '@nestjs/common';
 import { admissionsOf, listRoleHolders } from '#community';
 import {
-  sessionKindsCallableBy,
-  minutesInquiry,
-  noteKey,
-  sessionActionsFor,
-  findVisibleProposal,
-  protocolStatusView,
-  upcomingSessions,
-  pastSessions,
-  sessionsView,
-  type AgendaItem,
-  type GovernanceTables,
-  type MinutedProposal,
-  type Minutes,
-  type SessionRow,
-  type SessionTables,
-} from '#governance';
-import { CallOffSession, CheckIn, CheckOut, NoteItem, OpenSession, PutToVote } from '../session.commands.ts';
-import {
   Acting,
   Command,
   ForLinkedPersons,
@@ -41,6 +23,14 @@ import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { loadKeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { minutesInquiry, type MinutedProposal, type Minutes } from '../minutes.ts';
+import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
+import type { AgendaItem } from '../session.events.ts';
+import { upcomingSessions, pastSessions, type SessionRow, type SessionTables } from '../sessions.queries.ts';
+import { noteKey, sessionsView } from '../sessions.view.ts';
+import { CallOffSession, CheckIn, CheckOut, NoteItem, OpenSession, PutToVote } from '../session.commands.ts';
 import { SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
 import { loadAgendaItems } from './agenda.ts';
 import { SessionsPage } from './list.page.tsx';

@@ -1,11 +1,14 @@
 // The forms of a show of hands: calling it, naming its tellers, and entering their counts.
 import { isolate } from '#messages';
-import { CallShowOfHands, CountHands, NameTellers } from '../meeting.commands.ts';
-import { pollingView, upcomingSessions, sessionsView, tellersOf } from '#governance';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { searchMembers, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { CallShowOfHands, CountHands, NameTellers } from '../meeting.commands.ts';
+import { pollingView } from '../../paper-votes/paper-votes.view.ts';
+import { upcomingSessions } from '../../sessions/sessions.queries.ts';
+import { sessionsView } from '../../sessions/sessions.view.ts';
+import { tellersOf } from '../meeting.queries.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, listVotersPresent } from './hands.ts';
 
 async function loadProposalWithSessions(visit: Visit) {

@@ -1,16 +1,13 @@
 // The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
 import { ballotsNeededForQuorum, type DecisionRule } from '#community';
-import {
-  earliestShowOfHandsTime,
-  upcomingSessions,
-  sessionsView,
-  type ProposalRow,
-  type SessionRow,
-} from '#governance';
 import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { upcomingSessions, type SessionRow } from '../../sessions/sessions.queries.ts';
+import { sessionsView } from '../../sessions/sessions.view.ts';
+import { earliestShowOfHandsTime } from '../show-of-hands.ts';
 import {
   loadShowOfHands,
   hasEnoughNoticeForHands,

@@ -1,10 +1,10 @@
 // The section of a protocol's page that lists its suspended clauses and lets a guardian suspend another.
 import type { Clause } from '#community';
-import type { SuspendedClause } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { SuspendedClause } from '../../protocol-status/protocol-status.tables.ts';
 import { mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
 
 interface Props {

@@ -1,16 +1,16 @@
 // The ballot form. It fits one screen, preselects nothing and has one button. It asks for no confirmation, because
 // voters can change their ballot.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { ChooseOne } from '../../proposal-state/measure.ts';
+import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import {
   isElectionVote,
   isVotingOpen,
   currentVoteKey,
-  type ChooseOne,
-  type AllowedProposalActions,
   type ProposalRow,
-} from '#governance';
-import { ButtonLink } from '#web/kit/button-link.tsx';
-import { PostForm } from '#web/kit/form.tsx';
-import type { Visit } from '#web/visit.ts';
+} from '../../protocol-status/protocol-status.queries.ts';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;

@@ -1,11 +1,13 @@
 // The page shown after voting. It confirms the ballot, offers a receipt that does not reveal the choice, and lists the
 // next steps.
 import type { ComponentChildren } from 'preact';
-import { isElectionVote, type AwaitedBallot, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
 import type { Statement } from '#history/proofs';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { DatedStepList, type Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ChooseOne } from '../../proposal-state/measure.ts';
+import type { AwaitedBallot } from '../../protocol-status/awaiting.queries.ts';
+import { isElectionVote, type OwnBallot, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { NextVote } from './next-vote.tsx';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
 

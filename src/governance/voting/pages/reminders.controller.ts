@@ -2,7 +2,6 @@
 import { Controller } from '@nestjs/common';
 import { communityView } from '#community';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
-import { assertMembersOnly, countMissingBallots, findLastReminder, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, LogReader, Post, PublicUrl, SeeOther, Views, type Html } from '#http';
 import { alertsView } from '#personal/alerts';
 import { noticesView } from '#personal/notices';
@@ -11,6 +10,10 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { assertMembersOnly } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { countMissingBallots } from '../early-close.queries.ts';
+import { findLastReminder } from '../reminder.ts';
 import { composeVoteMessage, SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { RemindVoters } from '../reminder.commands.ts';

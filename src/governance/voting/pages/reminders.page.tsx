@@ -1,17 +1,16 @@
 // Shows who has not voted, whom a reminder reaches, and how to tell the others.
-import {
-  countMissingBallots,
-  isVotingOpen,
-  nextReminderFrom,
-  type GovernanceTables,
-  type ProposalRow,
-  type Reminder,
-} from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
+import {
+  isVotingOpen,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../../protocol-status/protocol-status.queries.ts';
+import { countMissingBallots } from '../early-close.queries.ts';
+import { nextReminderFrom, type Reminder } from '../reminder.ts';
 import { ShareSection, type ChatMessage } from '../../proposals/pages/share.tsx';
 import { MAX_COUNTED } from './reminders.ts';
 import { VoterNames } from './voters.page.tsx';

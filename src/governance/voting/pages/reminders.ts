@@ -1,9 +1,14 @@
 // Works out whom a reminder to vote would reach, by the rules that the mailer and the dispatcher of alerts follow.
 import { admissionsOf } from '#community';
-import { isOnProposalRoll, mayVoteOnline, type GovernanceTables, type ProposalRow } from '#governance';
 import { pushDevicesOf, type AlertTables } from '#personal/alerts';
 import { addressVote, reminderNotice, recipientAddressOf, type NoticesTables } from '#personal/notices';
 import type { Visit } from '#web/visit.ts';
+import { mayVoteOnline } from '../../proposal-state/on-roll.ts';
+import {
+  isOnProposalRoll,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../../protocol-status/protocol-status.queries.ts';
 
 /** Counting stops here, so that the page stays quick with a large roll. */
 export const MAX_COUNTED = 1_000;

@@ -1,12 +1,12 @@
 // Lists either a vote's roll or its ballots.
 import type { ComponentChildren } from 'preact';
-import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { SearchForm } from '#web/kit/find.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { hasReadableBallots, type Voters } from './voters.ts';
 
 export type VoterList = 'roll' | 'ballots';

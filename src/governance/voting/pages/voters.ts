@@ -1,5 +1,10 @@
 // Loads a page of a vote's roll or ballots, sorted by name.
 import { admissionsOf, type CommunityTables } from '#community';
+import { notFound } from '#http';
+import { runInSteps } from '#runtime';
+import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+import type { ChooseOne } from '../../proposal-state/measure.ts';
 import {
   ballotOf,
   hasVotedOnPaper,
@@ -7,14 +12,9 @@ import {
   isOnProposalRoll,
   currentVoteKey,
   meetsPresenceRule,
-  type ChooseOne,
   type GovernanceTables,
   type ProposalRow,
-} from '#governance';
-import { notFound } from '#http';
-import { runInSteps } from '#runtime';
-import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
-import type { Visit } from '#web/visit.ts';
+} from '../../protocol-status/protocol-status.queries.ts';
 
 interface Voter {
   readonly person: string;

@@ -1,7 +1,7 @@
 // A proposal's files on its pages, without script: who can open them, and what the vote fixes.
 import { createHash, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { attachmentIdOf } from '#governance';
+import { attachmentIdOf } from '#governance/deliberation/attachment.ts';
 import { verifyCaseFile } from '#history/case-files';
 import { contentHash } from '#kernel';
 import { catalogue } from '#registry.ts';

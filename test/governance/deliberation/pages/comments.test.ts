@@ -1,6 +1,6 @@
 // Comments on the pages: who hears of a reply, and what is left of an erased comment.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { COMMENTS_PER_PAGE } from '#governance';
+import { COMMENTS_PER_PAGE } from '#governance/deliberation/comments.queries.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { browserOf } from '../../../support/plain-browser.ts';
 import { openTown } from '../../../support/town-builders.ts';

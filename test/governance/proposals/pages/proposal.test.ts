@@ -1,6 +1,8 @@
 // What a proposal's page says of it.
 import { describe, expect, test } from '@jest/globals';
-import { protocolStatusView, type ProposalEvent, type ProposalRow } from '#governance';
+import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { describeProposalStatus } from '#governance/proposals/pages/board.page.tsx';
 import { describeProposalEffect, proposalHeadlineOf } from '#governance/proposals/pages/effect.ts';
 import { describeVoteStanding } from '#governance/proposals/pages/proposal.ts';

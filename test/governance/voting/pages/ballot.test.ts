@@ -1,7 +1,7 @@
 // From what is filled in on a ballot to what it says, also where the browser seals it.
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from '@jest/globals';
-import { sealBallot } from '#governance';
+import { sealBallot } from '#governance/voting/sealing.ts';
 import { seal, sealWithContentKey } from '#web/browser/seal.ts';
 import { encodeChoice } from '#governance/voting/pages/choice.ts';
 

@@ -1,9 +1,12 @@
 // What anybody can check: how a vote was counted, and whether a receipt is genuine.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { renderToString } from 'preact-render-to-string';
-import { protocolStatusView, type Certificate, type ProposalRow, type Recount } from '#governance';
-import { CountPage } from '#governance/voting/pages/count.page.tsx';
-import { hasPreferenceCycle, compareOptionPairs } from '#governance/voting/pages/count.ts';
+import type { Recount } from '#governance/counting/recount.ts';
+import type { Certificate } from '#governance/proposal-state/certificate.ts';
+import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { CountPage } from '#governance/counting/pages/count.page.tsx';
+import { hasPreferenceCycle, compareOptionPairs } from '#governance/counting/pages/count.ts';
 import { passed, P } from '../../village.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';

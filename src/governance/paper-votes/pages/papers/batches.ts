@@ -1,7 +1,9 @@
 // The batches of papers at a station: those that two officers have agreed on, and those still being counted.
 import { defenceLogView, findEvidence, type EvidenceRow } from '#defence/defence-log';
-import { pollingView, currentVoteKey, type CorrectionShown, type PaperCount } from '#governance';
 import type { Visit } from '#web/visit.ts';
+import type { PaperCount } from '../../paper-votes.events.ts';
+import { pollingView, type CorrectionShown } from '../../paper-votes.view.ts';
+import { currentVoteKey } from '../../../protocol-status/protocol-status.queries.ts';
 import type { AtStation } from './station.ts';
 
 export interface BatchOnPage {

@@ -1,17 +1,16 @@
 // Lists and labels the answers that a ballot paper can give.
+import type { Visit } from '#web/visit.ts';
 import {
   ABSTAIN,
   parseApprovals,
   CHOICES,
   parseRanking,
-  isElectionVote,
   NONE,
   STATUS_QUO,
   type Choice,
-  type ChooseOne,
-  type ProposalRow,
-} from '#governance';
-import type { Visit } from '#web/visit.ts';
+} from '../../../proposal-state/choice.ts';
+import type { ChooseOne } from '../../../proposal-state/measure.ts';
+import { isElectionVote, type ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 
 export const electionOf = (row: ProposalRow): ChooseOne | undefined =>
   isElectionVote(row) ? (row.measure as ChooseOne) : undefined;

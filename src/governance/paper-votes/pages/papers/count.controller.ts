@@ -3,8 +3,6 @@ import { createHash } from 'node:crypto';
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
-import { CorrectBatch, EnterBatch } from '../../paper-votes.commands.ts';
-import { pollingRejections } from '#governance';
 import {
   Acting,
   createValidationPipe,
@@ -22,6 +20,8 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { CorrectBatch, EnterBatch } from '../../paper-votes.commands.ts';
+import { pollingRejections } from '../../rejections.ts';
 import { loadStationBatches, hasOtherOfficersScan, type BatchOnPage } from './batches.ts';
 import { electionOf } from './choices.ts';
 import { parsePaperCount, countPiles } from './count.form.ts';

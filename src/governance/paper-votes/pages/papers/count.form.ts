@@ -1,10 +1,12 @@
 // Reads an officer's count from the form. In a vote between options, a pile is a set of papers that are marked alike.
-import { canonicalChoice, type ChooseOne, type PaperCount } from '#governance';
 import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } from '#http';
 import type { TypedValues } from '#web/command-form/fields.tsx';
 import { encodeChoice } from '#governance/voting/pages/choice.ts';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
+import type { PaperCount } from '../../paper-votes.events.ts';
+import { canonicalChoice } from '../../../proposal-state/choice.ts';
+import type { ChooseOne } from '../../../proposal-state/measure.ts';
 import { markableOptionsOf, choicesWithoutOption } from './choices.ts';
 
 const MAX_PAPERS = 1_000_000;

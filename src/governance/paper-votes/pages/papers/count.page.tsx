@@ -1,9 +1,9 @@
 // The form for one officer's count of a batch. It starts empty and never shows the other officer's figures.
-import type { ChooseOne } from '#governance';
 import type { TypedValues } from '#web/command-form/fields.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { Checkbox, Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ChooseOne } from '../../../proposal-state/measure.ts';
 import { SubpageHeading } from '../heading.tsx';
 import { hasOtherOfficersScan, type BatchOnPage } from './batches.ts';
 import { describePaperChoice, electionOf, markableOptionsOf, choicesWithoutOption } from './choices.ts';

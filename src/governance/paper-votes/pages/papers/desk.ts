@@ -6,18 +6,14 @@ import {
   possibleStoredNumbers,
   type CommunityTables,
 } from '#community';
-import {
-  ballotKey,
-  isOnProposalRoll,
-  pollingView,
-  currentVoteKey,
-  protocolStatusView,
-  stationKey,
-  type MarkSays,
-} from '#governance';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { pollingView, stationKey } from '../../paper-votes.view.ts';
+import { isOnProposalRoll, currentVoteKey } from '../../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
+import { ballotKey } from '../../../voting/ballots.rows.ts';
+import type { MarkSays } from '../../../voting/paper-mark.ts';
 import type { AtStation } from './station.ts';
 
 /**

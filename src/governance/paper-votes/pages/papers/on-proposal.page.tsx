@@ -1,8 +1,8 @@
 // The section of a proposal's page that lists its polling stations.
-import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { pollingPhaseOf, loadProposedStations, loadStations, stationsPath, takesNewStations } from './station.ts';
 import { describePollingPhase, isSteward, StationActions, StationList } from './stations.page.tsx';
 

@@ -1,7 +1,5 @@
 // The forms on which stewards appoint a polling station's officers, and the form that ends the count of paper ballots.
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsUUID } from 'class-validator';
-import { CloseCanvass, OpenStation } from '../../paper-votes.commands.ts';
-import { isAboutViewer, type ProposalRow } from '#governance';
 import { contentHash } from '#kernel';
 import { IsText, PublicText } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -9,6 +7,9 @@ import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import { slugify } from '#web/kit/slugify.ts';
 import type { Visit } from '#web/visit.ts';
 import { findPeople } from '#web/kit/members.ts';
+import { CloseCanvass, OpenStation } from '../../paper-votes.commands.ts';
+import { isAboutViewer } from '../../../protocol-status/awaiting.queries.ts';
+import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { stationsPath, loadStationSubject } from './station.ts';
 
 /** Members who can sign in, except the reader, arbiters, the proposer and anybody the proposal is about. */

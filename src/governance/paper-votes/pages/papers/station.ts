@@ -1,18 +1,11 @@
 // Loads a vote's polling stations for the pages, with their progress and the reader's role at each.
-import {
-  isVotingOpen,
-  pollingRejections,
-  pollingView,
-  currentVoteKey,
-  protocolStatusView,
-  stationKey,
-  type ProposalRow,
-  type StationProposal,
-  type StationRow,
-} from '#governance';
 import { maySee } from '#kernel';
 import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
+import { pollingView, stationKey, type StationProposal, type StationRow } from '../../paper-votes.view.ts';
+import { pollingRejections } from '../../rejections.ts';
+import { isVotingOpen, currentVoteKey, type ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
 
 export type PollingPhase = 'ahead' | 'voting' | 'counting' | 'over';
 

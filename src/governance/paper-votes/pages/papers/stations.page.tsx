@@ -1,11 +1,11 @@
 // The page that lists a vote's polling stations, including proposed ones that still need a second steward's agreement.
-import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { SubpageHeading } from '../heading.tsx';
 import { pollingPhaseOf, stationPath, takesNewStations, type ProposedStation, type StationOnPage } from './station.ts';
 

@@ -1,10 +1,10 @@
 // The page for inspecting a roll: members look people up, object, and read the stewards' findings.
-import type { ProposalRow } from '#governance';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MAX_LISTED, type Named } from '#web/kit/members.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { PeopleSearchForm } from '../people-search.tsx';
 import { SubpageHeading } from '../heading.tsx';
 import {

@@ -1,9 +1,11 @@
 // The sections of a proposal's page for the inspection of its roll and for provisional ballots.
-import { pollingView, currentVoteKey, type AllowedProposalActions, type ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { pollingView } from '../../paper-votes.view.ts';
+import type { AllowedProposalActions } from '../../../proposals/possible.ts';
+import { currentVoteKey, type ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { describeInspectionStage } from './objections.page.tsx';
 import { requiresRollInspection, objectionsPath, objectionFormPath, loadOpenRoll } from './open-roll.ts';
 import { ClaimText } from './provisional.page.tsx';

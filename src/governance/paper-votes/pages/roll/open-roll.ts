@@ -1,19 +1,14 @@
 // Loads a roll that is open for inspection before the vote is called, and the objections to it.
 import { admissionsOf } from '#community';
-import {
-  hasVote,
-  isInvolvedInProposal,
-  objectionStateIn,
-  pollingView,
-  protocolStatusView,
-  type ClaimState,
-  type ObjectionFinding,
-  type ObjectionFound,
-  type ObjectionKind,
-  type ProposalRow,
-} from '#governance';
 import { msOf, msOfDuration } from '#kernel';
 import type { Visit } from '#web/visit.ts';
+import type { ObjectionFinding, ObjectionKind } from '../../objections.ts';
+import { objectionStateIn } from '../../paper-votes.queries.ts';
+import { pollingView, type ClaimState, type ObjectionFound } from '../../paper-votes.view.ts';
+import { hasVote } from '../../../proposal-state/on-roll.ts';
+import { isInvolvedInProposal } from '../../../protocol-status/awaiting.queries.ts';
+import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
 
 export interface ObjectionOnPage {
   readonly id: string;

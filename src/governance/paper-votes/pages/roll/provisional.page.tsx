@@ -1,10 +1,10 @@
 // A ballot for somebody who is not on the roll and thinks they should be.
-import type { ProposalRow } from '#governance';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { BallotFields } from '#governance/voting/pages/ballot.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { SubpageHeading } from '../heading.tsx';
 import type { OwnClaim } from './provisional.ts';
 

@@ -1,19 +1,17 @@
 // Whether the reader can cast a provisional ballot, and what became of the one they cast.
 import { admissionsOf } from '#community';
-import {
-  ballotKey,
-  claimStateIn,
-  isVotingOpen,
-  ownBallotOf,
-  pollingView,
-  currentVoteKey,
-  protocolStatusView,
-  type ClaimState,
-  type FindingShown,
-  type ProposalRow,
-} from '#governance';
 import { isOwnBallotFixed } from '#governance/voting/pages/fixed-ballot.ts';
 import type { Visit } from '#web/visit.ts';
+import { claimStateIn } from '../../paper-votes.queries.ts';
+import { pollingView, type ClaimState, type FindingShown } from '../../paper-votes.view.ts';
+import {
+  isVotingOpen,
+  ownBallotOf,
+  currentVoteKey,
+  type ProposalRow,
+} from '../../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
+import { ballotKey } from '../../../voting/ballots.rows.ts';
 
 export interface OwnClaim {
   readonly mayCast: boolean;

@@ -1,10 +1,10 @@
 // Serves the page on which an idea's author makes it a proposal.
 import { Controller } from '@nestjs/common';
-import { proposalActionsFor } from '#governance';
 import { SeeOther, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { proposalActionsFor } from '../../possible.ts';
 import { openSheet } from '../proposing/sheets.ts';
 import { loadProposalSubject } from '../subjects.ts';
 import { isOnlyWords } from './shared.ts';

@@ -1,12 +1,11 @@
 // Tells the ideas that members share from the drafts that they only try out. Every preview is stored as a draft.
+import type { Viewer } from '#kernel';
+import { countStandingComments, type CommentTables } from '../../../deliberation/comments.queries.ts';
 import {
-  countStandingComments,
   newestVisibleProposals,
-  type CommentTables,
   type GovernanceTables,
   type ProposalRow,
-} from '#governance';
-import type { Viewer } from '#kernel';
+} from '../../../protocol-status/protocol-status.queries.ts';
 
 /** How many of the newest drafts to search for shared ones. */
 const MAX_SEARCHED = 200;

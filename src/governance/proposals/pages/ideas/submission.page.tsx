@@ -1,8 +1,8 @@
 // Asks an idea's author whether to submit it as it stands, or to choose first what it should decide.
 import { decisionsArePublic } from '#community';
-import type { ProposalRow } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Headline } from '#web/kit/headline.tsx';
+import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import type { Sheet } from '../proposing/fields/sheet.ts';
 import { StartingPointList } from '../proposing/propose.page.tsx';
 import { STARTING_POINTS, type StartingPoint } from '../proposing/starts.tsx';

@@ -1,5 +1,5 @@
 // The fields of an election: a vote between options that each give the same role, for the same term, to a candidate.
-import type { ChooseOne, Option, SingleMeasure } from '#governance';
+import type { ChooseOne, Option, SingleMeasure } from '../../../proposal-state/measure.ts';
 import { EditButton, groupInput, listInput, TitledFieldset } from './fields/groups.tsx';
 import { fieldPath, type Input, type Sheet } from './fields/sheet.ts';
 import { officeAndTermInputs } from './measures.fields.tsx';

@@ -1,6 +1,6 @@
 // The fields of each kind of measure that can stand alone, or be one of several options.
 import { PARTY_KINDS, TRANSITS, type BarrierScope, type Office } from '#community';
-import type { SingleMeasure } from '#governance';
+import type { SingleMeasure } from '../../../proposal-state/measure.ts';
 import { clauseListInput } from './clauses.fields.tsx';
 import { inputByKind, lockedInput, groupInput, type Inputs } from './fields/groups.tsx';
 import { boundPartiesInput, materialsInput, outsidersInput, roleOptions } from './fields/named.tsx';

@@ -1,6 +1,7 @@
 // The pages for a new proposal. The writer first chooses what to decide, then fills in the form.
-import type { Measure } from '#governance';
 import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import type { Measure } from '../../../proposal-state/measure.ts';
 import { isElectionSheet } from './election.fields.tsx';
 import type { Sheet } from './fields/sheet.ts';
 import { QUOTA } from './quota.fields.tsx';
@@ -8,7 +9,6 @@ import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPo
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
 import { CannotProposeNotice, NewMeasureErrorSummary, ProposalForm } from './text.page.tsx';
-import { Headline } from '#web/kit/headline.tsx';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
 

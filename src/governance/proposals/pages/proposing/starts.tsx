@@ -1,8 +1,8 @@
 // The starting points for a proposal: the answers to "What do you want to decide?", and the fields that each one
 // prefills.
-import { MEASURE_KINDS, type Measure } from '#governance';
 import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
 import type { Visit } from '#web/visit.ts';
+import { MEASURE_KINDS, type Measure } from '../../../proposal-state/measure.ts';
 import { CLAUSE_KINDS } from './clauses.fields.tsx';
 import { ELECTION } from './election.fields.tsx';
 import { EditButton } from './fields/groups.tsx';

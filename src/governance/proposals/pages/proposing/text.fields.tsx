@@ -2,18 +2,18 @@
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { PRIVACIES, type Privacy } from '#community';
+import { humaniseCode } from '#web/kit/clause.ts';
+import { slugify } from '#web/kit/slugify.ts';
 import {
   ELECTION_METHODS,
   ELECTION_TIES,
-  privacyOf,
   type ChooseOne,
   type Measure,
   type Option,
   type ProposedText,
   type SingleMeasure,
-} from '#governance';
-import { humaniseCode } from '#web/kit/clause.ts';
-import { slugify } from '#web/kit/slugify.ts';
+} from '../../../proposal-state/measure.ts';
+import { privacyOf } from '../../../proposal-state/privacy.ts';
 import { candidatesInput, isElectionSheet, isForOneRole } from './election.fields.tsx';
 import { EditButton, groupInput, listInput, TitledFieldset } from './fields/groups.tsx';
 import { requirementsInput } from './fields/named.tsx';

@@ -1,7 +1,8 @@
 // Generates titles for proposals that need no wording of their own, such as one to repeal a protocol.
-import { generateTitle, regenerateTitles, type Measure, type ProposedText } from '#governance';
 import { withoutIsolates } from '#messages';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import { generateTitle, regenerateTitles } from '../../../proposal-state/generated-titles.ts';
+import type { Measure, ProposedText } from '../../../proposal-state/measure.ts';
 import type { Sheet } from './fields/sheet.ts';
 import { subjectIdsOf, subjectChoicesFor } from './subjects.fields.tsx';
 

@@ -1,5 +1,4 @@
 // Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency meeting.
-import { sessionKindsCallableBy, emergencyRuleOf } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
@@ -10,6 +9,8 @@ import {
   newProposalPath,
   type BarrierDraft,
 } from '#governance/enactment/pages/guardian.ts';
+import { sessionKindsCallableBy } from '../../possible.ts';
+import { emergencyRuleOf } from '../../session.ts';
 
 const MAX_GUARDIANS_NAMED = 8;
 

@@ -2,8 +2,6 @@
 import { ArrayMaxSize, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
 import { TRANSITS, type CharterEvent, type Transit } from '#community';
 import { materialCustodyView } from '#custody';
-import { OrderBarrier } from '../../mandate.commands.ts';
-import { proposalRejections } from '#governance';
 import { after } from '#kernel';
 import { IsInstant, IsText, Optional, PublicText } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -11,6 +9,8 @@ import { filterByName, listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
+import { OrderBarrier } from '../../mandate.commands.ts';
+import { proposalRejections } from '../../../proposal-state/rejections.ts';
 
 /**
  * The fields of the barrier form. Unlike the command, it has materials, parties and exceptions at the top level, not

@@ -2,10 +2,10 @@
 import type { VNode } from 'preact';
 import { activeHolds, holdsView } from '#custody';
 import { activeBarriers } from '#defence/network';
-import { mandatesView } from '#governance';
 import { maySee } from '#kernel';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
+import { mandatesView } from '../../mandates.view.ts';
 
 export async function renderLockedNotice(visit: Visit): Promise<VNode | undefined> {
   const { viewer, now, words, say } = visit;

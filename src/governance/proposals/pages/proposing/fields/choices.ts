@@ -1,11 +1,13 @@
 // Loads the materials, parties, members and rules that a proposal can refer to.
 import { holdsView, materialCustodyView, type HoldTables } from '#custody';
-import { mandatesView, protocolStatusView, type GovernanceTables } from '#governance';
 import { isUuid } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import { searchMembers, listActiveParties, type Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
+import type { GovernanceTables } from '../../../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../../../protocol-status/protocol-status.view.ts';
+import { mandatesView } from '../../../../sessions/mandates.view.ts';
 
 /** The field that narrows a long list of members. */
 export const SEARCH = 'search';

@@ -1,10 +1,11 @@
 // Inputs for choosing materials, parties, roles and other proposals.
 import type { ComponentChildren } from 'preact';
-import { findVisibleProposal, type ProposalState } from '#governance';
 import { isUuid, ROLES, type Role } from '#kernel';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { FieldGroup, Select } from '#web/kit/form.tsx';
 import { listActiveParties, type Named } from '#web/kit/members.ts';
+import type { ProposalState } from '../../../../proposal-state/machine.ts';
+import { findVisibleProposal } from '../../../../protocol-status/protocol-status.queries.ts';
 import { findAddedId, AdditionFields, existingChoicesFor, type Addition, type AdditionLabels } from './additions.tsx';
 import { fieldPath, type Input, type Sheet } from './sheet.ts';
 import type { FieldSpec, Options } from './values.tsx';

@@ -1,0 +1,230 @@
+// Takes a proposal from freeze to certificate: seals the roll, opens the vote, closes it in two steps and certifies the
+// count.
+import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '#kernel';
+import { eventsAfterCertification } from './enactment-delays.ts';
+import { isInForce, reachesShare, type Charter } from '#community';
+import { effectOfResult } from '../voting/election.ts';
+import { isElection } from '../proposal-state/measure.ts';
+import { findCharterConflict } from '../proposal-state/overtaken.ts';
+import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import {
+  currentElectionOf,
+  proposalFold,
+  VOTING_STATES,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposal-state/proposal.ts';
+import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
+import type { Certificate, FrozenTerms, MissedPeriod } from '../proposal-state/certificate.ts';
+import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from '../voting/result.ts';
+import { restartsAfterOutage, wasExtended, outageWatchFlag } from '../proposal-state/extensions.ts';
+import { hasHumanTrustees } from '../voting/sealing.ts';
+
+/** A sealed roll's size, and the Merkle root over its salted entries. */
+export interface RollSummary {
+  readonly size: number;
+  readonly root: string;
+  /** In an emergency vote, the number of people who could vote in an ordinary one. */
+  readonly eligible?: number;
+}
+
+/** The tallies at the start of the late-swing period and at the close. */
+export interface Swing {
+  readonly before: Tally;
+  readonly now: Tally;
+}
+
+/** The context for deciding whether to close or extend a vote. */
+export interface CloseVotingContext {
+  readonly swing: Swing | undefined;
+  readonly missed?: readonly MissedPeriod[] | undefined;
+  /**
+   * The state of the work after the close. `open`: papers need counting or claims need deciding. `complete`: all claims
+   * are decided and there are no papers. Unset if the vote had neither papers nor claims.
+   */
+  readonly canvass?: 'open' | 'complete' | undefined;
+}
+
+const outcomeTermsOf = (state: ExistingProposal): OutcomeTerms => {
+  const { frozen, roll } = state;
+  const { size, root } = roll as RollSummary;
+  const { rule, equalLinks } = frozen as FrozenTerms;
+  return { election: currentElectionOf(state), rule, roll: size, rollRoot: root, equalLinks };
+};
+
+/** Builds the event that starts unsealing. Trustees get a deadline; the service needs none. */
+function beginUnsealing({ proposal: id, round, frozen }: ExistingProposal, now: Instant, again = false): ProposalEvent {
+  const { trustees = [], release = {} } = frozen?.sealing ?? {};
+  return {
+    type: 'UnsealingBegan',
+    data: {
+      proposal: id,
+      round,
+      ...(hasHumanTrustees({ trustees }) ? { until: after(now, release) } : {}),
+      ...(again ? { again: true } : {}),
+    },
+  };
+}
+
+export const votingDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
+  decide: {
+    SealRoll(_: SealRoll, state, { roll }: { readonly roll: RollSummary | undefined } & Act): Decision<ProposalEvent> {
+      return withProposalInPhase(state, 'frozen', (present) => {
+        if (present.roll || !roll) return refuse(proposalRejections.WrongPhase({ phase: 'roll sealed' }));
+        const { opensAt, meeting } = present.frozen as FrozenTerms;
+        return accept({
+          type: 'RollSealed',
+          data: { proposal: present.proposal, ...roll, opensAt, ...(meeting === undefined ? {} : { byHands: true }) },
+        });
+      });
+    },
+
+    OpenVoting(
+      _: OpenVoting,
+      state,
+      { charter, now }: { readonly charter?: Charter | undefined } & Act,
+    ): Decision<ProposalEvent> {
+      return withProposalInPhase(state, 'frozen', (present) => {
+        const { proposal: id, frozen, roll } = present;
+        const { opensAt, closesAt, emergency, meeting } = frozen as FrozenTerms;
+        if (meeting !== undefined) return refuse(proposalRejections.WrongPhase({ phase: 'frozen', meeting }));
+        if (!roll) return refuse(proposalRejections.RollNotSealed());
+        if (now < opensAt) return refuse(proposalRejections.NotYetDue({ due: opensAt }));
+        if (emergency) {
+          const counted = { proposal: id, present: roll.size, eligible: roll.eligible ?? roll.size };
+          if (roll.size === 0 || !reachesShare(counted.present, counted.eligible, emergency.presence))
+            return accept({ type: 'ProposalReturned', data: { ...counted, reason: 'TooFewPresent' } });
+          if (now >= closesAt)
+            return accept({ type: 'ProposalReturned', data: { ...counted, reason: 'NotOpenedInTime' } });
+        }
+        if (roll.size === 0) return accept({ type: 'ProposalLapsed', data: { proposal: id, reason: 'EmptyRoll' } });
+        if (now >= closesAt)
+          return accept({ type: 'ProposalReturned', data: { proposal: id, reason: 'NotOpenedInTime' } });
+        // Do not open a vote on a measure that can no longer be enacted. An election goes ahead, because another option
+        // may win.
+        const { measure } = present.text;
+        const overtaken =
+          charter && isInForce(charter) && !isElection(measure)
+            ? findCharterConflict(charter, { ...present.text, measure }, frozen as NonNullable<typeof frozen>, now)
+            : undefined;
+        if (overtaken) {
+          const { superseded, ...moved } = overtaken;
+          return accept({
+            type: superseded ? 'ProposalSuperseded' : 'ProposalNeedsRebase',
+            data: { proposal: id, ...moved },
+          });
+        }
+        return accept({ type: 'VotingOpened', data: { proposal: id, closesAt, ...outageWatchFlag(present) } });
+      });
+    },
+
+    ClosePolls(_: ClosePolls, state, { now }: Act): Decision<ProposalEvent> {
+      return withProposalInPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
+        const { closesAt } = frozen as FrozenTerms;
+        if (now < closesAt) return refuse(proposalRejections.NotYetDue({ due: closesAt }));
+        return accept({ type: 'PollsClosed', data: { proposal: id } });
+      });
+    },
+
+    CloseVoting(
+      _: CloseVoting,
+      state,
+      { swing, missed = [], canvass: needed, now: currentTime }: CloseVotingContext & Act,
+    ): Decision<ProposalEvent> {
+      return withProposalInPhase(state, 'polls-closed', (closing) => {
+        const { proposal: id, pollsClosedAt, frozen, extended, closedEarly } = closing;
+        const { lateSwing, closesAt, canvass } = frozen as FrozenTerms;
+        const closed = { proposal: id, pollsClosedAt: pollsClosedAt as number };
+        // Count the extension from now if the close is handled late, so that voters get all of it.
+        const extendedDeadlineFields = (ms: number) => ({
+          closesAt: instantOf(Math.max(msOf(closesAt), msOf(currentTime)) + ms),
+          ...outageWatchFlag(closing),
+        });
+        if (!closedEarly && missed.length > 0 && !wasExtended(extended, 'Outage')) {
+          const lost = missed.reduce((sum, { from, to }) => sum + msOf(to) - msOf(from), 0);
+          return accept({
+            type: 'VotingExtended',
+            data: { ...closed, reason: 'Outage', missed, ...extendedDeadlineFields(lost) },
+          });
+        }
+        if (!closedEarly && lateSwing && swing && !wasExtended(extended, 'LateSwing')) {
+          if (
+            effectOfResult(voteResultOf(outcomeTermsOf(closing), swing.before)) !==
+            effectOfResult(voteResultOf(outcomeTermsOf(closing), swing.now))
+          ) {
+            return accept({
+              type: 'VotingExtended',
+              data: {
+                ...closed,
+                reason: 'LateSwing',
+                ...extendedDeadlineFields(msOf(lateSwing.until) - msOf(closesAt)),
+              },
+            });
+          }
+        }
+        return accept({
+          type: 'VotingClosed',
+          data: {
+            ...closed,
+            ...(needed && canvass
+              ? { canvassUntil: needed === 'open' ? after(currentTime, canvass) : currentTime }
+              : {}),
+          },
+        });
+      });
+    },
+
+    CertifyProposal(
+      _: CertifyProposal,
+      state,
+      { tally, lot, now }: { readonly tally: Tally | undefined; readonly lot?: string | undefined } & Act,
+    ): Decision<ProposalEvent> {
+      return withProposalInPhase(state, ['voting-closed', 'unsealing'], (present) => {
+        const { unsealingUntil } = present;
+        if (present.status === 'voting-closed' && present.frozen?.sealing && !tally)
+          return accept(beginUnsealing(present, now));
+        if (!tally) return refuse(proposalRejections.NotYetDue({ due: 'the opening of its ballots' }));
+        if ('unopened' in tally && unsealingUntil !== undefined) {
+          if (now < unsealingUntil) return refuse(proposalRejections.NotYetDue({ due: unsealingUntil }));
+          if (restartsAfterOutage(present, unsealingUntil, now)) return accept(beginUnsealing(present, now, true));
+        }
+        const { proposal: id, frozen, roll, rollRound, pollsClosedAt, canvassedAt, extended, closedEarly } = present;
+        const { rule, at, emergency } = frozen as NonNullable<typeof frozen>;
+        const { size, root, eligible = size } = roll as RollSummary;
+        const { stampedLater, delegation, paper, hands, provisional, spoiled } = tally;
+        // Voters whose claims were upheld should have been on the roll, so add them to its size.
+        const voters = size + (provisional?.upheld ?? 0);
+        const { outcome, ...counts } = toCertificateCounts({ ...outcomeTermsOf(present), roll: voters }, tally);
+        const certificate: Certificate = {
+          ...counts,
+          roll: voters,
+          rollRoot: root,
+          rule,
+          frozenAt: at.position,
+          pollsClosedAt: pollsClosedAt as number,
+          stampedLater,
+          ...(extended === undefined ? {} : { extended }),
+          ...(closedEarly ? { closedEarly } : {}),
+          ...(rollRound === undefined ? {} : { override: true as const }),
+          ...(delegation ? { delegation } : {}),
+          ...(canvassedAt === undefined ? {} : { canvassedAt }),
+          ...(paper ? { paper } : {}),
+          ...(hands ? { hands } : {}),
+          ...(provisional ? { provisional } : {}),
+          ...(spoiled === undefined ? {} : { spoiled }),
+          outcome,
+        };
+        const certified: ProposalEvent = { type: 'ProposalCertified', data: { proposal: id, ...certificate } };
+        // A proposal that fails in an emergency session can still go to an ordinary vote.
+        if (emergency && outcome !== 'passed')
+          return accept<ProposalEvent>(certified, {
+            type: 'ProposalReturned',
+            data: { proposal: id, reason: 'NotPassed', present: size, eligible },
+          });
+        return accept(certified, ...eventsAfterCertification(present, certificate, { now, lot }));
+      });
+    },
+  },
+});

@@ -1,0 +1,69 @@
+// Command handlers for opening, closing and certifying a vote, and for heartbeats.
+import { charter, CHARTER_STREAM } from '#community';
+import { handles } from '#runtime';
+import { drawSecretOf } from './draw-secrets.ts';
+import { voteKey } from '../voting/ballots.rows.ts';
+import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
+import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
+import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
+import {
+  countFromLog,
+  countSealedBallots,
+  loadCanvassStatus,
+  loadRollSeal,
+  loadSwingTallies,
+  loadSealedVoteTally,
+} from './counting.context.ts';
+import { votingDecider } from './certifying.ts';
+
+export const serviceCommands = [
+  handles(votingDecider, [SealRoll, OpenVoting, ClosePolls, CloseVoting, CertifyProposal], {
+    stream: (command) => proposalStream(command.proposal),
+    context: async (command, load, _, state) => {
+      const none = {
+        roll: undefined,
+        tally: undefined,
+        swing: undefined,
+        missed: undefined,
+        lot: undefined,
+        charter: command instanceof OpenVoting ? load(charter, CHARTER_STREAM) : undefined,
+      };
+      if (state.status === 'polls-closed' && command instanceof CloseVoting) {
+        return {
+          ...none,
+          swing: await loadSwingTallies(state, load),
+          missed: state.frozen?.outage && outagesDuringVote(state, load(availability, AVAILABILITY_STREAM)),
+          canvass: await loadCanvassStatus(state, load),
+        };
+      }
+      if (state.status === 'frozen' && command instanceof SealRoll)
+        return { ...none, roll: await loadRollSeal(state, load) };
+      const lot =
+        command instanceof CertifyProposal && state.status !== 'absent' && state.frozen?.aftermath?.disputes
+          ? drawSecretOf(load.key('lot'), voteKey(state.proposal, state.round), 0)
+          : undefined;
+      if (state.status === 'unsealing' && command instanceof CertifyProposal)
+        return { ...none, tally: await loadSealedVoteTally(state, load), lot };
+      if (state.status === 'voting-closed' && command instanceof CertifyProposal) {
+        // Without ballots there is nothing to open, so the count does not wait for trustees.
+        if (state.frozen?.sealing && (await countSealedBallots(state, load)) > 0) return none;
+        return {
+          ...none,
+          tally: await countFromLog(state.canvassedAt ?? (state.pollsClosedAt as number), state, load),
+          lot,
+        };
+      }
+      return none;
+    },
+  }),
+  handles(availabilityDecider, [WatchAvailability, ConfirmAvailability], {
+    stream: () => AVAILABILITY_STREAM,
+    context: (command, load) => ({
+      proposal:
+        command instanceof WatchAvailability
+          ? load(proposalFold, proposalStream(command.proposal))
+          : proposalFold.initial,
+    }),
+  }),
+];

@@ -1,0 +1,142 @@
+// Works out a vote's margin: whether changing a given number of ballots could have changed the outcome.
+import { decideApproval, hasQuorum, decideVoteOutcome, type Counts } from '#community';
+import { STATUS_QUO } from '../proposal-state/choice.ts';
+import type { RollCorrections } from '../proposal-state/on-roll.ts';
+import type { Certified, Counted, ElectionCounts } from '../proposal-state/certificate.ts';
+
+/** A vote's counts, with the roll and rule that decided its outcome. */
+export type Judgement = Pick<Certified, 'roll' | 'rule' | 'outcome' | 'delegation'> & Counted;
+
+/** How many voters switch to yes: from no, from abstaining and from not voting. */
+interface SwitchedToYes {
+  readonly fromNo: number;
+  readonly fromAbstain: number;
+  readonly fromNone: number;
+}
+
+/**
+ * Whether changing, adding or removing the ballots of `affected` voters could flip the vote between passing and
+ * failing. All ways of failing count as one. For an election, returns true unless the same option provably still wins.
+ */
+export function couldChangeOutcome(judgement: Judgement, affected: number): boolean {
+  // The ballots were never opened, so a different outcome cannot be ruled out.
+  if ('unopened' in judgement) return true;
+  const votes = maxVotesOf(judgement, affected);
+  return 'election' in judgement ? couldElectAnother(judgement, votes) : couldFlipYesNoVote(judgement, votes);
+}
+
+/**
+ * The most votes that `persons` voters could control. Assumes the worst case, in which they are the delegates with the
+ * most delegated votes.
+ */
+const maxVotesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>, persons: number): number =>
+  delegation
+    ? Math.max(persons, Math.min(roll, persons + Math.min(delegation.carried, persons * delegation.largest)))
+    : persons;
+
+type Elected = Pick<Certified, 'roll' | 'rule' | 'outcome'> & ElectionCounts;
+
+/**
+ * Whether `affected` changed votes could stop the winner from being elected. Returns false only if the winner would
+ * still meet the quorum and threshold, and still beat every rival, with all those votes cast against it.
+ */
+function couldElectAnother({ ballots, abstain, election, roll, rule, outcome }: Elected, affected: number): boolean {
+  const { elected } = election;
+  if (outcome !== 'passed' || elected === undefined) return true;
+  if (!hasQuorum(rule, { decisive: ballots - affected, any: ballots + abstain - affected, roll })) return true;
+  const couldMissThreshold = (yes: number, no: number): boolean =>
+    yes <= affected || decideApproval(rule, { yes: yes - affected, no: no + affected, roll }) !== 'passed';
+  const first = election.options.indexOf(elected);
+  const others = [...election.options.keys()].filter((option) => option !== first);
+  if (election.method === 'approval') {
+    const approvalsFor = (option: number): number => election.approvals[option] ?? 0;
+    return (
+      couldMissThreshold(approvalsFor(first), ballots - approvalsFor(first)) ||
+      others.some((option) => approvalsFor(first) - affected <= approvalsFor(option) + affected)
+    );
+  }
+  const countRankedAbove = (a: number, b: number): number => election.pairwise[a]?.[b] ?? 0;
+  const quo = election.options.indexOf(STATUS_QUO);
+  // An option that wins every head-to-head comparison comes first under the Schulze method.
+  return (
+    couldMissThreshold(countRankedAbove(first, quo), countRankedAbove(quo, first)) ||
+    others.some((option) => countRankedAbove(first, option) - affected <= countRankedAbove(option, first) + affected)
+  );
+}
+
+function couldFlipYesNoVote(
+  { yes, no, abstain, roll, rule, outcome }: Pick<Certified, 'rule' | 'outcome'> & Counts,
+  affected: number,
+): boolean {
+  const passes = (counts: Omit<Counts, 'roll'>): boolean => decideVoteOutcome(rule, { ...counts, roll }) === 'passed';
+  if (outcome === 'passed') {
+    // Try to make it fail: switch yes votes to no, or remove ballots (yes first) until it misses the quorum.
+    const turned = Math.min(affected, yes);
+    const more = affected - turned;
+    const fewerNo = Math.min(more, no);
+    return (
+      !passes({ yes: yes - turned, no: no + turned, abstain }) ||
+      !passes({ yes: yes - turned, no: no - fewerNo, abstain: abstain - Math.min(more - fewerNo, abstain) })
+    );
+  }
+  // Try to make the vote pass. Switching a no to yes helps most with the threshold. Adding a yes from a non-voter helps
+  // with quorum and turnout, so add only as many non-voters as quorum and turnout need.
+  const none = roll - yes - no - abstain;
+  const countsAfterSwitch = ({ fromNo, fromAbstain, fromNone }: SwitchedToYes) => ({
+    yes: yes + fromNo + fromAbstain + fromNone,
+    no: no - fromNo,
+    abstain: abstain - fromAbstain,
+  });
+  const votesShortOf = (share: { readonly n: number; readonly d: number }, have: number): number =>
+    Math.max(0, Math.ceil((share.n * roll) / share.d) - have);
+  const turnout = votesShortOf(rule.turnout ?? { n: 0, d: 1 }, yes + no + abstain);
+  const decisive = votesShortOf(rule.quorum, yes + no);
+  const fromNone = Math.min(none, Math.max(turnout, decisive), affected);
+  const fromAbstain = Math.min(abstain, Math.max(0, decisive - fromNone), affected - fromNone);
+  const fromNo = Math.min(no, affected - fromNone - fromAbstain);
+  const rest = affected - fromNone - fromAbstain - fromNo;
+  const moreNone = Math.min(none - fromNone, rest);
+  return passes(
+    countsAfterSwitch({
+      fromNo,
+      fromAbstain: Math.min(abstain, fromAbstain + rest - moreNone),
+      fromNone: fromNone + moreNone,
+    }),
+  );
+}
+
+/**
+ * Counts the votes that cannot be verified from the log, because only two officials vouch for them: paper ballots,
+ * shows of hands, provisional ballots and roll corrections.
+ */
+function countAttestedVotes(
+  { paper, hands, provisional }: Pick<Certified, 'paper' | 'hands' | 'provisional'>,
+  { added, struck }: RollCorrections,
+): number {
+  // Include surplus ballot papers. If a box holds more papers than there are voters marked off, the excess is removed
+  // at random.
+  const onPaper = paper ? paper.differences.reduce((sum, { drawn }) => sum + drawn, paper.marked) : 0;
+  return onPaper + (hands?.present ?? 0) + (provisional?.claimed ?? 0) + added.length + struck.length;
+}
+
+/**
+ * Whether the result is close enough to be flipped by 5% of the roll (at least one ballot) plus every vote that only
+ * officials vouch for. Including those votes stops officials from faking a margin too wide to dispute.
+ */
+export const isCloseResult = (
+  counted: Judgement & Pick<Certified, 'paper' | 'hands' | 'provisional'>,
+  corrections: RollCorrections = { added: [], struck: [] },
+): boolean =>
+  couldChangeOutcome(counted, Math.max(1, Math.floor(counted.roll / 20)) + countAttestedVotes(counted, corrections));
+
+/** The fewest affected ballots that could change the outcome; undefined if not even all of them could. */
+export function fewestBallotsToChangeOutcome(counted: Judgement): number | undefined {
+  let [low, high] = [1, counted.roll];
+  if (!couldChangeOutcome(counted, high)) return undefined;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (couldChangeOutcome(counted, middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

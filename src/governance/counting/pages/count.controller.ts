@@ -1,0 +1,55 @@
+// The page for checking a closed vote. Everybody can read how it was counted, and members also get a recount from the
+// log.
+import { Controller } from '@nestjs/common';
+import { Inquiries, notFound, Secrets, type Html } from '#http';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { recountInquiry } from '../recount.ts';
+import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { BALLOTS_KEY } from '../../voting/secrecy.ts';
+import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
+import { proposalTabOf } from '../../proposals/pages/state.ts';
+import { CountPage } from './count.page.tsx';
+
+@Controller('proposals/:proposal/recount')
+export class CountPages {
+  constructor(
+    private readonly inquiries: Inquiries,
+    private readonly secrets: Secrets,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async count(@Visiting() visit: Visit): Promise<Html> {
+    const {
+      viewer,
+      position,
+      params: { proposal = '' },
+    } = visit;
+    const tables = await visit.read(protocolStatusView);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const certificate = row.certificate ?? undefined;
+    const counted =
+      certificate && viewer.member && viewer.person !== undefined
+        ? await this.inquiries.answer(
+            recountInquiry,
+            { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) },
+            { by: viewer.person, asOf: position },
+          )
+        : undefined;
+    const seen = {
+      visit,
+      row,
+      certificate,
+      recount: counted,
+      standing: certificate && describeVoteStanding(visit, tables, row),
+    };
+    return this.pages.show(visit, {
+      title: visit.words.decisions.count.title,
+      tab: proposalTabOf(row),
+      main: CountPage(seen),
+    });
+  }
+}

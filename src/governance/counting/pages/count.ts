@@ -1,0 +1,214 @@
+// Explains the count of a closed vote in steps: who could vote, the votes cast, what the rule requires, and the result.
+// Pure.
+import { ballotsNeededForQuorum, type DecisionRule, type Fraction } from '#community';
+import type { Visit } from '#web/visit.ts';
+import type { RecountedVote } from '../recount.ts';
+import type { Certificate } from '../../proposal-state/certificate.ts';
+import type { ChooseOne } from '../../proposal-state/measure.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { Election } from '../../voting/election.ts';
+
+export interface CountStep {
+  readonly title: string;
+  readonly sentences: readonly string[];
+}
+
+/**
+ * The totals that the decision rule is checked against. `decisive` counts towards the quorum and excludes abstentions;
+ * `all` includes them.
+ */
+interface RuleTotals {
+  readonly decisive: number;
+  readonly all: number;
+  /** The number of yes votes. Undefined in a vote between options, where each option is checked separately. */
+  readonly yes: number | undefined;
+}
+
+function ruleTotalsOf(vote: RecountedVote | Certificate): RuleTotals | undefined {
+  if ('unopened' in vote) return undefined;
+  if ('election' in vote) return { decisive: vote.ballots, all: vote.ballots + vote.abstain, yes: undefined };
+  return { decisive: vote.yes + vote.no, all: vote.yes + vote.no + vote.abstain, yes: vote.yes };
+}
+
+/** Says how many votes were cast, and how many were delegated, on paper, provisional or spoiled. */
+function describeVotesCast(
+  {
+    words: {
+      decisions: { count: words },
+    },
+    say,
+  }: Visit,
+  vote: RecountedVote | Certificate,
+): string[] {
+  const { delegation, paper, provisional, spoiled = 0 } = vote;
+  const found = ruleTotalsOf(vote);
+  if (!found) return [words.unopened({ count: 'unopened' in vote ? say.number(vote.unopened) : '' })];
+  const formatNumber = (of: number): string => say.number(of);
+  return [
+    words.votes({ count: found.all, formatted: formatNumber(found.all) }),
+    ...(delegation && delegation.carried > 0
+      ? [words.carried({ count: delegation.carried, formatted: formatNumber(delegation.carried) })]
+      : []),
+    ...(paper
+      ? [
+          words.paper({
+            papers: formatNumber(paper.papers),
+            marked: formatNumber(paper.marked),
+            invalid: formatNumber(paper.invalid),
+          }),
+        ]
+      : []),
+    ...(provisional && provisional.claimed > 0
+      ? [words.provisional({ claimed: formatNumber(provisional.claimed), upheld: formatNumber(provisional.upheld) })]
+      : []),
+    ...(spoiled > 0 ? [words.spoiled({ count: spoiled, formatted: formatNumber(spoiled) })] : []),
+  ];
+}
+
+function describeShowOfHands(visit: Visit, { hands }: Certificate): string[] {
+  if (!hands) return [];
+  const tellers = visit.say.list(hands.tellers.map((one) => visit.name(one)));
+  return [visit.words.decisions.count.hands({ present: visit.say.number(hands.present), tellers })];
+}
+
+/** Compares each requirement of the decision rule with the actual figures. */
+function describeRequirements(
+  {
+    words: {
+      decisions: { count: words },
+    },
+    say,
+  }: Visit,
+  rule: DecisionRule,
+  roll: number,
+  { decisive, all, yes }: RuleTotals,
+): string[] {
+  const formatNumber = (of: number): string => say.number(of);
+  const minimumVotesFor = ({ n: part, d }: Fraction): number => Math.ceil((roll * part) / d);
+  const { turnout, threshold, floor } = rule;
+  const fraction = `${threshold.n}/${threshold.d}`;
+  const shares: Readonly<Record<string, string>> = words.shares;
+  const share = shares[fraction] ?? fraction;
+  return [
+    words.quorum({
+      minimum: formatNumber(ballotsNeededForQuorum(rule, roll)),
+      actual: formatNumber(decisive),
+      isPlain: yes !== undefined,
+    }),
+    ...(turnout && turnout.n > 0
+      ? [words.turnout({ minimum: formatNumber(minimumVotesFor(turnout)), actual: formatNumber(all) })]
+      : []),
+    yes === undefined
+      ? words.each({ share, isStrict: threshold.strict })
+      : words.threshold({ share, isStrict: threshold.strict, yes: formatNumber(yes), total: formatNumber(decisive) }),
+    ...(floor.n > 0
+      ? [
+          words.floor({
+            minimum: formatNumber(minimumVotesFor(floor)),
+            yes: yes === undefined ? undefined : formatNumber(yes),
+          }),
+        ]
+      : []),
+  ];
+}
+
+export function explainCount(
+  visit: Visit,
+  row: ProposalRow,
+  certificate: Certificate,
+  vote: RecountedVote | Certificate,
+): readonly CountStep[] {
+  const {
+    words: {
+      decisions: { count: words, outcome, elected },
+    },
+    say,
+  } = visit;
+  const found = ruleTotalsOf(vote);
+  const chosen = 'election' in vote ? vote.election.elected : undefined;
+  const result =
+    chosen === undefined || !('election' in vote)
+      ? outcome[vote.outcome]
+      : elected[vote.election.method]({ title: optionTitleLookup(visit, row)(chosen) });
+  return [
+    {
+      title: words.roll,
+      sentences: [
+        words.onRoll({ count: say.number(vote.roll) }),
+        ...(certificate.extended === undefined ? [] : [words.extended[certificate.extended]]),
+        ...(certificate.closedEarly ? [words.closedEarly] : []),
+      ],
+    },
+    { title: words.cast, sentences: [...describeVotesCast(visit, vote), ...describeShowOfHands(visit, certificate)] },
+    ...(found
+      ? [{ title: words.takes, sentences: describeRequirements(visit, certificate.rule, vote.roll, found) }]
+      : []),
+    { title: words.result, sentences: [result] },
+  ];
+}
+
+/** Returns a function that gives an option's title for its code. Unknown codes get the title of the status quo. */
+export function optionTitleLookup({ words: { decisions } }: Visit, { measure }: ProposalRow): (code: string) => string {
+  const titles = new Map((measure as ChooseOne).options.map(({ option, title }) => [option, title]));
+  return (code) => titles.get(code) ?? decisions.statusQuo;
+}
+
+/** The rows of the table of results. An approval vote has a row for each option. */
+export function countTableRows(
+  visit: Visit,
+  row: ProposalRow,
+  vote: RecountedVote | Certificate,
+): readonly (readonly [what: string, votes: number])[] {
+  const {
+    roll,
+    decisions: { count: words },
+  } = visit.words;
+  const all = [words.members, vote.roll] as const;
+  if ('unopened' in vote) return [all];
+  if (!('election' in vote)) return [[roll.yes, vote.yes], [roll.no, vote.no], [roll.abstain, vote.abstain], all];
+  const { election, ballots, abstain } = vote;
+  const titleOf = optionTitleLookup(visit, row);
+  const approvals =
+    election.method === 'approval'
+      ? election.approvals.map((votes, i) => [titleOf(election.options[i] as string), votes] as const)
+      : [];
+  return [...approvals, [words.marked, ballots], [roll.abstain, abstain], all];
+}
+
+/** A head-to-head comparison of two options. `ahead` is the one that more voters preferred. */
+export interface Pair {
+  readonly ahead: string;
+  readonly behind: string;
+  readonly votes: number;
+  readonly against: number;
+}
+
+/** Only this many top-ranked options are compared head to head on the page. */
+export const MAX_OPTIONS_COMPARED = 8;
+
+type Ranking = Extract<Election, { readonly method: 'ranked' }>;
+
+/** How many voters ranked option `a` above option `b`. */
+export const countRankedAbove = ({ options, pairwise }: Ranking, a: string, b: string): number =>
+  pairwise[options.indexOf(a)]?.[options.indexOf(b)] ?? 0;
+
+/** Lists the head-to-head comparisons in order of the result, starting with the winner against each other option. */
+export function compareOptionPairs(election: Ranking): readonly Pair[] {
+  const placed = election.order.flat().slice(0, MAX_OPTIONS_COMPARED);
+  const above = (a: string, b: string): number => countRankedAbove(election, a, b);
+  return placed.flatMap((a, i) =>
+    placed.slice(i + 1).map((b) => {
+      const [ahead, behind] = above(a, b) >= above(b, a) ? [a, b] : [b, a];
+      return { ahead, behind, votes: above(ahead, behind), against: above(behind, ahead) };
+    }),
+  );
+}
+
+/**
+ * True if the winner lost a head-to-head comparison. The preferences then form a cycle, and the strongest ones decide
+ * the result.
+ */
+export const hasPreferenceCycle = ({ order: [first = []] }: Pick<Ranking, 'order'>, pairs: readonly Pair[]): boolean =>
+  pairs.some(
+    ({ ahead, behind, votes, against }) => votes > against && first.includes(behind) && !first.includes(ahead),
+  );

@@ -1,0 +1,59 @@
+// Generated titles for proposals about a person, such as "Ada is no longer a steward". Proposals are public but
+// members' names are not. So views store the title without the name, which is filled in for readers who may see it.
+import type { Office, OrderOnPerson } from '#community';
+import { LANGUAGES, message, translatable, type Language } from '#messages';
+import { isElection, type Measure } from './measure.ts';
+
+/**
+ * Never change these words or their translations: titles already in the log are recognised by them, with or without a
+ * name in front.
+ */
+const wordsIn = translatable('generatedTitles', {
+  unnamed: 'A member',
+  grant: message<{ role: string }>('becomes {role}'),
+  recall: message<{ role: string }>('is no longer {role}'),
+  expel: 'is expelled',
+  roles: {
+    steward: 'a steward',
+    keeper: 'a keeper',
+    guardian: 'a guardian',
+    chronicler: 'a chronicler',
+    auditor: 'an auditor',
+    arbiter: 'an arbiter',
+  } satisfies Record<Office, string>,
+});
+
+/** Builds the title of a proposal about a person. Omit `name` to get the anonymous title that views store. */
+export function generateTitle(measure: OrderOnPerson, language: Language, name?: string): string {
+  const { unnamed, grant, recall, expel, roles } = wordsIn(language);
+  if (measure.kind === 'expel-member') return `${name ?? unnamed} ${expel}`;
+  return `${name ?? unnamed} ${(measure.kind === 'grant-role' ? grant : recall)({ role: roles[measure.role] })}`;
+}
+
+interface Titled {
+  readonly title: string;
+  readonly measure: unknown;
+}
+
+/** Looks up a person's name, if the reader may see it. */
+export type NameOf = (person: string) => string | undefined;
+
+/**
+ * Rebuilds a generated title with the name that `nameOf` returns. For an election, rebuilds each option's title. Titles
+ * that a person wrote are left alone.
+ * @param language defaults to the language that the title was generated in
+ */
+export function regenerateTitles<T extends Titled>(text: T, nameOf: NameOf, language?: Language): T {
+  const measure = text.measure as Measure;
+  if (isElection(measure)) {
+    const options = measure.options.map((option) => regenerateTitles(option, nameOf, language));
+    return { ...text, measure: { ...measure, options } };
+  }
+  if (!('person' in measure)) return text;
+  const generatedIn = LANGUAGES.find((one) => text.title.endsWith(generateTitle(measure, one, '')));
+  if (!generatedIn) return text;
+  return { ...text, title: generateTitle(measure, language ?? generatedIn, nameOf(measure.person)) };
+}
+
+/** Removes names from generated titles, so that anyone may read the text. */
+export const withoutNames = <T extends Titled>(text: T): T => regenerateTitles(text, () => undefined);

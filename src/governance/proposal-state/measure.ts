@@ -1,0 +1,261 @@
+// A measure is what a proposal would do. It is structured data, so that the service can enact exactly what was voted
+// on.
+import {
+  applyRulesChange,
+  DECISION_CLASSES,
+  materialsNamedIn,
+  partiesNamedIn,
+  stricterDecisionRule,
+  type BarrierScope,
+  type Clause,
+  type DecisionClass,
+  type DecisionRule,
+  type OrderOnParty,
+  type OrderOnPerson,
+  type Privacy,
+  type ProtocolOrigin,
+  type Rules,
+  type RulesChange,
+  type CharterPart,
+  type Transit,
+} from '#community';
+import { defined, type Instant } from '#kernel';
+
+/** A measure that can be proposed alone, or as one option in an election. */
+export type SingleMeasure =
+  /** Enacts a protocol, or replaces its current text. `until` is its expiry date. */
+  | {
+      readonly kind: 'adopt-protocol';
+      readonly protocol: string;
+      readonly clauses: readonly Clause[];
+      readonly origin?: ProtocolOrigin;
+      readonly until?: Instant;
+    }
+  | { readonly kind: 'repeal-protocol'; readonly protocol: string }
+  | { readonly kind: 'change-rules'; readonly rules: RulesChange }
+  /** Carries the text that it `replaces`, so that the freeze fixes the difference that voters see. */
+  | { readonly kind: 'change-charter-text'; readonly text: string; readonly replaces: string }
+  /** Grants a member a role, recalls a role, or expels a member. */
+  | OrderOnPerson
+  /** Registers a party, makes it an ally, or expels it. */
+  | Omit<Extract<OrderOnParty, { kind: 'register-party' }>, 'party'>
+  | Exclude<OrderOnParty, { kind: 'register-party' }>
+  /** Temporarily stops materials from leaving the community. */
+  | {
+      readonly kind: 'raise-barrier';
+      readonly scope: BarrierScope;
+      readonly transit: Transit;
+      readonly reasons: string;
+      readonly until: Instant;
+    }
+  /** `barrier` is the id of the proposal or guardian's order that raised it. */
+  | { readonly kind: 'lift-barrier'; readonly barrier: string }
+  /** Puts an incident's hold back in force for 72 hours from the enactment. */
+  | { readonly kind: 'repeat-hold'; readonly hold: string }
+  /** Calls a rally. */
+  | { readonly kind: 'mandate-rally'; readonly purpose: string; readonly place: string; readonly until: Instant }
+  /** Extends a guardian's suspension of a clause to `until`. */
+  | { readonly kind: 'ratify-suspension'; readonly protocol: string; readonly clause: string; readonly until: Instant }
+  /** Ratifies an emergency session's decision or a guardian's order. `decision` is the id of that proposal or order. */
+  | { readonly kind: 'ratify-emergency'; readonly decision: string }
+  /** A statement, with nothing to enforce. */
+  | { readonly kind: 'resolution' };
+
+export const ELECTION_METHODS = ['approval', 'ranked'] as const;
+export type ElectionMethod = (typeof ELECTION_METHODS)[number];
+
+/**
+ * How a tied election is decided. `lot`: by a random draw. `status-quo`: nothing is elected, and the outcome is `Tied`.
+ */
+export const ELECTION_TIES = ['lot', 'status-quo'] as const;
+export type ElectionTie = (typeof ELECTION_TIES)[number];
+
+/** An election between several options. */
+export interface ChooseOne {
+  readonly kind: 'choose-one';
+  readonly method: ElectionMethod;
+  readonly tie: ElectionTie;
+  readonly options: readonly Option[];
+}
+
+export interface Option extends ProposedText<SingleMeasure> {
+  /** The option's code on ballots. */
+  readonly option: string;
+}
+
+export type Measure = SingleMeasure | ChooseOne;
+
+export const MEASURE_KINDS = Object.keys({
+  'adopt-protocol': true,
+  'repeal-protocol': true,
+  'change-rules': true,
+  'change-charter-text': true,
+  'grant-role': true,
+  'recall-role': true,
+  'expel-member': true,
+  'register-party': true,
+  'ally-party': true,
+  'expel-party': true,
+  'raise-barrier': true,
+  'lift-barrier': true,
+  'mandate-rally': true,
+  'ratify-emergency': true,
+  'ratify-suspension': true,
+  'repeat-hold': true,
+  resolution: true,
+  'choose-one': true,
+} satisfies Record<Measure['kind'], true>) as readonly Measure['kind'][];
+
+/** What people vote on: the wording and the measure. */
+export interface ProposedText<M extends Measure = Measure> {
+  /** The title that voters see. */
+  readonly title: string;
+  readonly prose: string;
+  /** What happens if it passes. */
+  readonly measure: M;
+  /** One of the charter's topics. It determines which delegations apply. */
+  readonly topic?: string;
+  /** The proposals that must be enacted first, if any. */
+  readonly requires?: readonly string[];
+  /** The requested ballot privacy. Defaults to the charter's setting for this kind of vote. */
+  readonly privacy?: Privacy;
+  /** The ids of the attached files, if any. Each id fixes a file's content. */
+  readonly attachments?: readonly string[];
+}
+
+/** Picks just the text's fields out of a larger object. The text's hash covers exactly these. */
+export function pickTextFields(text: ProposedText): ProposedText {
+  const { title, prose, measure, topic, requires, privacy, attachments } = text;
+  return { title, prose, measure, ...defined({ topic, requires, privacy, attachments }) };
+}
+
+/** The text with exactly these attachments. An empty list is left out, so that it does not change the text's hash. */
+export function withAttachments(text: ProposedText, attachments: readonly string[] = []): ProposedText {
+  const { attachments: _, ...rest } = text;
+  return attachments.length === 0 ? rest : { ...rest, attachments };
+}
+
+export const isElection = (measure: Measure): measure is ChooseOne => measure.kind === 'choose-one';
+
+/** The single measures that could be enacted: the measure itself, or each option of an election. */
+export const singleMeasuresOf = (measure: Measure): readonly SingleMeasure[] =>
+  isElection(measure) ? measure.options.map((option) => option.measure) : [measure];
+
+/**
+ * The text to enact: the proposal's own, or the elected option's.
+ * @throws Error if `elected` is not one of the options
+ */
+export function decidedTextOf(
+  { title, prose, measure }: ProposedText,
+  elected: string | undefined,
+): ProposedText<SingleMeasure> {
+  if (!isElection(measure)) return { title, prose, measure };
+  const option = measure.options.find((one) => one.option === elected);
+  if (!option) throw new Error(`${elected} is not among the options`);
+  return option;
+}
+
+/**
+ * Whether a measure needs the ordinary majority or the stricter one for charter changes. An election takes the
+ * strictest class among its options.
+ * Recalling someone from a role is ordinary, like electing them. Otherwise they could stay in office against most
+ * members' wishes.
+ * An expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
+ */
+export const decisionClassOf = (measure: Measure): DecisionClass =>
+  singleMeasuresOf(measure).some(({ kind }) => ['change-rules', 'change-charter-text', 'expel-member'].includes(kind))
+    ? 'charter'
+    : 'ordinary';
+
+/**
+ * Collects every value of one setting, such as the timelock, that applies to a measure. A rule change is subject to
+ * both the old and the new rules. A measure in the `charter` decision class is also subject to the `ordinary` class's
+ * settings.
+ */
+export function applicableSettings<T>(
+  measure: Measure,
+  rules: Rules,
+  settingOf: (rules: Rules, of: DecisionClass) => T,
+): readonly T[] {
+  const decisionClass = decisionClassOf(measure);
+  const all = [
+    rules,
+    ...singleMeasuresOf(measure).flatMap((way) =>
+      way.kind === 'change-rules' ? applyRulesChange(rules, way.rules) : [],
+    ),
+  ];
+  return all.flatMap((one) =>
+    (decisionClass === 'charter' ? DECISION_CLASSES : [decisionClass]).map((each) => settingOf(one, each)),
+  );
+}
+
+/** The decision rule for a measure: the strictest of those that apply to it. */
+export const decisionRuleFor = (measure: Measure, rules: Rules): DecisionRule =>
+  applicableSettings(measure, rules, ({ decision }, of) => decision[of]).reduce(stricterDecisionRule);
+
+/** The part of the charter that a measure changes. */
+export function charterPartOf(measure: SingleMeasure): CharterPart | undefined {
+  if ('protocol' in measure) return `protocol ${measure.protocol}`;
+  if ('barrier' in measure) return `barrier ${measure.barrier}`;
+  if (measure.kind === 'change-charter-text') return 'text';
+  return measure.kind === 'change-rules' ? 'rules' : undefined;
+}
+
+/** The people whom a measure is about, without duplicates. */
+export const personsConcernedBy = (measure: Measure): readonly string[] => [
+  ...new Set(singleMeasuresOf(measure).flatMap((way) => ('person' in way ? way.person : []))),
+];
+
+/** Registered parties that a measure is about. */
+export const partiesConcernedBy = (measure: Measure): readonly string[] => [
+  ...new Set(singleMeasuresOf(measure).flatMap((way) => ('party' in way ? way.party : []))),
+];
+
+/**
+ * Whether a measure is about this person or a party that they represent. If so, they may not admit, freeze or veto it.
+ */
+export const measureConcerns = (measure: Measure, person: string, representatives: readonly string[]): boolean =>
+  [...personsConcernedBy(measure), ...representatives].includes(person);
+
+/** The PartyIds and material codes named in a measure's clauses or barrier scope. */
+export function partiesAndMaterialsIn(measure: Measure): {
+  readonly parties: readonly string[];
+  readonly materials: readonly string[];
+} {
+  const [parties, materials] = [new Set<string>(), new Set<string>()];
+  for (const way of singleMeasuresOf(measure)) {
+    const clauses = way.kind === 'adopt-protocol' ? way.clauses : [];
+    const scope = way.kind === 'raise-barrier' ? way.scope : undefined;
+    for (const party of [
+      ...clauses.flatMap(partiesNamedIn),
+      ...(scope ? [scope.parties, scope.exceptions].flatMap(explicitEntriesOf) : []),
+    ])
+      parties.add(party);
+    for (const material of [...clauses.flatMap(materialsNamedIn), ...(scope ? explicitEntriesOf(scope.materials) : [])])
+      materials.add(material);
+  }
+  return { parties: [...parties], materials: [...materials] };
+}
+
+/** The listed entries, or none if the value is a keyword such as `all`. */
+const explicitEntriesOf = (some: readonly string[] | string): readonly string[] =>
+  typeof some === 'string' ? [] : some;
+
+/**
+ * A string that identifies a measure's subject: its kind, the charter parts and roles it affects, and (except in an
+ * election) the people and parties it is about.
+ */
+export const measureSubjectOf = (measure: Measure): string =>
+  [
+    measure.kind,
+    ...new Set(
+      singleMeasuresOf(measure).flatMap(
+        (way) => charterPartOf(way) ?? ('role' in way ? way.role : 'decision' in way ? way.decision : []),
+      ),
+    ),
+    ...(isElection(measure) ? [] : [...personsConcernedBy(measure), ...partiesConcernedBy(measure)]),
+  ].join(', ');
+
+/** Whether the measure, or any of its options, would have expired by `instant`. */
+export const expiresBy = (measure: Measure, instant: Instant): boolean =>
+  singleMeasuresOf(measure).some((way) => 'until' in way && way.until !== undefined && way.until <= instant);

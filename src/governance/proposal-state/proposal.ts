@@ -1,0 +1,333 @@
+// A proposal's state, and the fold that builds it from the proposal's events.
+import { after, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
+import type { FreezePoint } from '#community';
+import { nextStatesFor, type ProposalState } from './machine.ts';
+import { measureConcerns, isElection, pickTextFields, type ChooseOne, type ProposedText } from './measure.ts';
+import type { RollCorrections } from './on-roll.ts';
+import type { ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
+import type { Certificate, Extended, FrozenTerms } from './certificate.ts';
+import { shiftLateSwing, addExtensionReason } from './extensions.ts';
+
+export const proposalStream = (proposal: string): string => `proposal-${proposal}`;
+
+/** The states in which an admitted proposal needs a proposer to edit it, and so can be taken over. */
+export const TAKEOVER_STATES: readonly ProposalState[] = ['deliberation', 'needs-rebase'];
+
+export const VOTING_STATES: readonly ProposalState[] = ['voting', 'override-voting'];
+
+export type Proposal =
+  | { readonly status: 'absent' }
+  | {
+      readonly status: ProposalState;
+      readonly proposal: string;
+      readonly proposer: string;
+      /** Set if the current proposer did not draft it. */
+      readonly takenOver?: true;
+      /** The log time of the last activity on the proposal. */
+      readonly pursuedAt: Instant;
+      readonly text: ProposedText;
+      /** The current revision number, counted from 1. */
+      readonly textRevision: number;
+      readonly writtenAgainst: number;
+      /** Whether it has been admitted, and so is public. */
+      readonly admitted: boolean;
+      /** The number of the current round of voting. Each freeze and each override vote starts a new round. */
+      readonly round: number;
+      /** In an override vote, the earlier round whose roll it reuses. */
+      readonly rollRound?: number;
+      /** Corrections to the roll, held here until the freeze that follows them. */
+      readonly corrections?: RollCorrections;
+      readonly frozen?: FrozenTerms & { readonly at: FreezePoint };
+      readonly roll?: { readonly size: number; readonly root: string; readonly eligible?: number };
+      /** The log position of the last `PollsClosed`. */
+      readonly pollsClosedAt?: number;
+      readonly closedEarly?: true;
+      readonly extended?: Extended;
+      /** The deadline for counting paper ballots. */
+      readonly canvassUntil?: Instant;
+      readonly canvassedAt?: number;
+      /** The trustees' deadline for opening sealed ballots. Unset before unsealing, or if the service opens them. */
+      readonly unsealingUntil?: Instant;
+      /** When the current vote was due to open, and when it actually opened in log time. */
+      readonly opened?: { readonly due: Instant; readonly at: Instant };
+      readonly certificate?: Certificate;
+      /** The last certified vote before a rebase or veto. */
+      readonly lastVote?: CertifiedVote;
+      /** When the proposal became ready for enactment. */
+      readonly passedAt?: Instant;
+      readonly contestableUntil?: Instant;
+      readonly timelock?: { readonly reason: TimelockReason; readonly until: Instant; readonly vetoUntil?: Instant };
+      /** True if the current deadline was already restarted after an outage. See `restartsAfterOutage`. */
+      readonly again?: boolean;
+      readonly vetoes?: readonly Veto[];
+    };
+
+export interface CertifiedVote {
+  readonly round: number;
+  /** The text that was voted on. */
+  readonly text: ProposedText;
+  readonly election?: ChooseOne;
+  readonly frozen: FrozenTerms & { readonly at: FreezePoint };
+  readonly certificate: Certificate;
+}
+
+export type ExistingProposal = Exclude<Proposal, { status: 'absent' }>;
+
+/**
+ * Whether a person is too involved to judge a proposal: they proposed it, it is about them, or they represent a party
+ * that it is about.
+ */
+export const hasConflictOfInterest = (
+  { proposer, text }: ExistingProposal,
+  person: string,
+  representatives: readonly string[],
+): boolean => proposer === person || measureConcerns(text.measure, person, representatives);
+
+/** How long an admitted text waits for a steward before its proposer may freeze it. */
+const PROPOSER_FREEZE_DELAY = { days: 30 };
+
+/** When the proposer may freeze a text that has been unchanged since `since`. */
+export const proposerMayFreezeFrom = (since: Instant): Instant => after(since, PROPOSER_FREEZE_DELAY);
+
+/**
+ * Whether a member may freeze their own proposal, or open its roll, because stewards have left it waiting. They may do
+ * so even if the proposal is about them. Otherwise nobody could call an election in which the proposer and all the
+ * stewards are candidates.
+ */
+export const mayProposerFreeze = ({ proposer, pursuedAt }: ExistingProposal, member: string, now: Instant): boolean =>
+  proposer === member && now >= proposerMayFreezeFrom(pursuedAt);
+
+/** The proposal's latest certified vote, if any. */
+export const lastCertifiedVote = (state: ExistingProposal): CertifiedVote | undefined => {
+  const { round, text, frozen, certificate, lastVote } = state;
+  if (!frozen || !certificate) return lastVote;
+  const election = currentElectionOf(state);
+  return { round, text, frozen, certificate, ...(election ? { election } : {}) };
+};
+
+/** The election in the current vote. Undefined for a yes/no vote, which includes every override vote. */
+export const currentElectionOf = ({ text: { measure }, rollRound }: ExistingProposal): ChooseOne | undefined =>
+  rollRound === undefined && isElection(measure) ? measure : undefined;
+
+/** The winning option, if there was an election. An override vote keeps the winner of the vote that was vetoed. */
+export function electedOptionOf({ certificate, lastVote }: ExistingProposal): string | undefined {
+  const decided = certificate?.override ? lastVote?.certificate : certificate;
+  return decided && 'election' in decided ? decided.election.elected : undefined;
+}
+
+/** A vote on overriding a veto, held on the same roll. */
+type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['data'];
+
+/**
+ * Removes the meeting from a vote's terms. A veto is always overridden by ballot, even if a show of hands decided the
+ * proposal.
+ */
+function withoutShowOfHands(frozen: CertifiedVote['frozen']): CertifiedVote['frozen'] {
+  const { meeting: _, ...terms } = frozen;
+  return terms;
+}
+
+function applyOverrideVote(
+  state: ExistingProposal,
+  { round, rule, closesAt, sealing }: OverrideVote,
+  at: Instant,
+): ExistingProposal {
+  const {
+    certificate: _,
+    pollsClosedAt: __,
+    extended: ___,
+    canvassUntil: ____,
+    canvassedAt: _____,
+    unsealingUntil: ______,
+    closedEarly: _early,
+    frozen,
+    ...rest
+  } = state;
+  // Keep the vote that was vetoed, even if the override vote is held more than once.
+  const lastVote = state.rollRound === undefined ? lastCertifiedVote(state) : state.lastVote;
+  return {
+    ...rest,
+    round,
+    opened: { due: at, at },
+    rollRound: state.rollRound ?? state.round,
+    ...(frozen
+      ? {
+          frozen: {
+            ...withoutShowOfHands(frozen),
+            rule,
+            closesAt,
+            ...shiftLateSwing(closesAt, frozen),
+            ...(sealing ? { sealing } : {}),
+          },
+        }
+      : {}),
+    ...(lastVote ? { lastVote } : {}),
+  };
+}
+
+/** The events that count as activity, and restart the proposal's inactivity clock. */
+const ACTIVITY_EVENTS: ReadonlySet<ProposalEvent['type']> = new Set([
+  'ProposalRevised',
+  'ProposalSubmitted',
+  'ProposalFoundInadmissible',
+  'ProposalAdmitted',
+  'ProposalNeedsRebase',
+  'ProposalRebased',
+]);
+
+function evolve(state: Proposal, event: Recorded<ProposalEvent>): Proposal {
+  const nextStates = nextStatesFor(state.status, event.type);
+  if (event.type === 'ProposalDrafted') {
+    const { proposal, proposer, writtenAgainst, renews: _, ...text } = event.data;
+    return state.status === 'absent'
+      ? {
+          status: 'draft',
+          proposal,
+          proposer,
+          pursuedAt: instantOf(event.time),
+          text,
+          textRevision: 1,
+          writtenAgainst,
+          admitted: false,
+          round: 0,
+        }
+      : state;
+  }
+  if (state.status === 'absent' || nextStates[0] === undefined) return state;
+  return {
+    ...applyEventData(state, event),
+    ...(ACTIVITY_EVENTS.has(event.type) ? { pursuedAt: instantOf(event.time) } : {}),
+    status: nextStates.find((one) => one === chooseNextState(event, state)) ?? nextStates[0],
+  };
+}
+
+/** Picks the next state when the machine allows several. An extended override vote stays an override vote. */
+function chooseNextState(event: ProposalEvent, { rollRound }: ExistingProposal): ProposalState | undefined {
+  if (event.type === 'VotingClosed') return event.data.canvassUntil === undefined ? 'voting-closed' : 'canvass';
+  if (event.type === 'ProposalCertified') return event.data.outcome === 'passed' ? 'passed' : 'failed';
+  return event.type === 'VotingExtended' && rollRound !== undefined ? 'override-voting' : undefined;
+}
+
+/** Resets a proposal to how it was before the freeze, keeping only its last certified vote. */
+function unfreeze(state: ExistingProposal): ExistingProposal {
+  const { status, proposal, proposer, takenOver, pursuedAt, text, textRevision, writtenAgainst, admitted, round } =
+    state;
+  const lastVote = lastCertifiedVote(state);
+  return {
+    status,
+    proposal,
+    proposer,
+    ...(takenOver ? { takenOver } : {}),
+    pursuedAt,
+    text,
+    textRevision,
+    writtenAgainst,
+    admitted,
+    round,
+    ...(lastVote ? { lastVote } : {}),
+  };
+}
+
+/** Applies an event to every field except `status`, which the state machine sets. */
+function applyEventData(
+  state: ExistingProposal,
+  event: Recorded<Exclude<ProposalEvent, { type: 'ProposalDrafted' }>>,
+): ExistingProposal {
+  switch (event.type) {
+    case 'ProposalRevised': {
+      const { textRevision, writtenAgainst } = event.data;
+      return { ...state, text: pickTextFields(event.data), textRevision, writtenAgainst };
+    }
+    case 'ProposalAdmitted':
+      return { ...state, admitted: true };
+    case 'ProposalTakenOver':
+      return { ...state, proposer: event.data.proposer, takenOver: true };
+    case 'RollCorrected': {
+      const { proposal: _, ...corrections } = event.data;
+      return { ...state, corrections };
+    }
+    case 'ProposalFrozen': {
+      const { proposal: _, ...frozen } = event.data;
+      const { corrections, ...rest } = state;
+      return {
+        ...rest,
+        round: state.round + 1,
+        frozen: {
+          ...frozen,
+          ...(corrections ? { corrections } : {}),
+          at: { position: event.position, time: event.time },
+        },
+      };
+    }
+    case 'RollSealed':
+      return {
+        ...state,
+        roll: {
+          size: event.data.size,
+          root: event.data.root,
+          ...(event.data.eligible === undefined ? {} : { eligible: event.data.eligible }),
+        },
+      };
+    case 'ProposalReturned':
+      return unfreeze(state);
+    case 'VotingOpened': {
+      const at = instantOf(event.time);
+      return { ...state, opened: { due: state.frozen?.opensAt ?? at, at } };
+    }
+    case 'PollsClosed':
+      return { ...state, pollsClosedAt: event.position, ...(event.data.early ? { closedEarly: true } : {}) };
+    case 'VotingExtended': {
+      const { closesAt, reason } = event.data;
+      const { frozen, pollsClosedAt: _, ...rest } = state;
+      return {
+        ...rest,
+        extended: addExtensionReason(state.extended, reason),
+        ...(frozen ? { frozen: { ...frozen, closesAt, ...shiftLateSwing(closesAt, frozen) } } : {}),
+      };
+    }
+    case 'VotingClosed': {
+      const { canvassUntil } = event.data;
+      return canvassUntil === undefined ? state : { ...state, canvassUntil, again: false };
+    }
+    case 'CanvassExtended':
+      return { ...state, canvassUntil: event.data.canvassUntil, again: true };
+    case 'CanvassClosed':
+      return { ...state, canvassedAt: event.position };
+    case 'UnsealingBegan': {
+      const { until, again = false } = event.data;
+      return until === undefined ? state : { ...state, unsealingUntil: until, again };
+    }
+    case 'ProposalCertified': {
+      const { proposal: _, ...certificate } = event.data;
+      return {
+        ...state,
+        certificate,
+        ...(certificate.outcome === 'passed' ? { passedAt: instantOf(event.time) } : {}),
+      };
+    }
+    case 'ProposalContestable':
+      return { ...state, contestableUntil: event.data.until, again: event.data.again ?? false };
+    case 'ProposalDisputable':
+      return { ...state, contestableUntil: event.data.until };
+    case 'ProposalTimelocked': {
+      const { proposal: _, again = false, ...timelock } = event.data;
+      return { ...state, timelock, again };
+    }
+    case 'ProposalReleased':
+      return { ...state, passedAt: instantOf(event.time) };
+    case 'VetoCast': {
+      const { proposal: _, ...veto } = event.data;
+      return { ...state, vetoes: [...(state.vetoes ?? []), veto] };
+    }
+    case 'OverrideVotingOpened':
+      return applyOverrideVote(state, event.data, instantOf(event.time));
+    case 'ProposalRebased': {
+      const { proposal: _, writtenAgainst, ...text } = event.data;
+      return { ...unfreeze(state), text, textRevision: state.textRevision + 1, writtenAgainst, admitted: true };
+    }
+    default:
+      return state;
+  }
+}
+
+export const proposalFold: Fold<ProposalEvent, Proposal> = { name: 'proposal', initial: { status: 'absent' }, evolve };

@@ -1,0 +1,67 @@
+// Queries for the protocols and barriers that currently apply to a material.
+import { coversMaterialOrInputs, barrierCoversMaterial, type BarrierScope, type Clause } from '#community';
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import type { mandatesView } from '../sessions/mandates.view.ts';
+import type { GovernanceTables } from './protocol-status.queries.ts';
+
+/** A protocol in force, with only the clauses that cover the material. */
+export interface BindingProtocol {
+  readonly protocol: string;
+  readonly title: string;
+  /** The proposal that enacted it. */
+  readonly proposal: string;
+  readonly enactedAt: Instant;
+  /** The expiry date, if it has one. */
+  readonly until: Instant | null;
+  readonly clauses: readonly Clause[];
+  /** The clauses that cover the material but are currently suspended. */
+  readonly suspended: readonly Clause[];
+}
+
+export function protocolsCovering(
+  { protocol }: Pick<GovernanceTables, 'protocol'>,
+  material: string,
+  now: Instant,
+  madeOf: readonly string[] = [],
+): BindingProtocol[] {
+  return [...protocol.scan()].flatMap(
+    ({ key, title, proposal, enactedAt, until, clauses, suspended }): BindingProtocol[] => {
+      const about = clauses.filter((clause) => coversMaterialOrInputs(clause, { material, madeOf }));
+      const suspendedIds = new Set(suspended.flatMap((one) => (now < one.until ? one.clause : [])));
+      if (about.length === 0) return [];
+      const bound = {
+        clauses: about.filter(({ id }) => !suspendedIds.has(id)),
+        suspended: about.filter(({ id }) => suspendedIds.has(id)),
+      };
+      return [{ protocol: key, title, proposal, enactedAt, until, ...bound }];
+    },
+  );
+}
+
+export interface StandingBarrier {
+  /** The id of the proposal or guardian's order that raised it. */
+  readonly barrier: string;
+  readonly title: string;
+  readonly scope: BarrierScope;
+  readonly raisedAt: Instant;
+  readonly until: Instant;
+  readonly isOrdered: boolean;
+}
+
+type MandateTables = ReaderOf<(typeof mandatesView)['tables']>;
+
+export function barriersCovering(
+  { barrier }: Pick<MandateTables, 'barrier'>,
+  material: string,
+  now: Instant,
+  madeOf: readonly string[] = [],
+): StandingBarrier[] {
+  const scopeCoversMaterial = (scope: BarrierScope) =>
+    [material, ...madeOf].some((one) => barrierCoversMaterial({ scope }, one));
+  return [...barrier.scan({ state: 'raised' })].flatMap(({ key, title, scope, raisedAt, until, orderedBy }) =>
+    now < until && scopeCoversMaterial(scope as BarrierScope)
+      ? [{ barrier: key, title, scope: scope as BarrierScope, raisedAt, until, isOrdered: orderedBy !== null }]
+      : [],
+  );
+}

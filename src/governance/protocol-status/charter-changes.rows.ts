@@ -1,0 +1,57 @@
+// Records the revision at which each part of the charter last changed, so that proposers can be warned when their text
+// is out of date.
+import { FOUNDING_RULES, settingsChangedBy, type CharterPart, type Rules, type TrackedPart } from '#community';
+import { temporal, type ReaderOf, type RowsOf } from '#runtime';
+import { findChangeSince } from '../proposal-state/charter-changes.ts';
+import type { Measure } from '../proposal-state/measure.ts';
+
+export const charterChangeTables = {
+  /** Keyed by the part's `TrackedPart` name. `by` is the proposal that changed it, or null if it expired. */
+  movedPart: temporal({ movedTo: 'integer', by: 'text?' }),
+  /** One row, with the rules in force. */
+  charterRules: temporal({ rules: 'json' }),
+};
+
+type Rows = RowsOf<typeof charterChangeTables>;
+type Tables = ReaderOf<typeof charterChangeTables>;
+
+const ONLY_ROW = 'rules';
+
+const rulesIn = (row: { readonly rules: unknown } | undefined): Rules => (row ? (row.rules as Rules) : FOUNDING_RULES);
+
+export const rulesInForce = (tables: Tables): Rules => rulesIn(tables.charterRules.get(ONLY_ROW));
+
+export function recordRules(rows: Rows, rules: Rules): void {
+  if (rows.charterRules.current(ONLY_ROW)) rows.charterRules.change(ONLY_ROW, { rules });
+  else rows.charterRules.open(ONLY_ROW, { rules });
+}
+
+/** Records that a part of the charter has changed. */
+export function recordCharterChange(rows: Rows, touched: TrackedPart, movedTo: number, by: string | null): void {
+  if (rows.movedPart.current(touched)) rows.movedPart.change(touched, { movedTo, by });
+  else rows.movedPart.open(touched, { movedTo, by });
+}
+
+export function recordRulesChange(rows: Rows, rules: Rules, movedTo: number, by: string): void {
+  for (const setting of settingsChangedBy(rules, rulesIn(rows.charterRules.current(ONLY_ROW))))
+    recordCharterChange(rows, `setting ${setting}`, movedTo, by);
+  recordCharterChange(rows, 'rules', movedTo, by);
+  recordRules(rows, rules);
+}
+
+/**
+ * Records that a part of the charter has expired. Does nothing for an unratified emergency decision, because its
+ * enactment was not recorded as a change either.
+ */
+export function recordCharterExpiry(rows: Rows, touched: CharterPart, movedTo: number, proposal: string): void {
+  if (rows.movedPart.current(touched)?.by === proposal) recordCharterChange(rows, touched, movedTo, null);
+}
+
+/** Whether a vote since this text was written has made a change that stands in its way. */
+export function isBasedOnOutdatedCharter(
+  tables: Tables,
+  { measure, writtenAgainst }: { readonly measure: unknown; readonly writtenAgainst: number },
+): boolean {
+  const history = { rules: rulesInForce(tables), lastChangeOf: (part: TrackedPart) => tables.movedPart.get(part) };
+  return findChangeSince(history, measure as Measure, writtenAgainst) !== undefined;
+}

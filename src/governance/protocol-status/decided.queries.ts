@@ -1,0 +1,73 @@
+// Lists the votes that were decided in a period, each with its proposal, as far as the viewer may see them.
+import { defined, maySee, type Period, type Viewer } from '#kernel';
+import { cursorRejections, type Page } from '#runtime';
+import { mapPage, type RequestedPage } from '#community';
+import { voteKey } from '../voting/ballots.rows.ts';
+import {
+  findVisibleProposal,
+  toProposalShown,
+  type GovernanceTables,
+  type ProposalPage,
+  type ProposalQuery,
+  type ProposalShown,
+} from './protocol-status.queries.ts';
+import { findVotesDecidedIn, type VoteRow } from './votes.queries.ts';
+
+export type DecidedVote = Omit<VoteRow, 'proposal' | 'key' | 'since'>;
+export type ProposalWithVote = ProposalShown & { readonly decidedVote: DecidedVote };
+
+const PAGE_SIZE = 50;
+
+function findProposalsMatching({ proposal }: GovernanceTables, text: string): Set<string> {
+  const found = new Set<string>();
+  let next: string | undefined;
+  do {
+    const page = proposal.find({ text, limit: 500, ...defined({ after: next }) });
+    for (const { key } of page.rows) found.add(key);
+    next = page.next;
+  } while (next !== undefined);
+  return found;
+}
+
+/** The latest first. Without filters, and for a viewer who sees every decision, these are the votes of `countVotes`. */
+export function findVisibleVotes(
+  tables: GovernanceTables,
+  viewer: Viewer,
+  period: Period,
+  timeZone: string,
+  { search, after: _after, limit: _limit, ...columns }: ProposalQuery = {},
+): VoteRow[] {
+  const matching = search === undefined ? undefined : findProposalsMatching(tables, search);
+  const wanted = Object.entries(defined(columns)) as [keyof typeof columns, string][];
+  // Only admitted proposals come to a vote.
+  const isListed = ({ proposal }: VoteRow): boolean =>
+    maySee(viewer, [{ decision: proposal }]) &&
+    (matching?.has(proposal) ?? true) &&
+    wanted.every(([column, value]) => tables.proposal.get(proposal)?.[column] === value);
+  return findVotesDecidedIn(tables, period, timeZone).filter(isListed).toReversed();
+}
+
+const cursorAt = ({ proposal, round }: VoteRow): string => voteKey(proposal, round);
+
+/**
+ * Cuts a page from the result of `findVisibleVotes`, so a cursor reveals nothing about hidden votes.
+ * @throws Rejection InvalidCursor
+ */
+export function pageOfVotes(
+  tables: GovernanceTables,
+  viewer: Viewer,
+  votes: readonly VoteRow[],
+  { after, limit = PAGE_SIZE }: RequestedPage,
+): Page<ProposalWithVote> {
+  const start = after === undefined ? 0 : votes.findIndex((vote) => cursorAt(vote) === after) + 1;
+  if (after !== undefined && start === 0) throw cursorRejections.InvalidCursor();
+  const rows = votes.slice(start, start + limit);
+  const last = start + limit < votes.length ? rows.at(-1) : undefined;
+  return mapPage(
+    { rows, ...defined({ next: last && cursorAt(last) }) },
+    ({ proposal, key: _key, since: _since, ...decidedVote }) => ({
+      ...toProposalShown(viewer, findVisibleProposal(tables, viewer, proposal) as ProposalPage),
+      decidedVote,
+    }),
+  );
+}

@@ -1,0 +1,335 @@
+// Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
+import { mapPage, toPageOptions, type Admission, type DecisionRule, type RequestedPage } from '#community';
+import { hasVote } from '../proposal-state/on-roll.ts';
+import { contentHash, maySee, msOf, seesAllDecisions, defined, type Duration, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf, TableReader } from '#runtime';
+import { isElection, type ChooseOne } from '../proposal-state/measure.ts';
+import { decideElection } from '../voting/election.ts';
+import { outlookOf, countOutstandingVoters, type Outlook } from '../voting/outlook.ts';
+import { ballotKey, voteKey } from '../voting/ballots.rows.ts';
+import type { protocolStatusView } from './protocol-status.view.ts';
+import { wasAtSession } from '../voting/presence.rows.ts';
+import { VOTING_STATES } from '../proposal-state/proposal.ts';
+import type { ClaimState } from '../paper-votes/paper-votes.view.ts';
+import { privacyRejections } from '../proposal-state/privacy.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { overrideDecisionRule } from '../voting/rule-asked.ts';
+import type { Certificate, ElectionCounts, PlainCounts } from '../proposal-state/certificate.ts';
+import type { ProposalState } from '../proposal-state/machine.ts';
+import type { Count } from '../voting/result.ts';
+
+type Tables = ReaderOf<(typeof protocolStatusView)['tables']>;
+export type GovernanceTables = Tables;
+type RowIn<K extends keyof Tables> = Tables[K] extends TableReader<infer C> ? Read<C> : never;
+
+export type ProposalRow = RowIn<'proposal'>;
+export type BallotRow = RowIn<'ballot'>;
+
+/** The counts shown for a yes/no vote, an election, or a vote with encrypted ballots. */
+export type BallotCounts = PlainCounts | MarkedCounts | UnreadCounts;
+
+export interface MarkedCounts {
+  readonly marked: number;
+  readonly abstain: number;
+}
+
+/** The count shown while ballots are secret or sealed. */
+export interface UnreadCounts {
+  /** The number of ballots cast. */
+  readonly cast: number;
+}
+
+/** A proposal with its running counts, or its certified ones. */
+export type ProposalPage = ProposalRow & { readonly counts: BallotCounts | null };
+
+/** `certificateHash` is the certificate's content hash, which a recount should reproduce. */
+export type ProposalShown = ProposalPage & { readonly certificateHash: string | null };
+
+/** Checks that the viewer may read members-only data. @throws Rejection MembersOnly */
+export function assertMembersOnly(viewer: Viewer): void {
+  if (!maySee(viewer, ['community'])) throw proposalRejections.MembersOnly();
+}
+
+const mayRead = (viewer: Viewer, { key, shown }: ProposalRow): boolean =>
+  maySee(viewer, [shown === 'public' ? { decision: key } : 'community']);
+
+/** A filter that hides proposals from non-members until they are admitted. */
+const admittedFilter = (viewer: Viewer) => (maySee(viewer, ['community']) ? {} : { shown: 'public' });
+
+/** The newest proposals in a state, without those that the viewer may not read. */
+export const newestVisibleProposals = (
+  tables: Tables,
+  viewer: Viewer,
+  state: ProposalState,
+  limit: number,
+): ProposalRow[] =>
+  tables.proposal
+    .list({ where: { ...admittedFilter(viewer), state }, order: 'newest', limit })
+    .rows.filter((row) => mayRead(viewer, row));
+
+/** The key of the proposal's current vote, or of its next one if it is not frozen. */
+export const currentVoteKey = ({ key, round, frozenAt }: ProposalRow): string =>
+  voteKey(key, frozenAt === null ? round + 1 : round);
+
+/** Whether the latest vote is an election. An override vote is always yes/no. */
+export const isElectionVote = ({ measure, vetoedCertificate }: ProposalRow): boolean =>
+  isElection(measure) && vetoedCertificate === null;
+
+/** Whether the current vote's ballots are secret or sealed. */
+const hasPrivateBallots = ({ privacy, frozenAt }: ProposalRow): boolean => frozenAt !== null && privacy !== 'open';
+
+/**
+ * Checks that a vote's running counts may be shown. A secret or sealed vote publishes counts only in its certificate.
+ * @throws Rejection CountsNotTold
+ */
+export function assertCountsVisible(row: ProposalRow): void {
+  if (hasPrivateBallots(row)) throw privacyRejections.CountsNotTold({ privacy: row.privacy });
+}
+
+/** The counts in a tally row that apply to this kind of vote. The others are omitted rather than shown as zero. */
+export function runningCountsOf(row: ProposalRow, { yes, no, abstain, marked }: RowIn<'tally'>): BallotCounts {
+  if (hasPrivateBallots(row)) return { cast: marked };
+  return isElectionVote(row) ? { marked, abstain } : { yes, no, abstain };
+}
+
+/**
+ * The counts in a certificate. Unlike the running tally, they include paper ballots, upheld claims and delegated votes.
+ */
+export function certifiedCountsOf(certificate: Certificate): BallotCounts {
+  if ('unopened' in certificate) return { cast: certificate.unopened };
+  const { abstain } = certificate;
+  return 'election' in certificate
+    ? { marked: certificate.ballots, abstain }
+    : { yes: certificate.yes, no: certificate.no, abstain };
+}
+
+/** Adds the counts to a proposal. Only members see running counts; everyone sees certified ones. */
+const withCounts = (tables: Tables, viewer: Viewer, row: ProposalRow): ProposalPage => {
+  if (row.certificate !== null) return { ...row, counts: certifiedCountsOf(row.certificate) };
+  const tally = maySee(viewer, ['community']) ? tables.tally.get(currentVoteKey(row)) : undefined;
+  return { ...row, counts: tally ? runningCountsOf(row, tally) : null };
+};
+
+/** Whether a person is on the roll that was fixed at the proposal's freeze. */
+export function isOnProposalRoll(
+  { frozenAt, frozenTime, membershipBeforeFreeze, corrections }: ProposalRow,
+  person: string,
+  admissions: readonly Admission[],
+): boolean {
+  if (frozenAt === null || frozenTime === null) return false;
+  const at = { position: frozenAt, time: msOf(frozenTime) };
+  return hasVote(
+    {
+      at,
+      membershipBeforeFreeze: membershipBeforeFreeze as Duration,
+      corrections: corrections,
+    },
+    person,
+    { admissions },
+  );
+}
+
+export const hasVotedOnPaper = (tables: Tables, row: ProposalRow, voter: string): boolean =>
+  tables.onPaper.get(ballotKey(currentVoteKey(row), voter)) !== undefined;
+
+/** In an emergency vote, whether the voter was present at the freeze. Always true for other votes. */
+export function meetsPresenceRule(tables: Tables, { emergency, frozenAt }: ProposalRow, voter: string): boolean {
+  return emergency === null || (frozenAt !== null && wasAtSession(tables, emergency.session, voter, frozenAt));
+}
+
+export const ballotOf = (tables: Tables, row: ProposalRow, voter: string): BallotRow | undefined =>
+  tables.ballot.get(ballotKey(currentVoteKey(row), voter));
+
+/** Prepares a proposal for a response. Only members see who was added to or struck off the roll. */
+export const toProposalShown = (viewer: Viewer, page: ProposalPage): ProposalShown => ({
+  ...page,
+  corrections: maySee(viewer, ['community']) ? page.corrections : null,
+  certificateHash: page.certificate === null ? null : contentHash(page.certificate),
+});
+
+export function findVisibleProposal(tables: Tables, viewer: Viewer, proposal: string): ProposalPage | undefined {
+  const row = tables.proposal.get(proposal);
+  return row && mayRead(viewer, row) ? withCounts(tables, viewer, row) : undefined;
+}
+
+/** Filters for the list of proposals. All of them must match. */
+export interface ProposalQuery {
+  /** Words to find in the title, prose or protocol code. */
+  readonly search?: string;
+  readonly state?: ProposalState;
+  readonly kind?: string;
+  readonly decisionClass?: string;
+  readonly proposer?: string;
+  readonly protocol?: string;
+  readonly after?: string;
+  readonly limit?: number;
+}
+
+/**
+ * Lists proposals, newest first. Non-members see only admitted ones. The query itself applies that filter, so page
+ * sizes and cursors reveal nothing about the rest.
+ */
+export function listProposals(
+  tables: Tables,
+  viewer: Viewer,
+  { after, limit, search, ...asked }: ProposalQuery,
+): Page<ProposalShown> {
+  const find = (page: RequestedPage) =>
+    tables.proposal.find({
+      ...toPageOptions(page),
+      order: 'newest',
+      where: { ...admittedFilter(viewer), ...asked },
+      ...(search === undefined ? {} : { text: search }),
+    });
+  const page = seesAllDecisions(viewer) ? find({ after, limit }) : pageOfOwnProposals(viewer, find, { after, limit });
+  return mapPage(page, (row) => toProposalShown(viewer, withCounts(tables, viewer, row)));
+}
+
+/**
+ * While decisions are private, a non-member sees only the proposals that involve them. All matches are filtered before
+ * the page is cut, because a cursor would otherwise reveal that a hidden proposal matches the search.
+ */
+function pageOfOwnProposals(
+  viewer: Viewer,
+  find: (page: RequestedPage) => Page<ProposalRow>,
+  { after, limit = Infinity }: RequestedPage,
+): Page<ProposalRow> {
+  if (!viewer.isInvolvedIn) return { rows: [] };
+  const own: ProposalRow[] = [];
+  let next: string | undefined;
+  do {
+    const page = find({ after: next });
+    own.push(...page.rows.filter((row) => mayRead(viewer, row)));
+    next = page.next;
+  } while (next !== undefined);
+  const rest = own.slice(own.findIndex(({ key }) => key === after) + 1);
+  const last = rest.length > limit ? rest[limit - 1] : undefined;
+  return { rows: rest.slice(0, limit), ...defined({ next: last?.key }) };
+}
+
+/**
+ * How many proposals the viewer can see, in total or in one state. Undefined if that would need a full scan: with
+ * other filters, or for a non-member while decisions are private.
+ */
+export function countProposals({ proposal }: Tables, viewer: Viewer, asked: ProposalQuery): number | undefined {
+  const { after: _after, limit: _limit, state, ...others } = asked;
+  if (!seesAllDecisions(viewer) || Object.values(others).some((value) => value !== undefined)) return undefined;
+  return proposal.count({
+    ...admittedFilter(viewer),
+    ...(state === undefined ? {} : { state }),
+  });
+}
+
+interface OpenVote {
+  /** The number of people on the roll. */
+  readonly roll: number;
+  readonly rule: DecisionRule;
+  readonly closesAt: string;
+}
+export type VoteOutlook = OpenVote & Outlook & PlainCounts;
+/** An election has no `yesNeeded`, because what an option needs depends on the votes for the others. */
+export type ElectionOutlook = OpenVote & Omit<Outlook, 'yesNeeded'> & ElectionCounts;
+
+export const isVotingOpen = ({ state }: ProposalRow): boolean => VOTING_STATES.includes(state);
+
+/**
+ * How an open vote would end if it closed now; undefined if it is not open. `overrides` replaces parts of its decision
+ * rule. Pass `counted` for elections and delegated votes, which are counted from the log.
+ * @throws Rejection InvalidRules
+ */
+export function outlookFor(
+  tables: Tables,
+  row: ProposalRow,
+  overrides: Partial<DecisionRule>,
+  counted?: Count,
+): VoteOutlook | ElectionOutlook | undefined {
+  const count = counted ?? tables.tally.get(currentVoteKey(row));
+  const { rollSize: roll, rollRoot, equalLinks, closesAt } = row;
+  if (!isVotingOpen(row) || !count || 'unopened' in count || roll === null || rollRoot === null || closesAt === null)
+    return undefined;
+  const rule = overrideDecisionRule(row.rule as DecisionRule, overrides);
+  const open = { roll, rule, closesAt };
+  if ('method' in count) {
+    const { ballots, abstain } = count;
+    return {
+      ...open,
+      ballots,
+      abstain,
+      outstanding: countOutstandingVoters(roll, ballots + abstain),
+      ...decideElection(row.measure as ChooseOne, count, {
+        rule,
+        roll,
+        rollRoot,
+        equalLinks: equalLinks ?? undefined,
+      }),
+    };
+  }
+  const { yes, no, abstain } = count;
+  return { ...open, yes, no, abstain, ...outlookOf(rule, { yes, no, abstain, roll }) };
+}
+
+/**
+ * The status of a person's ballot. The less obvious ones:
+ * `too-late-a-member`: admitted after the freeze, or not long enough before it.
+ * `struck-off`: removed from the roll by an upheld objection.
+ * `on-paper`: marked as having voted at a polling station.
+ * `provisional`: set aside until the claim to a place on the roll is decided.
+ * `claim-undecided`: the claim was not decided by the end of the canvass.
+ */
+export const BALLOT_STANDINGS = [
+  'counts',
+  'spoiled',
+  'no-ballot',
+  'no-member',
+  'too-late-a-member',
+  'struck-off',
+  'no-vote-yet',
+  'on-paper',
+  'not-present',
+  'provisional',
+  'claim-rejected',
+  'claim-undecided',
+] as const;
+
+/** A person's ballot in a proposal's latest vote, and whether it counts. */
+export interface OwnBallot {
+  /**
+   * The voter's choice, or null if they cast no ballot. It is also null while the ballot is sealed, and in a secret
+   * vote, so that nobody can pressure a voter into showing it.
+   */
+  readonly choice: string | null;
+  readonly castAt: string | null;
+  readonly standing: (typeof BALLOT_STANDINGS)[number];
+}
+
+/** The status of a provisional ballot for each state of its claim. */
+const STANDING_BY_CLAIM_STATE: Readonly<Record<ClaimState, OwnBallot['standing']>> = {
+  open: 'provisional',
+  upheld: 'counts',
+  rejected: 'claim-rejected',
+  undecided: 'claim-undecided',
+};
+
+/** Looks up a voter's ballot and its status. Pass `claim` if they cast a provisional ballot. */
+export function ownBallotOf(
+  tables: Tables,
+  row: ProposalRow,
+  voter: string,
+  admissions: readonly Admission[],
+  claim?: { readonly state: ClaimState; readonly castAt: string },
+): OwnBallot {
+  const none = { choice: null, castAt: null };
+  if (row.frozenAt === null) return { ...none, standing: 'no-vote-yet' };
+  // Check for a ballot before checking the roll: a ballot still counts if its voter has since left.
+  if (hasVotedOnPaper(tables, row, voter)) return { ...none, standing: 'on-paper' };
+  const ballot = ballotOf(tables, row, voter);
+  // A sealed ballot is spoiled if unsealing found no valid choice in it.
+  const isSpoiled =
+    row.privacy === 'sealed' && ballot?.choice === null && row.certificate !== null && row.outcome !== 'Unopened';
+  if (ballot) return { choice: ballot.choice, castAt: ballot.castAt, standing: isSpoiled ? 'spoiled' : 'counts' };
+  if (claim) return { choice: null, castAt: claim.castAt, standing: STANDING_BY_CLAIM_STATE[claim.state] };
+  if (row.corrections?.struck.includes(voter)) return { ...none, standing: 'struck-off' };
+  if (!isOnProposalRoll(row, voter, admissions))
+    return { ...none, standing: admissions.length === 0 ? 'no-member' : 'too-late-a-member' };
+  return { ...none, standing: meetsPresenceRule(tables, row, voter) ? 'no-ballot' : 'not-present' };
+}

@@ -1,0 +1,340 @@
+// The protocol status projection: protocols in force, proposals under way, and their ballots and tallies.
+import { instantOf, msOf, type Instant } from '#kernel';
+import type { CharterEvent } from '#community';
+import { view, type RowsOf } from '#runtime';
+import type { MarkEvent } from '../voting/paper-mark.ts';
+import type { BallotEvent } from '../voting/ballot.ts';
+import type { DisputeEvent } from '../disputes/dispute.events.ts';
+import { ballotKey, projectBallot, voteKey } from '../voting/ballots.rows.ts';
+import { charterProjection } from './charter.projection.ts';
+import {
+  decisionClassOf,
+  partiesConcernedBy,
+  personsConcernedBy,
+  type Measure,
+  type ProposedText,
+} from '../proposal-state/measure.ts';
+import { addMilestone, tables } from './protocol-status.tables.ts';
+import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.rows.ts';
+import { withoutNames } from '../proposal-state/generated-titles.ts';
+import type { SponsorEvent } from '../deliberation/sponsoring.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import type { UnsealingEvent } from '../privacy/unsealing.ts';
+import { projectPresence } from '../voting/presence.rows.ts';
+import type { PresenceEvent } from '../voting/presence.ts';
+import type { AboutProposal } from '../proposal-state/proposal-id.ts';
+import type { ProposalState } from '../proposal-state/machine.ts';
+import { recordVote } from './votes.rows.ts';
+import { addExtensionReason } from '../proposal-state/extensions.ts';
+
+type Rows = RowsOf<typeof tables>;
+
+/** Empty values for the columns that a freeze fills. */
+const UNFROZEN_COLUMNS = {
+  frozenAt: null,
+  frozenTime: null,
+  equalLinks: null,
+  membershipBeforeFreeze: null,
+  corrections: null,
+  charterRevision: null,
+  rule: null,
+  opensAt: null,
+  closesAt: null,
+  swingFrom: null,
+  earlyClose: null,
+  canvass: null,
+  outage: null,
+  delegation: null,
+  emergency: null,
+  meeting: null,
+  aftermath: null,
+  contestableUntil: null,
+  disputes: null,
+  timelockedUntil: null,
+  vetoUntil: null,
+  vetoes: null,
+  vetoedCertificate: null,
+  sealing: null,
+  unsealingUntil: null,
+  rollSize: null,
+  rollRoot: null,
+  pollsClosedAt: null,
+  canvassUntil: null,
+  extended: null,
+  outcome: null,
+  elected: null,
+  certificate: null,
+  touched: null,
+  movedClauses: null,
+  supersededBy: null,
+  failure: null,
+};
+
+/** The columns that are derived from a proposal's text. */
+const textColumnsOf = ({ title, prose, measure, topic, requires = [], privacy }: ProposedText) => ({
+  requires,
+  topic: topic ?? null,
+  privacy: privacy ?? null,
+  title,
+  prose,
+  measure,
+  kind: measure.kind,
+  protocol: 'protocol' in measure ? measure.protocol : null,
+  decisionClass: decisionClassOf(measure),
+});
+
+function addSubjects(
+  rows: Rows,
+  { proposal, measure }: { readonly proposal: string; readonly measure: Measure },
+): void {
+  for (const subject of [...personsConcernedBy(measure), ...partiesConcernedBy(measure)])
+    rows.subject.add({ subject, proposal });
+}
+
+const roundOf = (rows: Rows, proposal: string): number => rows.proposal.current(proposal)?.round ?? 0;
+
+/** Moves the start of the late-swing period along with a new closing time, keeping its length. */
+function shiftSwingStart(closesAt: Instant, rows: Rows, proposal: string): { readonly swingFrom: Instant | null } {
+  const { swingFrom = null, closesAt: closed = null } = rows.proposal.current(proposal) ?? {};
+  return {
+    swingFrom:
+      swingFrom === null || closed === null ? null : instantOf(msOf(closesAt) - (msOf(closed) - msOf(swingFrom))),
+  };
+}
+
+const setState = (state: ProposalState) => (event: AboutProposal, rows: Rows) =>
+  rows.proposal.change(event.data.proposal, { state });
+
+/** Sets a final state, and removes the proposal from the admission queue if it is there. */
+const setFinalState = (state: ProposalState) => (event: AboutProposal, rows: Rows) => {
+  removeFromAdmissionQueue(rows, event.data.proposal);
+  setState(state)(event, rows);
+};
+
+const adjustSponsorCount = (rows: Rows, proposal: string, delta: 1 | -1) =>
+  rows.proposal.change(proposal, { sponsors: (rows.proposal.current(proposal)?.sponsors ?? 0) + delta });
+
+/** Adjusts the number of disputes that still await a ruling or its remedy. */
+const adjustDisputeCount =
+  (delta: number) =>
+  ({ data: { proposal } }: AboutProposal, rows: Rows) =>
+    rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.current(proposal)?.disputes ?? 0) + delta) });
+
+export const protocolStatusView = view<
+  CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
+>()({
+  name: 'protocol-status',
+  version: 30,
+  tables,
+  parts: [charterProjection],
+  project: {
+    ProposalDrafted({ data, time }, rows) {
+      const { proposal, proposer, writtenAgainst, renews = null } = data;
+      const row = {
+        state: 'draft' as const,
+        shown: 'community',
+        proposer,
+        ...textColumnsOf(withoutNames(data)),
+        textRevision: 1,
+        writtenAgainst,
+        renews,
+        draftedAt: instantOf(time),
+        standsSince: instantOf(time),
+        sponsors: 0,
+        inadmissible: null,
+        round: 0,
+      };
+      rows.proposal.open(proposal, { ...row, ...UNFROZEN_COLUMNS });
+      addSubjects(rows, data);
+    },
+    ProposalRevised({ data, time }, rows) {
+      rows.proposal.change(data.proposal, {
+        ...textColumnsOf(withoutNames(data)),
+        textRevision: data.textRevision,
+        writtenAgainst: data.writtenAgainst,
+        standsSince: instantOf(time),
+        sponsors: 0,
+      });
+      addSubjects(rows, data);
+    },
+    ProposalRebased({ data, time }, rows) {
+      addSubjects(rows, data);
+      const textRevision = (rows.proposal.current(data.proposal)?.textRevision ?? 0) + 1;
+      rows.proposal.change(data.proposal, {
+        state: 'deliberation',
+        ...textColumnsOf(withoutNames(data)),
+        textRevision,
+        writtenAgainst: data.writtenAgainst,
+        standsSince: instantOf(time),
+        ...UNFROZEN_COLUMNS,
+      });
+    },
+    ProposalSubmitted(event, rows) {
+      setState('submitted')(event, rows);
+      const { proposal } = event.data;
+      addToAdmissionQueue(rows, proposal, rows.proposal.current(proposal)?.proposer as string);
+    },
+    ProposalAdmitted({ data: { proposal }, time }, rows) {
+      removeFromAdmissionQueue(rows, proposal);
+      rows.proposal.change(proposal, { state: 'deliberation', shown: 'public', standsSince: instantOf(time) });
+      rows.admission.open(proposal, { admittedAt: instantOf(time) });
+    },
+    ProposalSponsored: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, 1),
+    SponsorshipWithdrawn: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, -1),
+    ProposalFoundInadmissible({ data: { proposal, by, reason }, time }, rows) {
+      removeFromAdmissionQueue(rows, proposal);
+      rows.declining.add({ proposal, by, at: instantOf(time) });
+      rows.proposal.change(proposal, { state: 'inadmissible', inadmissible: { by, reason } });
+    },
+    ProposalWithdrawn: setFinalState('withdrawn'),
+    ProposalTakenOver: ({ data }, rows) => rows.proposal.change(data.proposal, { proposer: data.proposer }),
+    RollCorrected: ({ data: { proposal, added, struck } }, rows) =>
+      rows.proposal.change(proposal, { corrections: { added, struck } }),
+    ProposalFrozen({ data, position, time }, rows) {
+      const { proposal, textHash: _, textRevision: _fixed, lateSwing, privacy = 'open', ...frozen } = data;
+      const round = roundOf(rows, proposal) + 1;
+      rows.proposal.change(proposal, {
+        state: 'frozen',
+        round,
+        frozenAt: position,
+        frozenTime: instantOf(time),
+        swingFrom: lateSwing?.from ?? null,
+        privacy,
+        ...frozen,
+      });
+    },
+    RollSealed: ({ data }, rows) => rows.proposal.change(data.proposal, { rollSize: data.size, rollRoot: data.root }),
+    VotingOpened(event, rows) {
+      setState('voting')(event, rows);
+      const { proposal, closesAt } = event.data;
+      rows.tally.open(voteKey(proposal, roundOf(rows, proposal)), {
+        yes: 0,
+        no: 0,
+        abstain: 0,
+        marked: 0,
+        closesAt,
+        stampedLater: {},
+      });
+    },
+    ProposalLapsed: setState('lapsed'),
+    ProposalReturned: ({ data: { proposal } }, rows) =>
+      rows.proposal.change(proposal, {
+        state: 'deliberation',
+        ...UNFROZEN_COLUMNS,
+        decisionClass: decisionClassOf(rows.proposal.current(proposal)?.measure as Measure),
+      }),
+    CheckedIn: projectPresence,
+    CheckedOut: projectPresence,
+    MarkedPresent: projectPresence,
+    MarkedAbsent: projectPresence,
+    ProposalExpired: setFinalState('expired'),
+    ProposalSuperseded: ({ data: { proposal, touched, by = null } }, rows) =>
+      rows.proposal.change(proposal, { state: 'superseded', touched, supersededBy: by }),
+    BallotCast: ({ data, time, position }, rows) => projectBallot(rows, data, { choice: data.choice, time, position }),
+    BallotWithdrawn: ({ data }, rows) => projectBallot(rows, data),
+    PollsClosed({ data: { proposal, early }, position, time }, rows) {
+      const closesAt = instantOf(time);
+      const moved =
+        early || rows.proposal.current(proposal)?.meeting
+          ? { closesAt, ...shiftSwingStart(closesAt, rows, proposal) }
+          : {};
+      rows.proposal.change(proposal, { state: 'polls-closed', pollsClosedAt: position, ...moved });
+    },
+    VotingExtended({ data: { proposal, closesAt, reason } }, rows) {
+      const { extended: before, vetoedCertificate } = rows.proposal.current(proposal) ?? {};
+      const state = vetoedCertificate === null ? 'voting' : 'override-voting';
+      rows.proposal.change(proposal, {
+        state,
+        closesAt,
+        extended: addExtensionReason(before, reason),
+        ...shiftSwingStart(closesAt, rows, proposal),
+        pollsClosedAt: null,
+      });
+      // Reset the list of late ballots, because they are no longer late under the new closing time.
+      rows.tally.change(voteKey(proposal, roundOf(rows, proposal)), { closesAt, stampedLater: {} });
+    },
+    VoterMarked({ data: { proposal, round, voter, station, assisted = false }, time }, rows) {
+      const vote = voteKey(proposal, round);
+      rows.onPaper.open(ballotKey(vote, voter), { vote, voter, station, assisted, markedAt: instantOf(time) });
+    },
+    VoterMarkStruck: ({ data: { proposal, round, voter } }, rows) =>
+      rows.onPaper.close(ballotKey(voteKey(proposal, round), voter)),
+    UnsealingBegan: ({ data: { proposal, until = null } }, rows) =>
+      rows.proposal.change(proposal, { state: 'unsealing', unsealingUntil: until }),
+    BallotsUnsealed({ data: { proposal, round, ballots } }, rows) {
+      for (const { voter, choice = null } of ballots)
+        if (choice !== null) rows.ballot.change(ballotKey(voteKey(proposal, round), voter), { choice });
+    },
+    VotingClosed: ({ data: { proposal, canvassUntil = null } }, rows) =>
+      rows.proposal.change(proposal, { state: canvassUntil === null ? 'voting-closed' : 'canvass', canvassUntil }),
+    CanvassExtended: ({ data: { proposal, canvassUntil } }, rows) => rows.proposal.change(proposal, { canvassUntil }),
+    CanvassClosed: setState('voting-closed'),
+    ProposalCertified(event, rows) {
+      const { proposal, ...certificate } = event.data;
+      addMilestone(rows, 'vote-decided', proposal, rows.proposal.current(proposal)?.title ?? '', event);
+      recordVote(rows, { proposal, round: roundOf(rows, proposal), time: event.time }, certificate);
+      const state = certificate.outcome === 'passed' ? 'passed' : 'failed';
+      rows.proposal.change(proposal, {
+        state,
+        outcome: certificate.outcome,
+        certificate,
+        ...('election' in certificate ? { elected: certificate.election.elected ?? null } : {}),
+      });
+    },
+    ProposalContestable({ data: { proposal, until, outcome } }, rows) {
+      rows.proposal.change(proposal, {
+        contestableUntil: until,
+        ...(outcome === 'passed' ? { state: 'contestable' } : {}),
+      });
+    },
+    ProposalDisputable: ({ data: { proposal, until } }, rows) =>
+      rows.proposal.change(proposal, { contestableUntil: until }),
+    ProposalTimelocked: ({ data: { proposal, until, vetoUntil = null } }, rows) =>
+      rows.proposal.change(proposal, { state: 'timelocked', timelockedUntil: until, vetoUntil }),
+    ProposalReleased: setState('passed'),
+    VetoCast({ data: { proposal, ...veto }, time }, rows) {
+      const before = rows.proposal.current(proposal)?.vetoes ?? [];
+      rows.proposal.change(proposal, { vetoes: [...before, { ...veto, at: instantOf(time) }] });
+    },
+    ProposalVetoed: setState('vetoed'),
+    OverrideVotingOpened({ data: { proposal, round, rule, closesAt, sealing = null }, time }, rows) {
+      const { certificate = null, vetoedCertificate = null } = rows.proposal.current(proposal) ?? {};
+      rows.proposal.change(proposal, {
+        state: 'override-voting',
+        meeting: null,
+        opensAt: instantOf(time),
+        contestableUntil: null,
+        timelockedUntil: null,
+        vetoUntil: null,
+        sealing,
+        unsealingUntil: null,
+        round,
+        rule,
+        closesAt,
+        ...shiftSwingStart(closesAt, rows, proposal),
+        pollsClosedAt: null,
+        canvassUntil: null,
+        extended: null,
+        outcome: null,
+        certificate: null,
+        vetoedCertificate: vetoedCertificate ?? certificate,
+      });
+      rows.tally.open(voteKey(proposal, round), { yes: 0, no: 0, abstain: 0, marked: 0, closesAt, stampedLater: {} });
+    },
+    VetoUpheld: setState('veto-upheld'),
+    DisputeOpened: adjustDisputeCount(1),
+    DisputeLapsed: adjustDisputeCount(-1),
+    DisputeRuled: (event, rows) => {
+      if (event.data.finding === 'rejected') adjustDisputeCount(-1)(event, rows);
+    },
+    VoteRecounted: (event, rows) => {
+      if (!event.data.annuls) adjustDisputeCount(-1)(event, rows);
+    },
+    ProposalAnnulled: ({ data }, rows) => rows.proposal.change(data.proposal, { state: 'annulled', disputes: 0 }),
+    ProposalEnacted: setState('enacted'),
+    EnactmentFailed: ({ data }, rows) =>
+      rows.proposal.change(data.proposal, { state: 'enactment-failed', failure: data.cause }),
+    ProposalNeedsRebase: ({ data: { proposal, touched, clauses = null } }, rows) =>
+      rows.proposal.change(proposal, { state: 'needs-rebase', touched, movedClauses: clauses }),
+  },
+});

@@ -1,0 +1,58 @@
+// The votes that were decided in a period, and their turnout. Does no access control.
+import { dayOf, msOf, type Day, type Period } from '#kernel';
+import type { GovernanceTables } from './protocol-status.queries.ts';
+
+export type VoteRow = NonNullable<ReturnType<GovernanceTables['vote']['get']>>;
+
+/** The votes that were decided in a period. Their turnout is `voted / eligible`. */
+export interface VoteCount {
+  readonly votes: number;
+  readonly eligible: number;
+  readonly voted: number;
+}
+
+const dayDecided = ({ decidedAt }: VoteRow, timeZone: string): Day => dayOf(msOf(decidedAt), timeZone);
+
+/** Log time never goes backwards, so a binary search over log positions finds the last vote before a day. */
+function findLastVoteBefore({ vote }: GovernanceTables, day: Day, timeZone: string): VoteRow | undefined {
+  const seek = vote.seeker({}, 'oldest');
+  let found: VoteRow | undefined;
+  let [low, high] = [0, vote.list({ order: 'newest', limit: 1 }).rows[0]?.since ?? -1];
+  while (low <= high) {
+    const middle = Math.floor((low + high) / 2);
+    const next = vote.get(`${seek(middle)}.0`);
+    if (next && dayDecided(next, timeZone) < day) [found, low] = [next, next.since + 1];
+    else high = middle - 1;
+  }
+  return found;
+}
+
+/** Oldest first. Reads no vote outside the period, except to find where it starts and ends. */
+export function findVotesDecidedIn(governance: GovernanceTables, { from, to }: Period, timeZone: string): VoteRow[] {
+  const votes: VoteRow[] = [];
+  for (const vote of governance.vote.scan({}, findLastVoteBefore(governance, from, timeZone)?.key)) {
+    if (dayDecided(vote, timeZone) > to) break;
+    votes.push(vote);
+  }
+  return votes;
+}
+
+export const addUpVotes = (votes: readonly Omit<VoteCount, 'votes'>[]): VoteCount => ({
+  votes: votes.length,
+  eligible: votes.reduce((sum, { eligible }) => sum + eligible, 0),
+  voted: votes.reduce((sum, { voted }) => sum + voted, 0),
+});
+
+/** @param steps periods that follow each other without a gap */
+export function countVotes(governance: GovernanceTables, steps: readonly Period[], timeZone: string): VoteCount[] {
+  const [first, last] = [steps[0], steps.at(-1)];
+  if (!first || !last) return [];
+  const votes = findVotesDecidedIn(governance, { from: first.from, to: last.to }, timeZone);
+  const days = votes.map((vote) => dayDecided(vote, timeZone));
+  let end = 0;
+  return steps.map(({ to }) => {
+    const start = end;
+    while (end < days.length && (days[end] as Day) <= to) end++;
+    return addUpVotes(votes.slice(start, end));
+  });
+}
