@@ -78,7 +78,7 @@ export async function readNames(read: ReadView, dimension: Dimension): Promise<(
 function sumByLine(query: SeriesQuery, parts: readonly Part[]) {
   const filters = DIMENSIONS.filter((one) => query[one] !== undefined);
   const isWanted = (part: Part): boolean =>
-    part.amount !== '0' && filters.every((one) => part[one]?.includes(query[one] as string));
+    part.amount !== '0' && filters.every((one) => part[one]?.some((value) => value === query[one]));
   const sums = new Map<string, Pick<SeriesRow, 'group' | 'unit' | 'amount'>>();
   for (const { amount, unit = null, ...part } of parts.filter(isWanted)) {
     for (const group of query.by ? (part[query.by] ?? []) : [null]) {

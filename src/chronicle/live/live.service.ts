@@ -136,7 +136,7 @@ export class LiveReports {
     const title = (await this.viewReaderAt(moment.position)(gatheringsView)).gathering.get(key)?.title ?? null;
     const state = row?.isOn ? 'on' : row ? 'ended' : 'starting';
     return {
-      heading: { key, occasion: occasion, title, state, sentence: row?.sentence ?? null, delayMinutes },
+      heading: { key, occasion, title, state, sentence: row?.sentence ?? null, delayMinutes },
       position,
       countedTo: row?.isOn === false ? row.since : position,
     };

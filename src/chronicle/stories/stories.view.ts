@@ -1,15 +1,7 @@
 // The view of stories. Drafts have their own table, so that queries for published stories cannot leak them.
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { json, nullable, temporal, view, type Row, type RowsOf } from '#runtime';
-import {
-  withoutItem,
-  type Claim,
-  type Items,
-  type Quote,
-  type StoryEvent,
-  type StoryMedium,
-  type Wording,
-} from './story.events.ts';
+import { withoutItem, type Claim, type Items, type StoryEvent, type Wording } from './story.events.ts';
 
 export interface Correction {
   readonly note: string;
@@ -22,8 +14,8 @@ const content = {
   title: 'text',
   text: 'text',
   claim: nullable(json<Claim>()),
-  quotes: json<readonly Quote[]>(),
-  media: json<readonly StoryMedium[]>(),
+  quotes: json<Items['quotes']>(),
+  media: json<Items['media']>(),
 } as const;
 
 const tables = {

@@ -55,7 +55,8 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
   if (type === 'MediaPlaced') return state;
   const { draft, ...rest } = { ...state, since: position };
   if (type === 'StoryDrafted') return { ...rest, draft: { ...toWording(data), quotes: [], media: [] } };
-  const before = (draft ?? state.published) as Content;
+  const before = draft ?? state.published;
+  if (!before) return state;
   const { quotes, media } = before;
   switch (type) {
     case 'StoryDraftSaved':

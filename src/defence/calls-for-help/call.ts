@@ -46,7 +46,9 @@ function evolve(state: Call, { type, data }: Recorded<CallEvent>): Call {
       return { ...state, pledges: { ...state.pledges, [pledge]: { need, amount, dueAt, state: 'on-its-way' } } };
     }
     case 'PledgeArrived': {
-      const arrived: Pledge = { ...(state.pledges[data.pledge] as Pledge), amount: data.amount, state: 'here' };
+      const pledged = state.pledges[data.pledge];
+      if (!pledged) return state;
+      const arrived: Pledge = { ...pledged, amount: data.amount, state: 'here' };
       return { ...state, pledges: { ...state.pledges, [data.pledge]: arrived } };
     }
     case 'PledgeWithdrawn':

@@ -3,14 +3,15 @@ import { evidenceRejections, isMember, type Evidence, type EvidenceHash, type Me
 import {
   accept,
   decider,
-  defineRejections,
   defined,
+  defineRejections,
   describeEvents,
   refuse,
   type Act,
   type Audience,
   type Decision,
   type Event,
+  type Fold,
   type Instant,
   type Recorded,
 } from '#kernel';
@@ -163,7 +164,7 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
   }
 }
 
-const sabotageFold = { name: 'sabotage', initial: { status: 'absent' } as Sabotage, evolve };
+const sabotageFold: Fold<SabotageEvent, Sabotage> = { name: 'sabotage', initial: { status: 'absent' }, evolve };
 
 export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
   ...sabotageFold,

@@ -42,7 +42,8 @@ export const leafOfRow = (row: StoredRow): Buffer => computeLeaf(row.chain, deri
 export const leafOfEntry = ([chain, salt, text]: Entry): Buffer => computeLeaf(parseHash(chain), parseHash(salt), text);
 
 const isText = (value: unknown): value is string => typeof value === 'string';
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+const isCount = (value: unknown): value is number =>
+  typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 
 /**
  * Whether the value is an `Entry`. Strings with lone surrogates are rejected, because different ones would produce the

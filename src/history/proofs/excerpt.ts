@@ -37,13 +37,15 @@ export function verifyExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, 
   if (typeof checkpoint !== 'string' || !Array.isArray(hashes) || !Array.isArray(entries) || !entries.every(isEntry))
     throw new NotProven('malformed', 'the checkpoint, the entries or the hashes are missing');
   const { size, root } = verifyCheckpoint(checkpoint, key);
-  const events = entries.map(parseEntryEvent);
+  const disclosed = entries.map((entry) => ({ entry, event: parseEntryEvent(entry) }));
+  const events = disclosed.map(({ event }) => event);
   const indexes = events.map(({ position }) => position - 1);
   if (indexes.some((index, at) => index >= (indexes[at + 1] ?? size)))
     throw new NotProven('not-in-history', 'the entries are out of order, or later than the checkpoint');
 
   const tree = new PartialTree();
-  indexes.forEach((index, at) => tree.set([index, index + 1], leafHash(leafOfEntry(entries[at] as Entry))));
+  const shown = new Map(disclosed.map(({ entry, event }) => [event.position, entry]));
+  for (const [position, entry] of shown) tree.set([position - 1, position], leafHash(leafOfEntry(entry)));
   let used = 0;
   for (const span of undisclosedSpans(indexes, size)) {
     if (used === hashes.length) throw notInHistoryError();
@@ -51,7 +53,6 @@ export function verifyExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, 
   }
   if (used < hashes.length || !tree.rootOf([0, size])?.equals(root)) throw notInHistoryError();
 
-  const shown = new Map(events.map(({ position }, at) => [position, entries[at] as Entry]));
   // The cast is safe. This is only called for subtrees beside or before a disclosed entry, and the excerpt's hashes
   // cover all of those.
   const rootOf = (span: Span) => tree.rootOf(span) as Buffer;

@@ -37,8 +37,8 @@ export interface BallotRun {
 export interface FoundPositions {
   /** The log positions of the matching entries, newest first. */
   readonly positions: readonly number[];
-  /** Whether there are older matching entries that the viewer may see. */
-  readonly hasOlder: boolean;
+  /** The last of `positions`, if there are older matching entries that the viewer may see. */
+  readonly before: number | undefined;
 }
 
 const MAX_ENTRIES = 400;
@@ -90,7 +90,8 @@ export function findPositions(tables: RecordTables, viewer: Viewer, asked: Recor
   if (eachBallot && seesBallots(viewer))
     found.push(...newestBallots(tables, asked, limit + 1).map(({ since }) => since));
   const all = found.filter((position) => position > after);
-  return { positions: all.toSorted((a, b) => b - a).slice(0, limit), hasOlder: all.length > limit };
+  const positions = all.toSorted((a, b) => b - a).slice(0, limit);
+  return { positions, before: all.length > limit ? positions.at(-1) : undefined };
 }
 
 /** Finds the groups of consecutive ballots that fall before, between and after a page's entries. */
@@ -98,10 +99,9 @@ export async function findBallotRuns(
   tablesAt: (position: number) => Promise<RecordTables>,
   viewer: Viewer,
   { about, by, after = 0, upTo, eachBallot = false }: RecordQuery,
-  { positions, hasOlder }: FoundPositions,
+  { positions, before: bottom = after }: FoundPositions,
 ): Promise<BallotRun[]> {
   if (eachBallot || !seesBallots(viewer)) return [];
-  const bottom = hasOlder ? (positions.at(-1) as number) : after;
   const runs: BallotRun[] = [];
   for (let top = upTo; top > bottom;) {
     const rows = newestBallots(await tablesAt(top), { about, by }, MAX_COUNTED + 1);

@@ -2,7 +2,7 @@
 // logged.
 import { Injectable } from '@nestjs/common';
 import { LogDisclosures, LogReader, Views } from '#http';
-import { EventCatalogue, isUuid, maySee, type Recorded, type Viewer } from '#kernel';
+import { defined, EventCatalogue, isUuid, maySee, type Recorded, type Viewer } from '#kernel';
 import { toRecordedEvent } from '#runtime';
 import {
   findBallotRuns,
@@ -38,7 +38,7 @@ export class RecordReader {
     const found = findPositions(await this.tablesAt(asked.upTo), viewer, asked);
     const entries = await this.readVisibleEntries(viewer, found.positions);
     const runs = await findBallotRuns(this.tablesAt, viewer, asked, found);
-    return { entries, runs, ...(found.hasOlder && { before: found.positions.at(-1) as number }) };
+    return { entries, runs, ...defined({ before: found.before }) };
   }
 
   /** The position of the next entry about a subject, searching up to the present. */

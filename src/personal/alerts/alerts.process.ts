@@ -7,35 +7,34 @@ import type { CallEvent } from '#defence/calls-for-help';
 import type { ProposalEvent, ReminderEvent, SessionEvent } from '#governance';
 import type { GatheringEvent } from '#defence/gatherings';
 import type { IncidentEvent } from '#defence/incidents';
-import { msOf } from '#kernel';
+import { msOf, type Place } from '#kernel';
 import {
   alarmNoticeKeys,
+  noticeKey,
   relinkingNoticeKey,
-  scheduleRelinkingNotice,
+  reminderNoticeKey,
+  remindOfExtendedLoan,
+  remindOfLoan,
   scheduleAlarmNotice,
   scheduleCallForHelpNotice,
   scheduleEnding,
+  scheduleRelinkingNotice,
   scheduleReminder,
   scheduleSessionNotice,
   scheduleVoteClosingNotice,
   sessionNoticeKeys,
-  noticeKey,
-  reminderNoticeKey,
-  remindOfExtendedLoan,
-  remindOfLoan,
-  type PendingNotice,
+  type Scheduled,
 } from '../notices/index.ts';
 import { process, type NewObligation } from '#runtime';
-import type { AlertEvent, AlertOwed } from './alert.ts';
+import type { AlertEvent, AlertKind, AlertOwed } from './alert.ts';
 
 /**
  * Turns a notice into the first round of an alert. The alert's id includes the time as well as the log position,
  * because positions are reused after a log is restored from backup.
  */
-function scheduleFirstRound(notice: NewObligation, { position }: { readonly position: number }): NewObligation {
-  const owed = notice.data as PendingNotice;
-  const alert = hash('sha256', [notice.key, owed.since, position].join(' ')).slice(0, 32);
-  return { ...notice, data: { ...owed, alert, notice: notice.key, round: 1 } };
+function scheduleFirstRound(notice: Scheduled<AlertKind>, { position }: Place): NewObligation<AlertOwed> {
+  const alert = hash('sha256', [notice.key, notice.data.since, position].join(' ')).slice(0, 32);
+  return { ...notice, data: { ...notice.data, alert, notice: notice.key, round: 1 } };
 }
 
 export const alertingProcess = process<
@@ -47,7 +46,8 @@ export const alertingProcess = process<
   | PersonEvent
   | ProposalEvent
   | ReminderEvent
-  | SessionEvent
+  | SessionEvent,
+  AlertOwed
 >()({
   name: 'alerting',
   version: 5,
@@ -90,5 +90,5 @@ export const alertingProcess = process<
     SessionClosed: sessionNoticeKeys,
     PollsClosed: ({ data: { proposal } }) => [noticeKey('vote-closes', proposal), reminderNoticeKey(proposal)],
   },
-  run: ({ data }) => ({ command: 'TakeAlertRound', body: { owed: data as AlertOwed } }),
+  run: ({ data }) => ({ command: 'TakeAlertRound', body: { owed: data } }),
 });

@@ -30,13 +30,11 @@ const ENDING_LIFETIME = { days: 1 };
 export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person: string): boolean =>
   community.member.get(person)?.status === 'member';
 
-const findIncident = ({ incidents }: CalloutTables, id: string) => incidents.incident.get(id);
-
 export function addressAlarm(
   { subject, since, facts = {} }: PendingNotice,
   tables: CalloutTables,
 ): AddressedNotice | undefined {
-  const incident = findIncident(tables, subject);
+  const incident = tables.incidents.incident.get(subject);
   if (incident?.state !== 'open') return undefined;
   const { title = '', alarm, by = '', contacts = '', at = since } = facts;
   // A retry must not send anybody to a place that has been corrected since.
@@ -94,7 +92,7 @@ interface Ended {
 
 /** An incident that is part of another has no ending of its own: there is one message, about the whole. */
 function describeClosedIncident({ subject, since }: PendingNotice, tables: CalloutTables): Ended | undefined {
-  const incident = findIncident(tables, subject);
+  const incident = tables.incidents.incident.get(subject);
   if (!incident || incident.partOf !== null) return undefined;
   const parts = listIncidentParts(tables.incidents, incident);
   return {

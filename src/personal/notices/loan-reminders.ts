@@ -3,10 +3,9 @@
 import type { CommunityTables } from '#community';
 import type { CustodyTables, LoanTables, LotEvent } from '#custody';
 import { derivedId, instantOf, msOf, type Instant, type Recorded } from '#kernel';
-import type { NewObligation } from '#runtime';
 import type { AddressedNotice } from './addressed-notice.ts';
 import { materialHandlersOf } from './material-handlers.ts';
-import type { PendingNotice } from './notice.ts';
+import type { PendingNotice, Scheduled } from './notice.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -20,7 +19,7 @@ const FRESH_FOR = 6 * HOUR;
  * The second comes on the morning after. If the loan was entered later still, it waits for another morning, by which
  * time its return may have been entered too.
  */
-function scheduleReminders(borrower: string, until: Instant, agreedAt: number): NewObligation[] {
+function scheduleReminders(borrower: string, until: Instant, agreedAt: number): Scheduled<'loan-due'>[] {
   const earliest = agreedAt + FRESH_FOR;
   const morningAfter = msOf(until) + MORNING;
   const times = {
@@ -30,18 +29,18 @@ function scheduleReminders(borrower: string, until: Instant, agreedAt: number): 
   const subject = derivedId(borrower, until);
   return Object.entries(times).flatMap(([when, time]) => {
     if (time === undefined) return [];
-    const data: PendingNotice = { kind: 'loan-due', subject, since: instantOf(time), facts: { borrower, until } };
+    const data = { kind: 'loan-due', subject, since: instantOf(time), facts: { borrower, until } } as const;
     return { key: `loan-due.${subject}.${when}`, due: data.since, data };
   });
 }
 
 type OfLot<Type> = Recorded<Extract<LotEvent, { type: Type }>>;
 
-export const remindOfLoan = ({ data: { to, loan }, time }: OfLot<'OfferAccepted'>): NewObligation[] =>
+export const remindOfLoan = ({ data: { to, loan }, time }: OfLot<'OfferAccepted'>): Scheduled<'loan-due'>[] =>
   loan?.returnBy === undefined ? [] : scheduleReminders(to, loan.returnBy, time);
 
 /** The former day's reminders stay, because other loans may end on it. */
-export const remindOfExtendedLoan = ({ data, time }: OfLot<'LoanExtended'>): NewObligation[] =>
+export const remindOfExtendedLoan = ({ data, time }: OfLot<'LoanExtended'>): Scheduled<'loan-due'>[] =>
   data.unaccepted ? [] : scheduleReminders(data.borrower, data.returnBy, time);
 
 export interface LoanReminderTables {

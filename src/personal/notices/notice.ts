@@ -13,6 +13,7 @@ import {
   type Event,
   type Instant,
 } from '#kernel';
+import type { NewObligation } from '#runtime';
 import type { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts';
 
 /** The notices that tell people who were asked to come that they no longer need to. */
@@ -40,6 +41,9 @@ export interface PendingNotice {
   /** How many times sending has been deferred. */
   readonly tries?: number;
 }
+
+/** The obligation to send a notice. */
+export type Scheduled<Kind extends NoticeKind = NoticeKind> = NewObligation<PendingNotice & { readonly kind: Kind }>;
 
 export const noticeStream = (notice: string): string => `notice-${notice}`;
 
@@ -112,7 +116,7 @@ export const isSummons = (kind: NoticeKind): boolean => kind === 'emergency';
 /** Binding notices are recorded per person, except those sent to every member, which would flood the log. */
 export const isRecordedPerPerson = (kind: NoticeKind): boolean => isBindingNotice(kind) && !isSummons(kind);
 
-export const isBindingNotice = (kind: NoticeKind): boolean => (BINDING_NOTICES as readonly string[]).includes(kind);
+export const isBindingNotice = (kind: NoticeKind): boolean => BINDING_NOTICES.some((binding) => binding === kind);
 
 export const noticeRecordDecider = decider<NoticeEvent, null>()({
   name: 'notices',

@@ -2,7 +2,7 @@
 // becomes obsolete, for example because its vote is over. If an optional notice has no recipients, nothing is written
 // to the log.
 import type { CallEvent } from '#defence/calls-for-help';
-import type { CaseEvent, OfCase } from '#history/cases';
+import type { CaseEvent } from '#history/cases';
 import type { CharterEvent, ContactEvent, MembershipEvent, PartyEvent, PersonEvent } from '#community';
 import type { CorrectionEvent, LotEvent } from '#custody';
 import type {
@@ -16,10 +16,10 @@ import type {
 } from '#governance';
 import type { GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
-import { instantOf, msOf, type Instant } from '#kernel';
-import { process, type NewObligation } from '#runtime';
+import { defined, instantOf, msOf, type Instant } from '#kernel';
+import { process } from '#runtime';
 import { remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';
-import type { Ending, NoticeEvent, NoticeKind, PendingNotice } from './notice.ts';
+import type { Ending, NoticeEvent, NoticeKind, PendingNotice, Scheduled } from './notice.ts';
 import { reminderNoticeKey, scheduleReminder } from './reminder-notice.ts';
 
 const DAY = 86_400_000;
@@ -30,15 +30,20 @@ interface Happened {
   readonly time: number;
 }
 
-function scheduleNotice(
+/** An event that has these ids among its data. */
+interface Naming<Id extends string> {
+  readonly data: Readonly<Record<Id, string>>;
+}
+
+function scheduleNotice<Kind extends NoticeKind>(
   { time }: Happened,
-  kind: NoticeKind,
+  kind: Kind,
   subject: string,
-  rest: Partial<PendingNotice> = {},
+  rest: Pick<PendingNotice, 'persons' | 'facts'> = {},
   due?: Instant,
-): NewObligation {
-  const data: PendingNotice = { kind, subject, since: due ?? instantOf(time), ...rest };
-  return { key: noticeKey(kind, subject), data, ...(due === undefined ? {} : { due }) };
+): Scheduled<Kind> {
+  const data = { kind, subject, since: due ?? instantOf(time), ...rest };
+  return { key: noticeKey(kind, subject), data, ...defined({ due }) };
 }
 
 /** When to send a reminder: `days` before the end, or when a quarter of the period is left, whichever is later. */
@@ -46,9 +51,9 @@ const reminderTime = ({ time }: Happened, end: Instant, days: number): Instant =
   instantOf(msOf(end) - Math.min(days * DAY, Math.max(0, Math.floor((msOf(end) - time) / 4))));
 
 type OfVote = Happened & { readonly data: { readonly proposal: string; readonly closesAt: Instant } };
-export const scheduleVoteClosingNotice = (event: OfVote): NewObligation =>
+export const scheduleVoteClosingNotice = (event: OfVote) =>
   scheduleNotice(event, 'vote-closes', event.data.proposal, {}, reminderTime(event, event.data.closesAt, 1));
-const scheduleVoteNotices = (event: OfVote): NewObligation[] => [
+const scheduleVoteNotices = (event: OfVote) => [
   scheduleNotice(event, 'vote-opens', event.data.proposal),
   scheduleVoteClosingNotice(event),
 ];
@@ -60,7 +65,7 @@ const scheduleVoteNotices = (event: OfVote): NewObligation[] => [
  */
 export function scheduleAlarmNotice(
   event: Happened & { readonly position: number; readonly data: Alarm & { readonly passedOn?: true } },
-): NewObligation {
+): Scheduled<'alarm'> {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time), passedOn } = event.data;
   const facts = {
     title: location,
@@ -75,88 +80,68 @@ export function scheduleAlarmNotice(
 }
 /** Whether the notice repeats an alarm because its incident got a place. */
 export const isPassedOn = ({ facts }: PendingNotice): boolean => facts?.['passedOn'] !== undefined;
-export const alarmNoticeKeys = ({ data: { incident } }: { readonly data: { readonly incident: string } }): string[] =>
+export const alarmNoticeKeys = ({ data: { incident } }: Naming<'incident'>): string[] =>
   INCIDENT_KINDS.map((kind) => noticeKey('alarm', `${incident}.${kind}`));
 
-export const scheduleCallForHelpNotice = (
-  event: Happened & Extract<CallEvent, { type: 'CallForHelpOpened' }>,
-): NewObligation => {
+export const scheduleCallForHelpNotice = (event: Happened & Extract<CallEvent, { type: 'CallForHelpOpened' }>) => {
   const { call, title, occasion } = event.data;
   return scheduleNotice(event, 'call-for-help', call, { facts: { title, occasion } });
 };
 
-export const scheduleEnding = (
-  event: Happened & { readonly actor: string },
-  kind: Ending,
-  subject: string,
-): NewObligation => scheduleNotice(event, kind, subject, { facts: { by: event.actor } });
+export const scheduleEnding = (event: Happened & { readonly actor: string }, kind: Ending, subject: string) =>
+  scheduleNotice(event, kind, subject, { facts: { by: event.actor } });
 
-export function scheduleSessionNotice(
+export function scheduleSessionNotice<Kind extends 'emergency' | 'session' | 'session-off'>(
   event: Happened & Extract<SessionEvent, { type: 'SessionConvened' | 'SessionCalledOff' }>,
-  kind: 'emergency' | 'session' | 'session-off',
-): NewObligation {
+  kind: Kind,
+) {
   const { session, by, title, beginsAt: at, endsAt: until } = event.data;
   return scheduleNotice(event, kind, session, { facts: { title, at, until, by } });
 }
 
-const voteNoticeKeys = ({ data: { proposal } }: { readonly data: { readonly proposal: string } }): string[] => [
+const voteNoticeKeys = ({ data: { proposal } }: Naming<'proposal'>): string[] => [
   noticeKey('vote-opens', proposal),
   noticeKey('vote-closes', proposal),
   reminderNoticeKey(proposal),
 ];
-const freezeNoticeKey = ({ data: { proposal } }: { readonly data: { readonly proposal: string } }): string =>
-  noticeKey('freeze', proposal);
+const freezeNoticeKey = ({ data: { proposal } }: Naming<'proposal'>): string => noticeKey('freeze', proposal);
 
-const officeNoticeKeys = ({
-  data: { person, role },
-}: {
-  readonly data: { readonly person: string; readonly role: string };
-}): string[] => {
+const officeNoticeKeys = ({ data: { person, role } }: Naming<'person' | 'role'>): string[] => {
   const subject = `${person}.${role}`;
   return [noticeKey('appointment', subject), noticeKey('term-ends', subject)];
 };
-const appointmentNoticeKey = ({
-  data: { party, person },
-}: {
-  readonly data: { readonly party: string; readonly person: string };
-}): string => noticeKey('appointment', `${person}.${party}`);
+const appointmentNoticeKey = ({ data: { party, person } }: Naming<'party' | 'person'>): string =>
+  noticeKey('appointment', `${person}.${party}`);
 
-const disputeNoticeKeys = ({ data: { dispute } }: { readonly data: { readonly dispute: string } }): string[] => [
+const disputeNoticeKeys = ({ data: { dispute } }: Naming<'dispute'>): string[] => [
   noticeKey('hearing', dispute),
   noticeKey('arbiter', dispute),
 ];
-const scheduleRulingNotice = (
-  event: Happened & { readonly data: { readonly dispute: string; readonly proposal: string } },
-): NewObligation => scheduleNotice(event, 'ruling', event.data.dispute, { facts: { proposal: event.data.proposal } });
+const scheduleRulingNotice = (event: Happened & Naming<'dispute' | 'proposal'>) =>
+  scheduleNotice(event, 'ruling', event.data.dispute, { facts: { proposal: event.data.proposal } });
 
-const scheduleCaseClosedNotice = (event: Happened & { readonly data: OfCase }): NewObligation =>
+const scheduleCaseClosedNotice = (event: Happened & Naming<'case'>) =>
   scheduleNotice(event, 'case-closed', event.data.case);
-const openCaseNoticeKeys = ({ data }: { readonly data: OfCase }): string[] => [
+const openCaseNoticeKeys = ({ data }: Naming<'case'>): string[] => [
   noticeKey('case-opened', data.case),
   noticeKey('case-judge', data.case),
 ];
 
-const sunsetNoticeKey = ({ data: { protocol } }: { readonly data: { readonly protocol: string } }): string =>
-  noticeKey('sunset', protocol);
-const offerNoticeKey = ({ data: { transfer } }: { readonly data: { readonly transfer: string } }): string =>
-  noticeKey('offer-lapses', transfer);
-export const sessionNoticeKeys = ({ data: { session } }: { readonly data: { readonly session: string } }): string[] => [
+const sunsetNoticeKey = ({ data: { protocol } }: Naming<'protocol'>): string => noticeKey('sunset', protocol);
+const offerNoticeKey = ({ data: { transfer } }: Naming<'transfer'>): string => noticeKey('offer-lapses', transfer);
+export const sessionNoticeKeys = ({ data: { session } }: Naming<'session'>): string[] => [
   noticeKey('emergency', session),
   noticeKey('session', session),
 ];
-const confirmationNoticeKey = ({ data: { person } }: { readonly data: { readonly person: string } }): string =>
-  noticeKey('confirmation', person);
+const confirmationNoticeKey = ({ data: { person } }: Naming<'person'>): string => noticeKey('confirmation', person);
 
 /** Goes to the person's existing address and devices, so that they find out if somebody is stealing their identity. */
-export const scheduleRelinkingNotice = (
-  event: Happened & Extract<PersonEvent, { type: 'RelinkingConfirmed' }>,
-): NewObligation =>
+export const scheduleRelinkingNotice = (event: Happened & Extract<PersonEvent, { type: 'RelinkingConfirmed' }>) =>
   scheduleNotice(event, 'relinking', event.data.person, {
     persons: [event.data.person],
     facts: { until: event.data.effectiveAt },
   });
-export const relinkingNoticeKey = ({ data: { person } }: { readonly data: { readonly person: string } }): string =>
-  noticeKey('relinking', person);
+export const relinkingNoticeKey = ({ data: { person } }: Naming<'person'>): string => noticeKey('relinking', person);
 
 export const noticesProcess = process<
   | CallEvent
@@ -177,7 +162,8 @@ export const noticesProcess = process<
   | ProposalEvent
   | ReminderEvent
   | SessionEvent
-  | UndertakingsEvent
+  | UndertakingsEvent,
+  PendingNotice
 >()({
   name: 'telling',
   version: 11,
@@ -360,5 +346,5 @@ export const noticesProcess = process<
     IncidentClosed: alarmNoticeKeys,
     CallForHelpEnded: ({ data: { call } }) => noticeKey('call-for-help', call),
   },
-  run: ({ key, data }) => ({ command: 'Tell', body: { notice: key, owed: data as PendingNotice } }),
+  run: ({ key, data }) => ({ command: 'Tell', body: { notice: key, owed: data } }),
 });

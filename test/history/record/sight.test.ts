@@ -90,7 +90,7 @@ async function pagesOf({ at }: Index, viewer: Viewer, first: RecordQuery) {
   for (let asked = first; ;) {
     const found = findPositions(at(asked.upTo), viewer, asked);
     pages.push({ ...found, runs: await findBallotRuns(async (position) => at(position), viewer, asked, found) });
-    if (!found.hasOlder) return pages;
+    if (found.before === undefined) return pages;
     asked = { ...asked, upTo: (found.positions.at(-1) as number) - 1 };
   }
 }

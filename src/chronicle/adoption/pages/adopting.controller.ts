@@ -115,7 +115,7 @@ export class AdoptingPages {
     if (sheet.isEdit) return this.showDraftPage(sheet, file);
     const { form } = await prepareDraft(sheet.visit, file);
     const command = await toValidatedCommand(DraftProposal, form.read(sheet));
-    return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}/preview`);
+    return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id}/preview`);
   }
 
   async askingAgain(visit: Visit): Promise<Html> {

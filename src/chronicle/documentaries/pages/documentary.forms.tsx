@@ -75,7 +75,7 @@ const publishingForm = commandForm(PublishDocumentary, {
   subject: ({ words }) => ({ title: words.documentaries.title, href: '/documentaries' }),
   text: ({ documentaries: { publish, fields } }) => ({ ...publish, fields }),
   pickers: { stories: (visit) => listStoryOptions(visit) },
-  next: (_, { id }) => `/documentaries/${id as string}`,
+  next: (_, { id }) => `/documentaries/${id}`,
 });
 
 const changingForm = commandForm(ChangeDocumentary, {

@@ -1,18 +1,8 @@
 // Live pages: the list, the public page, and the chronicler's desk.
 import { Controller } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import {
-  Acting,
-  createValidationPipe,
-  Command,
-  ForCrowds,
-  ForLinkedPersons,
-  PageRoute,
-  PublicUrl,
-  SeeOther,
-  Shared,
-  type Html,
-} from '#http';
+import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
+import { Acting, Command, ForCrowds, ForLinkedPersons, PageRoute, PublicUrl, SeeOther, Shared, type Html } from '#http';
 import { defined } from '#kernel';
 import { LANGUAGES } from '#messages';
 import { PostLiveLine, TakeDownLiveLine } from '../live.commands.ts';
@@ -36,8 +26,6 @@ const requestedLanguage = ({ headers }: FastifyRequest): string =>
   OUR_LANGUAGE.exec(headers['accept-language'] ?? '')?.[1]?.toLowerCase() ?? '';
 
 const readPageCursor = ({ query }: Visit) => ({ after: query['cursor'] || undefined });
-
-const lineValidation = createValidationPipe(PostLiveLine);
 
 @Controller('live')
 export class LivePages {
@@ -89,8 +77,7 @@ export class LivePages {
   @ForLinkedPersons()
   async post(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
     const text = visit.submittedField('text')?.replaceAll('\r\n', '\n').trim() || undefined;
-    const typed = { ...visit.params, ...defined({ text }) };
-    const command = (await lineValidation.transform(typed, { type: 'custom' })) as PostLiveLine;
+    const command = await toValidatedCommand(PostLiveLine, { ...visit.params, ...defined({ text }) });
     const medium = await this.mediumForms.describeAttachment(visit, acting);
     return this.forms.carryOut(Object.assign(command, defined({ medium })), acting, liveWriterPath(command.page));
   }

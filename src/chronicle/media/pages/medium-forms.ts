@@ -1,11 +1,10 @@
 // Reads the fields submitted by `<MediumFields>`.
 import { Injectable } from '@nestjs/common';
-import { createValidationPipe, Commands, edgeRejections, type Acting } from '#http';
+import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
+import { Commands, edgeRejections, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
 import { DescribeMedium } from '../medium.commands.ts';
 import type { Visit } from '#web/visit.ts';
-
-const validation = createValidationPipe(DescribeMedium);
 
 /** Rethrows a validation error with its properties renamed to match the form's fields. */
 function rethrowWithFieldNames(error: unknown): never {
@@ -31,9 +30,7 @@ export class MediumForms {
     );
     if (medium === undefined) return undefined;
     const body = { medium, description, consent };
-    const command = (await validation
-      .transform(body, { type: 'custom' })
-      .catch(rethrowWithFieldNames)) as DescribeMedium;
+    const command = await toValidatedCommand(DescribeMedium, body).catch(rethrowWithFieldNames);
     // The command id is derived from the field values, so resubmitting the form with changes is not rejected here as a
     // reused id. Duplicates are caught by the form's main command.
     await this.commands.run(command, { actor, commandId: derivedId(commandId, JSON.stringify(body)) });

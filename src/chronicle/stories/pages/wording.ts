@@ -1,5 +1,4 @@
 // Formats quotes as text: the quoted figure, and what has changed since.
-import type { ProposalState } from '#governance';
 import type { Quantity } from '#kernel';
 import type { Quoted, QuotedProtocol, QuotedTotal, QuotedVote, Total } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
@@ -70,7 +69,7 @@ export function formatQuoteTitle(visit: Visit, { original, kind }: Pick<Resolved
 }
 
 export const describeQuotedVoteState = ({ words }: Visit, { state }: QuotedVote): string =>
-  words.decisions.state[state as ProposalState];
+  words.decisions.state[state];
 
 function describeVoteChange(visit: Visit, original: QuotedVote, latest: Quoted | null): string | undefined {
   if (latest?.kind !== 'vote') return visit.words.stories.since.votingAgain;

@@ -1,7 +1,8 @@
 // The pages for writing a story: the editor, the draft preview, and "Quote this".
 import { Controller } from '@nestjs/common';
 import { protocolStatusView } from '#governance';
-import { Acting, createValidationPipe, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { defined } from '#kernel';
 import { mayWrite } from '../../media/index.ts';
 import {
@@ -36,11 +37,8 @@ import { requireDraft } from './story.forms.ts';
 import { DraftPage } from './story.page.tsx';
 import { renderStoryBody } from './story.tsx';
 
-const validateAs = async <C extends object>(of: new () => C, body: object): Promise<C> =>
-  (await createValidationPipe(of).transform(body, { type: 'custom' })) as C;
-
 const referenceFromQuery = ({ query: { kind, subject, material, position } }: Visit): Promise<Reference> =>
-  validateAs(QuoteReference, { ...defined({ kind, subject, material }), position: Number(position) });
+  toValidatedCommand(QuoteReference, { ...defined({ kind, subject, material }), position: Number(position) });
 
 /** The `saved` parameter tells the browser to discard its local copy of the text. */
 const savedDraftPath = (story: string): string => `/stories/${story}/draft?saved`;
@@ -122,7 +120,7 @@ export class StoryWritingPages {
   async illustrate(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
     const { key: story, href } = await requireDraft(visit);
     const medium = await this.mediumForms.describeAttachment(visit, acting);
-    return this.forms.carryOut(await validateAs(AddStoryMedium, { story, medium }), acting, href);
+    return this.forms.carryOut(await toValidatedCommand(AddStoryMedium, { story, medium }), acting, href);
   }
 
   @Form(':story/draft/items/:number/removal', 'draft')
@@ -187,9 +185,9 @@ export class StoryWritingPages {
     const story = visit.submittedField('story');
     const command =
       story === NEW_OPTION
-        ? await validateAs(DraftStory, { title: visit.submittedField('title') || undefined, quote })
-        : await validateAs(QuoteInStory, { ...quote, story });
-    return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id as string}/edit`);
+        ? await toValidatedCommand(DraftStory, { title: visit.submittedField('title') || undefined, quote })
+        : await toValidatedCommand(QuoteInStory, { ...quote, story });
+    return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id}/edit`);
   }
 
   /**

@@ -1,6 +1,6 @@
 // The latest sales and offers that a rule refused, for the Handovers tab and a lot's page.
 import type { CustodyTables } from '#custody';
-import { decidingRulesOf, defenceLogView } from '#defence/defence-log';
+import { listDecidingRules, defenceLogView } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
@@ -23,7 +23,7 @@ export async function loadBlockedOffers(visit: Visit, lot?: string) {
   });
   return rows.map((row) => ({
     ...row,
-    causes: decidingRulesOf(row).flatMap((id) => findRuleLink(governance, id) ?? []),
+    causes: listDecidingRules(row).flatMap((id) => findRuleLink(governance, id) ?? []),
   }));
 }
 

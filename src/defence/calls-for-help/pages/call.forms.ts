@@ -51,7 +51,7 @@ const openingForm = commandForm(OpenCallForHelp, {
   lists,
   initial: ({ occasion, title, where, until }) => ({ where, until, ...(occasion !== 'incident' && { title }) }),
   sample: (_, visit) => sampleAppeal(visit, [{ kind: 'hands', what: '?', amount: 1 }]),
-  next: (_, { id }) => `/calls-for-help/${id as string}`,
+  next: (_, { id }) => `/calls-for-help/${id}`,
 });
 
 const changingForm = commandForm(ChangeCallForHelp, {

@@ -1,7 +1,8 @@
 // The pledge form, and the list of the reader's own pledges.
+import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
 import { PledgeHelp } from '../call.commands.ts';
 import type { Board, Link, PledgeRow } from '../index.ts';
-import { createValidationPipe, submittedFieldsOf } from '#http';
+import { submittedFieldsOf } from '#http';
 import { after, instantOf, msOf, type Instant } from '#kernel';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
@@ -10,7 +11,6 @@ import type { Visit } from '#web/visit.ts';
 import { formatNeedAmount, describePledge, describePledgeState, isOutstanding } from './wording.ts';
 
 const FIELDS = deriveFormFields(PledgeHelp, ['need', 'amount', 'dueAt', 'name'], []);
-const validation = createValidationPipe(PledgeHelp);
 
 /** @throws Rejection MalformedRequest */
 export function readPledgeForm(
@@ -19,7 +19,7 @@ export function readPledgeForm(
   link: Link,
 ): Promise<PledgeHelp> {
   const typed = readFields(FIELDS, new Map(submittedFieldsOf(request)), visit);
-  return validation.transform({ ...typed, ...link }, { type: 'custom' }) as Promise<PledgeHelp>;
+  return toValidatedCommand(PledgeHelp, { ...typed, ...link });
 }
 
 const QUARTER = 900_000;

@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { listReportedAttempts, maySeeAllParties, siphoningView } from '../../siphoning/index.ts';
 import type { SummaryNames } from '../../siphoning/pages/summary-names.ts';
 import {
-  decidingRulesOf,
+  listDecidingRules,
   defenceLogView,
   listRefusedRequests,
   type DeniedOfferRow,
@@ -25,7 +25,7 @@ const MAX_ROWS = 5;
 
 /** The titles of the protocols and barriers that refused a request or an offer. */
 export function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
-  return say.list(decidingRulesOf(row).map((rule) => names.quotedRule(rule)));
+  return say.list(listDecidingRules(row).map((rule) => names.quotedRule(rule)));
 }
 
 /** The party to filter by if a non-member represents just one. The rows that they may not see would leave gaps. */

@@ -36,7 +36,7 @@ const planningForm = commandForm(PlanGathering, {
   path: 'gatherings/new',
   subject: ({ words }) => ({ title: words.gatherings.title, href: '/gatherings' }),
   text: ({ gatherings: { plan, fields } }) => ({ ...plan, fields }),
-  next: (_, { id }) => `/gatherings/${id as string}`,
+  next: (_, { id }) => `/gatherings/${id}`,
 });
 
 const changingForm = commandForm(ChangeGathering, {

@@ -54,7 +54,7 @@ export class ReportSabotagePages {
     return this.forms.carryOut(
       Object.assign(new ReportSabotage(), await readChosenSite(visit, filled), { statement, evidence }),
       acting,
-      ({ id }) => `/sabotage/${id as string}`,
+      ({ id }) => `/sabotage/${id}`,
     );
   }
 }

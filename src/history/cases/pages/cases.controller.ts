@@ -84,7 +84,7 @@ export class CasePages {
   @Form('', 'opening')
   @ForLinkedPersons()
   open(@Command(OpenCase) command: OpenCase, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, ({ id }) => `/cases/${id as string}`);
+    return this.forms.carryOut(command, acting, ({ id }) => `/cases/${id}`);
   }
 
   @Page(':case')

@@ -54,7 +54,7 @@ export function OpenCasePage(props: Props) {
   const { visit, named, subject, obstacle } = props;
   const { opening: words, statement, seeCase } = visit.words.cases;
   const back = subject.href ?? '/cases';
-  const pending = (obstacle ?? visit.refused?.rejection)?.details['case'] as string | undefined;
+  const pending = (obstacle ?? visit.refused?.rejection)?.details['case'];
   return (
     <div class="slim">
       <p class="when">

@@ -4,9 +4,9 @@ import { SUBJECT_PATTERN } from '../index.ts';
 import { parseLocalTime } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 
-export type Filter = Readonly<
-  Record<'about' | 'by' | 'from' | 'to' | 'after' | 'before' | 'ballots', string | undefined>
->;
+export type Filter = {
+  readonly [Name in 'about' | 'by' | 'from' | 'to' | 'after' | 'before' | 'ballots']?: string | undefined;
+};
 
 export const isPosition = (text: string): boolean => /^\d{1,15}$/.test(text);
 
@@ -29,9 +29,9 @@ export function parseFilter({ query, words }: Visit): { readonly filter: Filter;
     const text = query[name];
     return text ? [{ name, text, isValid: isValid(text) }] : [];
   });
-  const filter = Object.fromEntries(
+  const filter: Filter = Object.fromEntries(
     given.flatMap(({ name, text, isValid }) => (isValid ? [[name, text]] : [])),
-  ) as Filter;
+  );
   const wrong = given.find(({ isValid }) => !isValid)?.name;
   const { faults } = words.record;
   if (wrong !== undefined) return { filter, fault: wrong === 'from' || wrong === 'to' ? faults.day : faults.address };

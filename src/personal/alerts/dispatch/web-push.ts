@@ -112,9 +112,8 @@ export class WebPush {
   private async signVapidToken(aud: string, exp: number): Promise<string> {
     const { SignJWT } = await import('jose');
     const point = createPushKeyPair(this.key).getPublicKey();
-    const [x, y, d] = [point.subarray(1, 33), point.subarray(33), this.key].map((bytes) =>
-      Buffer.from(bytes).toString('base64url'),
-    ) as [string, string, string];
+    const encode = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64url');
+    const [x, y, d] = [encode(point.subarray(1, 33)), encode(point.subarray(33)), encode(this.key)];
     // The subject tells the push service whom to contact, and must be an https or mailto URL.
     const contact = this.site.url.startsWith('https:') ? { sub: this.site.url } : {};
     const token = await new SignJWT({ aud, exp, ...contact })

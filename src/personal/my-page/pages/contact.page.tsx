@@ -146,15 +146,10 @@ function NoticePreferencesForm({ visit, notices: { off, optional, language } }: 
           <details>
             <summary>{title}</summary>
             {kinds
-              .filter((kind) => (optional as readonly string[]).includes(kind))
+              .filter((kind) => optional.includes(kind))
               .map((kind) => (
                 <label class="tick-box">
-                  <input
-                    type="checkbox"
-                    name="wanted[]"
-                    value={kind}
-                    checked={!(off as readonly string[]).includes(kind)}
-                  />
+                  <input type="checkbox" name="wanted[]" value={kind} checked={!off.includes(kind)} />
                   {letters.of[kind]}
                 </label>
               ))}

@@ -4,7 +4,8 @@ import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { randomUUID } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
-import { communityRejections, readCommunity, communityView, pickNoticeLanguage, type Somebody } from '#community';
+import { readCommunity, communityView, pickNoticeLanguage } from '#community';
+import { assertSteward } from '#community/register/register-imports.service.ts';
 import { callerOf, ForLinkedPersons, HourlyLimits, Post, Secrets, SeeOther, Views, type Html } from '#http';
 import { readOwnNotices, noticesView, composeTestEmail, testLetterRejections } from '../index.ts';
 import { MailUnavailable, type Delivery } from '#runtime';
@@ -28,8 +29,8 @@ export class TestLetters {
   @Form('my-page/test-letter', 'letters')
   @ForLinkedPersons()
   async send(@Req() request: FastifyRequest): Promise<SeeOther> {
-    const viewer = callerOf(request).viewer as Somebody;
-    if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+    const { viewer } = callerOf(request);
+    assertSteward(viewer);
     const [{ tables: notices }, { tables: people }] = await Promise.all([
       this.views.read(noticesView),
       this.views.read(communityView),
