@@ -1,7 +1,7 @@
 // A certified vote, counted once more from the log alone.
 import { afterEach, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { decideVoteOutcome, type MembershipEvent } from '#community';
+import { decideVoteOutcome, type MembershipEvent, type Outcome } from '#community';
 import { recountInquiry } from '#governance/counting/recount.ts';
 import type { Choice } from '#governance/proposal-state/choice.ts';
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
@@ -72,8 +72,12 @@ async function voted(
   return { pollsClosedAt, counts };
 }
 
-async function certify(pollsClosedAt: number, counts: Record<Choice, number>, roll: number): Promise<void> {
-  const outcome = decideVoteOutcome(ORDINARY, { ...counts, roll });
+async function certify(
+  pollsClosedAt: number,
+  counts: Record<Choice, number>,
+  roll: number,
+  outcome = decideVoteOutcome(ORDINARY, { ...counts, roll }),
+): Promise<void> {
   const certificate = certified(counts.yes, counts.no, outcome, counts.abstain, roll);
   await happens(proposalStream(P), votingClosed(pollsClosedAt), {
     ...certificate,
@@ -103,24 +107,48 @@ test('agrees with an honest certificate, counting only this proposal’s ballots
   );
 });
 
-test('does not agree with a certificate that misstates a ballot, the roll or the outcome', async () => {
-  for (const [counts, roll] of [
-    [{ yes: 3, no: 0, abstain: 0 }, 4],
-    [{ yes: 2, no: 1, abstain: 0 }, 5],
-  ] as const) {
-    const { pollsClosedAt } = await voted(4, [
+const TWO_TO_ONE: readonly Deed[] = [
+  [0, 'yes'],
+  [1, 'yes'],
+  [2, 'no'],
+];
+
+test.each([
+  ['a ballot', { yes: 3, no: 0, abstain: 0 }, 4],
+  ['the roll', { yes: 2, no: 1, abstain: 0 }, 5],
+])('disagrees with a certificate that misstates %s', async (_, counts, roll) => {
+  const { pollsClosedAt } = await voted(4, TWO_TO_ONE);
+  await certify(pollsClosedAt, counts, roll);
+  expect(await recounted()).toMatchObject({
+    agrees: false,
+    recounted: { yes: 2, no: 1, abstain: 0, roll: 4, outcome: 'passed' },
+  });
+});
+
+test.each<{ stated: Outcome; actual: Outcome; deeds: readonly Deed[] }>([
+  { stated: 'NotApproved', actual: 'passed', deeds: TWO_TO_ONE },
+  {
+    stated: 'passed',
+    actual: 'NotApproved',
+    deeds: [
       [0, 'yes'],
-      [1, 'yes'],
+      [1, 'no'],
       [2, 'no'],
-    ]);
-    await certify(pollsClosedAt, counts, roll);
+    ],
+  },
+  { stated: 'passed', actual: 'NoQuorum', deeds: [[0, 'yes']] },
+])(
+  'disagrees with a certificate whose figures are right, but which says $stated instead of $actual',
+  async ({ stated, actual, deeds }) => {
+    const { pollsClosedAt, counts } = await voted(6, deeds);
+    await certify(pollsClosedAt, counts, 6, stated);
     expect(await recounted()).toMatchObject({
       agrees: false,
-      recounted: { yes: 2, no: 1, abstain: 0, roll: 4, outcome: 'passed' },
+      certificate: { ...counts, roll: 6, outcome: stated },
+      recounted: { ...counts, roll: 6, outcome: actual },
     });
-    await log.shutdown();
-  }
-});
+  },
+);
 
 test('gives the same hash for the same ballots, and a different hash for different ones', async () => {
   const hashes: string[] = [];
