@@ -1,4 +1,4 @@
-// A small community as decisions on proposals see it: its charter, its people, and a proposal on its way.
+// Fixtures for the governance tests: a small community's charter, its people, and a proposal's events at each stage.
 import {
   charter,
   FOUNDING_RULES,
@@ -25,13 +25,13 @@ export const [ZARA, ILMARI, NOOR, STRANGER] = [1, 2, 3, 4].map((n) => `0000000${
 ];
 export const P = '00000000-0000-5000-8000-0000000000aa';
 const { contest: _, disputes: __, ...withoutDelays } = FOUNDING_RULES;
-/** The usual rules, with nothing between a certificate and its enactment. */
+/** The default rules, without any delay between certificate and enactment. */
 export const AT_ONCE = withoutDelays;
 export const ORDINARY: DecisionRule = FOUNDING_RULES.decision.ordinary;
 
 export const OPENS = after(NOON, FOUNDING_RULES.reading);
 export const CLOSES = after(OPENS, FOUNDING_RULES.voting);
-/** The last tenth of seven days, and as long after them. */
+/** The start of the last tenth of the seven-day vote, and its close after an extension by a tenth. */
 export const [SWING_FROM, EXTENDED_TO] = [-1, 1].map((sign) => instantOf(msOf(CLOSES) + sign * 0.7 * 86_400_000)) as [
   string,
   string,
@@ -79,7 +79,7 @@ export const enacted = (
   data: { proposal, protocol, title: text.title, prose: text.prose, clauses: measure.clauses, charterRevision },
 });
 
-/** Admitted at position 5 at noon, unless it says otherwise. */
+/** A member's admission, by default at position 5 and at noon. */
 export const admitted = (
   person: string,
   roles: readonly Role[] = ['member'],
@@ -142,7 +142,7 @@ export const certified = (yes: number, no: number, outcome: Outcome, abstain = 0
 
 /** Drafted at 1, submitted at 2, admitted at 3. */
 export const inDeliberation: readonly ProposalEvent[] = [drafted(), submitted, admittedBy()];
-/** Frozen at 4, rolled at 5, opened at 6, and so on. */
+/** Frozen at 4, roll sealed at 5, opened at 6. */
 export const inVoting: readonly Past<ProposalEvent>[] = [
   ...inDeliberation,
   at(frozen(), { position: 4 }),

@@ -1,4 +1,5 @@
-// Who asks before acting, and who asks afterwards why it was refused: nothing is done by asking, and nobody learns what is not theirs to read.
+// Dry runs before a command, and explanations after a refusal. Neither changes anything, or reveals what the reader may
+// not see.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
 import { told, type Person } from '../support/person.ts';
@@ -33,7 +34,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-describe('given a command that somebody is not sure about', () => {
+describe('given a command that somebody wants to try first', () => {
   test('when Oren dry-runs a proposal, then he sees what would be recorded, and nothing is recorded', async () => {
     const draft = { title: 'Lamps', prose: 'Out at ten.', measure: { kind: 'resolution' } };
     const before = await town.head();
@@ -48,14 +49,14 @@ describe('given a command that somebody is not sure about', () => {
     expect(await town.head()).toBe(before);
     const done = await town.oren.posts('/proposals', draft, { key: 'lamps' });
     expect(done.body).toMatchObject({ id: tried.body.events[0].data.proposal, events: tried.body.events });
-    // Asked once more, under the key that it was done under.
+    // A dry run with the idempotency key of the real command.
     expect((await town.oren.posts('/proposals', draft, { ...DRY, key: 'lamps' })).body).toMatchObject({
       accepted: true,
       doneAt: done.body.position,
     });
   });
 
-  test('when it would be refused, then he is told by which rule, as if he had done it', async () => {
+  test('when the command would be refused, then the dry run names the rule, as the real command would', async () => {
     const freeze = `/proposals/${meridian}/freeze`;
     const [tried, done] = [await town.oren.posts(freeze, {}, DRY), await town.oren.posts(freeze)];
     expect(foretold(tried)).toBe('would not: NoSuchProposal');
@@ -137,7 +138,7 @@ describe('given silk that no outside party may have', () => {
       ],
     });
     expect((await rana.reads(`/refusals/${refused.body.position}`)).body).toEqual(why);
-    // Another text changes nothing about why it was refused then.
+    // A later text of the protocol does not change the explanation.
     const closed = await town.enacts('sovereignty', [{ ...untouchable, exceptions: [meridian] }]);
     expect((await rana.reads(`/refusals/${attempt}`, closed)).body).toEqual(why);
   });

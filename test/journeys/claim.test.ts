@@ -1,4 +1,5 @@
-// Somebody who is not on the roll and should be votes all the same: it counts if the claim is upheld, and once.
+// Provisional ballots: somebody who was wrongly left off the roll votes anyway, and counts once if their claim is
+// upheld.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -91,7 +92,7 @@ test('after the close two stewards decide each claim, never in their own case', 
   // It is his proposal.
   expect(told(await finds(town.oren, late))).toBe('403 OwnCase');
   expect(told(await finds(town.iva, late, 'rejected'))).toBe('200 ClaimJudged');
-  // Whoever has the last word on it does not read first what the ballot says, by trying it out.
+  // The steward with the deciding finding cannot use a dry run to see the ballot first.
   const tried = await town.iva.posts(
     on(`claims/${(late as Person).id}/findings`),
     { finding: 'upheld', reason: 'So it is.' },

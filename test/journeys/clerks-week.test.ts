@@ -1,4 +1,4 @@
-// A clerk's week: what is on the board, what was decided on a matter, what falls due, and how the votes grow.
+// A clerk's week: searching the board, the calendar, a council session, and the progress of a vote.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';

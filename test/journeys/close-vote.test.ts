@@ -1,4 +1,4 @@
-// A contested vote that is turned at the last moment: it goes on, once, so that everybody else can answer; and the losers can check it.
+// A vote that flips at the last moment is extended once, so that others can respond. The losers can verify the result.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { rootFromRollEntry } from '#governance/voting/roll.ts';
 import { told, type Person } from '../support/person.ts';
@@ -23,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => town.close());
 
 describe('given a seven-day vote whose outcome is stable until the last hours', () => {
-  test('when two voters change their minds in its last tenth, then it is extended by that long', async () => {
+  test('when two voters flip it in the last tenth of its time, then it is extended by a tenth', async () => {
     for (const voter of [town.zara, town.oren, mara]) expect(told(await vote(voter, 'no'))).toBe('200 BallotCast');
     await vote(town.iva, 'yes');
     await town.passes({ days: 6, hours: 12 });
@@ -58,7 +58,7 @@ describe('given a seven-day vote whose outcome is stable until the last hours', 
   });
 });
 
-describe('given a result that some do not believe', () => {
+describe('given a result that some members doubt', () => {
   test('then anybody can see that it flipped late, and members can see which way, every ballot, and the outcome at any moment', async () => {
     const { text } = await town.anybody.reads(`/events?types=governance.voting-extended.v1&asOf=${closed}`);
     const extension = JSON.parse(text) as { position: number; data: object };
@@ -114,7 +114,7 @@ describe('given another vote that is open', () => {
     await town.passes({ days: 3 });
     await vote(town.oren, 'no');
     const cast = await vote(mara, 'no');
-    // Six are on the roll: two have voted no, so three yes of the four that are left would carry it.
+    // Six are on the roll and two have voted no, so three of the other four must vote yes.
     const outlook = async (query = '') => (await town.oren.reads(`/proposals/${proposal}/outlook${query}`, cast)).body;
     expect(await outlook()).toMatchObject({
       yes: 0,

@@ -103,7 +103,7 @@ describe('in a town with two keepers', () => {
     expect(await town.reads(kim, `/balances?material=${material}`)).toMatchObject({ balanced: [to(12.5)] });
   });
 
-  test('small corrections cannot add up to a large one', async () => {
+  test('several small corrections cannot be used to avoid the second person that a large one needs', async () => {
     const lot = await town.lot(glass, 2000);
     expect(await shown(await corrects(lot, to(1500)))).toMatchObject({ state: 'made' });
     expect(await shown(await corrects(lot, to(1499)))).toMatchObject({ state: 'waiting', because: 'large' });
@@ -149,7 +149,7 @@ describe('in a town with two keepers', () => {
     expect(await rows(`/lots/${small}/entries`)).toMatchObject([{ lot: load, amount: '19' }, { lot: small }]);
   });
 
-  test('a refusal names the acts that block a correction, which succeeds once they are corrected', async () => {
+  test('a refused correction names the entries that block it, and succeeds once they are corrected', async () => {
     const lot = await town.lot(glass, 100);
     const find = await books(lot, 'finds', { ...to(10), reason: 'Behind the shed' });
     await corrects(lot, { entry: find, ...to(1) });
@@ -210,7 +210,7 @@ describe('in a town with two keepers', () => {
     expect(await text(`/lots/${heap}`, 'text/html')).toContain('Passed on to Meridian');
   });
 
-  test('a heap’s page names its loads, and a correction that waits on one', async () => {
+  test('a heap’s page lists its loads, and shows a correction that is waiting for confirmation', async () => {
     const [heap, load] = [await town.lot(glass, 10), await town.lot(glass, 2150, { provenance: 'Mill', ticket: 'T7' })];
     await books(heap, 'merges', { lots: [load] });
     const correction = await corrects(load, to(1250));
@@ -235,7 +235,7 @@ describe('in a town with two keepers', () => {
     expect(await accountOf(mara.id)).toMatchObject([{ intake: '0', received: '22.5', held: '22.5', difference: '0' }]);
   });
 
-  test('a receiver who typed 100 for 1,000 has it corrected, and the giver’s loss disappears', async () => {
+  test('a receiver who typed 100 instead of 1,000 has it corrected, and the giver’s loss disappears', async () => {
     const { kim, rana, meridian, community, does, makes } = town;
     const material = await town.material();
     const lot = await town.lot(material, 1000);
@@ -286,7 +286,7 @@ describe('in a town with two keepers', () => {
     });
   });
 
-  test('an arrival follows a corrected intake until it is weighed itself', async () => {
+  test('an arrival’s amount follows corrections of the intake, until the arrival itself is corrected', async () => {
     const lot = await handedOver(glass, 1000);
     await confirms(await corrects(lot, to(900)));
     expect(await rows(`/lots/${lot}/entries`, town.rana)).toMatchObject([{ amount: '900' }]);
@@ -344,7 +344,7 @@ describe('in a town with two keepers', () => {
     expect(await rows('/quotas')).toContainEqual(expect.objectContaining({ taken: kg(170), left: kg(0) }));
   });
 
-  test('shares follow, whether the lot came before the clause, after it or from a run', async () => {
+  test('shares are recalculated after a correction, whether the lot came before the clause, after it or from a run', async () => {
     const compost = await town.material('Compost');
     const [older, maras] = [await town.lot(compost, 300), await town.lot(compost, 70, { owner: town.mara.id })];
     const shares = [{ to: 'gardens', share: { n: 1, d: 1 } }];

@@ -28,7 +28,7 @@ const refusal = async (who: Somebody, request: string, body?: object) =>
 const uses = (lot: string, kilograms: number) =>
   town.does(town.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(kilograms) });
 
-/** Lets two hours pass, and gives the time between them. */
+/** Lets two hours pass, and returns the time halfway through. */
 async function anHourAgo(): Promise<string> {
   const time = town.in({ hours: 1 });
   await town.passes({ hours: 2 });
@@ -63,7 +63,7 @@ test('differences are booked as lost or found, and what was not counted stays', 
   expect(await Promise.all(lots.map(amount))).toEqual([0, 104.5, 100, 100]);
 });
 
-test('a count is compared with the books as of the counting, whatever came, left or moved since', async () => {
+test('a count is compared with the books at the time of counting, whatever has moved since', async () => {
   const heap = await town.lot(glass, 1000);
   const [delivered, counted] = [await anHourAgo(), await anHourAgo()];
   await uses(heap, 300);
@@ -126,7 +126,7 @@ test('a delivery that is entered late explains a waiting difference', async () =
   expect([await outcomes(count), await amount(heap)]).toEqual([['0 agrees'], 1800]);
 });
 
-test('a difference that can no longer be booked stays on record, and does not hold up the rest', async () => {
+test('a difference that can no longer be booked is recorded, and the count’s other lots are still booked', async () => {
   const [used, offered, left] = [await town.lot(glass, 100), await town.lot(glass, 100), await town.lot(glass, 100)];
   const counted = await anHourAgo();
   await uses(used, 95);
@@ -147,7 +147,7 @@ test('an outside party cannot gain material by counting, or read the counts of o
   expect((await town.tries(town.rana, `GET /counts/${ours}`)).status).toBe(404);
 });
 
-test('a count that cannot be right is refused whole', async () => {
+test('an invalid count is refused as a whole', async () => {
   const before = await anHourAgo();
   const [lot, elsewhere] = [await town.lot(glass, 100), await town.lot(glass, 100, { location: 'East yard annex' })];
   const line = { lot, quantity: kg(90) };
@@ -164,14 +164,14 @@ test('a count that cannot be right is refused whole', async () => {
   expect(await amount(lot)).toBe(100);
 });
 
-test('a slip that is corrected after the counting is not also booked as a difference', async () => {
+test('a typing mistake that is corrected after the counting is not also booked as a difference', async () => {
   const lot = await town.lot(glass, 210);
   const counted = await anHourAgo();
   await town.does(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg(120) });
   expect([await outcomes(await counts({ [lot]: 120 }, counted)), await amount(lot)]).toEqual([['0 agrees'], 120]);
 });
 
-test('a count that is entered late absorbs corrections only of what came before the counting', async () => {
+test('after a count that was entered late, correcting a load from before the counting leaves the amount unchanged', async () => {
   const [heap, load] = [await town.lot(glass, 1000), await town.lot(glass, 200)];
   const counted = await anHourAgo();
   await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
@@ -204,7 +204,7 @@ async function page(path: string): Promise<string> {
   ).text();
 }
 
-test('loads that are entered late explain what a count found, and are traced into what has left since', async () => {
+test('loads that are entered late explain a count’s surplus, and are traced into the material that has left since', async () => {
   const heap = await town.lot(glass, 100);
   const tipped = await anHourAgo();
   const count = await counts({ [heap]: 400 });
@@ -227,7 +227,7 @@ test('loads that are entered late explain what a count found, and are traced int
   expect(await town.reads(town.kim, `/lots/${part}/trace`)).toMatchObject({ up: { ends } });
 });
 
-test('a part and a write-off that are entered late explain a loss, but never make a find', async () => {
+test('an offer and a write-off that are entered late explain a count’s loss, but never turn it into a surplus', async () => {
   const material = await town.material();
   const heap = await town.lot(material, 400);
   const occurredAt = await anHourAgo();
@@ -244,7 +244,7 @@ test('a part and a write-off that are entered late explain a loss, but never mak
   expect(await town.reads(town.kim, `/ledger?material=${material}`)).toMatchObject({ rows: [account] });
 });
 
-test('a late entry explains more or less of the difference as it is corrected', async () => {
+test('correcting a late entry changes how much of a count’s difference it explains', async () => {
   const [heap, lot] = [await town.lot(glass, 100), await town.lot(glass, 100)];
   const occurredAt = await anHourAgo();
   const [surplus, loss] = [await counts({ [heap]: 300 }), await counts({ [lot]: 0 })];
@@ -388,7 +388,7 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     expect(await on(day(8, '09:00'))).toHaveProperty('events');
   });
 
-  test('says that a part is on offer, if it arrived before it was offered', async () => {
+  test('refuses an arrival that is dated before its part was offered, and says so', async () => {
     const heap = await heapHeldBy();
     const offer = { to: town.mara.id, passes: 'custody', quantity: kg(40) };
     const transfer = await town.makes(town.kim, `POST /lots/${heap}/offers`, offer);
@@ -398,7 +398,7 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     expect(body).toMatchObject({ name: 'NotInLotThen', details: { isOffered: true } });
   });
 
-  test('keeps enough for what was taken on a later day', async () => {
+  test('refuses a backdated use that would leave too little for a later one', async () => {
     const heap = await heapHeldBy();
     await use(heap, 70, day(5));
     const later = { at: day(5), quantity: kg(30) };
@@ -407,7 +407,7 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     expect((await use(heap, 30, day(2))).status).toBe(200);
   });
 
-  test('has more on earlier days once a forgotten load is entered, or a slip corrected', async () => {
+  test('has more available on earlier days once a forgotten load is entered, or a mistake is corrected', async () => {
     const [forgotten, mistyped] = [await heapHeldBy(), await heapHeldBy()];
     await takesIn(200, 1, { into: forgotten });
     await town.does(town.kim, `POST /lots/${mistyped}/corrections`, { quantity: kg(300) });
@@ -417,7 +417,7 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     }
   });
 
-  test('gives nothing to a part, another heap or a new holder before the day they got it', async () => {
+  test('cannot be used by a part, another heap or a new holder before the day they got it', async () => {
     const [heap, other, occurredAt] = [await heapHeldBy(), await heapHeldBy(), day(10)];
     const part = await town.makes(town.kim, `POST /lots/${heap}/splits`, { parts: [kg(50)], occurredAt });
     await town.does(town.kim, `POST /lots/${other}/merges`, { lots: [heap], occurredAt });
@@ -428,7 +428,7 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     expect((await use(other, 1, day(11))).body['details']).toMatchObject({ arrivedAt: day(12) });
   });
 
-  test('says on the page what it held that day', async () => {
+  test('refuses a backdated sale through the form, and says how much it held on that day', async () => {
     const [lot, kim] = [await heapHeldBy(), await browserOf(town.service, town.kim.id)];
     await use(lot, 70, day(5));
     const sells = async (n: number) =>

@@ -1,4 +1,4 @@
-// Loads leave a heap, are weighed again on arrival, and are asked for by amount.
+// Handing over loads from a heap: offers, weighing on arrival, and requests for an amount.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Somebody } from '../support/person.ts';
@@ -31,7 +31,7 @@ async function offer(heap: string, more: object = {}) {
 }
 
 describe('a heap', () => {
-  test('has several loads on their way at once, and the last one takes its id', async () => {
+  test('can have several loads on offer at once, and the last load keeps the heap’s id', async () => {
     const heap = await town.lot(glass, 1000);
     const [first, second] = await Promise.all([
       offer(heap, { quantity: kg(300) }),
@@ -102,7 +102,7 @@ describe('a load', () => {
     expect(JSON.stringify(await read('/transfers/unexplained'))).not.toContain(transfer);
   });
 
-  test('that is a little heavier needs no answer, and says where and when it arrived', async () => {
+  test('that arrives slightly heavier needs no response, and records where and when it arrived', async () => {
     const { mara, place } = town;
     const [load, occurredAt] = [await town.lot(glass, 1000, { location: 'Quay' }), town.in({ hours: 1 })];
     await town.passes({ days: 1 });
@@ -117,7 +117,7 @@ describe('a load', () => {
     expect(await read(`/lots/${lot}`)).toMatchObject({ amount: '1010', place, location: 'East yard' });
   });
 
-  test('is not accepted with details that cannot be right', async () => {
+  test('cannot be accepted with invalid details', async () => {
     const { path } = await offer(await town.lot(glass, 100));
     for (const [name, body] of [
       ['NothingAccepted', { arrived: kg(0) }],
@@ -179,7 +179,7 @@ test('whoever chooses a place for an outsider’s load is told that the outsider
   expect(await town.reads(rana, `/transfers/${transfer}`)).toMatchObject({ place });
 });
 
-test('a sale without a purpose is told to name one, if the rule shares the material out by purpose', async () => {
+test('a sale without a purpose is refused with advice to name one, if a clause allocates the material by purpose', async () => {
   const [wool, to] = [await town.material('Wool'), await town.party('external', 'Weavers')];
   const shares = [{ to: 'repairs', share: { n: 1, d: 2 } }];
   await town.enacts(wool, [{ kind: 'allocation', id: 'shares', materials: [wool], days: 30, shares }]);
@@ -255,7 +255,7 @@ describe('a request', () => {
     expect(await refusal(kim, `/requests/${request}/refusal`)).toBe('RequestSettled');
   });
 
-  test('stays open while more loads are to come, and the last one meets it', async () => {
+  test('stays open while more loads are to come, and is met by the last one', async () => {
     const request = await town.makes(town.rana, 'POST /requests', wanted(glass));
     const heap = await town.lot(glass, 40);
     const some = { request, quantity: kg(15), moreToCome: true };

@@ -1,4 +1,4 @@
-// Lots are split, merged, moved and written off. The sums stay right, and no clause is shaken off.
+// Lots are split, merged, moved and written off. The totals stay correct, and clauses keep applying.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
 import type { Somebody } from '../support/person.ts';
@@ -64,7 +64,7 @@ describe('splitting, merging and moving', () => {
     expect(ofMaterial(holders)).toMatchObject([{ holder: town.community, quantity: kg(200) }]);
   });
 
-  test('a refused act changes none of its lots', async () => {
+  test('a refused command changes none of its lots', async () => {
     const [heap, load, hers, offered] = [
       await lotOf(100),
       await lotOf(5),
@@ -92,7 +92,7 @@ describe('splitting, merging and moving', () => {
     expect(await listed(`/lots?material=${material}`)).toMatchObject([kg(3)]);
   });
 
-  test('an old label leads through every merge, and tells strangers only who owns the material now', async () => {
+  test('an old label leads to the current lot through any merges, and tells strangers only who owns it now', async () => {
     const [load, bay, heap] = [await lotOf(1), await lotOf(2), await lotOf(3)];
     await post(bay, 'merges', { lots: [load] });
     await post(heap, 'merges', { lots: [bay] });
@@ -236,7 +236,7 @@ describe('clauses', () => {
   });
   const overdue = async () => new Set((await listed('/lots/overdue')).map(({ key }) => key));
 
-  test('a time limit follows a part, and an old lot into a newer heap', async () => {
+  test('a time limit carries over to a part, and from an old lot into a newer heap', async () => {
     await town.enacts(material, [timeLimit()]);
     const atLoom = { custodian: town.loom };
     const old = await lotOf(100, atLoom);

@@ -1,4 +1,4 @@
-// Taking loads in: heaps, tares, the improbable, the form without script, and entries from a keeper's phone.
+// Taking in loads: heaps, tares, implausible weights, the form without JavaScript, and entries from a keeper's phone.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf } from '../support/plain-browser.ts';
@@ -26,7 +26,7 @@ const rows = async (path: string) => (await town.reads<{ rows: Record<string, st
 const stockOf = async (material: string) => (await rows(`/lots?material=${material}`)).map(({ amount }) => amount);
 
 describe('a load', () => {
-  test('goes into a heap without its tare, and keeps a record of its own', async () => {
+  test('is added to a heap at its net weight, and keeps its own record', async () => {
     const glass = await town.material();
     const into = await town.lot(glass, 100, { model: 'mass-balance' });
     const lot = await takesIn(glass, 2400.3, { into, place: undefined, tare: { amount: '1.84', unit: 'TNE' } });
@@ -38,14 +38,14 @@ describe('a load', () => {
     });
   });
 
-  test('counts once among many that reach a heap together', async () => {
+  test('is counted exactly once when many are added to a heap concurrently', async () => {
     const glass = await town.material();
     const into = await takesIn(glass, 10);
     await Promise.all(Array.from({ length: 20 }, () => takesIn(glass, 10, { into })));
     expect(await stockOf(glass)).toEqual(['210']);
   });
 
-  test('leaves nothing behind when it is refused', async () => {
+  test('records nothing if it is refused', async () => {
     const [glass, copper] = [await town.material(), await town.material('Copper')];
     const into = await takesIn(glass, 100);
     expect(await refusalOf(copper, 5, { into })).toContain('LotsDoNotMix');
@@ -69,7 +69,7 @@ describe('a load', () => {
     expect(await stockOf(glass)).toEqual(['40000', '40001', '90000']);
   });
 
-  test('of over a hundred times the usual has to be confirmed, even after an earlier slip', async () => {
+  test('of over a hundred times the usual weight has to be confirmed, even after an earlier typing mistake', async () => {
     const copper = await town.material('Copper');
     for (const amount of [12, 12.5, 12_500]) await town.lot(copper, amount);
     expect(await refusalOf(copper, 0, { quantity: { amount: '1.251', unit: 'TNE' } })).toContain('ImprobableLoad');
@@ -85,7 +85,7 @@ test('a vehicle that is weighed again has one tare, which only the yard can chan
   expect(await answerTo(town.mara, 'POST /tares', { name: 'Cart 4', mass: kg(1) })).toContain('RoleRequired');
 });
 
-test('without scripts the form queries an improbable load, keeps what was typed, and adds the place', async () => {
+test('without JavaScript, the form asks about an implausible load, keeps what was typed, and adds the place', async () => {
   const [material, kim] = [await town.material(), await browserOf(town.service, town.kim.id)];
   expect((await kim.open(`/lots/new?material=${material}`)).location).toBe(`/yard/take-in?material=${material}`);
   const typed = {
@@ -111,7 +111,7 @@ test('without scripts the form queries an improbable load, keeps what was typed,
   expect((await kim.open('/yard')).html).not.toContain(typed.newSource);
 });
 
-test('a forgotten load or loss that is dated before a count explains it', async () => {
+test('a forgotten load or loss that is dated before a count explains the count’s difference', async () => {
   const [material, kim] = [await town.material(), await browserOf(town.service, town.kim.id)];
   const [over, short] = [await takesIn(material, 500), await takesIn(material, 500)];
   const when = town.in({ days: 1 }).slice(0, 16);
@@ -151,7 +151,7 @@ describe('an entry from a phone', () => {
       body: JSON.stringify({ keeper: town.kim.id, ...entry }),
     });
 
-  test('is not accepted from the next person to sign in', async () => {
+  test('is refused if somebody else has signed in on the phone since', async () => {
     const material = await town.material();
     const [key, entry] = [randomUUID(), { kind: 'intake', material, quantity: kg(5), body: load(material, 5) }];
     const statuses = [];
@@ -188,7 +188,7 @@ describe('an entry from a phone', () => {
     expect(today.html).toContain('href="/requests/new"');
   });
 
-  test('that is refused after its material left stays one open matter until a keeper resolves it', async () => {
+  test('that is refused after the material has moved becomes one open matter, until a keeper resolves it', async () => {
     const material = await town.material();
     const [key, lot, quantity] = [randomUUID(), await takesIn(material, 100), kg(150)];
     const entry = { kind: 'offer', material, quantity, lot, body: { to: town.loom, passes: 'custody', quantity } };

@@ -1,4 +1,5 @@
-// Two loads make a heap, half of it goes through a run, and a buyer gets a product. Then everybody asks what happened.
+// Two loads form a heap, part of it is processed, and a buyer gets a product. Then the trace, ledger and exports are
+// checked.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import { checkCustody } from '#custody/ledger';
@@ -72,7 +73,7 @@ test('the trace follows a corrected run', async () => {
   ]);
 });
 
-test('the accounts are those that the log alone gives, at every position', async () => {
+test('the ledger matches accounts recomputed from the log, at each of the last 20 positions', async () => {
   const events = town.service.service.stores.log
     .readAll(0)
     .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);

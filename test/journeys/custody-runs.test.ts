@@ -64,7 +64,7 @@ async function workshop(ofLot = {}) {
 }
 
 describe('a facility', () => {
-  test('runs only while in use, on accepted materials within its capacity, and stays closed once closed', async () => {
+  test('runs only while in use, only on accepted materials within its capacity, and cannot be reopened', async () => {
     const { describes, tries, silk } = await workshop();
     expect(await describes({}, town.mara)).toBe('MayNotManageFacility');
     for (const [description, expected] of [
@@ -81,7 +81,7 @@ describe('a facility', () => {
     expect(await describes({})).toBe('FacilityStateOutOfOrder');
   });
 
-  test('is linked for a representative who is not a member, and they can record an earlier run', async () => {
+  test('is linked from the pages of a representative who is not a member, who can record an earlier run', async () => {
     const { facility, lot, silk } = await workshop();
     const { id } = await town.representative(facility, 'Otto');
     const day = town.in({ days: 1 }).slice(0, 10);
@@ -113,7 +113,7 @@ describe('a facility', () => {
 });
 
 describe('a run', () => {
-  test('changes nothing unless it balances and all its lots are at hand', async () => {
+  test('is refused as a whole unless it balances and all its lots are at the facility', async () => {
     const { tries, making, lot, pellets, silk, facility } = await workshop();
     const beside = async (more: object) => ({ inputs: [{ lot }, { lot: await town.lot(pellets, 5, more) }] });
     expect(await tries({}, town.mara)).toBe('MayNotRun');
@@ -148,7 +148,7 @@ describe('a run', () => {
     expect((await shown(run)).state).toBe('reviewed');
   });
 
-  test('is corrected alone for a small slip, and struck out with a second keeper later on', async () => {
+  test('is corrected by one keeper for a small mistake, and later struck out with a second keeper', async () => {
     const { runs, making, lot } = await workshop();
     const { run, product } = await runs({ inputs: [{ lot }], ...making(800, 200) });
     const slip = { lots: [{ lot: product, quantity: kg(790) }], reason: 'Tare.' };
@@ -166,7 +166,7 @@ describe('a run', () => {
     ]);
   });
 
-  test('that is corrected after a count explains the difference, and the lots keep what was counted', async () => {
+  test('that is corrected after a count explains the count’s difference, and the lots keep their counted amounts', async () => {
     const { kim, lee, place, does, makes, reads } = town;
     const { runs, making, lot, pellets } = await workshop();
     const { run } = await runs();
@@ -237,7 +237,7 @@ describe('a run', () => {
 });
 
 describe('restrictions on an input', () => {
-  test('bind products of products, end open offers, and are not lifted by a quota on the input', async () => {
+  test('apply to products of products, end their open offers, and are not lifted by a quota on the input', async () => {
     const { runs, pellets, silk, lot } = await workshop();
     const cloth = { outputs: [{ material: await town.material('Cloth'), quantity: kg(60) }] };
     const { product } = await runs({ inputs: [{ lot: (await runs()).product }], ...cloth });
@@ -250,7 +250,7 @@ describe('restrictions on an input', () => {
     expect(await outcome(...offer(lot, town.meridian))).toBe('CustodyOffered');
   });
 
-  test('end at a product that the clause exempts, though a barrier still covers it', async () => {
+  test('do not apply to a product that the clause exempts, although a barrier still does', async () => {
     const { runs, pellets } = await workshop();
     await town.enacts(pellets, [keptHere(pellets, { freesProducts: true })]);
     expect(await outcome(...offer((await runs()).product, town.meridian))).toBe('CustodyOffered');
@@ -264,7 +264,7 @@ describe('restrictions on an input', () => {
     expect(await outcome(...offer((await runs()).product, town.meridian))).toBe('DeniedByBarrier');
   });
 
-  test('ask for a second person for the product, and close it to a party that was shut out', async () => {
+  test('require a second person for the product too, and keep it from a party that was shut out', async () => {
     const { runs, pellets, lot } = await workshop();
     const { kim, lee, mara, rana, meridian } = town;
     await town.enacts(pellets, [
@@ -302,7 +302,7 @@ test('a share follows runs and corrections, and shows what is claimed, delivered
   await town.enacts(silk, [{ kind: 'allocation', id: 'silk', materials: [silk], days: 30, shares }]);
   const { run, product } = await runs();
   await does(kim, `POST /runs/${run}/corrections`, { lots: [{ lot: product, quantity: kg(78) }], reason: 'Tare.' });
-  // Spinning silk again adds nothing to share out.
+  // Processing the silk again adds nothing to the shares.
   await runs({ inputs: [{ lot: product, quantity: kg(10) }], ...making(10, 0) });
   for (const [amount, answer] of [[20, 'acceptance'], [7, 'refusal'], [5]] as const) {
     const transfer = await makes(kim, ...offer(product, mara.id, { purpose: 'clinic', quantity: kg(amount) }));

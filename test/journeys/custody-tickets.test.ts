@@ -155,7 +155,7 @@ test('two weighbridges can use the same numbers, and each ticket counts once', a
   expect(await lotsOf(lime)).toHaveLength(8);
 });
 
-test('a column that may only count rows is asked about, and a different answer doubles nothing', async () => {
+test('the keeper is asked whether a column holds ticket or row numbers, and changing the answer duplicates nothing', async () => {
   const peat = await town.material('Peat');
   const send = (amounts: readonly number[], answers = '') => {
     const lines = [
@@ -171,7 +171,7 @@ test('a column that may only count rows is asked about, and a different answer d
   expect(await lotsOf(peat)).toMatchObject(['5', '6', '7'].map((amount) => ({ amount, ticket: null })));
 });
 
-test('a load without a number is asked about when only its source differs', async () => {
+test('the keeper is asked about an unnumbered load that differs from an earlier one only in its source', async () => {
   await town.material('Flax');
   await upload([';7.3.24 08:10;Mill Ln;Flax;5']);
   expect(await upload([';7.3.24 08:10;Mill Lane;Flax;5'])).toMatchObject(asks('lookalikes', 2));
@@ -208,7 +208,7 @@ test.each<[string, (heap: string, material: string) => Promise<unknown>]>([
   expect(await lotsOf(material)).toHaveLength(3);
 });
 
-test('equal loads without numbers stay apart, and count once when two keepers send them together', async () => {
+test('identical loads without numbers stay separate, and are not duplicated when two keepers upload them at once', async () => {
   const straw = await town.material('Straw');
   const bale = ';4.3.24;Ott;Straw;20';
   await Promise.all([upload([bale, bale]), upload([bale, bale], '', {}, town.lee)]);
@@ -231,7 +231,7 @@ test('a ticket that was typed in with another amount is pointed out, and not tak
   expect(await upload(lines, '&lookalikes=same')).toMatchObject({ recorded: 0, skipped: [{ reason: 'changed' }] });
 });
 
-test('one faulty or improbable line holds back the whole file', async () => {
+test('one invalid or implausible line blocks the whole file', async () => {
   const sand = await town.material('Sand');
   const lines = ['60;4.3.24;Ott;Sand;900', '61;4.3.24;Ott;Sand;41000'];
   expect(await upload([...lines, '62;4.3.2999;Ott;Sand;5'])).toMatchObject({
@@ -242,7 +242,7 @@ test('one faulty or improbable line holds back the whole file', async () => {
   expect(await upload(lines, '&confirmed=true')).toMatchObject({ recorded: 2 });
 });
 
-test('one load that a protocol forbids holds back the whole file', async () => {
+test('one load that a protocol forbids blocks the whole file', async () => {
   const [reed, silk] = [await town.material('Reed'), await town.material('Silk')];
   await town.enacts('silk-stays', [{ id: 'stays', kind: 'untouchable', materials: [silk], parties: 'all-external' }]);
   const refusal = await upload(['70;4.3.24;Ott;Reed;5', '71;4.3.24;Ott;Silk;5'], `&owner=${town.meridian}`);
@@ -259,7 +259,7 @@ test('a resent upload gets the same answer, and its key cannot be used for anoth
   expect(await send(81)).toMatchObject({ name: 'IdempotencyKeyReused' });
 });
 
-test('a program is asked about unclear columns, and its answers are remembered once the file is recorded', async () => {
+test('an API client is asked about unclear columns, and its answers are remembered once the file is recorded', async () => {
   const jute = await town.material('Jute');
   const send = (lines: readonly string[], answers = '', headers = {}) =>
     uploadTickets(
@@ -278,7 +278,7 @@ test('a program is asked about unclear columns, and its answers are remembered o
   expect(await lotsOf(jute)).toMatchObject([{ ticket: '85' }, { ticket: '88' }]);
 });
 
-test('a program can opt in to being asked whether a load was in a later count', async () => {
+test('an API client can opt in to being asked whether a later count included a load', async () => {
   const kapok = await town.material('Kapok');
   await upload([';1.2.24;Ott;Kapok;1000']);
   const heap = (await lotsOf(kapok))[0]?.key ?? '';
@@ -289,7 +289,7 @@ test('a program can opt in to being asked whether a load was in a later count', 
   expect(await lotsOf(kapok)).toMatchObject([{ amount: '1010' }]);
 });
 
-test('a recorded file is answered as recorded, however far behind the views are', async () => {
+test('a recorded file is reported as recorded, even while the views lag behind', async () => {
   await town.material('Sisal');
   const send = () => upload(['89;4.3.24;Ott;Sisal;5'], '', { 'idempotency-key': 'sisal' });
   const { file } = await send();

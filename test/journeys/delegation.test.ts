@@ -1,4 +1,5 @@
-// Who delegates a vote learns how it was used: as it stood at the closing time, whatever has become of the delegation since.
+// A member who delegates learns how their vote was used, as of the closing time, whatever happens to the delegation
+// later.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -46,7 +47,7 @@ test('given a delegate who may carry one vote, when two people delegate to them,
   });
 });
 
-test('given two people who had delegated, when one votes and the other leaves, then comparing moments does not reveal their delegate', async () => {
+test('given two people who had delegated, when one votes and the other leaves, then comparing the counts over time does not reveal their delegate', async () => {
   const [carrier, votes, leaves] = [await town.member('Carl'), await town.member('Vera'), await town.member('Lena')];
   const proposal = await town.proposal('bridge', []);
   const direct = async (asOf?: number) => {

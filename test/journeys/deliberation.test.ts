@@ -1,4 +1,5 @@
-// A deliberation: what members say of a proposal, what a steward hides and another restores, and how an amendment becomes the text.
+// Deliberation: members comment, one steward hides a comment and another restores it, and an amendment becomes the
+// text.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -175,7 +176,7 @@ describe('given a text that others want to change', () => {
     expect((await mara.reads('/my-page', accepted)).body.waiting.amendments).toEqual([]);
   });
 
-  test('when Zara sends a dozen at once, then ten are accepted, and everybody else can still amend', async () => {
+  test('when Zara sends twelve amendments at once, then ten are accepted, and everybody else can still amend', async () => {
     const { zara } = town;
     const { id: needed } = (await nils.posts('/proposals', { ...DRAFT, title: 'Earplugs' })).body;
     const sent = await Promise.all(
@@ -195,7 +196,7 @@ describe('given a text that others want to change', () => {
     expect(told(await zara.posts(`${path}/amendments`, amended('Once more', 2)))).toBe('409 TooManyAmendments');
   });
 
-  test('when an amendment is rejected, withdrawn or too late, then it is shown that way', async () => {
+  test('when an amendment is rejected, withdrawn or too late, then its state says so', async () => {
     const { iva, zara } = town;
     const amend = async (title: string) =>
       `${path}/amendments/${(await iva.posts(`${path}/amendments`, amended(title, 2))).body.id}`;

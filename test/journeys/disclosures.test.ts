@@ -1,4 +1,4 @@
-// Who has read what is not open to every member: each person finds who has read the own, and the auditor who has read what.
+// Reads of confidential data are recorded. Each person sees who read theirs, and the auditor sees all reads.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { listen } from '../support/sse.ts';
 import { told, type Person } from '../support/person.ts';
@@ -55,7 +55,7 @@ test('given an auditor, when she reads the log and the disclosures, then she can
   ]);
   expect(await found(nils, '?matter=log')).toEqual([{ reader: auditor.id, matter: 'log', person: null }]);
   expect(told(await auditor.reads('/disclosures?matter=weather'))).toBe('400 MalformedRequest');
-  // Stewards, too, find events there that members do not, if not in what everybody reads.
+  // A steward's read is recorded too, unless it asks only for events that everybody may see.
   const { zara, oren } = town;
   for (const [who, events] of [
     [iva, ''],

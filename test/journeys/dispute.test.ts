@@ -1,4 +1,4 @@
-// Who lost a vote disputes it: arbiters drawn by lot have it recounted, let it stand, or annul it.
+// The loser of a vote disputes it. Randomly drawn arbiters order a recount, let it stand, or annul it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES, drawCandidates } from '#community';
 import { matchesCommitment, computeDrawSeed } from '#governance/counting/draw-secrets.ts';
@@ -43,7 +43,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-/** Three to two. */
+/** Holds a vote that ends three to two. */
 const decided = async (name: string): Promise<void> => {
   proposal = await town.proposal(name, []);
   await town.passes({ days: 3 });
@@ -125,7 +125,7 @@ describe('given a vote that was lost by one', () => {
       recount: { recounted: { yes: 3, no: 2, abstain: 0, roll: 9, outcome: 'passed' }, agrees: true },
     });
     expect(await shown(recounted)).toMatchObject({ state: 'enacted', disputes: 0 });
-    // What is told to everybody does not give the ballots away, which are the members' to read.
+    // The public event must not reveal the ballots, which only members may read.
     const { text } = await town.anybody.reads('/events?types=governance.vote-recounted.v1');
     expect(text).toContain('"agrees":true');
     expect(text).not.toContain('ballotsHash');
@@ -137,7 +137,7 @@ describe('given a vote that was lost by one', () => {
     const [first] = await panel();
     expect(told(await finds(first, 'rejected'))).toBe('200 OpinionGiven');
     expect(told(await opens(nils))).toBe('200 DisputeJoined');
-    // Nils says more; who has heard that can stand by the own opinion.
+    // Nils has joined, so an arbiter who gave an opinion before can confirm it.
     expect(told(await finds(first, 'rejected'))).toBe('200 OpinionGiven');
     expect(await page(await town.head())).toMatchObject({ state: 'open', joinedAt: expect.any(String) });
     expect(await shown(await town.passes({ days: 4 }))).toMatchObject({ state: 'contestable', disputes: 1 });

@@ -1,4 +1,4 @@
-// The emergency summit: a blockade at the gate, a barrier within the hour, and what an ordinary vote makes of it afterwards.
+// An emergency: a blockade at the gate, a barrier within the hour, and the ordinary vote that ratifies it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { roundsChecked } from '../support/case-file.ts';
 import { told, type Person } from '../support/person.ts';
@@ -31,7 +31,7 @@ const sealed = () => ({
   until: town.in({ days: 60 }),
 });
 const shown = async (path: string, ...known: number[]) => (await town.anybody.reads(path, ...known)).body;
-/** Admitted, and ready for a vote. @returns ProposalId */
+/** Admits a proposal so that it is ready for a vote, and returns its id. */
 const proposed = async (title: string, measure: object): Promise<string> => {
   const drafted = await (mara as Person).posts('/proposals', { title, prose: 'As told.', measure, writtenAgainst: 1 });
   if (drafted.status !== 200) throw new Error(stringify(drafted.body));
@@ -71,7 +71,7 @@ beforeAll(async () => {
 afterAll(() => town.close());
 
 describe('given a blockade at the gate', () => {
-  test('when Goro calls an emergency session, then it has the charter’s notice, and a proposal that an emergency may decide', async () => {
+  test('when Goro calls an emergency session, then he must give the charter’s notice, and name a proposal that an emergency may decide', async () => {
     barrier = await proposed('Nothing leaves the gate', sealed());
     const rules = await proposed('Shorter votes', { kind: 'change-rules', rules: { voting: { hours: 1 } } });
     expect(told(await calls([barrier], {}, nils))).toBe('403 MayNotConvene');
@@ -171,7 +171,7 @@ describe('given a blockade at the gate', () => {
     );
   });
 
-  test('when they try to continue without a full vote, then the same matter is recognised under any name', async () => {
+  test('when they propose the same restriction under a new name, then it is refused until the first is ratified', async () => {
     await town.passes({ days: 2 });
     const clause = { kind: 'untouchable', id: 'gate', materials: ['silk'], parties: [meridian] };
     const renamed = await proposed('A new leaf', {

@@ -1,4 +1,4 @@
-// One vote in every way at once: on a screen, on paper, by claim and by delegates, with people who leave meanwhile; everybody counts once.
+// One vote with online, paper, provisional and delegated ballots, while some people leave. Everybody counts once.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { roundsChecked } from '../support/case-file.ts';
@@ -52,7 +52,8 @@ describe('given an open vote with paper, claims and delegation', () => {
     people.set('Late', await town.member('Late'));
     await town.passes({ days: 3 });
     await opensStation();
-    // Cara's vote is carried by Dora, who votes on paper and carries nothing; Asta's by Emil, who votes and leaves; Bela's by Late, who is not on the roll.
+    // Cara delegates to Dora, who votes on paper and so carries no votes. Asta delegates to Emil, who votes and leaves.
+    // Bela delegates to Late, who is not on the roll.
     await delegates('Cara', 'Dora');
     await delegates('Asta', 'Emil');
     await delegates('Bela', 'Late');
@@ -72,7 +73,7 @@ describe('given an open vote with paper, claims and delegation', () => {
       await steward.posts(on(`claims/${who('Late').id}/findings`), { finding: 'upheld', reason: 'So he was.' });
     expect(told(await town.zara.posts(on('canvass/closure')))).toBe('200 CanvassClosed');
     const certified = await town.passes({ seconds: 1 });
-    // Emil and Asta, Finn, Dora on paper, Late.
+    // The five yes votes: Emil, Asta through Emil, Finn, Dora on paper, and Late.
     expect(await shown(certified)).toMatchObject({
       state: 'timelocked',
       certificate: {
@@ -88,7 +89,7 @@ describe('given an open vote with paper, claims and delegation', () => {
     expect(await recounted(certified)).toMatchObject({ agrees: true, recounted: { yes: 5, roll: 12 } });
   });
 
-  test('when it is vetoed, then the override vote is held in every way too', async () => {
+  test('when it is vetoed, then the override vote accepts every kind of ballot too', async () => {
     expect(
       told(await who('Hugo').posts(on('veto'), { ground: 'unlawful', reasons: 'There is a law against it.' })),
     ).toContain('OverrideVotingOpened');
@@ -101,7 +102,7 @@ describe('given an open vote with paper, claims and delegation', () => {
     await town.passes({ days: 7 });
     await counted('no');
     const certified = await town.passes({ days: 2 });
-    // Dora and Cara; Finn on paper.
+    // The two yes votes are Dora's and Cara's. Finn votes on paper.
     expect(await shown(certified)).toMatchObject({
       certificate: {
         yes: 2,

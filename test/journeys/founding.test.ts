@@ -1,4 +1,4 @@
-// A founder's first hour: from an empty log to a community in force, and the fortnight that a late founder costs.
+// Founding a community, from an empty log until it is in force, with one founder who is two weeks late.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
 import { Person, told } from '../support/person.ts';
@@ -30,7 +30,7 @@ beforeAll(async () => {
 afterAll(() => place.close());
 
 describe('given a new log', () => {
-  test('there is no community to read, and nobody is known yet', async () => {
+  test('when somebody reads or acts, then the community is not found, and nobody is linked to a person', async () => {
     expect(told(await place.anybody.reads('/community'))).toBe('404 NotFound');
     expect(told(await zara.reads('/my-page'))).toBe('403 NotLinked');
     expect(told(await zara.posts('/charter/acceptance'))).toBe('403 NotLinked');
@@ -62,7 +62,7 @@ describe('given a new log', () => {
     expect(refused.body.details.fault).toContain('a minority');
   });
 
-  test('when Zara founds, then the answer has her token and an invitation for each other founder, and the community is forming', async () => {
+  test('when Zara founds the community, then she gets her token and an invitation for each other founder, and it is forming', async () => {
     founded = await zara.posts('/community', FOUNDING, { key: 'founding' });
     expect(told(founded)).toBe('200 CommunityFounded');
     zara = new Person(place.service.url, { token: founded.body.token, person: founded.body.person });
@@ -79,7 +79,7 @@ describe('given a new log', () => {
 });
 
 describe('given a community that is forming', () => {
-  test('when the founding is sent again, then nothing new happens and the answer is the same', async () => {
+  test('when Zara sends the founding request again, then nothing new is recorded and the response is the same', async () => {
     expect((await zara.posts('/community', FOUNDING, { key: 'founding' })).body).toEqual(founded.body);
     expect(told(await zara.posts('/community', { ...FOUNDING, name: 'Delta' }, { key: 'founding' }))).toBe(
       '422 IdempotencyKeyReused',
@@ -87,7 +87,7 @@ describe('given a community that is forming', () => {
     expect(told(await zara.posts('/community', FOUNDING))).toBe('409 CommunityAlreadyFounded');
   });
 
-  test('when Zara goes ahead as if it were in force, then she is told that it is not', async () => {
+  test('when Zara tries to invite, register a party or propose, then she is told that the community is not in force', async () => {
     expect(told(await zara.posts('/invitations'))).toBe('409 CommunityNotInForce');
     expect(told(await zara.posts('/parties', { kind: 'external', name: 'Ferrum' }))).toBe('409 CommunityNotInForce');
     const draft = {
@@ -98,7 +98,7 @@ describe('given a community that is forming', () => {
     expect(told(await zara.posts('/proposals', draft))).toBe('409 CommunityNotInForce');
   });
 
-  test('when Oren brings the wrong code, then he is not let in; with his own he is, once', async () => {
+  test('when Oren uses the wrong code, then he is refused; his own code works, once', async () => {
     const [first, second] = [codeOf(0), codeOf(1)];
     const accept = (code: string) =>
       place.anybody.posts(`/invitations/${first.invitation}/acceptance`, { code, name: 'Oren' });
@@ -109,14 +109,14 @@ describe('given a community that is forming', () => {
     expect(page.body).toMatchObject({ name: 'Oren', status: 'none', waiting: { charter: { name: 'Rivermouth' } } });
   });
 
-  test('when Zara accepts a second seat, then she is told that she has one', async () => {
+  test('when Zara accepts a second invitation, then it is refused, since she already has a seat', async () => {
     const { invitation, code } = codeOf(1);
     expect(told(await zara.posts(`/invitations/${invitation}/acceptance`, { code, name: 'Zara' }))).toBe(
       '409 AlreadyLinked',
     );
   });
 
-  test('when Zara and Oren accept the charter, then it still waits for Iva', async () => {
+  test('when Zara and Oren accept the charter, then the community still waits for Iva', async () => {
     expect(told(await zara.posts('/charter/acceptance'))).toBe('200 CharterAccepted');
     const accepted = await oren.posts('/charter/acceptance');
     expect(told(accepted)).toBe('200 CharterAccepted');
@@ -142,7 +142,7 @@ describe('given a community that is forming', () => {
     iva = await place.anybody.accepts(seat.invitation, seat.code, 'Iva');
   });
 
-  test('when Iva, the last, accepts, then the community is in force and its founders are members and stewards', async () => {
+  test('when Iva accepts last, then the community is in force and its founders are members and stewards', async () => {
     const last = await iva.posts('/charter/acceptance');
     expect(told(last)).toBe('200 CharterAccepted, CommunityInForce');
     const head = await place.head();

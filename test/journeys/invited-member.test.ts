@@ -1,4 +1,4 @@
-// An invited member: from a code in an envelope to a member who may vote, and the envelopes that open nothing.
+// An invited member: from an invitation code to membership, and the codes that do not work.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -23,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => town.close());
 
 describe('given a community in force', () => {
-  test('when a steward invites, then the code is in her answer and nowhere else', async () => {
+  test('when a steward invites somebody, then the code appears in her response and nowhere else', async () => {
     envelope = await invite();
     const open = await town.oren.reads('/invitations', await town.head());
     expect(open.body.rows).toEqual([
@@ -51,7 +51,7 @@ describe('given a community in force', () => {
     expect(told(second)).toBe('409 AlreadyLinked');
   });
 
-  test('when the operator tries to accept for her, then it is refused, since only a person can', async () => {
+  test('when the operator tries to accept for Mara, then it is refused, since only a person can', async () => {
     const operator = await town.operator();
     expect(
       told(
@@ -72,7 +72,7 @@ describe('given a community in force', () => {
     expect(told(await accept(late, 'Late'))).toBe('409 InvitationExpired');
   });
 
-  test('when Mara accepts with her own envelope, then she has a token, and has applied', async () => {
+  test('when Mara accepts with her own code, then she gets a token, and becomes an applicant', async () => {
     envelope = await invite();
     mara = await town.anybody.accepts(envelope.invitation, envelope.code, 'Mara');
     expect(told(await accept(envelope, 'Somebody else'))).toBe('409 InvitationSpent');
@@ -82,7 +82,7 @@ describe('given a community in force', () => {
 });
 
 describe('given an application', () => {
-  test('then the applicant sees herself and no other member, no draft and no lot of others', async () => {
+  test('then the applicant sees herself, but no other members, drafts or other people’s lots', async () => {
     const head = await town.head();
     expect((await mara.reads('/members', head)).body.rows).toEqual([
       expect.objectContaining({ person: mara.id, status: 'applied' }),
@@ -143,7 +143,7 @@ describe('given her membership', () => {
     expect(await page.json()).toMatchObject({ person: mara.id });
   });
 
-  test('when she needs a new token, then she mints her own, no one else’s, and every minting is among her acts', async () => {
+  test('when she needs a new token, then she can create only her own, and each one is listed among her actions', async () => {
     expect(told(await mara.posts('/tokens', { person: town.zara.id }))).toBe('403 NotOwnToken');
     const minted = await mara.posts('/tokens', { person: mara.id });
     expect(told(minted)).toBe('200 TokenMinted');

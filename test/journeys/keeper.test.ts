@@ -1,4 +1,4 @@
-// A keeper: a lot comes onto the books and passes from hand to hand, by offers that are accepted, declined, taken back or left to lapse.
+// A keeper registers a lot and offers it. Offers are accepted, declined, withdrawn or left to lapse.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
 import { told, type Person } from '../support/person.ts';
@@ -36,7 +36,7 @@ beforeAll(async () => {
 afterAll(() => town.close());
 
 describe('given an empty catalogue', () => {
-  test('when a material is added without permission, or with two classes or none, then it is not entered', async () => {
+  test('when a material is added without permission, or with two classes or none, then it is refused', async () => {
     const silk = { material: 'silk', name: 'Silk scrap' };
     expect(told(await mara.posts('/materials', { ...silk, productClass: 'textile' }))).toBe('403 NotACataloguer');
     expect(told(await kim.posts('/materials', silk))).toBe('400 NotClassified');
@@ -46,7 +46,7 @@ describe('given an empty catalogue', () => {
     expect(told(await kim.posts('/materials', { ...silk, wasteCode: '99 01 01' }))).toBe('400 MalformedRequest');
   });
 
-  test('when Kim enters it, then it is there for good, and for everybody to see', async () => {
+  test('when Kim adds the material, then it is in the catalogue permanently, and everybody can see it', async () => {
     const entered = await kim.posts('/materials', { material: 'silk', name: 'Silk scrap', wasteCode: '200111' });
     expect(told(entered)).toBe('200 MaterialRegistered');
     const again = await kim.posts('/materials', { material: 'silk', name: 'Other silk', productClass: 'textile' });
@@ -58,7 +58,7 @@ describe('given an empty catalogue', () => {
   });
 });
 
-describe('given material on the scale', () => {
+describe('given material to register', () => {
   test('when the entry is impossible, then each mistake has its own named refusal', async () => {
     expect(told(await kim.posts('/lots', intake({ material: 'gold' })))).toBe('422 NotInTheCatalogue');
     expect(told(await kim.posts('/lots', intake({ quantity: { amount: '0', unit: 'KGM' } })))).toBe('422 NothingThere');
@@ -109,7 +109,7 @@ describe('given material on the scale', () => {
 });
 
 describe('given a lot that the community owns', () => {
-  test('when it is offered by a non-holder, to its holder, to an unknown party or with a past deadline, then it stays', async () => {
+  test('when it is offered by a non-holder, to its holder, to an unknown party or with a past deadline, then the offer is refused', async () => {
     expect(told(await offer(mara))).toBe('403 NotTheCustodian');
     expect(told(await offer(kim, { to: town.community }))).toBe('422 OfferedToItsHolder');
     expect(told(await offer(kim, { to: '6a497c74-4b20-55e9-8762-740011e3d3b8' }))).toBe('422 CannotHold');
@@ -143,7 +143,7 @@ describe('given a lot that the community owns', () => {
     expect(told(await offer(kim, { to: town.oren.id }))).toBe('403 NotTheCustodian');
   });
 
-  test('when Kim acts for a party unrelated to the lot, then it does not count as that party’s act', async () => {
+  test('when somebody accepts on behalf of a party, then they must represent it, and it must be the recipient', async () => {
     const headers = { 'Biolithic-On-Behalf-Of': town.community };
     const back = await offer(mara, { to: town.community });
     const meridian = await town.party('external', 'Meridian');
@@ -157,7 +157,7 @@ describe('given a lot that the community owns', () => {
     );
     const taken = await kim.posts(`/lots/${lot}/offers/${back.body.id}/acceptance`, {}, { headers });
     expect(told(taken)).toBe('200 OfferAccepted');
-    // Mara's own lot is Mara's matter, whoever else a keeper may act for.
+    // A keeper cannot act for Mara on her own lot, whichever other parties he may act for.
     const own = (await mara.reads(`/lots?custodian=${mara.id}`, taken)).body.rows[0].key as string;
     const toKim = await mara.posts(`/lots/${own}/offers`, { to: kim.id, passes: 'custody' });
     expect(told(await kim.posts(`/lots/${own}/offers/${toKim.body.id}/acceptance`, {}, { headers }))).toBe(

@@ -1,4 +1,5 @@
-// A lost identity: Mara's token is gone with her bag. Two stewards know her, a week goes by, and she is who she was; whoever has the bag is nobody.
+// Mara loses her phone and her token. Two stewards vouch for her, and a week later she has her account back. The old
+// token stops working.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
 import { Person, told } from '../support/person.ts';
@@ -7,9 +8,9 @@ import { openTown } from '../support/town-builders.ts';
 
 let town: TestTown;
 let mara: Person;
-/** A secret address of her calendar, on the telephone in her bag. */
+/** The secret URL of her calendar, which is on the lost phone. */
 let calendar: string;
-/** Mara, as she comes to be known. */
+/** Mara under her new identity. */
 let again: Person;
 let code: string;
 
@@ -22,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-/** As somebody without a token claims to be a person. */
+/** Claims a person's account with a code, without any token. */
 async function claims(of: Person, by: string): Promise<Person> {
   const { body, status } = await town.anybody.posts(`${path(of)}/claim`, { code: by });
   if (status !== 200) throw new Error(`${status} ${body.name}`);
@@ -30,7 +31,7 @@ async function claims(of: Person, by: string): Promise<Person> {
 }
 
 describe('given a member who has lost her token', () => {
-  test('when she comes to Zara, then Zara gives her a code for a new identity, which has no access yet', async () => {
+  test('when Mara goes to Zara, then Zara gives her a code for a new identity, which has no access yet', async () => {
     expect(told(await mara.posts(path(mara)))).toBe('403 StewardRequired');
     const moved = await town.zara.posts(path(mara));
     code = moved.body.code as string;
@@ -60,7 +61,7 @@ describe('given a member who has lost her token', () => {
     expect(told(await again.reads('/my-page'))).toBe('403 NotLinked');
   });
 
-  test('then after a week the new identity is Mara, with everything of hers, and the lost token is worthless', async () => {
+  test('then after a week the new identity has everything that was Mara’s, and the lost token no longer works', async () => {
     expect((await town.anybody.reads(calendar)).status).toBe(200);
     const later = await town.passes({ days: 7 });
     expect(told(await town.anybody.reads(calendar))).toBe('404 NotFound');
@@ -91,7 +92,7 @@ describe('given a member who has lost her token', () => {
 });
 
 describe('given two people who try to impersonate a member', () => {
-  test('when it was not Nils who asked, then he stops it within the week', async () => {
+  test('when somebody else asks to be relinked as Nils, then he stops it within the week', async () => {
     const nils = await town.member('Nils');
     const { body } = await town.zara.posts(path(nils));
     const thief = await claims(nils, body.code as string);

@@ -1,4 +1,4 @@
-// Who is told of what: an address that is confirmed, a vote that opens and closes, a dispute in which one is heard; and what becomes of it when nobody can be reached.
+// Email notices: confirming an address, votes that open and close, disputes, and people who cannot be reached.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
@@ -17,7 +17,7 @@ let mara: Person;
 let nils: Person;
 let proposal: string;
 
-/** Letters in the directory that the service writes to, by address, as a mail program would show them. */
+/** The letters that the service has written to its mail directory for an address, decoded. */
 function letters(to: string): { readonly file: string; readonly subject: string; readonly text: string }[] {
   const directory = join(town.service.data, 'mail');
   return readdirSync(directory)
@@ -53,7 +53,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-describe('given an address', () => {
+describe('given an email address', () => {
   test('when Mara enters it, then she confirms it with a code sent there; nobody else can read it, and no event contains it', async () => {
     expect(told(await mara.puts('/my-page/contact', { address: 'mara' }))).toBe('400 MalformedRequest');
     expect(told(await mara.posts('/my-page/contact/confirmation', { code: '000000000000' }))).toBe(
@@ -109,7 +109,7 @@ describe('given a vote', () => {
     expect(letters('nils@quay.example')[1]?.text).toContain('noch keine Stimme');
   });
 
-  test('when it has been counted, then both are told how it went, and until when they can dispute it', async () => {
+  test('when it has been counted, then both members are told the result, and until when they can dispute it', async () => {
     await town.passes({ days: 1 });
     const [mine, his] = ['mara@quay.example', 'nils@quay.example'].map(
       (to) => letters(to).find(({ file }) => file.startsWith('result'))?.text,
@@ -139,7 +139,7 @@ describe('given a vote', () => {
     expect(kinds('mara@quay.example')).not.toContain('ruling');
   });
 
-  test('when she withdraws her address, then she gets no more notices', async () => {
+  test('when Mara removes her address, then she gets no more notices', async () => {
     expect(told(await mara.deletes('/my-page/contact'))).toBe('200 ContactWithdrawn');
     await town.proposal('lamps-on', []);
     await town.passes({ days: 10 });
@@ -147,7 +147,7 @@ describe('given a vote', () => {
   });
 });
 
-describe('given a calendar program, which can send no token', () => {
+describe('given a calendar app, which cannot send a token', () => {
   const opens = async (url: string) => town.anybody.reads(new URL(url).pathname);
 
   test('when Nils creates a secret link, then it shows his calendar and nothing else about him, and cannot be guessed', async () => {

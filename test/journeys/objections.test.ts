@@ -1,4 +1,5 @@
-// Before a roll is fixed it lies open: members find who is missing and who should not be there, and two stewards decide.
+// Before the freeze, members can object that somebody is missing from the roll or should not be on it. Two stewards
+// decide.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -103,7 +104,7 @@ test('the roll reflects their rulings, and everybody can check their own entry',
     agrees: true,
     recounted: { yes: 4, roll: 5 },
   });
-  // Who was struck off is the members' to know.
+  // Only members may see who was struck off.
   const page = `/proposals/${proposal}`;
   expect((await (mara as Person).reads(page)).body.corrections).toEqual({
     added: [(newcomer as Person).id],

@@ -1,4 +1,4 @@
-// The operator: looks, backs up, rebuilds and verifies beside a running service, and puts everything back after a disaster.
+// The operator inspects, backs up, rebuilds and verifies a running service, and restores it after a disaster.
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -99,7 +99,7 @@ describe('given a running service', () => {
     expect(said(await onData('restore', at('monday.sqlite')))).toMatch(/^3\n.*LogLocked/s);
   });
 
-  test('when the operator is asked for a token, then a linked person gets one, and a stranger does not', async () => {
+  test('when the operator asks for a token, then one is issued for a linked person, and refused for anybody else', async () => {
     const { code, stdout } = await there('token', zara.id);
     expect(code).toBe(0);
     expect((await new Person(service.url, { token: stdout.trim() }).reads('/my-page')).body.name).toBe('Zara');
@@ -109,7 +109,7 @@ describe('given a running service', () => {
 
 describe('given a disaster after the backup', () => {
   beforeAll(async () => {
-    // Known to the views, and not to the backup.
+    // This party is in the views, but not in the backup.
     await town.party('external', 'Ferrum');
     expect(await partyNames()).toEqual(['Meridian', 'Ferrum']);
     await service.close();
@@ -133,7 +133,7 @@ describe('given a disaster after the backup', () => {
     expect(said(await biolithic('verify', 'log', '--data', at('nowhere')))).toMatch(/^3\n.*NoLog/s);
   });
 
-  test('when the backup is restored under the newer views, then they notice and are built again: the community is as it was', async () => {
+  test('when the backup is restored under newer views, then the views are rebuilt, and the community is as it was at the backup', async () => {
     expect((await onData('restore', at('monday.sqlite'))).stdout).toContain(`${saved} events`);
     service = await startTestService({ data });
     expect(await partyNames()).toEqual(['Meridian']);
@@ -145,7 +145,7 @@ describe('given a disaster after the backup', () => {
   test('when it is restored on another machine with the saved keys and evidence, then tokens, names and files work there', async () => {
     data = at('elsewhere');
     expect((await onData('restore', at('monday.sqlite'))).code).toBe(0);
-    // Without its keys nobody could read a name, and every token would be void: it does not pretend otherwise.
+    // Without its keys, no name could be read and no token would work, so the service refuses to start.
     expect(said(await onData('start', '--port', '0'))).toMatch(/^1\n.*SecretsMissing/s);
     cpSync(at('kept'), data, { recursive: true });
     service = await startTestService({ data });

@@ -1,4 +1,4 @@
-// The service is away for a night in the middle of a vote: nobody loses the time to vote, and everybody can read why it went on.
+// The service is down for a night during a vote. The vote is extended, and the log says why.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { after, SimulatedClock } from '#kernel';
 import { startTestService, type ServiceHere } from '../support/service.ts';
@@ -66,7 +66,7 @@ describe('given a two-day vote, under a charter that counts outages of more than
     expect(await shown()).toMatchObject({ state: 'enacted', certificate: { yes: 2, no: 1, extended: 'Outage' } });
   });
 
-  test('when no vote is open, then no signs of life are written to the log', async () => {
+  test('when no vote is open, then no heartbeats are written to the log', async () => {
     const head = async () => (await new Person(later.url).reads('/health/ready')).body.checks.log.position as number;
     await later.passTime('2147-04-01T00:00:00.000Z');
     const before = await head();

@@ -1,4 +1,4 @@
-// An outside party's representative: what may be asked for and taken over before a protocol is in force, and what not after it.
+// What an outside party's representative can request and accept, before and after a protocol comes into force.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
 import { told, type Person } from '../support/person.ts';
@@ -27,7 +27,7 @@ beforeAll(async () => {
   kim = await town.member('Kim', ['keeper']);
   await town.addsMaterial('silk');
   const lots = [await town.ownLot('silk', town.oren, '80'), await town.ownLot('silk', town.oren, '120')];
-  // Oren hands both to the community's keeping.
+  // Oren gives both lots to the community.
   for (const lot of lots) {
     const offered = await town.oren.posts(`/lots/${lot}/offers`, {
       to: town.community,
@@ -73,7 +73,7 @@ describe('given a party that nobody has registered', () => {
 });
 
 describe('given no protocol in force', () => {
-  test('when she asks for a lot, then the keepers have her request, and she may take it back', async () => {
+  test('when Rana requests a lot, then the keepers see her request, and she can withdraw it', async () => {
     const asked = await ask(before);
     expect(told(asked)).toBe('200 MaterialRequested');
     const { waiting } = (await kim.reads('/my-page', asked)).body;
@@ -120,7 +120,7 @@ describe('given a protocol that makes silk untouchable', () => {
     await town.enacts('sovereignty', [untouchable]);
   });
 
-  test('when she accepts the old offer, then it is judged by what is in force now: refused, and on record', async () => {
+  test('when Rana accepts the old offer, then the new protocol applies: she is refused, and the attempt is recorded', async () => {
     refusedAcceptance = await rana.posts(`/lots/${after}/offers/${standing.body.id}/acceptance`);
     expect(told(refusedAcceptance)).toBe('422 DeniedByProtocol');
     expect(refusedAcceptance.body.details).toMatchObject({
@@ -134,7 +134,7 @@ describe('given a protocol that makes silk untouchable', () => {
     refusedRequest = await ask(after);
     expect(told(refusedRequest)).toBe('422 DeniedByProtocol');
     expect(refusedRequest.body.details.clauses[0].words).toContain('No external party may acquire silk');
-    // Sent again under another key it is another attempt; under the same key it is the same one.
+    // With another idempotency key this is a new attempt. With the same key it is not.
     const again = await rana.posts('/requests', { party: meridian, lot: after, purpose: 'Please.' }, { key: 'please' });
     const resent = await rana.posts(
       '/requests',
@@ -244,7 +244,7 @@ describe('given a party that people vote on', () => {
 });
 
 describe('given an appointment that ends', () => {
-  test('when it is revoked, then she acts for nobody, and her party keeps the lots it held', async () => {
+  test('when it is revoked, then Rana acts for nobody, and her party keeps the lots it held', async () => {
     const removed = await town.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`);
     expect(told(removed)).toBe('200 RepresentativeRemoved');
     expect(told(await town.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`))).toBe('409 NotRepresented');

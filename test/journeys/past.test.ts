@@ -1,4 +1,4 @@
-// Who asks the past: any moment by position or instant, the live feed and the export, and what is shown to whom.
+// Reading the past by position or time, the live feed and the export, and who may see what.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request, { type Response } from 'supertest';
 import { listen } from '../support/sse.ts';
@@ -72,7 +72,7 @@ describe('given a lot that changed hands', () => {
     expect(told(await mara.reads('/lots?as-of=3'))).toBe('400 MalformedRequest');
   });
 
-  test('when she asks about other people’s past, then her current standing decides what she may see', async () => {
+  test('when she asks about other people’s past, then her current roles decide what she may see', async () => {
     const nils = await town.member('Nils');
     expect((await nils.reads(`/lots/${lot}?asOf=${noon}`)).body.custodian).toBe(town.oren.id);
     expect(told(await town.anybody.reads(`/lots/${lot}?asOf=${noon}`))).toBe('401 TokenRequired');

@@ -1,4 +1,4 @@
-// A clerk's polling station: people vote on paper beside those who vote on a screen, and everybody counts once.
+// A polling station: some people vote on paper and others online, and everybody counts once.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { contentHash } from '#kernel';
@@ -54,7 +54,7 @@ describe('while the polls are open', () => {
     expect(await awaited(town.oren)).toEqual([]);
   });
 
-  test('both officers mark a voter who comes; an earlier ballot is withdrawn, and no later one is accepted', async () => {
+  test('both officers mark a voter as present; an earlier online ballot is withdrawn, and a later one is refused', async () => {
     await ballot(mara, 'yes');
     await marked(mara);
     expect(told(await ballot(mara, 'no'))).toBe('409 HasVotedOnPaper');
@@ -72,7 +72,7 @@ describe('while the polls are open', () => {
     expect(told(await ballot(nils, 'yes'))).toBe('200 BallotCast');
   });
 
-  test('when a ballot and a mark arrive at once, one comes first, and the person has one vote', async () => {
+  test('when an online ballot and a mark race, one wins, and the person has one vote', async () => {
     await voted(asta, pia);
     const [cast, mark] = await Promise.all([ballot(pia, 'no'), voted(bela, pia)]);
     expect(told(mark)).toContain('VoterMarked');
@@ -83,7 +83,7 @@ describe('while the polls are open', () => {
     expect(rows.map(({ voter }) => voter)).toEqual([(nils as Person).id]);
   });
 
-  test('both officers strike a mistaken mark, and the person votes online', async () => {
+  test('both officers undo a mistaken mark, and the person votes online', async () => {
     await marked(town.iva);
     const strikes = (officer: Person | undefined) =>
       (officer as Person).deletes(on(`stations/hall/voters/${town.iva.id}`));
@@ -277,19 +277,19 @@ test('a vote on a person is secret, including paper and provisional ballots', as
   expect(told(await other.puts(on('provisional-ballot'), { choice: 'no', grounds: 'I was there before him.' }))).toBe(
     '200 ProvisionalBallotCast',
   );
-  // Who leaves is on no roll any more, and has voted all the same.
+  // Somebody who has left is on no roll any more, but has still voted.
   await (mara as Person).posts('/membership/resignation', {});
   expect(
     told(await (mara as Person).puts(on('provisional-ballot'), { choice: 'no', grounds: 'I was a member for years.' })),
   ).toBe('409 HasVotedOnPaper');
-  // Without a vote as well: the person was on the roll, and is in its number.
+  // Even somebody who has not voted was on the roll, and counts towards its size.
   await (nils as Person).posts('/membership/resignation', {});
   expect(
     told(await (nils as Person).puts(on('provisional-ballot'), { choice: 'no', grounds: 'I was a member for years.' })),
   ).toBe('409 OnRollAlready');
   for (const who of [town.zara, town.oren, town.iva]) await ballot(who, 'yes');
   await town.passes({ days: 7 });
-  // The scan stays with the officers: every member could read it on file.
+  // The scan is not uploaded, because every member could read it.
   const scan = 'b'.repeat(64);
   for (const officer of [asta, bela])
     await (officer as Person).puts(on('stations/hall/batches/b1'), { papers: [{ choice: 'yes', papers: 1 }], scan });
@@ -305,7 +305,8 @@ test('a vote on a person is secret, including paper and provisional ballots', as
   });
   const { rows } = (await town.anybody.reads(on('batches'))).body as { rows: Record<string, unknown>[] };
   expect(rows).toMatchObject([{ counted: null, invalid: 0 }]);
-  // Nor does the certificate's hash over the batches tell, which has few things to try: it is over what everybody sees of them.
+  // The certificate's hash covers only the public parts of the batches. Otherwise the few possible counts could be
+  // guessed.
   const { station, batch, invalid, drawn } = rows[0] ?? {};
   const hashOf = (counted: unknown) => contentHash([{ station, batch, counted, invalid, drawn, scan }]);
   const { hash } = (await shown()).certificate.paper as { hash: string };

@@ -35,7 +35,7 @@ interface Shown {
   readonly sealing: Sealing;
 }
 
-/** Seals a choice as the route says, with nothing else to go by. */
+/** Seals a choice using only what the sealing route returns. */
 async function sealedBy(who: Person, proposal: string, choice: string): Promise<string> {
   const { body } = await town.anybody.reads(`/proposals/${proposal}/sealing`);
   const { vote, sealing } = body as Shown;
@@ -62,7 +62,7 @@ describe('given a vote on a person', () => {
   let proposal: string;
   const vote = (who: Person, choice: string) => who.puts(`/proposals/${proposal}/ballot`, { choice });
 
-  test('when nobody asks for anything else, then the vote is secret: it shows who voted, but not how', async () => {
+  test('when no privacy level is chosen, then the vote is secret: it shows who voted, but not how', async () => {
     const { zara, oren, iva } = town;
     proposal = await voting({ measure: { kind: 'grant-role', person: mara.id, role: 'keeper' } });
     for (const [who, choice] of [
@@ -95,7 +95,7 @@ describe('given a vote on a person', () => {
     expect(told(await vote(nils, 'perhaps'))).toBe('422 InvalidChoice');
   });
 
-  test('when somebody asks how it stands, then nobody is told, now or later', async () => {
+  test('when somebody asks for the running count, then it is refused, now and later', async () => {
     for (const ask of ['outlook', 'tally-over-time'])
       expect(told(await town.zara.reads(`/proposals/${proposal}/${ask}`))).toBe('409 CountsNotTold');
     const closed = await town.passes({ days: 7 });
@@ -234,7 +234,7 @@ describe('given a vote that is sealed for trustees', () => {
       [late, gone],
     ] as const)
       await brings(who, publicKeyOf(key));
-    // Who has left may not answer.
+    // The key of a trustee who has left is refused.
     expect(told(await late.posts('/membership/resignation', {}))).toContain('MemberLeft');
     expect(
       told(

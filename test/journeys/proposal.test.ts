@@ -1,4 +1,4 @@
-// A steward's proposal: from a draft that nobody else sees to a protocol in force, with everything that can be done too early.
+// A steward's proposal, from a private draft to a protocol in force, with every step that can be tried too early.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
 import { told, type Person } from '../support/person.ts';
@@ -117,7 +117,7 @@ describe('given a draft', () => {
     expect(told(await anybody.reads(`/proposals/${proposal}/diff?from=2`))).toBe('400 MalformedRequest');
   });
 
-  test('when the freeze would hurry people, or put the vote off for years, then it is refused with the earliest or latest time', async () => {
+  test('when the freeze leaves too little time, or delays the vote for years, then it is refused with the earliest or latest time', async () => {
     const freeze = (times: object) => town.zara.posts(`/proposals/${proposal}/freeze`, { textRevision: 4, ...times });
     expect(told(await mara.posts(`/proposals/${proposal}/freeze`))).toBe('403 StewardRequired');
     const hurried = await freeze({ opensAt: town.in({ days: 2 }) });
@@ -130,7 +130,7 @@ describe('given a draft', () => {
       expect(told(await freeze({ opensAt }))).toBe('400 MalformedRequest');
   });
 
-  test('when Zara freezes it, then text, roll, rule and deadlines are fixed, and Oren cannot take it back any more', async () => {
+  test('when Zara freezes it, then text, roll, rule and deadlines are fixed, and Oren can no longer withdraw it', async () => {
     const another = await town.zara.posts(`/proposals/${proposal}/freeze`, { textRevision: 3 });
     expect([told(another), another.body.details]).toEqual(['409 TextChanged', { textRevision: 4 }]);
     frozen = await town.zara.posts(`/proposals/${proposal}/freeze`, { textRevision: 4 });
@@ -157,7 +157,7 @@ describe('given a draft', () => {
 });
 
 describe('given a frozen text', () => {
-  test('when its times come, then the vote opens, closes, is certified and enacted by itself', async () => {
+  test('when its deadlines pass, then the vote opens, closes, is certified and is enacted automatically', async () => {
     expect((await town.oren.reads(`/proposals/${proposal}`, await town.passes({ days: 3 }))).body).toMatchObject({
       state: 'voting',
     });
@@ -223,7 +223,7 @@ describe('given a protocol in force', () => {
       proposal: first,
       charterRevision: 3,
     });
-    // Written before, and not frozen yet: it is told at the freeze.
+    // A proposal that was written earlier, and is not frozen yet, is refused at its freeze.
     const late = await town.zara.posts(`/proposals/${third}/freeze`);
     expect([told(late), late.body.details]).toEqual([
       '409 NeedsRebase',
@@ -292,7 +292,7 @@ describe('given a protocol in force', () => {
     expect(told(await oren.puts(`${path}/sponsorship`, {}))).toBe('200 ProposalSponsored');
     expect(told(await oren.puts(`${path}/sponsorship`, {}))).toBe('409 SponsoredAlready');
     expect(told(await mara.puts(`${path}/sponsorship`, {}))).toBe('403 OwnProposal');
-    // Another text: what Oren sponsored is no more.
+    // A new text cancels Oren's sponsorship.
     const revised = await mara.posts(`${path}/revisions`, {
       ...DRAFT,
       title: 'Night rest',
@@ -321,7 +321,7 @@ describe('given a protocol in force', () => {
     ]);
   });
 
-  test('when a proposer thinks better of it, then the proposal is withdrawn, and stays on record', async () => {
+  test('when a proposer withdraws a proposal, then it ends, and stays on record', async () => {
     const drafted = await mara.posts('/proposals', { ...DRAFT, measure: adopt('second-thoughts') });
     const withdrawn = await mara.posts(`/proposals/${drafted.body.id}/withdrawal`);
     expect(told(withdrawn)).toBe('200 ProposalWithdrawn');
@@ -332,7 +332,7 @@ describe('given a protocol in force', () => {
   });
 });
 
-describe('given other things to decide', () => {
+describe('given other kinds of measures', () => {
   const decided = async (
     measure: object,
     yes: readonly Person[],
@@ -355,7 +355,7 @@ describe('given other things to decide', () => {
     return (await town.oren.reads(path, await town.passes({ days: 7 }))).body;
   };
 
-  test('when the rules are to change, then two thirds decide it, and later freezes use the new rules', async () => {
+  test('when a rule change is proposed, then it needs two thirds, and later freezes use the new rules', async () => {
     const { zara, oren, iva } = town;
     const shorter = { kind: 'change-rules', rules: { voting: { days: 5 } } };
     expect(await decided(shorter, [zara, oren], [iva, mara])).toMatchObject({

@@ -1,4 +1,4 @@
-// A year under a quota: a party uses up what it may take, is refused and on record, and gets more when its time has come.
+// A year under a quota: a party uses it up, is refused, and can take more once the window has passed.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
 import { told, type Person } from '../support/person.ts';
@@ -68,7 +68,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-describe('given a museum that would show silk, and an annex that belongs to it', () => {
+describe('given a museum that wants silk, and an annex that belongs to it', () => {
   test('when a steward declares the affiliation, then everybody can read it; only a steward can declare it, and only once', async () => {
     const declares = (who: Person, affiliate: string) => who.posts(`/parties/${museum}/affiliates`, { affiliate });
     expect(told(await declares(kim, annex))).toBe('403 StewardRequired');
@@ -86,7 +86,7 @@ describe('given a museum that would show silk, and an annex that belongs to it',
     ]);
   });
 
-  test('when Oren drafts a quota in litres, without an end, or for nobody, then he is told', async () => {
+  test('when Oren drafts a quota in litres, without an end, or for nobody, then the draft is refused', async () => {
     for (const wrong of [
       { quantity: { amount: '5', unit: 'LTR' } },
       { window: { days: 366, hours: 1 } },
@@ -116,7 +116,7 @@ describe('given a museum that would show silk, and an annex that belongs to it',
 describe('given a quota of 100 kg within 120 days', () => {
   beforeAll(() => town.enacts('silk-stays', [clause([quota()])]));
 
-  test('when the two have used it up, then the next transfer to either is refused and recorded', async () => {
+  test('when the museum and its annex have used it up, then the next transfer to either is refused and recorded', async () => {
     expect([await takes('60'), await takes('39.5', annex, warden)]).toEqual(['200 OfferAccepted', '200 OfferAccepted']);
     expect(await left()).toEqual([[amount('99.5'), amount('0.5')]]);
     expect(await takes('0.6')).toBe('422 DeniedByProtocol');

@@ -1,4 +1,4 @@
-// A candidate's recall: elected for a term by vote, re-elected, and recalled by the same people; and what a vote cannot do any more.
+// Mara is elected for a term, and later recalled. Also the limits on what such votes can do.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { told, type Known, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -11,7 +11,7 @@ let term: string;
 
 const WORDS = { title: 'Who keeps the yard', prose: 'One of us, for a time.', writtenAgainst: 1 };
 
-/** Proposed by somebody, admitted and frozen by a steward; gives the ProposalId. */
+/** Drafts a proposal, has a steward admit and freeze it, and returns its id. */
 async function proposes(who: Person, measure: object, steward = town.zara): Promise<string> {
   const drafted = await who.posts('/proposals', { ...WORDS, measure });
   if (drafted.status !== 200) throw new Error(told(drafted));
@@ -22,7 +22,7 @@ async function proposes(who: Person, measure: object, steward = town.zara): Prom
   return proposal;
 }
 
-/** The whole vote: three days to read, seven to vote. @returns the proposal as it is then */
+/** Holds the whole vote, with three days to read and seven to vote. Returns the proposal afterwards. */
 async function decides(proposal: string, voters: readonly Person[] = [town.zara, town.oren, town.iva]) {
   await town.passes({ days: 3 });
   for (const voter of voters)
@@ -46,7 +46,7 @@ afterAll(() => town.close());
 describe('given a candidate', () => {
   let proposal: string;
 
-  test('when Mara stands as keeper until summer, then only the vote can decide it, not she, the proposer or anybody else', async () => {
+  test('when Mara proposes herself as keeper until summer, then it goes to an ordinary vote, and she has no keeper’s rights yet', async () => {
     const measure = { kind: 'grant-role', person: mara.id, role: 'keeper', until: term };
     expect(told(await mara.posts('/materials', { material: 'silk', name: 'Silk', productClass: 'fibre' }))).toBe(
       '403 NotACataloguer',
@@ -93,7 +93,7 @@ describe('given a candidate', () => {
     expect(told(await town.anybody.reads('/roles'))).toBe('401 TokenRequired');
   });
 
-  test('when the same is proposed again, or for a stranger, or for a time that is over, then there is nothing to vote on', async () => {
+  test('when the same is proposed again, or for a stranger, or for a past term, then the proposal is refused', async () => {
     const grant = (rest: object) =>
       nils.posts('/proposals', { ...WORDS, measure: { kind: 'grant-role', person: mara.id, role: 'keeper', ...rest } });
     expect(told(await grant({ until: term }))).toBe('422 RoleHeldAlready');
@@ -108,8 +108,8 @@ describe('given a candidate', () => {
   });
 });
 
-describe('given a keeper whom people want to be rid of', () => {
-  test('when the vote on the recall has passed, then she is a keeper no longer, long before the term is over', async () => {
+describe('given a keeper whom people want to recall', () => {
+  test('when the recall passes, then she loses the role long before her term ends', async () => {
     const proposal = await proposes(nils, { kind: 'recall-role', person: mara.id, role: 'keeper' });
     const { closed, page } = await decides(proposal, [town.zara, town.oren, mara]);
     expect(page).toMatchObject({ state: 'enacted', certificate: { yes: 3 } });
@@ -137,7 +137,7 @@ describe('given a keeper whom people want to be rid of', () => {
   });
 });
 
-describe('given a steward in their own case', () => {
+describe('given a proposal about a steward', () => {
   test('when Oren is to be recalled, then he cannot admit or freeze the proposal, but he can vote', async () => {
     const { oren, zara } = town;
     const { body } = await nils.posts('/proposals', {

@@ -1,4 +1,5 @@
-// A town brings its register: everybody on it is a member, whole or not at all, and can vote on paper before having an identity here.
+// A town imports its register, all or nothing. Everybody on it becomes a member, and can vote on paper without signing
+// in.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request, { type Response } from 'supertest';
@@ -41,8 +42,8 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-describe('a register with faults', () => {
-  test('is refused, with every fault listed by line', async () => {
+describe('a register with errors', () => {
+  test('is refused, with every error listed by line', async () => {
     expect(await faults('number,name\n1,Ada\n,Bo\n3,\n1,Cy\n')).toEqual([
       { line: 3, fault: 'no-number' },
       { line: 4, fault: 'no-name' },
@@ -84,7 +85,7 @@ describe('a register with faults', () => {
   });
 });
 
-describe('a register without faults', () => {
+describe('a valid register', () => {
   let id: string;
   const key = randomUUID();
 
@@ -99,7 +100,7 @@ describe('a register without faults', () => {
     expect(await members(first.body.position as number)).toHaveLength(5);
   });
 
-  test('is confirmed by the other stewards, since two are not enough, and can be rejected until it is due', async () => {
+  test('needs more than two stewards to confirm it, and can be rejected until it takes effect', async () => {
     expect(told(await decide(town.zara, id))).toBe('403 OwnImport');
     expect(told(await decide(asta as Person, id))).toBe('403 StewardRequired');
     expect(await Promise.all([town.zara, asta as Person, town.oren].map((who) => who.awaits('imports')))).toEqual([
@@ -145,7 +146,7 @@ describe('a register without faults', () => {
     expect(await members(await town.passes({ days: 1 }))).toHaveLength(9);
   });
 
-  test('finds everybody by the number on the card, however it is written there or on the next register', async () => {
+  test('finds everybody by their card number, however the card or the next register formats it', async () => {
     const { person } = (await numbered('4711')).body as { person: string };
     for (const written of ['04711', '47-11', '47 11'])
       expect((await numbered(written)).body).toMatchObject({ person, name: 'Pia Lind' });
@@ -170,7 +171,7 @@ describe('a register without faults', () => {
       [3, 'namesake', [nils]],
       [4, 'namesake', bothPias],
     ]);
-    // Who is on it by the number of before is meant by no other line.
+    // A member who is matched by their old number cannot be matched by another line.
     expect(await asked('number,name\n4711,Pia Lind\nA-3,Pia Lind\n')).toEqual([[3, 'namesake', [other]]]);
     const more = await brings(town.zara, `${TOWN}4715;Quay 4;Pia Lind\n`);
     expect(more.body).toMatchObject({ persons: 1, known: 3 });
@@ -199,12 +200,12 @@ describe('a register without faults', () => {
       { person: nils, name: 'Lind, Nils' },
     ]);
     expect(await members(entered)).toHaveLength(9);
-    // The next register has to say it no more.
+    // The next register does not need to repeat the match.
     const again = await brings(town.zara, 'number,name\nA-2,Nils Lind\n0100,Asta\n');
     expect([told(again), again.body.details]).toEqual(['409 NobodyNew', { known: 2 }]);
   });
 
-  test('does not duplicate an applicant with the same name, who is either somebody else or already on it', async () => {
+  test('does not duplicate an applicant with the same name: a steward must say whether it is the same person', async () => {
     const { body } = await town.zara.posts('/invitations');
     const ola = await town.anybody.accepts(body.invitation as string, body.code as string, 'Berg Ola');
     await town.passes({ minutes: 1 });
@@ -244,7 +245,7 @@ describe('a register without faults', () => {
     expect(told(await (asta as Person).reads('/register/person?number=1'))).toBe('404 NotFound');
     const { person, name } = (await numbered('4712')).body as { person: string; name: string };
     expect(name).toBe('Lind, Nils');
-    // Struck off while the vote is on its way, which takes nobody off a roll that is fixed.
+    // Being struck off during a vote does not change its frozen roll.
     const struck = ((await numbered('4711')).body as { person: string }).person;
     expect(told(await town.zara.posts(`/members/${struck}/striking`, { because: 'moved-away' }))).toBe(
       '200 StrikingMoved',
@@ -345,7 +346,7 @@ describe('the next year’s register', () => {
       quorum: { now: 2, afterwards: 2 },
       names: { new: ['Mara Ito'], renamed: [{ from: 'Pia Lind', to: 'Pia Berg' }], missing: ['Kim Ode'] },
     });
-    // Five who bring in thirty: from then on they cannot decide alone.
+    // Five members who add thirty can no longer decide alone.
     const many = Array.from({ length: 30 }, (_, n) => `2${n + 10};Person;${n}`).join('\n');
     expect((await bring(`${before}${many}\n`, { 'Biolithic-Dry-Run': 'true' })).body).toMatchObject({
       members: { now: 6, afterwards: 36 },
@@ -355,7 +356,7 @@ describe('the next year’s register', () => {
     expect(await town.head()).toBe(head);
   });
 
-  test('makes all its changes in one act approved by three stewards, and a missing member can still stop their removal', async () => {
+  test('applies all its changes at once after three stewards approve, and a member who is missing from it can stop their removal', async () => {
     const { body } = await bring(next);
     expect(body).toMatchObject({ persons: 1, renamed: 1, missing: 1, names: null });
     expect((await town.oren.reads(`/register/imports/${body.import}`, body.position)).body).toMatchObject({

@@ -1,4 +1,4 @@
-// Proposals that have to do with each other: one waits for another, one does what another would have done, one takes over what is about to end.
+// Related proposals: one waits for another, one supersedes another, and one renews a protocol that is ending.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -78,7 +78,7 @@ describe('given a bridge that needs a toll house', () => {
 });
 
 describe('given two proposals of the same text', () => {
-  test('when both pass, then one is enacted and the other is superseded by it', async () => {
+  test('when both pass, then one is enacted and supersedes the other', async () => {
     const [first, second] = [
       await drafts('Quiet nights', { measure: measure('quiet') }),
       await drafts('Quiet nights', { measure: measure('quiet') }),
@@ -116,7 +116,7 @@ describe('given a protocol for a hundred days', () => {
     });
   });
 
-  test('when it has ended before the vote is over, then the renewal puts it in force again all the same', async () => {
+  test('when it ends before the renewal vote is over, then the renewal still puts it back in force', async () => {
     await town.passes({ days: 25 });
     await freezes(renewed);
     const closed = await carries(renewed);

@@ -1,4 +1,4 @@
-// Sabotage: who saw it files evidence and reports, who knows of it corroborates, and nobody confirms an own report.
+// A witness uploads evidence and reports sabotage, and others corroborate it. Nobody can confirm their own report.
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request, { type Response } from 'supertest';
@@ -28,7 +28,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-describe('given something that was seen', () => {
+describe('given a member who has witnessed sabotage', () => {
   test('when the file is empty, too large, or sent as a form, then it is refused', async () => {
     expect(told(await mara.brings('', 'text/plain'))).toBe('422 EvidenceEmpty');
     expect(told(await mara.brings('x'.repeat(1025), 'text/plain'))).toBe('413 TooLarge');
@@ -99,7 +99,7 @@ describe('given evidence on file', () => {
 });
 
 describe('given a report', () => {
-  test('when Mara corroborates it herself, or Nils does so twice, then it counts for nothing', async () => {
+  test('when Mara corroborates it herself, or Nils does so twice, then neither counts', async () => {
     expect(told(await corroborates(mara))).toBe('403 OwnReport');
     expect(told(await corroborates(warden))).toBe('403 MayNotReport');
     const first = await corroborates(nils, { statement: 'I heard the saw.' });
@@ -113,7 +113,7 @@ describe('given a report', () => {
     });
   });
 
-  test('when a second member does, then it is confirmed, and there is nothing left to corroborate', async () => {
+  test('when a second member corroborates it, then it is confirmed, and takes no more corroborations', async () => {
     const second = await corroborates(town.iva);
     expect(told(second)).toBe('200 SabotageCorroborated, SabotageConfirmed');
     const confirmed = (await mara.reads('/sabotage?state=confirmed', second)).body.rows;

@@ -1,4 +1,5 @@
-// A heated week: a member is suspended on the eve of a vote, votes all the same, appeals, and is restored; another one leaves with lots in hand.
+// Mara is suspended just before a vote, votes anyway, appeals, and is reinstated. Nils leaves while he still holds
+// lots.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -8,7 +9,7 @@ let town: TestTown;
 let mara: Person;
 let nils: Person;
 let arno: Person;
-/** Mara's lot and nils's, and what everybody is heated about. */
+/** Mara's lot, Nils's lot, and the contested proposal. */
 let [hers, his, proposal] = ['', '', ''];
 
 const intake = (of: Person) => ({
@@ -56,7 +57,7 @@ describe('given a member who loudly opposes a proposal', () => {
   const charge = { ground: 'disruption', reasons: 'She shouted the meeting down.' };
   const suspension = () => `/members/${mara.id}/suspension`;
 
-  test('when Zara tries to suspend her for her opinions, alone, or for a whole season, then she cannot', async () => {
+  test('when Zara tries to suspend Mara for her opinions, alone, or for a whole season, then it is refused', async () => {
     const { zara, oren } = town;
     expect(told(await zara.posts(suspension(), { ...charge, ground: 'against-the-proposal' }))).toBe(
       '400 MalformedRequest',
@@ -73,7 +74,7 @@ describe('given a member who loudly opposes a proposal', () => {
     );
   });
 
-  test('when a friend proposes a one-minute suspension, then Oren still confirms the one he read: she has a stranger’s rights, and her lots are held in trust', async () => {
+  test('when Iva moves a one-minute suspension, then Oren still confirms the original: Mara loses her rights, and her lots are held in trust', async () => {
     const { iva, oren } = town;
     const [read] = (await oren.awaits('suspensions', await town.head())) as { motion: number }[];
     expect(told(await iva.posts(suspension(), { ...charge, until: town.in({ minutes: 1 }) }))).toBe(
@@ -147,7 +148,7 @@ describe('given a member who loudly opposes a proposal', () => {
   });
 });
 
-describe('given a member who has had enough', () => {
+describe('given a member who wants to leave', () => {
   test('when Nils votes and leaves, then his ballot stays, and he cannot cast another', async () => {
     await town.iva.puts('/delegations/all', { to: nils.id });
     expect(told(await nils.puts(`/proposals/${proposal}/ballot`, { choice: 'no' }))).toBe('200 BallotCast');
@@ -166,7 +167,7 @@ describe('given a member who has had enough', () => {
       standing: 'counts',
     });
     expect((await town.iva.reads(`/proposals/${draft}`, after)).body).toMatchObject({ state: 'withdrawn' });
-    // What she gave him before the close he has said for her, too.
+    // Iva delegated to him before the close, so his ballot still carries her vote.
     expect((await town.iva.reads('/delegations', after)).body.rows).toEqual([]);
     expect((await town.iva.reads(`/proposals/${proposal}/delegation`, after)).body).toEqual({
       standing: 'carried',

@@ -1,4 +1,4 @@
-// What has passed is held: guardians stop it, and the same roll decides whether they are overridden.
+// Guardians veto a proposal that has passed, and the same roll votes on whether to override them.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { rootFromRollEntry } from '#governance/voting/roll.ts';
 import { told, type Person } from '../support/person.ts';
@@ -55,8 +55,8 @@ const carried = async (name: string): Promise<void> => {
   expect(await shown(await town.passes({ days: 2 }))).toMatchObject(waits);
 };
 
-describe('given a vote that is carried, under a charter with a contest, a timelock and a veto', () => {
-  test('when nobody stands in its way, then it is enacted when its time has come, and not before', async () => {
+describe('given a proposal that has passed, under a charter with a contest period, a timelock and a veto', () => {
+  test('when nobody disputes or vetoes it, then it is enacted at the end of the timelock, and not before', async () => {
     await carried('clean-slips');
     expect(told(await veto(gerda))).toBe('200 VetoCast');
     expect(told(await veto(gerda))).toBe('409 VetoedAlready');
@@ -78,7 +78,7 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
     expect(told(await veto(gerda))).toBe('200 VetoCast');
     expect(told(await veto(gustav))).toBe('200 VetoCast, ProposalVetoed, OverrideVotingOpened');
     const position = await town.passes({ seconds: 1 });
-    // It is a vote of its own: what the first one waited for is over.
+    // The override is a separate vote, so the first one's deadlines are cleared.
     expect(await shown(position)).toMatchObject({
       state: 'override-voting',
       opensAt: town.in({ seconds: -1 }),
@@ -104,12 +104,12 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
     });
   });
 
-  test('when two thirds want it nevertheless, then it waits once more and is enacted', async () => {
+  test('when two thirds vote to override the veto, then the proposal waits once more and is enacted', async () => {
     for (const voter of [town.zara, town.oren, mara]) expect(told(await vote(voter, 'yes'))).toBe('200 BallotCast');
     for (const voter of [gerda, gustav]) await vote(voter, 'no');
     await town.passes({ days: 6, hours: 12 });
     await vote(town.iva, 'yes');
-    // Hers makes the two thirds, and the others can answer her.
+    // Her late ballot makes it two thirds, so the vote is extended.
     expect(await shown(await town.passes({ hours: 12 }))).toMatchObject({
       state: 'override-voting',
       extended: 'LateSwing',
@@ -130,7 +130,7 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
     expect(await shown(await town.passes({ days: 4 }))).toMatchObject({ state: 'enacted' });
   });
 
-  test('when they do not, then the veto is upheld for good', async () => {
+  test('when fewer than two thirds vote to override, then the veto is final', async () => {
     await carried('dam-the-mouth');
     for (const guardian of [gerda, gustav]) await veto(guardian);
     await vote(town.zara, 'yes');

@@ -1,4 +1,4 @@
-// A voter: what waits for her, a ballot cast, changed and taken back, and the votes that do not count.
+// A voter casts, changes and withdraws a ballot, and tries ballots that are refused.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
 import { told, type Person } from '../support/person.ts';
@@ -41,7 +41,7 @@ describe('given a frozen proposal', () => {
 });
 
 describe('given an open vote', () => {
-  test('then it waits on Mara’s page until she has voted', async () => {
+  test('then it is a task on Mara’s page until she has voted', async () => {
     expect((await mara.reads('/my-page', await town.head())).body.waiting.ballots).toEqual([
       { proposal, title: 'quiet-nights', closesAt: town.in({ days: 7 }) },
     ]);
@@ -67,7 +67,7 @@ describe('given an open vote', () => {
     expect((await shown(mara, changed)).counts).toEqual({ yes: 1, no: 0, abstain: 0 });
   });
 
-  test('when she acts on data that somebody else has changed since, then If-Match stops her', async () => {
+  test('when she sends a ballot based on outdated data, then If-Match refuses it', async () => {
     const stale = await vote(mara, 'abstain', { 'If-Match': `"${cast.body.position}"` });
     expect(told(stale)).toBe('412 StreamChanged');
     expect(told(await vote(mara, 'abstain', { 'If-Match': 'the last one' }))).toBe('400 InvalidPrecondition');
@@ -81,7 +81,7 @@ describe('given an open vote', () => {
     expect(told(await vote(mara, 'abstain'))).toBe('200 BallotCast');
   });
 
-  test('then members see who voted how, and others see that a vote is on', async () => {
+  test('then members see who voted how, and others see only that a vote is open', async () => {
     const known = await vote(town.zara, 'no');
     const ballots = (await town.oren.reads(`/proposals/${proposal}/ballots`, known)).body.rows;
     expect(ballots.map(({ voter, choice }: Record<string, string>) => ({ voter, choice }))).toEqual(
@@ -95,7 +95,7 @@ describe('given an open vote', () => {
     expect(await shown(town.anybody, known)).toMatchObject({ state: 'voting', counts: null });
   });
 
-  test('when the last second has passed, then no more ballots are accepted', async () => {
+  test('when the closing time has passed, then no more ballots are accepted', async () => {
     await town.passes({ days: 6, hours: 23, minutes: 59, seconds: 59 });
     expect(told(await vote(town.oren, 'yes'))).toBe('200 BallotCast');
     const closed = await town.passes({ seconds: 1 });
@@ -117,7 +117,7 @@ describe('given the result', () => {
   test('when too few of the roll vote yes or no, then the vote fails for lack of a quorum, however they voted', async () => {
     proposal = await town.proposal('early-market', []);
     await town.passes({ days: 3 });
-    // Five are on the roll: one decisive ballot is less than a third of it, and an abstention decides nothing.
+    // Five are on the roll. One yes or no is less than a third of them, and abstentions do not count.
     await vote(town.zara, 'yes');
     await vote(town.oren, 'abstain');
     const closed = await town.passes({ days: 7 });

@@ -1,4 +1,4 @@
-// A child process that is asked things over its channel, one answer for each.
+// A child process that answers each IPC request with one reply.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 
@@ -25,7 +25,7 @@ export class AskedProcess {
     await this.ended();
   }
 
-  /** Gives the value, or the error, that the child answers with. */
+  /** Resolves with the child's answer, or rejects with its error. */
   protected ask(what: object): Promise<unknown> {
     const ask = this.asks++;
     return new Promise((resolve) => {
@@ -34,7 +34,7 @@ export class AskedProcess {
     });
   }
 
-  /** Asks it to end, and waits until it has. */
+  /** Sends the last request, and waits for the child to exit. */
   protected async endedAfter(last: object): Promise<void> {
     await this.ask(last);
     this.child.disconnect();

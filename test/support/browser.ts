@@ -45,7 +45,7 @@ export interface Pages {
   page(viewport: Viewport, options?: PageOptions): Promise<Page>;
 }
 
-/** How long a page may take to show what is waited for, ms: machines that run this may be busy with other things. */
+/** How long to wait for something on a page, in ms. It is long, because the machine may be busy. */
 const PATIENCE = 120_000;
 
 /** Tests that share one browser. */
@@ -102,7 +102,7 @@ export async function signIn(page: Page, here: Parameters<typeof signInUrl>[0], 
   return page;
 }
 
-/** What goes wrong on a page from now on. Chromium logs violations of a Content-Security-Policy as errors. */
+/** Collects a page's errors from now on. Chromium logs violations of a Content-Security-Policy as errors. */
 function complaintsOf(page: Page, { expects }: PageOptions = {}): () => readonly string[] {
   const errors: { readonly text: string; readonly url: string }[] = [];
   const visited = new Set<string>();

@@ -1,4 +1,4 @@
-// Taking a case file away, and checking it as a mediator would.
+// Downloads a case file, and verifies it as a mediator would.
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { verifyCaseFile as checkFile } from '#history/case-files';

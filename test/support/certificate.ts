@@ -1,4 +1,4 @@
-// A certificate that signs itself, made here: tests need no program for it.
+// Makes a self-signed certificate, so that tests do not need openssl.
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 
 const der = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {
@@ -8,7 +8,7 @@ const der = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {
   return Buffer.concat([Buffer.from([tag, ...size]), content]);
 };
 const sequence = (...parts: readonly Uint8Array[]): Buffer => der(0x30, ...parts);
-/** By its bytes, as X.660 encodes it. */
+/** An object identifier, from its X.660 bytes in hex. */
 const oid = (hex: string): Buffer => der(0x06, Buffer.from(hex, 'hex'));
 const time = (ms: number): Buffer =>
   der(

@@ -15,7 +15,7 @@ function isProgram(file: string): boolean {
   }
 }
 
-/** @throws Error when BIOLITHIC_CHROMIUM names no program: who sets it wants these tests to run. */
+/** @throws Error if BIOLITHIC_CHROMIUM names no program: whoever sets it expects these tests to run. */
 export function findChromium(): string | undefined {
   const named = process.env['BIOLITHIC_CHROMIUM'];
   if (named) {
@@ -26,7 +26,7 @@ export function findChromium(): string | undefined {
   return NAMES.flatMap((name) => directories.map((directory) => join(directory, name))).find(isProgram);
 }
 
-/** Chromium calls nobody but the pages under test. */
+/** Flags that stop Chromium from contacting anything but the pages under test. */
 const SILENT = [
   '--disable-background-networking',
   '--disable-component-update',
@@ -44,6 +44,6 @@ const FRUGAL = [
   '--enable-features=NetworkServiceInProcess2,RenderDocument:level/subframe,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies',
 ];
 
-/** Chromium refuses to sandbox what root starts. */
+/** Turns the sandbox off for root, since Chromium refuses to start otherwise. */
 export const startChromium = (executablePath: string): Promise<Browser> =>
   chromium.launch({ executablePath, args: [...SILENT, ...FRUGAL], chromiumSandbox: process.getuid?.() !== 0 });

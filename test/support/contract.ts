@@ -1,5 +1,5 @@
-// Holds what a service answers against the document that it gives of itself, by the letter: objects have the properties that are
-// described and no others, statuses and problems are those of the route. And asks amiss, in every way that a route can be asked.
+// Checks a service's responses strictly against its own OpenAPI document: no undocumented property, status or problem.
+// Also derives invalid requests from valid ones.
 import { randomUUID } from 'node:crypto';
 import type { ValidateFunction } from 'ajv/dist/2020.js';
 import { EventChecker } from './event-checker.ts';
@@ -12,7 +12,7 @@ export interface Exchange {
   readonly method: string;
   readonly url: URL;
   readonly sent: Headers;
-  /** Text of a body that is JSON. */
+  /** The request's JSON body, as text. */
   readonly body: string | undefined;
   readonly status: number;
   readonly headers: Headers;
@@ -20,7 +20,7 @@ export interface Exchange {
   readonly text: string | undefined;
 }
 
-/** The same schema without leave for properties that it does not name. */
+/** The same schema, but it rejects properties that it does not name. */
 function closed(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(closed);
   if (typeof schema !== 'object' || schema === null) return schema;
@@ -31,7 +31,7 @@ function closed(schema: unknown): unknown {
     : inside;
 }
 
-/** A parameter's text as its schema takes it. */
+/** Converts a parameter's text to the type in its schema. */
 function valueOf({ type }: Json, text: string): unknown {
   if (type === 'array') return text.split(',');
   return type === 'integer' ? Number(text) : text;
@@ -39,7 +39,7 @@ function valueOf({ type }: Json, text: string): unknown {
 
 const essenceOf = (headers: Headers): string => (headers.get('content-type') ?? '').split(';', 1)[0] as string;
 
-/** What a body's text holds, one or many. */
+/** Parses a body into its values: one or many, depending on the media type. */
 function valuesIn(mediaType: string, text: string): unknown[] {
   if (mediaType === 'application/jsonl')
     return text
@@ -52,7 +52,7 @@ function valuesIn(mediaType: string, text: string): unknown[] {
 export class Contract {
   /** The latest success of each route, by `METHOD path`. */
   readonly successes = new Map<string, Exchange>();
-  /** Problems met, as `METHOD path Name`. */
+  /** The problems seen so far, as `METHOD path Name`. */
   readonly problems = new Set<string>();
   readonly faults = new Set<string>();
   /** For each command, by `METHOD path`: whether every acknowledgement so far had an `id`. */
@@ -61,7 +61,7 @@ export class Contract {
   private readonly patterns: readonly { readonly route: Route; readonly pattern: RegExp }[];
   /** Schemas that others refer to. */
   readonly schemas: ApiDescription['components']['schemas'];
-  /** By what is held against them, and by text: many routes answer alike. */
+  /** Compiled validators, cached because many routes share a response schema. */
   private readonly validators = new Map<string, ValidateFunction>();
   private readonly ajv = newAjv();
   private readonly dryRun: Operation['responses'][string] | undefined;
@@ -77,13 +77,13 @@ export class Contract {
     this.ajv.addSchema({ $id: 'api', components: closed({ schemas: { ...this.schemas, FeedEvent: {} } }) });
     this.events = new EventChecker(document);
     this.routes = routesOf(document);
-    // Of two routes that fit a path, the one with fewer parameters is meant.
+    // If two routes match a path, the one with fewer parameters wins.
     this.patterns = this.routes
       .map((route) => ({ route, pattern: new RegExp(`^${route.path.replaceAll(/\{(\w+)\}/g, '(?<$1>[^/]+)')}$`) }))
       .toSorted((a, b) => a.route.path.split('{').length - b.route.path.split('{').length);
   }
 
-  /** Listens in on everything that is fetched, until the returned function is called. */
+  /** Intercepts every `fetch`, until the returned function is called. */
   listenIn(): () => void {
     const fetched = globalThis.fetch;
     globalThis.fetch = async (...[input, init]: Parameters<typeof fetch>) => {
@@ -131,7 +131,7 @@ export class Contract {
       this.faults.add(`${id}, which was accepted: ${fault}`);
   }
 
-  /** Holds one value of an answer's stream against the route. */
+  /** Checks one value of a streamed response against the route's schema. */
   streamed(id: string, value: unknown): void {
     const operation = this.routes.find(({ method, path }) => id === `${method.toUpperCase()} ${path}`)?.operation;
     const schema = operation?.responses[200]?.content?.['text/event-stream']?.schema ?? { not: {} };
@@ -214,7 +214,7 @@ export class Contract {
   }
 }
 
-/** Ways of asking amiss, after a request that succeeded. */
+/** Invalid headers to add to a request that succeeded. */
 const WRONG_HEADERS: readonly Readonly<Record<string, string | undefined>>[] = [
   { authorization: undefined },
   { authorization: 'Basic eA==' },
@@ -250,7 +250,10 @@ const WRONG_BODIES = [
 const WRONG_VALUES = [undefined, null, 7, '', 'x', {}, [], true];
 const JSON_TYPE = { 'content-type': 'application/json' };
 
-/** The request of an exchange again in all these ways; `queries` are the names that its route takes, `others` headers of other callers. */
+/**
+ * Yields invalid variants of a request. `queries` are its route's query parameters, and `others` are other callers'
+ * headers.
+ */
 export function* amiss(
   { method, url, sent, body }: Exchange,
   queries: readonly string[],

@@ -39,7 +39,7 @@ export const shapeOf = (kind: string, html: string): string =>
 const linksIn = (html: string): string[] =>
   [...html.matchAll(/<a [^>]*href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'));
 
-/** What a phone shows without a tap on a fold or on the menu. */
+/** The HTML that a phone shows before any section or the menu is opened. */
 const unfolded = (html: string): string =>
   html.replace(
     /<details(?![^>]* open).*?<\/details>|<div class="menu".*?<\/div>|<a class="(me|in-menu)".*?<\/a>/gs,
@@ -120,7 +120,7 @@ export class Crawler {
     return found;
   }
 
-  /** Each kind of workbook is made once. The same list as CSV tells more cheaply whether another reader is refused. */
+  /** Downloads each kind of workbook once. After that, the cheaper CSV shows whether another reader is refused. */
   private cheapest(url: URL): URL {
     if (!url.pathname.endsWith('.xlsx')) return url;
     const kind = kindOf(url.href);

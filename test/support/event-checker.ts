@@ -22,7 +22,7 @@ export class EventChecker {
     this.referencesByType = new Map(Object.entries(discriminator.mapping));
   }
 
-  /** What is wrong with an event, as `/feed` or `/events` sends it. */
+  /** Lists the schema violations of an event, as `/feed` or `/events` sends it. */
   faultsOf(event: unknown): string[] {
     const { type } = event as { type?: unknown };
     const reference = this.referencesByType.get(type);

@@ -1,9 +1,9 @@
-// An event log that loses replies, loses requests, lags or is out, as told: what lies underneath stays honest.
+// An event log with injected faults: it loses replies or requests, lags, or is down. The log underneath stays correct.
 import { LogUnavailable, type AppendRequest, type Appended, type EventLog } from '#event-log';
 
 /**
- * 'ok'; 'lost-reply': written, but the sender does not learn; 'lost-request': not written, and the sender does not learn;
- * 'late': written some moments after the sender was told that the outcome is unknown; 'down': nothing was written, known.
+ * 'lost-reply': written, but the sender is not told. 'lost-request': not written, and the sender is not told. 'late':
+ * written shortly after the sender was told that the outcome is unknown. 'down': not written, and the sender is told.
  */
 export type Fault = 'ok' | 'lost-reply' | 'lost-request' | 'late' | 'down';
 
@@ -25,7 +25,7 @@ export function faultyLog(log: EventLog, faultOf: (request: AppendRequest, nth: 
   return replaced(log, { append });
 }
 
-/** A log of which some functions are others. */
+/** A copy of a log with some methods replaced. */
 export const replaced = (log: EventLog, others: Partial<EventLog>): EventLog =>
   new Proxy(log, {
     get: (target, name) => {

@@ -1,4 +1,4 @@
-// A log as a cluster orders it: appends under the server's expectations, whatever their guards; for tests of those who follow.
+// A log in a cluster's order, for testing followers. Only expected revisions are checked, and guards are ignored.
 import { eventIdOf } from '#kernel';
 import type { Guard } from '#event-log';
 import { createOpeningAppend } from '#engine/event-log/log-opened.ts';
@@ -10,7 +10,7 @@ export interface SourceAppend {
   readonly attempt?: number;
   readonly count?: number;
   readonly guards?: readonly Guard[];
-  /** Index of the first event: not 0 for what is cut or forged. */
+  /** The index of the first event. It is not 0 in a truncated or forged append. */
   readonly from?: number;
   /** Event ids that do not derive from the command. */
   readonly forged?: boolean;

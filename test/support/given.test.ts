@@ -1,4 +1,4 @@
-// The words in which rules are told mean what they say.
+// Tests of the given/when/then helpers themselves.
 import { describe, expect, test } from '@jest/globals';
 import { accept, decider, defineRejections, refuse, type Act, type Event } from '#kernel';
 import { facts, process, temporal, view } from '#runtime';

@@ -1,4 +1,4 @@
-// given/when/then: how a rule is told for deciders, views and processes, without a log or a clock.
+// given/when/then for deciders, views and processes. It needs no log and no clock.
 import { expect } from '@jest/globals';
 import {
   derivedId,
@@ -16,20 +16,20 @@ import type { ContextOf } from '#engine/runtime/command-binding.ts';
 import type { Obligation, NewObligation, NamedCommand, Process } from '#engine/runtime/process.ts';
 import type { Row, Tables, View } from '#engine/runtime/view.ts';
 
-/** When and where everything in a test happens unless it says otherwise. */
+/** The default time of every event and command. */
 export const NOON = '2026-06-21T12:00:00.000Z';
-/** Id of every command that is not given another. */
+/** The default command id. */
 export const COMMAND = '00000000-0000-5000-8000-000000000001';
 
-/** An event with as much of its place as the test cares for; the rest is filled in by `recorded`. */
+/** An event with only the metadata that the test cares about. `recorded` fills in the rest. */
 export type Past<E extends Event = Event> = E & Partial<Place>;
 
-/** Says where an event stands or who caused it: `at(ballotCast('zara'), { position: 7, actor: 'zara' })`. */
+/** Sets an event's position, actor or other metadata: `at(ballotCast('zara'), { position: 7, actor: 'zara' })`. */
 export const at = <E extends Event>(event: E, place: Partial<Place>): E & Partial<Place> => ({ ...event, ...place });
 
 /**
- * Gives events their places: positions 1, 2, 3, … (or on from the last one told), revisions per stream, log time `NOON`,
- * actor `someone`. What an event says itself stays.
+ * Fills in missing metadata: positions 1, 2, 3, … (continuing from the last explicit one), revisions per stream, the
+ * time `NOON` and the actor `someone`.
  */
 export function recorded<E extends Event>(events: readonly Past<E>[]): Recorded<E>[] {
   let position = 0;
@@ -74,7 +74,7 @@ class Decided<E extends Event, S> {
     this.fold = fold;
   }
 
-  /** The decision accepts exactly these events. */
+  /** The command is accepted, with exactly these events. */
   // oxlint-disable-next-line unicorn/no-thenable -- given, when, then
   then(...events: readonly [E, ...E[]]): this {
     return this.accepts(events);
@@ -92,7 +92,7 @@ class Decided<E extends Event, S> {
     return this;
   }
 
-  /** The decision refuses under this name; `details` are compared where given. */
+  /** The command is refused with this rejection. `details` are compared if given. */
   thenRefused(name: string, details?: object): this {
     if (this.decision.accepted) {
       throw new Error(
@@ -104,14 +104,14 @@ class Decided<E extends Event, S> {
     return this;
   }
 
-  /** The refusal leaves exactly these events as its record. */
+  /** The refusal is recorded with exactly these events. */
   leaving(...record: readonly Event[]): this {
     if (this.decision.accepted) throw new Error('accepted: a record is left by refusals only');
     expect(this.decision.record.map(plain)).toEqual(record.map(plain));
     return this;
   }
 
-  /** The stream's state after the events accepted (before them, when refused). */
+  /** The stream's state after the accepted events. After a refusal, it is unchanged. */
   get state(): S {
     const { decision } = this;
     if (!decision.accepted) return this.before;
@@ -134,8 +134,8 @@ class GivenDecider<E extends Event, S, D extends Decisions<E, S>> {
   }
 
   /**
-   * Decides. The command is its class name and body; `act` says who and when (default: `someone` at `NOON`).
-   * A function that makes all three can be spread: `.when(...castBallot('zara', 'yes'))`.
+   * Runs a command, given by its class name and body. `act` says who sends it and when (default: `someone` at `NOON`).
+   * A helper can return all three: `.when(...castBallot('zara', 'yes'))`.
    */
   when<K extends keyof D & string>(command: K, body: Parameters<D[K]>[0], act: Partial<Act> = {}): Decided<E, S> {
     const state = recorded(this.past).reduce<S>(this.decider.evolve, this.decider.initial);
@@ -208,7 +208,7 @@ function rowsIn(table: string, held: Map<string, object>) {
   };
 }
 
-/** What a process owes after some events, and the commands that it would run. */
+/** A process's open obligations after some events, and the commands that it would run for them. */
 class Obligations {
   readonly owed: ReadonlyMap<string, Obligation>;
   private readonly process: Process;
@@ -229,13 +229,13 @@ class Obligations {
     this.owed = owed;
   }
 
-  /** Exactly these keys are owed. */
+  /** Exactly these obligations are open. */
   thenOwed(...keys: readonly string[]): this {
     expect([...this.owed.keys()].toSorted()).toEqual(keys.toSorted());
     return this;
   }
 
-  /** This key is owed from this instant on, and runs this command. */
+  /** This obligation is open, and runs this command. `due` is compared if given. */
   thenRuns(key: string, command: NamedCommand, due?: string): this {
     const owed = this.owed.get(key);
     if (!owed) throw new Error(`${this.process.name} does not owe ${key}`);
@@ -248,8 +248,8 @@ class Obligations {
 type PastOf<E extends Event> = Past<E> | readonly Past<E>[];
 
 /**
- * Tells a past. For a decider: events of its stream and, without a `type`, parts of its context, in any order; lists of
- * either are taken apart. For a view or a process: events of any stream.
+ * Sets up past events. A decider takes its stream's events and parts of its context (objects without a `type`), in any
+ * order. A view or a process takes events of any stream. Arrays are flattened.
  *
  *   given(ballot, { proposal: folded(proposal, ...inVoting()), membership: folded(membership, admitted('zara')) })
  *     .when('CastBallot', { proposal: 'p', choice: 'yes' }, { actor: 'zara' })

@@ -1,4 +1,4 @@
-// Inquiries answered in the asking thread, for logs in memory.
+// Answers inquiries in the calling thread, for logs in memory.
 import type { EventLog, LogReader } from '#event-log';
 import type { EventCatalogue } from '#kernel';
 import { readLogAsOf, type Inquire } from '#runtime';

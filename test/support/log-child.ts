@@ -1,4 +1,4 @@
-// A process that holds a log, does what its parent asks over IPC, and may be killed at any moment.
+// A child process that has a log open and takes requests over IPC. It may be killed at any moment.
 import { randomUUID } from 'node:crypto';
 import { openSqliteLog, type AppendRequest } from '#event-log';
 import { systemClock } from '#kernel';
@@ -30,7 +30,7 @@ log.onChange((stream) => {
 });
 
 async function flood(writer: number): Promise<void> {
-  // Every third append goes to the writer's own stream, so that streams have pasts across lives.
+  // Every third append goes to the writer's own stream, so that streams continue across restarts.
   const own = `writer-${writer}`;
   for (let n = 0; ; n++) {
     const commandId = randomUUID();

@@ -1,4 +1,4 @@
-// A log in memory that has what a test tells, at noon.
+// Builds an in-memory log from a test's events, all stamped at noon.
 import { derivedId, SimulatedClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { NOON } from './given.ts';
@@ -7,7 +7,7 @@ import { MemoryLog } from './memory-log.ts';
 const ROOT = '00000000-0000-5000-8000-0000000000aa';
 let commands = 0;
 
-/** Adds events of one command to a stream. Gives the last one's position. */
+/** Appends one command's events to a stream. Returns the last event's position. */
 export async function append(log: MemoryLog, stream: string, ...events: readonly Event[]): Promise<number> {
   const { lastPosition } = await log.append({
     stream,

@@ -1,4 +1,4 @@
-// A child process that holds a log, as its parent sees it.
+// The parent's handle on a child process that has a log open.
 import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { Appended, AppendRequest, LogStatus } from '#event-log';

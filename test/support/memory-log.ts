@@ -1,4 +1,4 @@
-// An event log in memory. Its appends can be void, as those of a followed cluster can be, which the local log's never are.
+// An event log in memory. It can void appends, as a followed cluster can. The local log never does.
 import { createHash } from 'node:crypto';
 import {
   assertValidAppend,

@@ -1,4 +1,4 @@
-// A view's tables in memory, as queries read them: projected from events without a file, with everything that ever was.
+// A view's tables in memory, with every version of every row. Queries can read them without a database.
 import { instantOf, msOf, type Recorded } from '#kernel';
 import type { Columns, FindOptions, ListOptions, Page, Read, ReaderOf, Row, TableReader, Tables, View } from '#runtime';
 import { matchesSearch } from '#engine/kernel/search';
@@ -9,14 +9,14 @@ type Table = Tables[string];
 interface Version {
   readonly row: Cells;
   readonly from: number;
-  /** Infinity: still. */
+  /** Infinity while the version is current. */
   to: number;
 }
 
 const sameValue = (a: unknown, b: unknown): boolean =>
   a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
-/** A value as it comes back from where rows are kept. */
+/** A value as it would be read back from the database. */
 function kept(column: string, value: unknown): unknown {
   if (value === null) return null;
   if (column.startsWith('text')) return (value as string).toWellFormed();
@@ -31,7 +31,7 @@ const keptRow = (columns: Columns, row: object): Cells =>
       .map(([name, type]) => [name, kept(type, (row as Cells)[name])]),
   );
 
-/** Everything that the rows of one table ever were, by key, in the order in which the keys first appeared. */
+/** Every version of a table's rows, by key, in the order in which the keys first appeared. */
 class RememberedRows {
   readonly versions = new Map<string, Version[]>();
   private readonly table: Table;
@@ -176,7 +176,7 @@ class MemoryTable implements TableReader<Columns> {
   }
 }
 
-/** A view as it was at any position, worked out from the events as plainly as can be. */
+/** A simple reference model of a view, which can be read as of any position. */
 export class RememberedView<T extends Tables = Tables> {
   private readonly view: View<T>;
   private readonly place = { position: 0 };

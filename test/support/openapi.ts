@@ -45,7 +45,7 @@ export interface Route {
   readonly operation: Operation;
 }
 
-/** A parameter or response itself, if the document only refers to it. */
+/** Resolves a parameter or response that is only a `$ref`. */
 function followed<T extends object>({ components }: ApiDescription, part: T): T {
   if (!('$ref' in part)) return part;
   const [kind, name = ''] = String(part.$ref).split('/').slice(2);
@@ -67,7 +67,7 @@ export const routesOf = (document: ApiDescription): Route[] =>
 /** This route ends the token that calls it, so a sweep of all routes leaves it out or sends it last. */
 export const endsTokens = ({ method, path }: Route): boolean => method === 'delete' && path === '/tokens';
 
-/** What every OpenAPI 3.1 document must have, as far as ours goes; after the specification's own schema. */
+/** The parts of the official OpenAPI 3.1 schema that apply to our document. */
 const ESSENTIALS = {
   type: 'object',
   required: ['openapi', 'info', 'paths', 'components'],
@@ -122,11 +122,13 @@ export function newAjv({ allErrors = true } = {}): Ajv2020 {
   return ajv;
 }
 
-/** A schema that looks for components in the schema `api`: so they are compiled once, and not with each that refers to them. */
+/** Points a schema's references at the shared schema `api`, so that components are compiled only once. */
 export const inApi = (schema: unknown): object =>
   JSON.parse(JSON.stringify(schema).replaceAll('"#/components/', '"api#/components/')) as object;
 
-/** Everything that is wrong with a document: its form, its schemas, references that lead nowhere, ids and parameters that do not fit. */
+/**
+ * Lists a document's errors: invalid structure or schemas, broken references, and ids or parameters that do not match.
+ */
 export function faultsOf(document: ApiDescription): string[] {
   const ajv = newAjv();
   const faults: string[] = [];
@@ -177,7 +179,7 @@ function* schemasIn(document: ApiDescription): Generator<[Record<string, unknown
   }
 }
 
-/** Where a schema leaves open what comes: anything at all, or an object of any properties. */
+/** Finds where a schema is unspecific: it allows any value, or an object with any properties. */
 export function* openIn(schema: unknown, at: string): Generator<string> {
   if (typeof schema !== 'object' || schema === null) return;
   if (Array.isArray(schema)) {

@@ -1,4 +1,4 @@
-// An OpenID Connect issuer for tests: knows one client, asks who one is on a page of its own, and errs when told to.
+// An OpenID Connect issuer for tests, with one client, a sign-in page, and faults that can be injected.
 import { createHash, randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,26 +7,26 @@ import { exportJWK, generateKeyPair, SignJWT, type JWTPayload } from 'jose';
 export const CLIENT = 'commons';
 export const SECRET = 'changeit';
 
-/** What the issuer does wrong, until it is told otherwise. */
+/** The injected faults. They apply until they are changed. */
 interface Faults {
-  /** Claims of identity tokens that are not as they should be. */
+  /** Overrides claims in identity tokens. */
   claims?: JWTPayload;
   /** Signs with a key that it does not publish. */
   forges?: boolean;
-  /** What its discovery document says otherwise. */
+  /** Overrides fields in the discovery document. */
   metadata?: Readonly<Record<string, unknown>>;
-  /** Forgets every code that it has given. */
+  /** Forgets every authorisation code that it has issued. */
   forgets?: boolean;
-  /** Hangs up on whoever asks. Its port stays its own, so that nobody else is asked in its place. */
+  /** Drops every connection. It keeps its port, so that no other server can answer in its place. */
   isDown?: boolean;
 }
 
 export interface TestIssuer {
   readonly url: string;
   readonly faults: Faults;
-  /** Flags of a service that takes people from here. */
+  /** The flags that make a service use this issuer. */
   readonly argv: readonly string[];
-  /** A bearer token as programs have it. */
+  /** A bearer token, as an API client would have. */
   token(subject: string): Promise<string>;
   close(): Promise<void>;
 }
@@ -47,7 +47,7 @@ const bodyOf = async (request: IncomingMessage): Promise<URLSearchParams> => {
 const sendJson = (response: ServerResponse, status: number, body: object): void =>
   void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
 
-/** The issuer's page: whoever can type a name is that person. The request goes on in the form's fields. */
+/** The sign-in page, which accepts any name. Form fields carry the authorisation request on. */
 const signInPage = (asked: URLSearchParams): string =>
   `<!doctype html><html lang="en"><title>The town's accounts</title><link rel="icon" href="data:,"><form action="/agreement">${[...asked].map(([name, value]) => `<input type="hidden" name="${name}" value="${value}">`).join('')}
   <label>Account <input name="account"></label> <button name="says" value="yes">Agree</button> <button name="says" value="no">Decline</button></form></html>`;

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import request, { type Response, type Test } from 'supertest';
 import { catchingUp, meant } from './requests.ts';
 
-/** Where in the log something stands that a read must show: a position, or the answer that told it. */
+/** A write that a read must reflect: its log position, or the response that contains it. */
 export type Known = number | Response;
 
 const positionIn = (known: Known): number => (typeof known === 'number' ? known : (known.body.position as number));
@@ -25,7 +25,7 @@ export type Townsperson = Person & { readonly token: string };
 
 export class Person {
   readonly url: string;
-  /** Absent: a passer-by without a token. */
+  /** Undefined for an anonymous visitor. */
   readonly token: string | undefined;
   /** PersonId; '' where it is not known. */
   readonly id: string;
@@ -36,7 +36,7 @@ export class Person {
     this.id = person;
   }
 
-  /** Reads, when the views have got as far as what is known already. In this process, that is all that has happened. */
+  /** Sends a GET once the views have caught up with `known`. An in-process service catches up with every write. */
   async reads(path: string, ...known: readonly Known[]): Promise<Response> {
     await catchingUp.get(this.url)?.();
     const position = Math.max(0, ...known.map(positionIn));
@@ -45,7 +45,7 @@ export class Person {
     );
   }
 
-  /** What waits for the person, of one kind, on the own page. */
+  /** The items of one kind that wait for the person on their own page. */
   async awaits(kind: string, ...known: readonly Known[]): Promise<readonly unknown[]> {
     return (await this.reads('/my-page', ...known)).body.waiting[kind];
   }
@@ -62,14 +62,14 @@ export class Person {
     return this.signed(request(this.url).delete(path).set('Idempotency-Key', key).set(headers));
   }
 
-  /** Brings a file. */
+  /** Uploads a file. */
   async brings(content: string | Buffer, type: string, { key = randomUUID() }: Sending = {}): Promise<Response> {
     return this.signed(request(this.url).post('/evidence').set('Idempotency-Key', key).set('Content-Type', type)).send(
       content,
     );
   }
 
-  /** Accepts an invitation. @returns who it has become */
+  /** Accepts an invitation, and returns the new person. */
   async accepts(invitation: string, code: string, name: string): Promise<Person> {
     const { body, status } = await this.posts(`/invitations/${invitation}/acceptance`, { code, name });
     if (status !== 200) throw new Error(`${status} ${JSON.stringify(body)}`);
@@ -88,7 +88,7 @@ export class Person {
   }
 }
 
-/** An answer in a few words: `403 StewardRequired`, or `200 CharterAccepted, CommunityInForce`. */
+/** Summarises a response: `403 StewardRequired`, or `200 CharterAccepted, CommunityInForce`. */
 export function told({ status, body }: Response): string {
   const events = (body?.events ?? []) as readonly { readonly type: string }[];
   return [status, body?.name ?? events.map(({ type }) => type).join(', ')].join(' ').trim();

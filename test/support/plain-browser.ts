@@ -1,4 +1,4 @@
-// A browser without script: it keeps its cookie, sends forms as our own pages do, and stops where it is led to.
+// A browser without JavaScript. It keeps its cookie, submits forms as our pages do, and does not follow redirects.
 import { randomUUID } from 'node:crypto';
 import { signInPath } from '#community';
 import { after, instantOf, SIGN_IN_KEY } from '#kernel';
@@ -6,10 +6,10 @@ import type { ServiceHere } from './service.ts';
 
 export interface PageSeen {
   readonly status: number;
-  /** Where a form led to. */
+  /** The target of a redirect. */
   readonly location: string | null;
   readonly html: string;
-  /** What a reader sees of it, in one line. */
+  /** The page's visible text, on one line. */
   readonly text: string;
 }
 
@@ -31,7 +31,7 @@ const textOf = (html: string): string =>
     .trim();
 
 export class Browser {
-  /** As the service has set it; '' when it was taken back. */
+  /** The cookie that the service set, or '' once it is cleared. */
   cookie = '';
   private readonly url: string;
   private readonly headers: Readonly<Record<string, string>>;
@@ -82,14 +82,14 @@ export class Browser {
   }
 }
 
-/** Person, link, time and code of an address that signs in, as its form sends them. */
+/** The form fields of a sign-in link: person, link, time and code. */
 export function fieldsOfLink(url: string): Record<string, string> {
   const [, person = '', link = '', until = '', code = ''] =
     /\/sign-in\/([^.]+)\.([^.]+)\.([^#]+)#(.+)$/.exec(url) ?? [];
   return { person, link, until: new Date(Number.parseInt(until, 36) * 1000).toISOString(), code };
 }
 
-/** Address that signs a browser in as a person, once. */
+/** A single-use sign-in URL for a person. */
 export const signInUrl = ({ url, service: { stores } }: ServiceHere, person: string): string =>
   url +
   signInPath(stores.secrets.key(SIGN_IN_KEY), {

@@ -1,9 +1,9 @@
-// Views as they lie in a data directory, compared row by row with what the product's own registry makes of the log beside them, or of another.
+// Compares the views in a data directory, row by row, with views rebuilt from its log or from another log.
 import { logFileIn } from '#event-log';
 import * as registry from '#registry.ts';
 import { verifyViews, type VerifiedView } from '#runtime';
 
-/** Every view with the rows compared, and its first difference from a rebuild, if there is one. Also beside a running service. */
+/** Gives each view's number of compared rows and its first difference, if any. The service may be running. */
 const comparedWithRebuild = (
   data: string,
   names?: readonly string[],
@@ -19,7 +19,7 @@ const comparedWithRebuild = (
     names,
   );
 
-/** What is wrong with the views; empty when all equal a rebuild. */
+/** Lists the views that differ from a rebuild. */
 export const differingViews = async (data: string, names?: readonly string[], logFile?: string): Promise<string[]> =>
   (await comparedWithRebuild(data, names, logFile)).flatMap(({ view, problem }) =>
     problem === undefined ? [] : [`${view}: ${problem}`],

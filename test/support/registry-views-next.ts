@@ -1,4 +1,5 @@
-// The yard's registry a release later: lots know where they came from, the diary is kept in other words, and beams may break.
+// The next release of the yard's registry: lots have an origin, the diary is worded differently, and the bug about
+// beams is fixed.
 import { instantOf } from '#kernel';
 import { facts, temporal, view } from '#runtime';
 import {
@@ -10,7 +11,7 @@ import {
 
 export { catalogue, processes } from './registry-views.ts';
 
-/** Has a column that the version before lacks. */
+/** Has a new column. */
 export const yard = view<YardEvent>()({
   name: yardBefore.name,
   version: yardBefore.version + 1,
@@ -27,7 +28,7 @@ export const yard = view<YardEvent>()({
   },
 });
 
-/** Has other rows in the same tables. */
+/** Has the same tables, but different rows. */
 export const diary = view<YardEvent>()({
   name: diaryBefore.name,
   version: diaryBefore.version + 1,
@@ -39,7 +40,7 @@ export const diary = view<YardEvent>()({
   },
 });
 
-/** Has been mended. */
+/** No longer fails on a broken beam. */
 export const fragile = view<YardEvent>()({
   name: fragileBefore.name,
   version: fragileBefore.version + 1,

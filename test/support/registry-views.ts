@@ -1,4 +1,4 @@
-// A registry for tests of the views' engine: a small yard with lots, a diary of everything, and chores that fall due.
+// A registry for testing the view engine: a small yard with lots, a diary of all events, and chores that fall due.
 import { existsSync } from 'node:fs';
 import { describeEvents, EventCatalogue, instantOf, type Event } from '#kernel';
 import { facts, commandToRun, process, temporal, view } from '#runtime';
@@ -30,13 +30,13 @@ const yardEvents = describeEvents<YardEvent>({
 
 export const catalogue = new EventCatalogue([yardEvents]);
 
-/** Nothing passes while the file is there: so a test holds a build, whose thread comes by when the live one has long passed. */
+/** Blocks while the file exists. A test uses this to pause a rebuild, which gets here long after the live view did. */
 function waitAt(gate: string): void {
   const never = new Int32Array(new SharedArrayBuffer(4));
   while (existsSync(gate)) Atomics.wait(never, 0, 0, 5);
 }
 
-/** Lots by owner, with what was weighed; an event may touch many rows, and one row several times. */
+/** Lots by owner, with their weights. One event may change many rows, or one row several times. */
 export const yard = view<YardEvent>()({
   name: 'yard',
   version: 1,
@@ -98,7 +98,7 @@ export const yard = view<YardEvent>()({
   },
 });
 
-/** Everything that happened, from any event. */
+/** One row for every event. */
 export const diary = view<YardEvent>()({
   name: 'diary',
   version: 1,
@@ -111,7 +111,7 @@ export const diary = view<YardEvent>()({
   },
 });
 
-/** Cannot stand broken beams: a view with a bug. */
+/** A view with a bug: it throws on a broken beam. */
 export const fragile = view<YardEvent>()({
   name: 'fragile',
   version: 1,

@@ -1,4 +1,4 @@
-// Two replicas of the service on one cluster, each with a clock and a way to the cluster of its own; time passes when told.
+// Two replicas of the service on one cluster. Each has its own connection and its own simulated clock.
 import { join } from 'node:path';
 import { instantOf, msOfDuration, type Duration, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -8,13 +8,15 @@ import { Store, TestServer } from './eventstoredb-server/index.ts';
 import { startTestService, type ServiceHere } from './service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from './temporary.ts';
 
-/** Both replicas, by their place in lists. */
+/** The indexes of both replicas. */
 export const BOTH = [0, 1] as const;
-/** The longest that a copy may be behind: time passes by leaps here, and a look at the cluster's end takes half a second. */
+/**
+ * How far a replica may lag. It is large, because time jumps here, and checking the cluster's head takes half a second.
+ */
 const MAX_LAG = '3600000';
 
 export class Replicas {
-  /** Nodes of the cluster: what each replica sees of it. */
+  /** The cluster's nodes, one for each replica. */
   readonly nodes: readonly TestServer[];
   services: readonly ServiceHere[] = [];
   private readonly place: TemporaryDirectory;
@@ -29,7 +31,7 @@ export class Replicas {
     this.place = temporaryDirectory();
   }
 
-  /** `ahead`: by how many ms the second replica's clock is ahead of the others. Both start with `flags`. */
+  /** Starts both replicas with `flags`. The second one's clock is `ahead` ms fast. */
   static async start(ahead = 0, flags: readonly string[] = []): Promise<Replicas> {
     const now = instantOf(Date.now());
     const clocks = [
@@ -49,7 +51,7 @@ export class Replicas {
     return this.services.map(({ url }) => url);
   }
 
-  /** Time of the cluster. */
+  /** The cluster's time. */
   get now(): number {
     return (this.clocks[0] as SteeredClock).now();
   }
@@ -62,12 +64,12 @@ export class Replicas {
     return join(this.place.path, `replica-${replica}`);
   }
 
-  /** Time passes for all; nobody has looked at the clock yet. */
+  /** Moves all clocks, without running what falls due. */
   leap(duration: Duration): void {
     for (const clock of this.clocks) clock.pass(msOfDuration(duration));
   }
 
-  /** Both replicas do what is due, at once, until nothing is. */
+  /** Both replicas run their due obligations concurrently, until none is left. */
   async settle(): Promise<void> {
     const isDone = ({ service: { obligations, stores } }: ServiceHere): boolean => {
       const { followed, overdue } = obligations.status();
@@ -89,7 +91,7 @@ export class Replicas {
     await this.settle();
   }
 
-  /** One replica hears nothing of the cluster while something is done; what it appends arrives all the same. */
+  /** One replica receives nothing from the cluster during the action. Its own appends still arrive. */
   async whileDeaf(replica: number | undefined, act: () => Promise<void>): Promise<void> {
     const node = replica === undefined ? undefined : this.nodes[replica];
     node?.fault({ muteSubscriptions: true });
@@ -101,19 +103,19 @@ export class Replicas {
     }
   }
 
-  /** Both are down for as long, and start again at the same moment. */
+  /** Stops both replicas for this long, and restarts them at the same moment. */
   async areDown(duration: Duration): Promise<void> {
     await Promise.all(this.services.map((service) => service.close()));
     this.leap(duration);
     this.services = await Promise.all(BOTH.map((replica) => this.open(replica)));
   }
 
-  /** How far the first one's copy has got. */
+  /** The last position in the first replica's copy of the log. */
   get head(): number {
     return (this.services[0] as ServiceHere).service.stores.log.head().position;
   }
 
-  /** All that is in effect, as a replica's copy has it. */
+  /** The events that are not void, from one replica's copy of the log. */
   history(replica = 0, after = 0): readonly Recorded[] {
     const { log } = (this.services[replica] as ServiceHere).service.stores;
     const events: Recorded[] = [];

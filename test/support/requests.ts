@@ -7,9 +7,9 @@ export interface Reply {
   readonly body: Record<string, unknown>;
 }
 
-/** An acknowledgement's facts that scenarios use. */
+/** The log position in a command's response. */
 export const positionOf = ({ body }: Reply): number => body['position'] as number;
-/** A path read when the view shows what was answered: views follow the log within milliseconds, not in the same moment. */
+/** Makes a path wait for the view to include these writes. Views lag behind the log by some milliseconds. */
 export const showing = (path: string, replies: readonly Reply[]): string =>
   `${path}${path.includes('?') ? '&' : '?'}waitFor=${Math.max(...replies.map(positionOf))}`;
 export const dataOf = (reply: Reply): Record<string, unknown> =>
@@ -25,13 +25,16 @@ export interface CallOptions {
 
 const JUDGING = /^\/proposals\/[^/]+\/(admission|inadmissibility|sponsorship|freeze)$/;
 
-/** A body as it is sent: who judges a text means the first, unless it is said otherwise. */
+/** Adds a default `textRevision` of 1, for the routes that need one. */
 export const meant = <B>(path: string, body: B): B => (JUDGING.test(path) ? { textRevision: 1, ...body } : body);
 
-/** By URL of a service in this process: waits until its views show all that has happened. */
+/** For each in-process service, by URL: a function that waits for its views to catch up. */
 export const catchingUp = new Map<string, () => Promise<unknown>>();
 
-/** One request; never throws on an answer. A read of a service in this process sees what was written before it. */
+/**
+ * Sends one request, and returns the response whatever its status. Reads of an in-process service see all earlier
+ * writes.
+ */
 export async function call(
   url: string,
   method: string,
@@ -59,19 +62,19 @@ export async function call(
   };
 }
 
-/** As `call`, but the answer must be a success. */
+/** Like `call`, but throws unless the request succeeds. */
 export async function done(url: string, method: string, path: string, options: CallOptions = {}): Promise<Reply> {
   const reply = await call(url, method, path, options);
   if (reply.status >= 300) throw new Error(`${method} ${path}: ${reply.status} ${JSON.stringify(reply.body)}`);
   return reply;
 }
 
-/** Last position of the log, as the service says. */
+/** Asks the service for the log's last position. */
 export async function headOf(url: string): Promise<number> {
   return ((await call(url, 'GET', '/health/ready')).body as { checks: { log: { position: number } } }).checks.log
     .position;
 }
 
-/** The revision that the charter has now: what a text is written from. */
+/** The charter's current revision, on which a new text is based. */
 export const charterNow = async (url: string): Promise<number> =>
   (await done(url, 'GET', `/community?waitFor=${await headOf(url)}`)).body['charterRevision'] as number;

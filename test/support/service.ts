@@ -16,7 +16,7 @@ import { CHILD_ENV } from './child-env.ts';
 import { catchingUp } from './requests.ts';
 
 export interface TestServiceOptions {
-  /** Flags of the service beyond host, port and data. */
+  /** The service's flags, apart from host, port and data. */
   readonly argv?: readonly string[];
   /** An existing data directory, which is kept; default: a new one, removed at the end. */
   readonly data?: string;
@@ -28,13 +28,13 @@ export interface ServiceHereOptions extends TestServiceOptions {
   readonly logger?: Logger;
 }
 
-/** What tests ask of a service, wherever it runs. */
+/** What tests need from a service, in this process or in another. */
 export interface TestService {
   readonly url: string;
   readonly data: string;
-  /** For the routes of who runs the service. */
+  /** A token for the operator's routes. */
   operatorToken(): Promise<string>;
-  /** For founding a community. */
+  /** A token that can found a community. */
   founderToken(): Promise<string>;
   /** Stops it cleanly, and removes its data unless it was given. Idempotent. */
   close(): Promise<void>;
@@ -48,9 +48,9 @@ export interface ServiceHere extends TestService {
 
 export interface ServiceThere extends TestService {
   readonly process: ChildProcess;
-  /** What it has written so far. */
+  /** Its output so far. */
   readonly output: { readonly stdout: string; readonly stderr: string };
-  /** Ends it with a signal; settles with its exit code, or null when the signal ended it. */
+  /** Sends a signal. Resolves with the exit code, or with null if the signal killed the process. */
   stop(signal: NodeJS.Signals): Promise<number | null>;
 }
 
@@ -75,7 +75,10 @@ async function viewsCaughtUp({ stores: { log, views } }: Service): Promise<void>
   await Promise.allSettled(awaited.map((view) => views.read(view, { waitFor: head })));
 }
 
-/** Everything as in `biolithic start`, but for the signals. With `--clock simulated` time stands still until told. */
+/**
+ * Starts the service as `biolithic start` does, without signal handlers. With `--clock simulated`, only the test moves
+ * time.
+ */
 export async function startTestService({
   argv = [],
   data: given,
@@ -122,7 +125,7 @@ function handleOf(started: Service | undefined, data: string, ownsData: boolean)
 
 const MAIN = fileURLToPath(new URL('../../dist/main.js', import.meta.url));
 
-/** The built product as a process of its own; `npm run build` makes it. Settles when it listens. */
+/** Starts the built product (`npm run build`) as a child process. Resolves once it listens. */
 export async function spawnTestService({ argv = [], data: given }: TestServiceOptions = {}): Promise<ServiceThere> {
   if (!existsSync(MAIN)) throw new Error(`${MAIN} is missing: npm run build`);
   const data = given ?? newDirectory();

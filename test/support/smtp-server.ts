@@ -1,33 +1,33 @@
-// A mail server for tests, as far as one client needs it (RFC 5321): it keeps what it takes, and answers recipients as it is told to.
+// A minimal SMTP server (RFC 5321) for tests. It stores the mail that it accepts, and can be set to reject recipients.
 import { createServer, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import type { MadeCertificate } from './certificate.ts';
 
 interface Taken {
   readonly to: string;
-  /** As it came: headers, an empty line, the body. */
+  /** The raw message: headers, an empty line, the body. */
   readonly message: string;
 }
 
 export interface SmtpServer {
   readonly port: number;
   readonly taken: readonly Taken[];
-  /** What `RCPT TO` of an address is answered with, instead of yes: `550 5.1.1 no such mailbox`. */
+  /** The rejection for an address's `RCPT TO`, such as `550 5.1.1 no such mailbox`. */
   readonly answers: Map<string, string>;
-  /** Whoever is connected is cut off, and whoever comes is told to come again. */
+  /** Drops open connections, and tells new ones to try again later. */
   busy: boolean;
   close(): Promise<void>;
 }
 
 export interface Manners {
-  /** It speaks TLS from the start. */
+  /** With a certificate, the server uses implicit TLS. */
   readonly certificate?: MadeCertificate;
   readonly offersUtf8?: boolean;
-  /** What it says to every message, instead of taking it. */
+  /** A reply that rejects every message after `DATA`. */
   readonly afterData?: string;
 }
 
-/** @param port a free one unless told */
+/** @param port by default, any free port */
 export async function smtpServer(port = 0, { certificate, offersUtf8, afterData }: Manners = {}): Promise<SmtpServer> {
   const taken: Taken[] = [];
   const answers = new Map<string, string>();

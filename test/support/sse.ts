@@ -10,9 +10,9 @@ export interface Listening {
   readonly status: number;
   readonly events: SentEvent[];
   readonly comments: string[];
-  /** From where to go on. */
+  /** The id from which to resume. */
   readonly lastId: string | undefined;
-  /** Settles when the service ends the stream. */
+  /** Resolves when the service ends the stream. */
   readonly ended: Promise<void>;
   close(): void;
 }
@@ -22,7 +22,7 @@ export type Followed = Pick<Listening, 'close' | 'events'>;
 export const bearer = ({ token }: { readonly token: string | undefined }): Record<string, string> =>
   token === undefined ? {} : { authorization: `Bearer ${token}` };
 
-/** Settles when the answer's head has arrived. */
+/** Resolves when the response headers have arrived. */
 export async function listen(url: string, headers: Record<string, string> = {}): Promise<Listening> {
   const leaving = new AbortController();
   const response = await fetch(url, { headers, signal: leaving.signal });
@@ -67,7 +67,10 @@ export async function listen(url: string, headers: Record<string, string> = {}):
   };
 }
 
-/** As programs do it that follow for long: opens the stream anew, from where it was, when the service ends it. Gives the events of all. */
+/**
+ * Like `listen`, but reconnects from the last id whenever the service ends the stream. Collects the events of all
+ * connections.
+ */
 export async function follow(url: string, headers: Record<string, string> = {}): Promise<Followed> {
   const feeds = [await listen(url, headers)];
   let closed = false;

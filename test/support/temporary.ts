@@ -1,4 +1,4 @@
-// Directories that a test makes and that go when it is done.
+// Makes a temporary directory, which the test must remove.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

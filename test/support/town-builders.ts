@@ -6,7 +6,7 @@ import { SimulatedService } from './simulated-service.ts';
 import { TestTown } from './town.ts';
 
 export interface TownOptions extends ServiceHereOptions {
-  /** Where the charter differs from the default rules. */
+  /** Overrides for the charter's default rules. */
   readonly rules?: object;
 }
 
@@ -48,7 +48,7 @@ export async function openTownWithYard(options: TownOptions = {}) {
   });
   await kim.accepts(seat.invitation, seat.code, 'Kim');
 
-  /** Waits until pages show all that has happened: they are as of this view's position. */
+  /** Waits until pages show every write so far. Pages are rendered as of this view's position. */
   const shown = () => {
     const { views, log } = service.service.stores;
     return views.read(communityView, { waitFor: log.head().position });

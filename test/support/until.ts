@@ -1,10 +1,10 @@
-// Waiting for what other threads, processes or later turns of the loop bring about.
+// Waits for something that another thread, process or later tick will do.
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /**
  * Waits until something holds.
- * @param what named in the error when it was waited for in vain
- * @param patience ms: long, since machines that run this may be busy with other things
+ * @param what names the condition in the timeout error
+ * @param patience the timeout in ms, which is long because the machine may be busy
  */
 export async function until(
   holds: () => boolean,

@@ -64,7 +64,7 @@ test.each([
   expect((await member.open(path)).text).toContain(headline);
 });
 
-test('a member reads what a protocol does and refused, who tried, and what is left unprotected', async () => {
+test('a member sees what a protocol does, what it refused and to whom, and what is left unprotected', async () => {
   const { text, html } = await member.open('/dashboard');
   expect(text).toMatch(/glass-stays Keeps glass here In force .*?2 refused 1 blocked offer/);
   expect(text).toMatch(/Meridian 2 1 of our own offers was blocked/);
@@ -75,7 +75,7 @@ test('a member reads what a protocol does and refused, who tried, and what is le
   expect(mainOf(html)).not.toContain(' style=');
 });
 
-test('the stock adds up in unrounded figures, and the stock at the start opens its entries', async () => {
+test('the stock table adds up without rounding, and the opening stock links to its entries', async () => {
   const { text, html } = await member.open(APRIL);
   expect(text).toContain(
     'Stock at the start + Taken in − Went out = Stock at the end Glass (kg) 40,400 0 50.25 40,349.75',
@@ -83,7 +83,7 @@ test('the stock adds up in unrounded figures, and the stock at the start opens i
   expect((await member.open(linkOn(html, '40,400'))).text).toMatch(/40\.4 t|40,400 kg/);
 });
 
-test('every link opens, for a member and for a visitor, who gets no party and no list of entries', async () => {
+test('every link works for members and visitors, and visitors see no parties or lists of entries', async () => {
   expect(await listRefusedLinks(member, '/dashboard')).toEqual([]);
   expect(await listRefusedLinks(visitor, '/dashboard')).toEqual([]);
   const { text, html } = await visitor.open('/dashboard');
@@ -103,14 +103,14 @@ test.each([
   );
 });
 
-test('in the past, the page knows of no later protocol, and its links and its form stay there', async () => {
+test('the page as of a past moment shows no later protocol, and its links and form keep that moment', async () => {
   const { text, html } = await member.open(`/dashboard?asOf=${beforeVote}`);
   expect(text).toContain('No protocol was proposed or in force on these days.');
   expect(linksOn(html).filter((link) => !link.endsWith(`asOf=${beforeVote}`))).toEqual([]);
   expect(mainOf(html)).toContain(`name="asOf" value="${beforeVote}"`);
 });
 
-test('the old page of totals and a search for them both lead here', async () => {
+test('the old totals page redirects to the dashboard, and a search for totals finds it', async () => {
   const { location } = await member.open(`/totals?asOf=${beforeVote}`);
   expect((await member.open(location ?? '')).text).toMatch(/40\.5 tonnes.*A total quoted in a story can differ/);
   expect((await member.open('/dashboard')).text).not.toContain('can differ');

@@ -40,7 +40,7 @@ const amountsOf = async (query: string, who?: Somebody) => (await rowsOf(query, 
 const dashboardOf = (query: string, who: Somebody = town.mara) => town.reads<Dashboard>(who, `/dashboard?${query}`);
 
 describe('a series', () => {
-  test('counts a late load and its correction on the local day of the load, and has a zero for an empty step', async () => {
+  test('counts a late load and its correction on the load’s local day, and gives zero for an empty interval', async () => {
     const row = { group: glass, name: 'Glass', unit: 'KGM' };
     expect(await rowsOf(`measure=takenIn&by=material&material=${glass}&${SPRING}`)).toEqual([
       { start: '2147-03-01', ...row, amount: '1200' },
@@ -59,7 +59,7 @@ describe('a series', () => {
     expect(rows.map(({ amount, unit }) => `${amount} ${unit}`)).toEqual(['900.5 KGM', '200 LTR']);
   });
 
-  test('can be limited to one unit, also where that has nothing', async () => {
+  test('can be limited to one unit, even a unit with no stock', async () => {
     for (const [unit, amount] of Object.entries({ KGM: '900.5', LTR: '200', H87: '0' }))
       expect(await rowsOf(`measure=inStock&step=year&unit=${unit}&${SPRING}`)).toMatchObject([{ amount, unit }]);
   });
@@ -71,7 +71,7 @@ describe('a series', () => {
     }
   });
 
-  test('takes timestamps for their local days, and starts its first step with the period', async () => {
+  test('reads timestamps as local days, and starts its first interval at the start of the period', async () => {
     const rows = await rowsOf(`measure=takenIn&step=week&from=2147-03-31T23:10:00.000Z&to=2147-04-02T12:00:00+01:00`);
     expect(rows[0]).toMatchObject({ start: '2147-04-01', amount: '0.5' });
   });
@@ -90,7 +90,7 @@ describe('a series', () => {
     expect(await told(`measure=siphonAttempts&by=party&material=${oil}`)).toEqual([]);
   });
 
-  test('that is too long is refused, with the step that would fit', async () => {
+  test('that is too long is refused, with a step size that would fit', async () => {
     const asked = 'GET /series?measure=takenIn&by=material&from=2130-01-01&to=2147-12-31&step=';
     const { body } = await town.refuses('SeriesTooLong', town.mara, `${asked}day`);
     expect(body['details']).toMatchObject({ stepThatFits: 'week' });
@@ -118,7 +118,7 @@ describe('a series', () => {
 });
 
 describe('the dashboard', () => {
-  test('has the same figures, with what was kept, who holds it and what protects it', async () => {
+  test('has the same figures as the series, plus what was kept, who holds it and what protects it', async () => {
     const { custody, protocols, siphonAttempts, votes } = await dashboardOf(SPRING);
     expect(custody).toMatchObject({ takenIn: '1200.5', wentOut: '300', inStock: '900.5', keptHere: 0.7501 });
     expect(custody?.materials).toMatchObject([
@@ -130,7 +130,7 @@ describe('the dashboard', () => {
     expect(votes).toMatchObject({ votes: 1, voted: 3, eligible: 6, turnout: 0.5 });
   });
 
-  test('compares with the period before only if the community existed then, and no day is still to come', async () => {
+  test('compares with the previous period only if the community existed then, and this period has no future days', async () => {
     expect((await dashboardOf('from=2147-03-01&to=2147-03-31')).custody?.before).toBeNull();
     expect((await dashboardOf('from=2147-04-01&to=2147-04-30')).custody?.before).toBeNull();
     const { custody } = await dashboardOf('from=2147-04-01&to=2147-04-01');
@@ -138,7 +138,7 @@ describe('the dashboard', () => {
     expect(custody).toMatchObject({ stockAtStart: '900', takenIn: '0.5', inStock: '900.5' });
   });
 
-  test('of a period that is over has no later protocol, no holders, and no share of nothing', async () => {
+  test('for a past period shows no later protocol and no holders, and gives no percentage of zero', async () => {
     const { custody, protocols } = await dashboardOf('from=2147-03-02&to=2147-03-30');
     expect(protocols).toEqual([]);
     expect(custody).toMatchObject({ keptHere: null, materials: [{ holders: null }, { holders: null }] });
@@ -146,7 +146,7 @@ describe('the dashboard', () => {
 });
 
 describe('a visitor', () => {
-  test('gets the measures of the totals and the votes while the charter releases them, but nothing by party', async () => {
+  test('sees totals and votes while the charter publishes them, but nothing by party', async () => {
     expect(await amountsOf(`measure=wentOut&${SPRING}`, ANYBODY)).toEqual(['300', '0', '0']);
     expect(await amountsOf(`measure=votes&${SPRING}`, ANYBODY)).toEqual(['0', '1', '0']);
     for (const query of ['wentOut&by=party', `siphonAttempts&party=${town.meridian}`, 'stolen', 'sabotageReports'])
@@ -156,7 +156,7 @@ describe('a visitor', () => {
     expect(JSON.stringify(shown)).not.toContain(town.meridian);
   });
 
-  test('gets only the protocols once the charter withholds the rest, even of the past', async () => {
+  test('sees only the protocols once the charter withholds the rest, even for past moments', async () => {
     const rules = { privateDecisions: true, publicity: { totals: false, names: false, pictures: false } };
     const asOf = await town.head();
     const proposal = await town.proposal('oil-stays', [
@@ -172,7 +172,7 @@ describe('a visitor', () => {
   });
 });
 
-test('the step that is said to fit does so, although a material has run out', async () => {
+test('the step size suggested for an overlong series fits, even if a material has run out', async () => {
   const wax = await town.material('Wax');
   const { kim, community, place } = town;
   const load = { material: wax, owner: community, custodian: community, place, provenance: 'Quay', quantity: kg(5) };
@@ -188,7 +188,7 @@ test('the step that is said to fit does so, although a material has run out', as
   await town.does(town.mara, `${asked}month`);
 });
 
-test('a blocked offer to a facility is under the community’s name, because that is no outside party', async () => {
+test('a blocked offer to a facility is listed under the community, because a facility is not an outside party', async () => {
   const { kim, mara, loom } = town;
   const flax = await town.material('Flax');
   const lot = await town.lot(flax, 10);

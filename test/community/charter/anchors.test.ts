@@ -1,10 +1,11 @@
-// Rules by which others decide, held against ours. A row says what it comes to there and here and, where that is not the same, why.
+// Compares our decision rules with other systems'. Each row gives the result there and here, and the reason for any
+// difference.
 import { describe, expect, test } from '@jest/globals';
 import { findDecisionRuleFault, decideVoteOutcome, type DecisionRule, type Outcome } from '#community';
 import type { ChooseOne } from '#governance/proposal-state/measure.ts';
 import { countElection, decideElection } from '#governance/voting/election.ts';
 
-/** More yes than no, and nothing else, but for what is said. */
+/** A simple majority with no other condition, apart from the overrides. */
 function under(parts: Partial<DecisionRule> = {}): DecisionRule {
   const rule: DecisionRule = {
     quorum: { n: 0, d: 1 },
@@ -169,14 +170,14 @@ function ranked(...[, rule, ballots, there, here, because]: Ranking): void {
   expect((election.elected ?? 'none') === there).toBe(because === undefined);
 }
 
-/** Plain Schulze elects b, which most put below the status quo. */
+/** Plain Schulze elects b, although most voters rank it below the status quo. */
 const notWanted: Ballots = [
   ['b>a>status-quo', 49],
   ['status-quo>b>a', 21],
   ['status-quo>a>b', 19],
   ['a>status-quo>b', 11],
 ];
-/** a is above the status quo, that is above b, and b above a; the first of these by the fewest. */
+/** A cycle: a beats the status quo, which beats b, which beats a. The first link is the weakest. */
 const circle: Ballots = [
   ['a>status-quo>b', 3],
   ['status-quo>b>a', 4],

@@ -33,7 +33,7 @@ describe('a draft of a new text', () => {
     drafting(NEW, ` ${NEW.replace('\n', '\r\n')}\r\n`).thenRefused('CharterTextUnchanged');
   });
 
-  test('is refused if it would show voters the difference from another text than the one in force', () => {
+  test('is refused if voters would see it compared with an outdated text', () => {
     drafting(OLD, 'Something else.').thenRefused('CharterTextOutdated');
   });
 });

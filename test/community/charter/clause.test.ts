@@ -1,4 +1,4 @@
-// What clauses of each kind deny, and that it does not matter in which order they are asked.
+// What each kind of clause denies, whatever the order in which clauses are evaluated.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
@@ -108,7 +108,7 @@ const reporting: Clause = {
 };
 const minutes = (n: number): string => after(NOON, { minutes: n });
 const stay = { act: 'stay', material: 'moss', party: 'zara', since: NOON } as const;
-/** 333,333 kg have come in; so much has gone there, and 1 kg more would. */
+/** A movement of 1 kg to `to`, which has already had `gone` of a yield of 333,333 kg. */
 const allots = (to: string, gone: string): Movement =>
   insider({
     mass: { amount: '1', unit: 'KGM' },
@@ -337,8 +337,8 @@ describe('for any set of clauses', () => {
   const names = (verdict: ReturnType<typeof evaluateClauses>): string[] =>
     verdict.allowed ? [] : verdict.denied.map((denial) => JSON.stringify(denial)).toSorted();
 
-  test('deny wins: together they deny what any one of them denies', () => {
-    // Protocols that are nobody's mandate: what is in force besides frees nobody.
+  test('deny wins: together they deny whatever any one of them denies', () => {
+    // These protocols grant no mandates, so adding one never exempts anybody.
     fc.assert(
       fc.property(bindings('x', 'y'), bindings('x', 'y'), movement, (few, more, asked) => {
         expect(names(evaluateClauses([...few, ...more], asked))).toEqual(

@@ -1,4 +1,4 @@
-// Where a new text and the protocols in force undo each other's words.
+// Conflicts between a new text and the protocols in force.
 import { expect, test } from '@jest/globals';
 import { findProtocolConflicts, type Binding, type Clause, type Untouchable } from '#community';
 import { NOON } from '../../support/given.ts';

@@ -89,7 +89,7 @@ test('turnout includes abstentions, and does not replace the quorum', () => {
   expect(decideVoteOutcome(rule, counts(2, 0, 7, 9))).toBe('NoQuorum');
 });
 
-// The law, told in another way: exact rational numbers as reduced fractions of BigInts.
+// An independent model of the rule, using exact fractions of BigInts.
 interface Rational {
   readonly n: bigint;
   readonly d: bigint;

@@ -1,4 +1,4 @@
-// How a community comes into being.
+// Founding a community: invitations, accepting the charter, and replacing a founder.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
@@ -141,14 +141,14 @@ describe('founding a community', () => {
 });
 
 describe('accepting the charter', () => {
-  test('is a founder’s certificate no. 1, and the community keeps forming until the others accept', () => {
+  test('is recorded for each founder, and the community keeps forming until all have accepted', () => {
     given(foundingDecider, founded(), nobody).when('AcceptCharter', {}, { actor: ZARA }).then(accepted(ZARA));
     given(foundingDecider, founded(), invited('second'))
       .when('AcceptCharter', {}, { actor: ILMARI })
       .then(accepted(ILMARI, 'second'));
   });
 
-  test('by the last founder puts the community in force in the same moment', () => {
+  test('by the last founder puts the community in force at once', () => {
     given(foundingDecider, founded(), accepted(ZARA), accepted(ILMARI, 'second'), invited('third'))
       .when('AcceptCharter', {}, { actor: NOOR })
       .then(accepted(NOOR, 'third'), {

@@ -53,7 +53,7 @@ export const charter: CastTour = {
     await refuses('SeatStillOffered', 'POST', replacement(second.invitation), token);
     await refuses('CommunityNotInForce', 'POST', '/invitations', token);
     await refuses('CommunityNotInForce', 'POST', '/parties', token, { kind: 'carrier', name: 'Cart' });
-    // The founder is linked by the time of the answer, but after its position.
+    // The founder is linked before the response is sent, but at a later log position than the one it reports.
     const page = await send('GET', `/my-page?waitFor=${await simulated.head()}`, token);
     expect(page.body).toMatchObject({ waiting: { charter: { charterText: 'Ours.' } } });
 

@@ -1,4 +1,4 @@
-// Refused requests and denied offers: the two ways to run into a protocol, told apart, and shown to whom they concern.
+// The two ways to run into a protocol, a refused request and a denied offer: how each is recorded, and who sees it.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { PUBLIC } from '#community';
 import type { Viewer } from '#kernel';
@@ -40,7 +40,7 @@ const ask = (party = 'meridian', key?: string) =>
 const offer = (to: string, by = 'kaito') => town.makes(by, OfferCustody, { lot, to, passes: 'ownership-and-custody' });
 const seenBy = (viewer: Viewer) => listRefusedRequests(tables(), viewer).rows.map(({ party }) => party);
 
-describe('a party’s own act that a protocol denies', () => {
+describe('a party’s own action that a protocol denies', () => {
   test('is recorded as the party’s attempt if it is a request, with its subject and every clause that denied it', async () => {
     await town.enact('silk-stays', silkStays());
     await town.enact('all-stays', silkStays({ id: 'all', materials: 'all' }));
@@ -110,7 +110,7 @@ describe('a party’s own act that a protocol denies', () => {
     expect(new Set(streams).size).toBe(2);
   });
 
-  test('is only called a refused request as long as nobody has upheld it', async () => {
+  test('is labelled a refused request, never siphoning or theft, until somebody upholds it', async () => {
     await town.enact('silk-stays', silkStays());
     await ask();
     const shown = listRefusedRequests(tables(), town.viewer('meridian-agent'));
@@ -121,7 +121,7 @@ describe('a party’s own act that a protocol denies', () => {
 });
 
 describe('a holder’s denied offer', () => {
-  test('is not the outsider’s attempt, and names them only as the intended receiver', async () => {
+  test('does not count as the outsider’s attempt, and names them only as the intended receiver', async () => {
     await town.enact('silk-stays', silkStays());
     const refused = await refusal(offer(meridian));
     expect(listDeniedOffers(tables(), town.viewer('zara')).rows).toEqual([
@@ -176,7 +176,7 @@ describe('a refused request is shown', () => {
     await ask('aurelia');
   });
 
-  test('to members and auditors, all of them, newest first', () => {
+  test('to members and auditors, who see all of them, newest first', () => {
     for (const name of ['zara', 'kaito', 'anke']) expect(seenBy(town.viewer(name))).toEqual([aurelia, meridian]);
   });
 
@@ -207,7 +207,7 @@ describe('a refused request is shown', () => {
     expect(findRefusedRequest(tables(), town.viewer('zara'), idOf('no attempt'))).toBeUndefined();
   });
 
-  test('no longer to a former representative of the party', async () => {
+  test('to the party’s current representatives, but not to former ones', async () => {
     await town.remove('meridian-agent', 'meridian');
     expect(seenBy(town.viewer('meridian-agent'))).toEqual([]);
   });

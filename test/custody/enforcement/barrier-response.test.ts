@@ -1,4 +1,4 @@
-// What refused requests and barriers lead to, where a clause says so.
+// Clauses that respond to refused requests and to barriers.
 import { beforeEach, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { CHARTER_STREAM, evaluateClauses, type CharterEvent, type Clause } from '#community';

@@ -1,4 +1,4 @@
-// Barriers on custody: while one stands, goods do not leave the community's hands, and who tried is on record.
+// While a barrier is in force, material cannot leave the community, and every attempt is recorded.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type BarrierScope, type CharterEvent, type Transit } from '#community';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
@@ -105,7 +105,8 @@ describe('while a barrier is in force', () => {
     const onward = offer(before, MERIDIAN, 'barges-agent');
     if (name === undefined) await onward;
     else expect((await refusal(onward)).name).toBe(name);
-    // What a carrier has got through it since is no goods in transit: that would be a way around it.
+    // Goods that a carrier took after the barrier was raised are not in transit. Otherwise the barrier could be
+    // bypassed.
     await accept(since, await offer(since, BARGES), 'barges-agent');
     expect((await refusal(offer(since, MERIDIAN, 'barges-agent'))).name).toBe('DeniedByBarrier');
     await offer(since, COMMUNITY, 'barges-agent');
@@ -121,7 +122,7 @@ describe('while a barrier is in force', () => {
   });
 });
 
-test('goods move again the instant it expires or is lifted', async () => {
+test('goods can move again as soon as the barrier expires or is lifted', async () => {
   const lot = await town.lot();
   await raise();
   town.clock.advanceTo(msOf(UNTIL) - 1);

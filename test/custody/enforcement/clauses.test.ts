@@ -1,4 +1,4 @@
-// What the clauses of protocols do to material on its way: who may carry it, who may take it over, and who has to confirm it.
+// How clauses restrict a transfer: who may carry the material, who may accept it, and who has to confirm.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { Clause } from '#community';
 import { materialCustodyView } from '#custody';

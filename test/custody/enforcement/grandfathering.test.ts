@@ -1,4 +1,4 @@
-// When a protocol comes into force: what stands against it is listed, what was offered and asked for lapses, what is held stays.
+// When a protocol takes effect, conflicting holdings are listed but stay, and conflicting offers and requests lapse.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent, type Clause } from '#community';
 import {
@@ -32,7 +32,7 @@ beforeEach(async () => {
 
 const COMMANDS = { ReviewEnactment, LapseForbiddenOffer, LapseForbiddenRequest };
 
-/** Carries out what is owed, until nothing is. */
+/** Runs due obligations until none is left. */
 async function settle(): Promise<void> {
   for (;;) {
     const owed = [enactmentReviewProcess, lapseForbiddenProcess].flatMap((process) =>
@@ -110,7 +110,7 @@ describe('an enactment', () => {
     expect([lots.get(lot)?.transfer, lots.get(asked)?.requests]).toEqual([null, []]);
   });
 
-  test('lets a request for an amount lapse, even if there is none of the material in stock', async () => {
+  test('lapses a request for an amount, even if there is none of the material in stock', async () => {
     const ask = (material: string) =>
       town.makes('museum-agent', RequestMaterial, { party: museum, material, quantity: kg(5), purpose: 'A show' });
     const requests = [await ask('biosilk'), await ask('pet-flakes')];
@@ -121,7 +121,7 @@ describe('an enactment', () => {
     ]);
   });
 
-  test('leaves a request alone that is being answered with a part within the new quota', async () => {
+  test('keeps a request open if its pending offer is within the new quota', async () => {
     const lot = await town.lot();
     const request = await town.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
     await town.does('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request, quantity: kg(2) });
@@ -129,7 +129,7 @@ describe('an enactment', () => {
     expect(found()).toMatchObject([{ offers: [], requests: [] }]);
   });
 
-  test('a request that was being answered lapses with its offer', async () => {
+  test('lapses a request together with the offer that answers it', async () => {
     const lot = await town.lot();
     const request = await town.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
     const transfer = await town.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request });
@@ -155,7 +155,7 @@ describe('an enactment', () => {
     ]);
   });
 
-  test('is reviewed once, as of its own position, and only by the service', async () => {
+  test('is reviewed once, as of its own log position, and only by the service', async () => {
     await town.enact('silk-stays', silkStays());
     const body = { protocol: 'silk-stays', charterRevision: 2, enactedAt: town.log.head().position };
     expect((await refusal(town.does('kaito', ReviewEnactment, body))).name).toBe('ReviewedAlready');

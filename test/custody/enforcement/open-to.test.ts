@@ -1,4 +1,4 @@
-// What a party from outside could ask for, by what is in force.
+// Which materials an outside party can ask for under the protocols and barriers in force.
 import { expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent } from '#community';
 import { listRequestableMaterials } from '#custody';

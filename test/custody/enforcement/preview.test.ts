@@ -1,4 +1,4 @@
-// What a proposal's clauses would have refused of what has moved, told from the log.
+// Previews: which past movements in the log a proposal's clauses would have refused.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { Clause } from '#community';
 import { previewInquiry } from '#custody';
@@ -41,7 +41,7 @@ async function passes(lot: string, to: string, by: string, ...confirmed: readonl
 const zarasLot = (material = 'biosilk') => town.lot({ owner: zara, custodian: zara, material }, 'zara');
 
 describe('a preview', () => {
-  test('counts, per kind of act, what happened and what would have been refused, and shows the earliest cases', async () => {
+  test('counts, for each kind of action, what happened and what would have been refused, and shows the earliest cases', async () => {
     const lot = await zarasLot();
     await town.does('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
     await passes(lot, museum, 'museum-agent');

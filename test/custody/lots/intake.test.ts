@@ -1,4 +1,4 @@
-// Materials and lots come onto the books.
+// Adding materials to the catalogue, and registering lots.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { lotStream, materialCustodyView } from '#custody';
 import { RegisterLot } from '#custody/lots/lot.commands.ts';
@@ -115,7 +115,7 @@ describe('intake', () => {
     await town.lot({ quantity: { amount: '3.25', unit: 'MTQ' }, method: 'estimated' });
   });
 
-  test('in a party’s name must concern that party', async () => {
+  test('recorded on behalf of a party must involve that party', async () => {
     const works = await town.party('works', 'facility');
     await town.party('mill', 'facility');
     const whole = {

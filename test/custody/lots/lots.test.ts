@@ -1,4 +1,4 @@
-// The stock: lots by words and by whose they are, and the chain of hands that each came through.
+// Searching for lots, and each lot's chain of custody.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import {
   sumBalancesSync,

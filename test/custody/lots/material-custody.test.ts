@@ -1,4 +1,4 @@
-// Material custody: who owns, who holds what, where, and how much that is; now and as of any past moment; as far as who asks may see it.
+// The custody view: owners, holders, places and amounts, now and in the past, limited to what the reader may see.
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { PUBLIC } from '#community';
@@ -29,7 +29,7 @@ import { agentOf, History, HOLDERS, totalsOf, type World } from '../histories.ts
 const views: ViewOnDisk<typeof materialCustodyView.tables>[] = [];
 afterEach(() => views.splice(0).forEach((view) => view.remove()));
 
-/** The view as it stands on disk after all that has happened so far. */
+/** Builds the view on disk from the town's whole log. */
 function built(town: InMemoryTown): ViewOnDisk<typeof materialCustodyView.tables> {
   const view = onDisk(materialCustodyView, town.log, catalogue);
   views.push(view);
@@ -435,7 +435,7 @@ describe('for any history', () => {
     );
   });
 
-  /** The sums that are kept up say what the lots add up to: in all, with each holder, from each source. */
+  /** Checks that the running sums match the lots: overall, by holder and by source. */
   function inStock(tables: CustodyTables, of: World['lots']): void {
     const kept = (
       rows: Iterable<{
@@ -468,7 +468,7 @@ describe('for any history', () => {
     expect(totalMassOfFlows(holders)).toEqual(totalMassOfFlows(sources));
   }
 
-  /** What all holders have together is what was taken in, and so is what all owners own. */
+  /** Checks that the holders' totals, and the owners' totals, each add up to what was taken in. */
   function conserved(
     tables: CustodyTables,
     taken: readonly { readonly material: string; readonly quantity: Quantity }[],
@@ -485,7 +485,9 @@ describe('for any history', () => {
     }
   }
 
-  /** Who is no member sees exactly the lots that it owns, holds or is offered, the transfers it is an end of, the requests it made or has to answer. */
+  /**
+   * Checks that a non-member sees exactly their own lots and offers, and the transfers and requests that involve them.
+   */
   function seenByHolders(tables: CustodyTables, { town, moments }: History): void {
     const world = moments.at(-1)?.world ?? { lots: [], transfers: [], requests: [] };
     const keys = ({ rows }: Page<{ readonly key: string }>): string[] => rows.map(({ key }) => key);

@@ -1,4 +1,4 @@
-// What somebody may do with a lot, and why not: what pages offer as forms.
+// The actions that somebody may take on a lot, and why not the others. Pages choose their forms by this.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { communityView, type Clause } from '#community';
 import {
@@ -133,7 +133,7 @@ describe('a lot on offer', () => {
     expect(may('works-agent').offer.may).toBe(true);
   });
 
-  test('agrees with the deciders: a person shown as able to accept is not refused for lack of authority', async () => {
+  test('anybody who is shown as able to accept an offer has the authority to accept it', async () => {
     for (const name of ['zara', 'works-agent']) {
       const refused = await town.does(name, AcceptOffer, { lot, transfer }).then(
         () => undefined,
@@ -145,7 +145,7 @@ describe('a lot on offer', () => {
   });
 });
 
-test('rules keep a material from outside parties, except those with a quota for it', async () => {
+test('a protocol bars outside parties from a material, except those with an exception or a quota', async () => {
   await town.party('carts', 'carrier');
   await town.party('deepwell', 'external');
   const closed = (material: string) =>

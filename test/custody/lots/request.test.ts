@@ -1,4 +1,4 @@
-// Parties ask for lots; holders answer; protocols may forbid the asking itself.
+// Parties request lots, and holders answer. A protocol can forbid the request itself.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { attemptStream, materialCustodyView } from '#custody';
 import { AcceptOffer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
@@ -114,7 +114,7 @@ describe('before a protocol forbids it', () => {
     );
   });
 
-  test('while an offer answers the request, the parties must respond to the offer instead', async () => {
+  test('a request cannot be declined or withdrawn while an offer answers it', async () => {
     const request = await ask();
     await offer(request);
     expect((await refusal(town.does('kaito', DeclineRequest, { request }))).name).toBe('RequestBeingAnswered');

@@ -1,4 +1,4 @@
-// Lots pass from hand to hand by offer and acceptance, and by nothing else.
+// Lots change hands only by offer and acceptance.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import {
   offerAnswerDecider,
@@ -88,14 +88,14 @@ describe('an accepted offer', () => {
 });
 
 describe('permission to offer', () => {
-  test('custody belongs to the custodian', async () => {
+  test('custody belongs only to somebody who acts for the custodian', async () => {
     expect((await refusal(offer(mo, {}, 'mo'))).name).toBe('NotTheCustodian');
     expect((await refusal(offer(mo, {}, 'kaito'))).name).toBe('NotTheCustodian');
     lot = await town.lot();
     await offer(mo, {}, 'kaito');
   });
 
-  test('ownership requires acting for both owner and custodian; otherwise custody must return to the owner first', async () => {
+  test('ownership needs somebody who acts for both owner and custodian; otherwise custody must return to the owner first', async () => {
     const works = await town.party('works', 'facility');
     const lent = await offer(works);
     await town.does('works-agent', AcceptOffer, { lot, transfer: lent });
@@ -108,7 +108,7 @@ describe('permission to offer', () => {
     expect(held()).toMatchObject({ owner: mo, custodian: mo });
   });
 
-  test('ownership can rest with one person who acts for both owner and custodian', async () => {
+  test('ownership is held by a keeper of the owning community who also represents the custodian', async () => {
     const works = await town.party('works', 'facility');
     await town.appoint('kaito', 'works');
     lot = await town.lot({ owner: COMMUNITY, custodian: works });
@@ -128,7 +128,7 @@ describe('permission to offer', () => {
     expect((await refusal(offer(mo, {}, 'works-agent'))).name).toBe('NotTheCustodian');
   });
 
-  test('in a party’s name covers only that party’s lots', async () => {
+  test('on behalf of a party covers only that party’s lots', async () => {
     await town.party('works', 'facility');
     const sent = town.does('zara', OfferCustody, { lot, to: mo, passes: 'custody' }, { onBehalfOf: idOf('works') });
     expect((await refusal(sent)).name).toBe('InAnotherName');
@@ -170,7 +170,7 @@ describe('an offer', () => {
     expect((await refusal(town.does('mo', AcceptOffer, { lot, transfer }))).name).toBe('OfferExpired');
   });
 
-  test('is lapsed by the service at its deadline, and the lot can be offered again', async () => {
+  test('lapses automatically at its deadline, and the lot can be offered again', async () => {
     const expiresAt = after(MIDSUMMER, { hours: 1 });
     const transfer = await offer(mo, { expiresAt });
     const made = town.events('CustodyOffered');
@@ -348,7 +348,7 @@ describe('under a protocol', () => {
     expect(held()).toMatchObject({ owner: zara, custodian: zara });
   });
 
-  test('enacted between decision and append, an acceptance decided under the old charter does not take effect', async () => {
+  test('an acceptance that races the enactment is either recorded before it, or refused', async () => {
     const meridian = await town.party('meridian', 'external');
     const transfer = await offer(meridian);
     const accepting = refusal(town.does('meridian-agent', AcceptOffer, { lot, transfer }));

@@ -1,4 +1,4 @@
-// A view as it is on disk: built into a file from a log, and read as of any position. What tests of lists and cursors read.
+// Builds a view into a real file and reads it as of any position, for tests of lists and cursors.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LogReader } from '#event-log';
@@ -14,13 +14,13 @@ export interface ViewOnDisk<T extends Tables> {
   remove(): void;
 }
 
-/** Builds the view from all that the log holds. @throws what made the build fail */
+/** Builds the view from the whole log, and throws if the build fails. */
 export function onDisk<T extends Tables>(
   view: View<T>,
   log: Omit<LogReader, 'close'>,
   catalogue: EventCatalogue,
 ): ViewOnDisk<T> {
-  // A log ends by itself; builds are made for readers of their own.
+  // The build closes the log that it reads, so it gets a copy that ignores `close`.
   const read = Object.assign(Object.create(log) as typeof log, { close: () => undefined });
   const directory = temporaryDirectory();
   const path = join(directory.path, `${view.name}.sqlite`);

@@ -135,7 +135,7 @@ describe('an incident', () => {
     expect(incidents()).toMatchObject([{ state: 'false-alarm', cause: 'Fog' }]);
   });
 
-  test('can be taken back by the person who raised it, until somebody else raises it too', async () => {
+  test('can be closed as a false alarm by the person who raised it, unless somebody else has raised it too', async () => {
     const takesBack = ({ incident }: Alarm) => town.does('mara', CloseFalseAlarm, { incident, reason: 'Steam' });
     await takesBack(await raises('mara'));
     await raises('mara');
@@ -154,7 +154,7 @@ describe('an alarm without a place', () => {
     incident = await raisesAnywhere('mara');
   });
 
-  test('gets one afterwards, goes out to its contacts, and is joined by later alarms there', async () => {
+  test('can be given one later, which alerts that place’s contacts, and later alarms there join it', async () => {
     await town.does('zara', SaveAlarmPlan, { site: works, contacts: people('iva') });
     await locates({ site: works });
     expect(lastAlarm()).toMatchObject({ incident, kind: 'hurt', facility: works, repeats: false });
@@ -164,7 +164,7 @@ describe('an alarm without a place', () => {
     expect(incidents()).toHaveLength(2);
   });
 
-  test('is located by a member, at one place that exists or is new', async () => {
+  test('is given one place by a member, either an existing or a new one', async () => {
     expect(await refused(locates({ site: works }, 'works-agent'))).toBe('NoSuchIncident');
     expect(await refused(locates({ site: idOf('nowhere') }))).toBe('NoSuchSite');
     expect(await refused(locates({ site: works, newPlace: 'Shed' }))).toBe('NeedsOnePlace');
@@ -174,7 +174,7 @@ describe('an alarm without a place', () => {
     expect(await refused(locates({ site: works }))).toBe('IncidentOver');
   });
 
-  test('can be corrected, which frees the wrong place, until somebody else raises the alarm there', async () => {
+  test('can be moved from a wrong place, until somebody else raises the alarm there', async () => {
     await locates({ site: works });
     expect(await refused(locates({ site: works }))).toBe('IncidentThereAlready');
     await locates({ site: await town.party('mill', 'facility') });

@@ -1,4 +1,4 @@
-// What is dialled for a phone number as people write it.
+// Turning a phone number, as people write it, into a number to dial.
 import { expect, test } from '@jest/globals';
 import { readPhoneNumbers } from '#defence/incidents';
 

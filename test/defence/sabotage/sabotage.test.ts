@@ -1,4 +1,4 @@
-// Sabotage: reported by a member with evidence on file, corroborated by others, confirmed when they are enough.
+// A member reports sabotage with evidence. The report is confirmed once enough other members corroborate it.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, party, PUBLIC, type CharterEvent } from '#community';
@@ -286,10 +286,10 @@ describe('reports are shown', () => {
   });
 });
 
-describe('a report stops asking', () => {
+describe('a report stops asking for corroboration', () => {
   const asks = (name: string) => reportsToCorroborate(tables(), town.viewer(name), 10).length;
 
-  test('a member who saw nothing, who can still corroborate it later', async () => {
+  test('from a member who saw nothing, who can still corroborate it later', async () => {
     const sabotage = await report();
     const declines = (by: string) => town.does(by, DeclineToCorroborate, { sabotage });
     await declines('mo');
@@ -300,7 +300,7 @@ describe('a report stops asking', () => {
     expect(row(sabotage)).toMatchObject({ corroborations: 1 });
   });
 
-  test('everybody when its incident closes, and keeps the outcome', async () => {
+  test('from everybody once its incident closes, and records the outcome', async () => {
     const openIncident = () => [...town.tables(incidentsView).incident.scan({ state: 'open' })][0]?.key ?? '';
     const reports = [await report(), await report({}, 'oren')];
     await town.does('kaito', CloseIncident, { incident: openIncident(), cause: 'Unknown' });

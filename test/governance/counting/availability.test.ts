@@ -1,4 +1,4 @@
-// Signs of life while a vote is open: what of them an outage is, and how it extends the vote.
+// Heartbeats ("signs of life") during a vote: which gaps count as an outage, and how an outage extends the vote.
 import { describe, expect, test } from '@jest/globals';
 import { findRulesFault, FOUNDING_RULES, areRulesEquivalent } from '#community';
 import {
@@ -74,7 +74,7 @@ describe('signs of life', () => {
     given(heartbeatProcess, watched(), sign(CLOSES, 20, true)).thenOwed();
   });
 
-  test('come twice per tolerated outage period, once each, whichever replica records them', () => {
+  test('are recorded twice per tolerated outage period, without duplicates from other replicas', () => {
     const watch = { proposal: folded(proposalFold, ...open()) };
     given(availabilityDecider, watch)
       .when('WatchAvailability', { proposal: P, since: OPENS }, { now: OPENS })
@@ -111,11 +111,11 @@ describe('an outage', () => {
     const away = { from: into({ days: 1 }), to: into({ days: 1, hours: 9 }) };
     expect(missed([watched({ time: away.from }), sign(away.to)])).toEqual([away]);
     expect(missed([watched({ time: away.from }), sign(into({ days: 1, hours: 1 }))])).toEqual([]);
-    // It had not ended yet when the polls closed: nothing that comes later changes how they did.
+    // The outage had not ended when the polls closed, and later events do not change the close.
     expect(missed([watched({ time: away.from }), sign(away.to, 43)])).toEqual([]);
   });
 
-  test('counts for the time the vote should have been open, even if it could not be opened on time', () => {
+  test('includes time when the vote should have been open, even if it had not been opened yet', () => {
     expect(missed([watched({ time: after(CLOSES, { minutes: -20 }) }), sign(after(CLOSES, { days: 1 }))])).toEqual([]);
     expect(missed([], vote({ hours: 5 }))).toEqual([{ from: OPENS, to: into({ hours: 5 }) }]);
     expect(

@@ -1,4 +1,4 @@
-// From freeze to certificate, and on to enactment.
+// A vote's rules from freeze to certificate and enactment.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
@@ -80,7 +80,7 @@ describe('the vote', () => {
     given(votingDecider, isFrozen, sealed(0), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(lapsed);
   });
 
-  test('that could not be opened before its close is held again, so an outage never ends a proposal', () => {
+  test('that could not be opened before its closing time is held again, so an outage never ends a proposal', () => {
     const returned: ProposalEvent = { type: 'ProposalReturned', data: { proposal: P, reason: 'NotOpenedInTime' } };
     given(votingDecider, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: CLOSES }).then(returned);
     expect(folded(proposalFold, ...isFrozen, sealed(), returned)).toMatchObject({ status: 'deliberation', round: 1 });
@@ -116,7 +116,7 @@ describe('the vote', () => {
     close(polled, [3, 2], [3, 3]).then(extended);
     close(polled, [1, 1], [2, 1]).then(extended);
     close(polled, [3, 2], [5, 4]).then(votingClosed(42));
-    // Of two ways to fail neither turns anything.
+    // A change from one kind of failure to another is not a flip.
     close(polled, [0, 1], [2, 3]).then(votingClosed(42));
     const again = [...polled, extended, at(pollsClosed, { position: 52 })];
     close(again, [2, 2], [3, 2]).then(votingClosed(52));
@@ -216,7 +216,7 @@ describe('enactment', () => {
   const enact = { proposal: P };
   const withPassed = { proposal: folded(proposalFold, ...passed) };
 
-  test('puts the voted text in force at its own position, as the charter’s next revision', () => {
+  test('puts the voted text in force at the enactment’s log position, as the charter’s next revision', () => {
     given(enactMeasureDecider, inForce, withPassed).when('EnactMeasure', enact).then(enacted(P, 2));
     const after2 = folded(charter, ...inForce, enacted('another', 2, 'other'), at(enacted(P, 3), { position: 77 }));
     expect(after2).toMatchObject({
@@ -297,7 +297,7 @@ describe('enactment', () => {
     });
   });
 
-  describe('of a rule change that another one has preceded', () => {
+  describe('of a rule change after another rule change', () => {
     const changed = (proposal: string, charterRevision: number, change: RulesChange): CharterEvent => ({
       type: 'RulesChanged',
       data: { proposal, rules: applyRulesChange(AT_ONCE, change), charterRevision },
@@ -404,7 +404,7 @@ describe('enactment', () => {
     conclude(rival).thenRefused('NotYetDue');
   });
 
-  test('of rival proposals lets exactly one win, in any order', () => {
+  test('of rival proposals succeeds for exactly one of them, in any order', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(['a', 'b', 'c', 'd'], { minLength: 1 }), (order) => {
         let past: CharterEvent[] = inForce;

@@ -1,4 +1,4 @@
-// The tally: whoever adds the ballots up, from the log or from the view, as of whatever position, in whatever order they came, comes to the same.
+// The tally is the same from the log and from the view, as of any position and in any order of voters.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { ballotCountInquiry } from '#governance/counting/counting.ts';
@@ -20,7 +20,7 @@ const deed = fc.tuple(
   fc.constantFrom<Deed[1]>('yes', 'no', 'abstain', 'nothing'),
 );
 
-/** What has happened, by stream. */
+/** The events of a vote with these ballots, each with its stream. */
 const told = (deeds: readonly Deed[]): readonly (readonly [string, ProposalEvent | BallotEvent])[] => [
   ...[...inDeliberation, frozen(), sealed(), opened].map((event) => [proposalStream(P), event] as const),
   ...deeds.map(

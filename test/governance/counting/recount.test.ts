@@ -1,4 +1,4 @@
-// A certified vote, counted once more from the log alone.
+// Recounting a certified vote from the log alone.
 import { afterEach, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { decideVoteOutcome, type MembershipEvent, type Outcome } from '#community';
@@ -38,7 +38,10 @@ const admits = (n: number): MembershipEvent => ({
 
 type Deed = readonly [voter: number, choice: Choice | 'withdraw'];
 
-/** A vote of so many members, with ballots of another proposal, of late-comers, and after the close, in between. */
+/**
+ * Logs a vote with these ballots, mixed with ballots for another proposal, a late admission, and ballots after the
+ * close.
+ */
 async function voted(
   members: number,
   deeds: readonly Deed[],
@@ -185,7 +188,7 @@ test('gives the result under another rule, and refuses a rule that could not dec
   );
 });
 
-test('of a rebased proposal covers the last certified vote, and finds none as of an earlier moment', async () => {
+test('recounts a rebased proposal’s last certified vote, and finds none before it was certified', async () => {
   const { pollsClosedAt, counts } = await voted(4, [
     [0, 'yes'],
     [1, 'yes'],
@@ -203,7 +206,7 @@ test('of a rebased proposal covers the last certified vote, and finds none as of
   ).rejects.toThrow(expect.objectContaining({ name: 'NotCertified' }));
 });
 
-test('needs a certificate', async () => {
+test('is refused for an uncertified vote or an unknown proposal', async () => {
   await voted(4, [[0, 'yes']]);
   await expect(recounted()).rejects.toThrow(
     expect.objectContaining({ name: 'NotCertified', details: { phase: 'polls-closed' } }),

@@ -1,4 +1,4 @@
-// Disputes on a vote: standing, the lot, the ruling, and remedies that rest on counts.
+// Disputing a vote: who may do it, how arbiters are drawn, the ruling, and its remedies.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
@@ -147,7 +147,7 @@ describe('a dispute', () => {
     open([], {}, { membership: membership.initial }).thenRefused('NoStanding');
     open([], {}, { membership: folded(membership, at(admitted(NOOR), { position: 40 })) }).thenRefused('NoStanding');
     open([], {}, { membership: membership.initial }, { actor: ILMARI }).then(opened(ILMARI));
-    // Nobody is struck off a roll without a way to have it looked at.
+    // Somebody who was struck off the roll can dispute the vote too.
     const [draft, submission, admission, freeze, ...rest] = decided(5, 3) as [
       ProposalEvent,
       ProposalEvent,
@@ -159,7 +159,7 @@ describe('a dispute', () => {
     open([], {}, { proposal: folded(proposalFold, draft, submission, admission, struck, ...rest) }).then(opened());
   });
 
-  test('can be opened once per person, within the contest period, if the charter has arbiters', () => {
+  test('can be opened once per person, within the contest period, if the charter provides for arbiters', () => {
     open([], {}, {}, { now: CONTEST_ENDS }).thenRefused('NotContestable', { until: CONTEST_ENDS });
     open([], {}, { proposal: folded(proposalFold, ...decided(5, 3, { contest: { days: 2 } })) }).thenRefused(
       'NotContestable',
@@ -172,7 +172,7 @@ describe('a dispute', () => {
     open([opened(NOOR, OTHER)]).thenRefused('DisputedAlready');
   });
 
-  test('about an emergency decision delays nothing, and is open to anybody who could have attended', () => {
+  test('about an emergency decision does not delay it, and can be opened by anybody who could have attended', () => {
     const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
     const emergency = { session: 's', presence: { n: 1, d: 3 }, effect: { days: 14 } };
     const { disputes: rule } = WITH as { readonly disputes: NonNullable<EnactmentDelays['disputes']> };
@@ -226,7 +226,7 @@ describe('a dispute', () => {
       { ...lapsed('NoRuling'), data: { ...lapsed('NoRuling').data, dispute: OTHER } } as DisputeEvent,
     ];
     open([first]).then(joined());
-    // Arbiters have their whole time again.
+    // The arbiters' time starts again.
     open([first], {}, {}, { now: after(CLOSES, { days: 1 }) }).then(joined(NOOR, OTHER, LATER));
     open([first, joined()]).thenRefused('DisputedAlready');
     open([first], { irregularity: 'roll' }).then({
@@ -234,7 +234,7 @@ describe('a dispute', () => {
       data: { ...opened().data, irregularity: 'roll' },
     } as DisputeEvent);
     open([first], { remedy: 'annul' }).then(opened(NOOR, D, 'annul'));
-    // After the ruling, or as one of its arbiters, somebody is heard by others.
+    // After the ruling, or if the complainant is one of its arbiters, a new dispute is opened instead.
     open([first, over]).then(opened());
     open([first, drawn([NOOR], OTHER)]).then(opened());
     const all = Array.from({ length: 100 }, (_, n) => [
@@ -280,7 +280,7 @@ describe('a dispute', () => {
     correct([opened()], { id: OTHER }).thenRefused('NoSuchDispute');
     correct([opened(), drawn(), opinion('a', 'upheld')]).thenRefused('HeardAlready');
     correct([opened(), ...Array.from({ length: MAX_CORRECTIONS }, () => corrected())]).then(corrected());
-    // What was found before somebody joined still counts.
+    // An opinion given before somebody joined still blocks a correction.
     correct([opened(), drawn(), opinion('a', 'upheld'), joined]).thenRefused('HeardAlready');
     correct([opened(), lapsed('NoRuling')]).thenRefused('DisputeSettled');
     correct([opened()], { now: RULING_ENDS }).thenRefused('DisputeSettled');
@@ -299,7 +299,7 @@ describe('a dispute', () => {
     });
   });
 
-  test('that asks for a recount is unnecessary once a recount has been granted', () => {
+  test('cannot ask for a recount once one has been granted', () => {
     const granted = [opened(ZARA), ruled('upheld', [2, 0])];
     const anew = { commandId: '70000000-0000-5000-8000-000000000000' };
     open(granted, {}, {}, anew).thenRefused('RecountedAlready');
@@ -351,7 +351,7 @@ describe('a dispute', () => {
       accepted: true,
       events: [{ data: { arbiters: [] } }, lapsed('NoArbiters', CONTEST_ENDS)],
     });
-    // A community has stewards before it has elected anybody else.
+    // A new community has stewards before it has any other officers.
     const young = given(rulingDecider, past, arbitersAnd([ZARA, ILMARI], [NOOR])).when('DrawArbiters', {
       proposal: P,
       dispute: D,
@@ -374,7 +374,7 @@ describe('a dispute', () => {
   });
 });
 
-describe('the bench of a dispute', () => {
+describe('the panel that judges a dispute', () => {
   const bench = (arbiter: readonly string[], steward: readonly string[], hands: object = {}) => {
     const { decision } = given(
       rulingDecider,
@@ -393,7 +393,7 @@ describe('the bench of a dispute', () => {
   test('excludes anybody who chose the counters or ruled on who may vote, as long as somebody else is available', () => {
     expect(bench(['a', 'b'], ['b', 'c'], { hands: ['b'] })).toMatchObject({ candidates: ['a'] });
     expect(bench(['b'], ['b', 'c'], { hands: ['b'] })).toMatchObject({ candidates: ['c'], office: 'steward' });
-    // Two stewards who name all others officers are not left alone as the judges of what they decided.
+    // Two stewards cannot become the only judges of their own decisions by making everybody else a polling officer.
     expect(bench([], ['a', 'b', 'c'], { hands: ['a', 'b', 'c'] })).toMatchObject({
       candidates: ['a', 'b', 'c'],
       office: 'steward',
@@ -430,13 +430,13 @@ describe('a complaint that names people', () => {
     open(['a', 'b'], { members: () => [NOOR, ILMARI] }).thenRefused('TooFewJudgesLeft', { seats: 3 });
   });
 
-  test('joins an open dispute only if it names nobody new', () => {
+  test('joins an open dispute only if that dispute already names the same people', () => {
     const first = { ...naming('a'), data: { ...naming('a').data, by: ZARA, dispute: OTHER } } as DisputeEvent;
     expect(open(['a'], {}, [first]).decision).toMatchObject({ events: [{ type: 'DisputeJoined' }] });
     open(['b'], {}, [first]).then(naming('b'));
   });
 
-  test('is judged by a full panel without them', () => {
+  test('is judged by a full panel that excludes the people named', () => {
     const { state } = given(rulingDecider, naming('a', 'b'), context(town)).when('DrawArbiters', {
       proposal: P,
       dispute: D,
@@ -444,7 +444,7 @@ describe('a complaint that names people', () => {
     expect(state[0]?.arbiters).toEqual(['c', 's', 'm']);
   });
 
-  test('is answered once by each of them, and by nobody else', () => {
+  test('is answered once by each person named, and by nobody else', () => {
     const answer = (actor: string, ...past: DisputeEvent[]) =>
       given(rulingDecider, naming('m'), past, context()).when(
         'AnswerDispute',
@@ -456,7 +456,7 @@ describe('a complaint that names people', () => {
     answer(ZARA).thenRefused('NotNamedInDispute');
   });
 
-  test('has answers that their authors can correct until an arbiter has given an opinion', () => {
+  test('lets the people named correct their answers until an arbiter has given an opinion', () => {
     const corrected: DisputeEvent = { type: 'DisputeAnswerCorrected', data: { ...answered.data, statement: 'y' } };
     const correct = (actor: string, ...past: DisputeEvent[]) =>
       given(disputeCorrectionDecider, naming('m', 's'), drawn(), answered, past, context()).when(
@@ -473,7 +473,7 @@ describe('a complaint that names people', () => {
     correct('m', lapsed('NoRuling')).thenRefused('DisputeSettled');
   });
 
-  test('is ruled on once they have answered, or half of the time has passed', () => {
+  test('is ruled on once the people named have answered, or half of the time has passed', () => {
     const HALF_TIME = after(CLOSES, { days: 2, hours: 12 });
     const opine = (now: string, ...past: DisputeEvent[]) =>
       given(
@@ -500,7 +500,7 @@ describe('an arbiter who steps aside', () => {
     data: { proposal: P, dispute: D, before: 'a', arbiter: 's', from: { office: 'steward', candidates: ['s'] } },
   };
 
-  test('gives the seat to somebody uninvolved, and never gets it back', () => {
+  test('is replaced by somebody uninvolved, and never gets the seat back', () => {
     stepAside('a').then(replaced);
     stepAside('a', replaced).thenRefused('NotAnArbiter');
     stepAside('s', replaced).thenRefused('NobodyToStepIn');
@@ -521,7 +521,7 @@ describe('an arbiter who steps aside', () => {
       .thenRefused('NobodyToStepIn');
   });
 
-  test('must not have given an opinion', () => {
+  test('can do so only before giving an opinion', () => {
     stepAside('a', opinion('a', 'upheld')).thenRefused('TooLateToStepAside');
     stepAside('a', opinion('b', 'upheld')).then(replaced);
   });
@@ -630,7 +630,7 @@ describe('the ruling', () => {
       opinion('c', 'rejected'),
       ruled('rejected', [1, 2], 'recount', CONTEST_ENDS),
     );
-    // Two were drawn once, where there were no more: both must agree; one against is enough to reject.
+    // With only two arbiters, both must uphold the complaint, and one is enough to reject it.
     opine([opened(), drawn(['a', 'b'])], 'a', 'rejected').then(
       opinion('a', 'rejected'),
       ruled('rejected', [0, 1], 'recount', CONTEST_ENDS),
@@ -670,7 +670,7 @@ describe('the ruling', () => {
     ]);
   });
 
-  test('releases a passed proposal only when no other dispute is open, and never a failed one', () => {
+  test('lets a passed proposal proceed once no other dispute is open, and never revives a failed one', () => {
     const other = opened(ZARA, OTHER);
     opine([opened(), other, drawn(['a'])], 'a', 'rejected').then(opinion('a', 'rejected'), ruled('rejected', [0, 1]));
     opine([opened(), drawn(['a'])], 'a', 'rejected', { proposal: failed }).then(
@@ -679,7 +679,7 @@ describe('the ruling', () => {
     );
   });
 
-  test('is given once, in time, by people who were drawn and are still arbiters', () => {
+  test('is given once, before the deadline, by people who were drawn and are still arbiters', () => {
     opine(before, STRANGER, 'upheld').thenRefused('NotAnArbiter');
     opine(before, 'a', 'upheld', { membership: as() }).thenRefused('NotAnArbiter');
     opine([...before, opinion('a', 'upheld')], 'a', 'upheld').thenRefused('OpinionGivenAlready');
@@ -691,7 +691,7 @@ describe('the ruling', () => {
     opine([], 'a', 'upheld').thenRefused('NoSuchDispute');
   });
 
-  test('is on the dispute itself, and an opinion on a joined claim is refused with a pointer to the dispute', () => {
+  test('covers the whole dispute: an opinion on a joined claim is refused, with a pointer to the dispute', () => {
     const joined: DisputeEvent = {
       type: 'DisputeJoined',
       data: { proposal: P, dispute: OTHER, claim: D, by: ZARA, affected: 1, reasons: 'sealed', until: LATER },
@@ -708,7 +708,7 @@ describe('the ruling', () => {
     lapse(RULING_ENDS).then(lapsed('NoRuling', CONTEST_ENDS));
   });
 
-  test('gets its full time again if the service was down at its deadline', () => {
+  test('gets a new, full period if the service was down at its deadline', () => {
     const back = after(RULING_ENDS, { hours: 13 });
     const until = after(back, { days: 5 });
     const again: DisputeEvent = { type: 'RulingExtended', data: { proposal: P, dispute: D, reason: 'Outage', until } };
@@ -721,7 +721,7 @@ describe('the ruling', () => {
     given(disputesView, before, again).thenRow('dispute', D, { state: 'open', until });
     opine([...before, again], 'a', 'upheld', {}, back).then(opinion('a', 'upheld'));
     lapse([...before, again], after(until, { days: 30 })).then(lapsed('NoRuling', CONTEST_ENDS));
-    // Who joins gives them all of it anew: that was not extended yet.
+    // Somebody who joins sets a new deadline, which an outage can extend once more.
     const further = after(until, { days: 1 });
     lapse([...before, again, joins(ZARA, further)], after(further, { hours: 13 })).then({
       ...again,
@@ -804,12 +804,12 @@ describe('a remedy', () => {
     ];
   };
 
-  /** Of the second round. */
+  /** The same dispute, about the second round: the override vote. */
   const onVeto = upheld('annul').map((event) =>
     event.type === 'DisputeOpened' ? { ...event, data: { ...event.data, round: 2 } } : event,
   );
 
-  test('for an override vote is a new override vote, whichever way it went, and the veto remains', () => {
+  test('that annuls an override vote starts a new one, whatever the result was, and the veto remains', () => {
     const again: ProposalEvent = {
       type: 'OverrideVotingOpened',
       data: { proposal: P, round: 3, rule: frozenRule, closesAt: after(CLOSES, { days: 7 }), watched: true },
@@ -821,7 +821,7 @@ describe('a remedy', () => {
       const state = given(annulmentDecider, past, { disputes: folded(disputes, ...onVeto) })
         .when('AnnulVote', { proposal: P, dispute: D }, { now: CLOSES })
         .then(annulled, again).state;
-      // What had passed before the veto is what is decided on, however often.
+      // Every override vote is about the result from before the veto.
       expect(state).toMatchObject({ status: 'override-voting', round: 3, rollRound: 1, lastVote: { round: 1 } });
     }
     given(preEnactmentDecider, overridden(5, 3), { disputes: [] })
@@ -847,14 +847,14 @@ describe('a remedy', () => {
       data: { ...opened(ZARA, OTHER, 'annul').data, round: 2 },
     } as DisputeEvent;
     const past = [...onVeto, other, drawn(['a'], OTHER)];
-    // The one that was upheld has had its remedy, and stays nothing any more.
+    // The upheld dispute has had its remedy, and no longer holds anything up.
     given(preEnactmentDecider, third, { disputes: folded(disputes, ...past) })
       .when('EndContest', { proposal: P }, { now: CONTEST_ENDS })
       .then({ type: 'ProposalTimelocked', data: { proposal: P, reason: 'VetoOverridden', until: CONTEST_ENDS } });
     given(annulmentDecider, third, { disputes: folded(disputes, ...past) })
       .when('AnnulVote', { proposal: P, dispute: D })
       .thenRefused('DisputeSettled');
-    // Nor is another one on the same vote ruled on.
+    // Another dispute about the same vote gets no ruling either.
     for (const now of [anew, third]) {
       given(rulingDecider, past, context({ membership: as('arbiter'), proposal: folded(proposalFold, ...now) }))
         .when(
@@ -878,7 +878,7 @@ describe('a remedy', () => {
       .then({ type: 'VoteRecounted', data: { proposal: P, dispute: OTHER, ...recount, annuls: false } });
   });
 
-  test('is scheduled at once, as is the draw, and a ruling is due by its deadline', () => {
+  test('is scheduled at once, like the draw, while a ruling is scheduled for its deadline', () => {
     const body = { proposal: P, dispute: D };
     given(arbiterDrawProcess, [opened()]).thenRuns(D, { command: 'DrawArbiters', body }, NOON);
     given(arbiterDrawProcess, [opened(), drawn()]).thenOwed();
@@ -889,7 +889,7 @@ describe('a remedy', () => {
     given(recountProcess, upheld('annul')).thenOwed();
     given(recountProcess, upheld('recount'), recounted({})).thenOwed();
     given(annulmentProcess, upheld('recount'), recounted({ annuls: true })).thenOwed(P);
-    // Two disputes that are upheld annul a vote once.
+    // Two upheld disputes annul the vote only once.
     const second = {
       ...ruled('upheld', [2, 0], 'annul'),
       data: { ...ruled('upheld', [2, 0], 'annul').data, dispute: OTHER },
@@ -974,7 +974,7 @@ test('disputes are shown with their draw, opinions and outcome', () => {
     affected: 2,
     irregularity: 'miscount',
   });
-  // A whole town can join: each writes the own claim, and not what all arbiters have said once more.
+  // A whole town can join, so each claim writes only its own row, without copying the opinions.
   expect(withOthers.everIn('dispute').rows).toHaveLength(5);
   const onPage = (...past: readonly Past<DisputeEvent>[]) =>
     given(protocolStatusView, [...decided(5, 3), ...past] as readonly Past<DisputeEvent | ProposalEvent>[]);
@@ -993,19 +993,19 @@ describe('the earlier wordings of a complaint', () => {
     return listDisputeWordings(tables, { open: (sealed) => sealed }, D).map((one) => one.text);
   };
 
-  test('stay hidden if they were replaced before wordings were kept', () => {
+  test('stay hidden if they were replaced before the service began to keep wordings', () => {
     expect(shownAfter(corrected('milder'))).toEqual(['sealed', 'milder']);
     expect(shownAfter(corrected('milder', {}))).toEqual([]);
     expect(shownAfter(corrected('milder', {}), corrected('clearer'))).toEqual(['milder', 'clearer']);
   });
 
-  test('are only the latest twenty, however often it was corrected', () => {
+  test('are limited to the latest twenty', () => {
     const texts = Array.from({ length: 30 }, (_, n) => `wording ${n}`);
     expect(shownAfter(...texts.map((one) => corrected(one)))).toEqual(texts.slice(-21));
   });
 });
 
-describe('the margin', () => {
+describe('the margin of a vote', () => {
   const fraction = fc.tuple(fc.nat(4), fc.integer({ min: 1, max: 4 })).map(([n, d]) => ({ n: Math.min(n, d), d }));
   const threshold = fc.constantFrom<DecisionRule['threshold']>(
     { n: 1, d: 2, strict: true },
@@ -1041,7 +1041,7 @@ describe('the margin', () => {
     );
   });
 
-  test('allows for delegation, since one delegate’s ballot may carry many votes', () => {
+  test('takes delegation into account, since one delegate’s ballot may carry many votes', () => {
     const counted: Judgement = { yes: 60, no: 39, abstain: 0, roll: 100, rule: frozenRule, outcome: 'passed' };
     expect([couldChangeOutcome(counted, 1), fewestBallotsToChangeOutcome(counted)]).toEqual([false, 11]);
     const carrying = (delegates: number, carried: number, largest: number): Judgement => ({
@@ -1090,7 +1090,7 @@ describe('the margin of an election', () => {
   };
   const electedBy = (judgement: Judgement) => ('election' in judgement ? judgement.election.elected : undefined);
 
-  // Most lean one way, so that margins are wide often enough for this to mean something.
+  // Most ballots lean one way, so that wide margins are generated often enough.
   test.each([
     ['approval', approval, 'a'],
     ['ranked', ranking, 'a>status-quo'],
@@ -1134,7 +1134,7 @@ describe('the margin of an election', () => {
   });
 });
 
-test('the charter has an odd number of arbiters, or none', () => {
+test('the charter must set an odd number of arbiters, or none', () => {
   const of = (arbiters: number, ruling = { days: 5 }) =>
     findRulesFault({ ...FOUNDING_RULES, disputes: { arbiters, ruling } });
   expect([of(0), of(1), of(15)]).toEqual([undefined, undefined, undefined]);

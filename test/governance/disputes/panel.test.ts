@@ -1,4 +1,4 @@
-// Filling a panel around the people whom a complaint names, and checking such a draw afterwards.
+// Drawing a panel without the people whom a complaint names, and verifying the draw afterwards.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { drawCandidates } from '#community';
@@ -21,7 +21,7 @@ const drawnEvent = (seed: string, draw: ReturnType<typeof drawPanel>): CaseEvent
   data: { ...of, seed, ...draw },
 });
 
-test('names never shrink a panel: arbiters fill it, then stewards, then members, and anybody can check', () => {
+test('naming people never shrinks a panel: it is filled from arbiters, then stewards, then members, and anybody can verify it', () => {
   const officers = fc.subarray([...people('arbiter', 3), ...people('steward', 3)], { maxLength: 2 });
   fc.assert(
     fc.property(fc.string(), fc.nat(6), fc.nat(6), fc.constantFrom(1, 3, 5), officers, (seed, a, s, size, named) => {
@@ -38,7 +38,7 @@ test('names never shrink a panel: arbiters fill it, then stewards, then members,
   );
 });
 
-test('somebody who has left office since is passed over', () => {
+test('a candidate who has since left office is skipped', () => {
   const [gone, next] = drawCandidates('seed', people('arbiter', 3), 2);
   const successor = findSuccessor('seed', townOf(3, 0, 0), [], (_, person) => person !== gone);
   expect(successor?.judge).toBe(next);

@@ -1,4 +1,4 @@
-// Votes on persons: what the charter orders is carried out where the person is, or ends with its cause.
+// Decisions about people and parties: each is carried out on its subject's stream, or fails with a cause.
 import { describe, expect, test } from '@jest/globals';
 import {
   charter,
@@ -142,7 +142,7 @@ describe('a measure about a person', () => {
     expect(vetoed(recall).decision.accepted).toBe(true);
   });
 
-  test('can be proposed while it makes sense', () => {
+  test('can be proposed only if it would change something for a member', () => {
     const draft = (measure: Measure, concerned = noor()) =>
       given(deliberationDecider, { ...context, concerned: { persons: { [NOOR]: concerned }, parties: {} } }).when(
         'DraftProposal',
@@ -261,7 +261,7 @@ describe('a decision about a person', () => {
     conclude(grant, noor(granted('another'))).then(failed('RoleHeldAlready'));
     conclude(grant, noor(), [], SUMMER).then(failed('SunsetTooEarly'));
     conclude(recall).then(failed('RoleNotHeld'));
-    // Somebody else may come to hold the role: it is tried again for a time.
+    // Somebody else may yet get the role, so the recall is retried for 30 days.
     conclude(recall, noor(granted('older')), ['keeper'], after(NOON, { days: 29 })).thenRefused('NotYetDue');
     conclude(recall, noor(granted('older')), ['keeper'], after(NOON, { days: 30 })).then(failed('RoleMinimum'));
   });
@@ -319,7 +319,7 @@ describe('a decision about a party', () => {
     ]);
   });
 
-  test('can be proposed while it makes sense', () => {
+  test('can be proposed only if it would change something for a registered party', () => {
     const draft = (measure: Measure, ...past: readonly PartyEvent[]) =>
       given(deliberationDecider, {
         charter: living,

@@ -1,4 +1,4 @@
-// What votes, sessions and deadlines do to the charter, in whatever order: every view that follows it can show it.
+// Random sequences of votes, sessions and deadlines change the charter, and every view must cope with them.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, membership, type Charter, type CharterEvent } from '#community';
@@ -22,9 +22,9 @@ import { admitted, clause, inForce, passed, text, ZARA } from '../village.ts';
 interface Step {
   readonly measure: Measure;
   readonly emergency: boolean;
-  /** How many revisions ago it was frozen. */
+  /** How many charter revisions ago the proposal was frozen. */
   readonly ago: number;
-  /** Which deed comes besides, and how many days later. */
+  /** Which other action follows, and how many days later. */
   readonly deed: number;
   readonly days: number;
 }
@@ -60,7 +60,7 @@ const GUARDIAN = folded(membership, admitted(ZARA, ['member', 'guardian']));
 const EMERGENCY = { session: 's', presence: { n: 1, d: 3 }, effect: { days: 14 } };
 
 const rally: Measure = { kind: 'mandate-rally', purpose: 'Soup', place: 'The gate', until: after(NOON, { days: 60 }) };
-/** Which chance brings about too seldom. */
+/** A fixed example, because random steps rarely produce it. */
 const LIFTED_FOR_A_TIME: Step[] = [
   {
     measure: { kind: 'raise-barrier', scope, transit: 'return', reasons: 'So.', until: after(NOON, { days: 60 }) },
@@ -73,7 +73,7 @@ const LIFTED_FOR_A_TIME: Step[] = [
   { measure: rally, emergency: false, ago: 0, deed: 1, days: 15 },
 ];
 
-test('no charter history stops a view, and views agree with the charter on which texts are outdated', () => {
+test('no sequence of charter changes crashes a view, and views agree with the charter on which texts are outdated', () => {
   const types = new Set<string>();
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 14 }), (steps) => {
@@ -132,11 +132,11 @@ test('no charter history stops a view, and views agree with the charter on which
           enactMeasureDecider.decide.EnactMeasure({ proposal: voted.proposal }, state, { ...act(), proposal: voted }),
         );
       });
-      // Each throws where an event has no row to change.
+      // Each view throws if an event changes a row that does not exist.
       const status = new RememberedView(protocolStatusView, events);
       new RememberedView(textsView, events);
       new RememberedView(mandatesView, events);
-      // Proposers are told on their pages what the charter would say to them.
+      // A proposer's page must call a text outdated exactly when the charter would.
       const tables = status.at(events.length);
       const revisions = Array.from({ length: state.status === 'absent' ? 0 : state.revision }, (_, n) => n + 1);
       for (const protocol of ['p-1', 'p-2']) {

@@ -1,4 +1,4 @@
-// What stands between a certificate and its enactment: contest, timelock, and the guardians' veto with the vote that may override it.
+// The steps between certificate and enactment: the contest period, the timelock, a veto, and the vote to override it.
 import { describe, expect, test } from '@jest/globals';
 import {
   applyRulesChange,
@@ -69,7 +69,7 @@ const WITH: EnactmentDelays = { contest: { days: 2 }, timelock: { days: 5 }, vet
 const undisputed = { disputes: [] };
 const none = { roll: undefined, tally: undefined, swing: undefined };
 
-/** Certified at position 9, after a freeze that fixed what comes then. */
+/** A proposal that was frozen with these delays, and certified at position 9. */
 const held = (of: EnactmentDelays, yes = 5, no = 1): readonly Past<ProposalEvent>[] => {
   const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
   return [
@@ -170,7 +170,7 @@ describe('the charter’s waiting periods after a certificate', () => {
     const { disputes } = FOUNDING_RULES as Required<Rules>;
     expect(enactmentDelaysFor(measure, FOUNDING_RULES)).toEqual({ close: { days: 2 }, disputes });
     expect(enactmentDelaysFor(measure, { ...FOUNDING_RULES, voting: { days: 1 } })).toBeUndefined();
-    // Nor where nobody would rule on a dispute: it would be waited for nothing.
+    // Nor is there a wait if nobody could rule on a dispute.
     expect(enactmentDelaysFor(measure, { ...FOUNDING_RULES, disputes: { ...disputes, arbiters: 0 } })).toBeUndefined();
     expect(
       enactmentDelaysFor(measure, { ...FOUNDING_RULES, contest: { ordinary: { days: 3 }, close: { days: 2 } } }),
@@ -259,7 +259,7 @@ describe('a proposal that passed', () => {
     given(preEnactmentDecider, past, again, undisputed)
       .when('EndContest', { proposal: P }, { now: late })
       .then(timelocked('ContestOver', after(late, { days: 5 }), after(late, { days: 3 })));
-    // It was a dispute that kept it waiting.
+    // Here a dispute, not an outage, caused the delay.
     given(preEnactmentDecider, past, { disputes: [{ round: 1, status: 'settled' } as never] })
       .when('EndContest', { proposal: P }, { now: back })
       .then(timelocked('ContestOver', after(back, { days: 5 }), after(back, { days: 3 })));
@@ -285,7 +285,7 @@ describe('a proposal that passed', () => {
     expect(follows(close, 4, 5)).toMatchObject([{ type: 'ProposalContestable', data: { outcome: 'NotApproved' } }]);
     expect([follows(close, 5, 1), follows(close, 1, 5)]).toEqual([[], []]);
     expect(follows({ contest: { days: 1 }, ...close }, 5, 1)).toEqual([contestable(after(CLOSES, { days: 1 }))]);
-    // A twentieth of the roll is more than one in a town.
+    // In a large town, the margin is a twentieth of the roll instead of one vote.
     const counted = (yes: number, no: number, roll: number): Judgement => ({
       yes,
       no,
@@ -302,11 +302,11 @@ describe('a proposal that passed', () => {
     ]).toEqual([true, false, true, false]);
   });
 
-  test('waits if votes handled by others could have changed the result, so falsifying them cannot prevent a dispute', () => {
+  test('waits if votes handled by others could have changed the result, so that falsified votes can always be disputed', () => {
     const close: EnactmentDelays = { close: { days: 2 } };
     const paper = { stations: 1, marked: 2, papers: 2, invalid: 0, differences: [], hash: 'h' };
     expect(follows(close, 6, 2)).toEqual([]);
-    // Five against were marked as having voted on paper, and nobody has found any.
+    // Five opponents were marked as paper voters, but no papers were found.
     const lost = { ...paper, marked: 5, papers: 0, differences: [{ station: 'hall', marked: 5, papers: 0, drawn: 0 }] };
     expect(follows(close, 6, 2, { paper: lost })).toEqual([contestable()]);
     expect(follows(close, 6, 2, { paper })).toEqual([contestable()]);
@@ -450,11 +450,11 @@ describe('a veto', () => {
     of({ kind: 'expel-member', person: NOOR }).thenRefused('NoVeto');
     of({ kind: 'expel-member', person: STRANGER }).then(vetoed(ZARA));
     of({ kind: 'change-rules', rules: { veto: { ...VETO, guardians: 0 } } }).thenRefused('NoVeto');
-    // Nothing else passes them in the shadow of that.
+    // If other changes are bundled with it, the proposal can be vetoed after all.
     of({ kind: 'change-rules', rules: { veto: { ...VETO, guardians: 0 }, voting: { seconds: 1 } } }).then(vetoed(ZARA));
   });
 
-  test('ends the wait, and starts a separate override vote on the same roll, with its own closing time', () => {
+  test('ends the timelock, and starts an override vote with the same roll and its own closing time', () => {
     const over = [...waits, vetoed(ZARA), vetoed(NOOR), stopped, overriding];
     given(timelockEndProcess, over).thenOwed();
     given(closePollsProcess, over)
@@ -499,7 +499,7 @@ describe('a veto', () => {
       { now: after(CLOSES, { days: 7 }) },
     );
 
-  test('is overridden by the charter’s own rule: the proposal waits once more, and cannot be vetoed again', () => {
+  test('is overridden under the charter’s override rule: the proposal waits once more, and cannot be vetoed again', () => {
     const { decision, state } = count(6, 3);
     expect(decision).toMatchObject({
       accepted: true,
@@ -518,7 +518,7 @@ describe('a veto', () => {
     given(enactMeasureProcess, again).thenOwed();
   });
 
-  test('is upheld where the roll does not override it', () => {
+  test('is upheld if the override vote fails', () => {
     const { decision, state } = count(5, 3);
     expect(decision).toMatchObject({
       accepted: true,

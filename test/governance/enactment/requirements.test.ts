@@ -1,4 +1,4 @@
-// What one proposal has to do with others: it waits for them, is superseded by them, needs a new text after them, or ends because nobody pursues it.
+// How proposals affect each other: requirements, rivals, outdated texts, and proposals that are abandoned.
 import { describe, expect, test } from '@jest/globals';
 import { charter, type CharterEvent } from '#community';
 import { votingDecider } from '#governance/counting/certifying.ts';
@@ -62,7 +62,7 @@ const isEnacted = folded(proposalFold, ...passed, done);
 const loading = (streams: Readonly<Record<string, Proposal>>): Load =>
   ((_: unknown, stream: string) => streams[stream]) as unknown as Load;
 
-describe('a requirement', () => {
+describe('a proposal that another one requires', () => {
   const context = (required: RequiredProposals) => ({
     charter: living,
     membership: member,
@@ -74,7 +74,7 @@ describe('a requirement', () => {
   const draft = (required: RequiredProposals, ...requires: string[]) =>
     given(deliberationDecider, context(required)).when('DraftProposal', requiring(...requires), { actor: ILMARI });
 
-  test('must be enacted already, or still able to be', () => {
+  test('must be enacted already, or still have a chance to be', () => {
     for (const one of [isPassed, isEnacted, folded(proposalFold, drafted())])
       expect(draft({ [A]: one }, A).decision).toMatchObject({ accepted: true, events: [{ data: { requires: [A] } }] });
     for (const one of [proposalFold.initial, failed])
@@ -103,7 +103,7 @@ describe('a requirement', () => {
     revise(required).thenRefused('RequiredInACircle');
   });
 
-  test('is judged by its own state, however many requirements its proposer gives it', () => {
+  test('is judged by its own state, however many requirements it has itself', () => {
     const fillers = Array.from({ length: 210 }, (_, n) => `filler ${n}`);
     const streams = {
       ...Object.fromEntries(fillers.map((one) => [`proposal-${one}`, folded(proposalFold, drafted())])),
@@ -116,12 +116,12 @@ describe('a requirement', () => {
     );
   });
 
-  test('is not followed further once it is enacted, since its own requirements are met too', () => {
+  test('has its own requirements ignored once it is enacted, since they are met', () => {
     const enactedOne = folded(proposalFold, drafted(ILMARI, 1, requiring(B)), ...passed.slice(1), done);
     expect(Object.keys(loadAllRequirements(requiring(A), loading({ [`proposal-${A}`]: enactedOne })))).toEqual([A]);
   });
 
-  test('that has failed meanwhile stops the text from being frozen, since the vote would be pointless', () => {
+  test('stops the other from being frozen once it has failed, since the vote would be pointless', () => {
     const waiting = [drafted(ILMARI, 1, requiring(A)), submitted, admittedBy()];
     const freeze = (one: Proposal) =>
       given(deliberationDecider, waiting, { ...context({ [A]: one }), membership: steward }).when(
@@ -133,7 +133,7 @@ describe('a requirement', () => {
     expect(freeze(isPassed).decision.accepted).toBe(true);
   });
 
-  test('is part of the text, and is stored in a fixed order', () => {
+  test('is listed in the other’s text, in a fixed order', () => {
     expect(toProposedText({ ...requiring(B, A) })).toEqual({ ...text, requires: [A, B] });
     expect(toProposedText({ ...requiring() })).toEqual(text);
   });
@@ -175,11 +175,11 @@ describe('the enactment of a proposal with a requirement', () => {
     given(concludeEnactmentProcess, abandoned('x'), expired).thenOwed();
   });
 
-  test('waits for a vote that can still be disputed', () => {
+  test('keeps waiting while the required proposal’s vote can still be disputed', () => {
     const contested = { ...failed, contestableUntil: after(NOON, { days: 1 }) } as Proposal;
     expect(requirementStatusOf(requiring(A), { [A]: contested }, NOON)).toBe('pending');
     expect(requirementStatusOf(requiring(A), { [A]: contested }, after(NOON, { days: 1 }))).toBe('failed');
-    // One that was disputed in time is ruled on later: a veto that was upheld may yet be voted on anew.
+    // A dispute may be ruled on after the contest period, so an upheld veto may still be voted on again.
     const disputed = {
       ...contested,
       status: 'veto-upheld',
@@ -191,7 +191,7 @@ describe('the enactment of a proposal with a requirement', () => {
     expect(
       [1, 5, 6].map((days) => requirementStatusOf(requiring(A), { [A]: disputed }, after(NOON, { days }))),
     ).toEqual(['pending', 'pending', 'failed']);
-    // However long that takes, with all the time that arbiters had anew.
+    // It waits as long as a dispute is open, however often the arbiters' time was extended.
     const dispute = { dispute: 'd', round: 1, status: 'open' };
     const standsAt = (status: string) =>
       requirementStatusOf(
@@ -300,7 +300,7 @@ describe('an abandoned proposal', () => {
     data: { proposal: P, reason: 'NotPursued', admitted: false },
   };
 
-  test('expires before admission, lapses if it needs a new text, and stays if it is in deliberation', () => {
+  test('expires if it was never admitted, lapses if it needs a new text, and stays if it is in deliberation', () => {
     end(drafted()).then(expired);
     end(drafted(), submitted).then(expired);
     end(...(passed as readonly ProposalEvent[]), needsRebase(2)).then({

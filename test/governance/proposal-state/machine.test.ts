@@ -1,4 +1,4 @@
-// The machine of a proposal: whatever people and the service do, in whatever order, a proposal is in a state that the table has, by a move that it has.
+// The proposal's state machine: any sequence of commands uses only the states and transitions in its table.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, type EmergencyRule, type Rules } from '#community';
@@ -35,7 +35,7 @@ const HELD: Partial<Rules> = {
   timelock: { ordinary: { days: 2 } },
   veto: { guardians: 1, grounds: ['unlawful'], window: { days: 2 }, override: FOUNDING_RULES.decision.ordinary },
 };
-/** Whoever is a guardian may put it to the vote of those present. */
+/** A text that a guardian may put to an emergency vote. */
 const URGENT = {
   ...text,
   attachments: ['map'],
@@ -60,12 +60,12 @@ const SESSION: Session = {
   agenda: Array.from({ length: 60 }, (_, n) => ({ proposal: P, textRevision: n })),
   open: true,
 };
-/** A roll that lies open for good, from which somebody was struck off. */
+/** A roll that stays open for objections, with one person struck off. */
 const OBJECTED: Objections = {
   laid: { time: msOf(NOON), until: NOON, decideBy: NOON, holds: after(NOON, { days: 30_000 }) },
   made: [{ objection: 'o', by: ZARA, person: NOOR, says: 'not-entitled', findings: {}, settled: 'upheld' }],
 };
-/** Charters with nothing between certificate and enactment, with a contest, with all that there can be; and one whose text has moved. */
+/** Charters with different delays between certificate and enactment, from none to all of them. */
 const CHARTERS = [
   {},
   { contest: { ordinary: { days: 2 } }, disputes: { arbiters: 1, ruling: { days: 2 } } },
@@ -82,7 +82,7 @@ const CHARTERS = [
     },
   }),
 );
-/** The last of them has sealed votes, each with these trustees. */
+/** The trustees of the sealed votes under the last charter. */
 const TRUSTEES = ['one', 'other', 'third'];
 const trusteesFor = (chance: number): readonly string[] =>
   chance % CHARTERS.length === CHARTERS.length - 1 ? TRUSTEES : [];
@@ -111,7 +111,7 @@ const COMMANDS = DECIDERS.flatMap(
   ({ decide }) => Object.entries(decide) as unknown as readonly (readonly [string, Decides])[],
 ).filter(([name]) => name !== 'DraftProposal');
 
-/** On the present vote. */
+/** A dispute about the current round. */
 const dispute = (status: Dispute['status'], state: Proposal): Dispute => ({
   dispute: 'd',
   round: state.status === 'absent' ? 0 : state.round,
@@ -132,7 +132,7 @@ const dispute = (status: Dispute['status'], state: Proposal): Dispute => ({
 });
 
 interface Step {
-  /** Which command comes first; those after it are tried until one is accepted. */
+  /** The command to try first. The following ones are tried until one is accepted. */
   readonly first: number;
   readonly actor: string;
   readonly days: number;
@@ -153,7 +153,7 @@ const MEMBERS = new Map(
   ]),
 );
 
-/** What a command may find besides the proposal: now this, now that. */
+/** The rest of a command's context, varied by `chance`. */
 function foundBy(chance: number, state: Proposal, actor: string, now: string) {
   const [yes, no] = [chance % 4, chance % 3];
   const tally = { yes: yes * 2, no, abstain: 0, stampedLater: [] };
@@ -208,7 +208,7 @@ function foundBy(chance: number, state: Proposal, actor: string, now: string) {
   };
 }
 
-/** What a command comes to in a state: the events that it adds, in their places; undefined where the state has no place for it, whatever else there is. */
+/** The events that a command records in this state, or undefined if it is refused. */
 function eventsOf(
   decide: Decides,
   state: Proposal,
@@ -235,7 +235,7 @@ function eventsOf(
   };
   const act = { actor, now, commandId: COMMAND, newId: (label?: string) => derivedId(COMMAND, label) };
   const first = decide(body, state, { ...found, ...act });
-  // What is owed in a year is looked at in a year.
+  // A command that is not due yet is sometimes tried again a year later.
   const later =
     !first.accepted && first.rejection.name === 'NotYetDue' && chance % 2 === 0 ? after(now, { days: 365 }) : undefined;
   const decision = later ? decide(body, state, { ...found, ...act, now: later }) : first;
@@ -244,7 +244,7 @@ function eventsOf(
   return decision.rejection.name === 'WrongPhase' ? undefined : [];
 }
 
-/** A history of a proposal as random people make it: each step is the first command from `first` on that is accepted. */
+/** A random history of a proposal. Each step runs the first command, starting at `first`, that is accepted. */
 function historyOf(steps: readonly Step[]): Recorded<ProposalEvent>[] {
   const events = recorded([drafted()]);
   let state = folded(proposalFold, drafted());
@@ -252,7 +252,7 @@ function historyOf(steps: readonly Step[]): Recorded<ProposalEvent>[] {
   for (const one of steps) {
     now = after(now, { days: one.days });
     for (const [name, decide] of [...COMMANDS.slice(one.first), ...COMMANDS.slice(0, one.first)]) {
-      // Hardly anybody gives up: most histories are to get far.
+      // Withdrawals are rare, so that most histories get far.
       const added =
         ['WithdrawProposal', 'EndUnpursued'].includes(name) && one.chance % 8 > 0
           ? []
@@ -268,7 +268,7 @@ function historyOf(steps: readonly Step[]): Recorded<ProposalEvent>[] {
 
 const histories = fc.array(step, { minLength: 1, maxLength: 50 }).map(historyOf);
 
-/** What tells two places in the machine apart, as far as it bears on what can come next. */
+/** The parts of a state that affect which commands are accepted next. */
 const placeOf = (state: Proposal): string =>
   JSON.stringify(
     state.status === 'absent'
@@ -288,7 +288,7 @@ const placeOf = (state: Proposal): string =>
         ],
   );
 
-/** Every move that any command makes, from everywhere that commands lead to. */
+/** Explores every reachable state, and collects the transitions that commands make. */
 function movesMade(): Set<string> {
   const made = new Set<string>();
   const seen = new Set<string>();
@@ -322,8 +322,8 @@ function movesMade(): Set<string> {
   return made;
 }
 
-describe('the machine', () => {
-  // Most commands are refused in most states, and nobody reads where.
+describe('the proposal’s state machine', () => {
+  // Most commands are refused in most states, and their stack traces are not needed.
   const { stackTraceLimit } = Error;
   beforeAll(() => void (Error.stackTraceLimit = 0));
   afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
@@ -367,7 +367,7 @@ describe('the machine', () => {
   });
 });
 
-/** What a proposal's page has in common with its fold. */
+/** The fields that a proposal's board row and its folded state have in common. */
 const shownOf = (state: Proposal) => {
   if (state.status === 'absent') return {};
   const {

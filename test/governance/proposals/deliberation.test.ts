@@ -1,4 +1,4 @@
-// From draft to freeze.
+// A proposal's rules from its draft to its freeze.
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, type CharterEvent, type Rules } from '#community';
 import { decisionRuleFor, type Measure } from '#governance/proposal-state/measure.ts';
@@ -112,7 +112,7 @@ describe('a draft', () => {
       expect(draft(unheard).decision).toMatchObject({ accepted: true, events: [{ data: { writtenAgainst: 4 } }] });
   });
 
-  test('names no more parties and materials than can be looked up', () => {
+  test('can name only a limited number of parties and materials', () => {
     const materials = Array.from({ length: 1001 }, (_, n) => `moss-${n}`);
     const many = {
       ...text,
@@ -279,7 +279,7 @@ describe('a freeze', () => {
       });
   });
 
-  test('leaves everybody the time to read and the time to vote, to the millisecond', () => {
+  test('must leave the full reading and voting periods, to the millisecond', () => {
     const earlier = (instant: string) => new Date(Date.parse(instant) - 1).toISOString();
     given(deliberationDecider, inDeliberation, bySteward)
       .when('FreezeProposal', { ...freeze, opensAt: earlier(OPENS) }, asZara)
@@ -292,7 +292,7 @@ describe('a freeze', () => {
       .then(frozen());
   });
 
-  test('sets no deadline in the past, and cannot bury a vote: it must open and close within 30 days of the earliest times', () => {
+  test('refuses deadlines in the past, and any that are more than 30 days after the earliest possible ones', () => {
     const month = { days: 30 };
     const tried = (times: object) =>
       given(deliberationDecider, inDeliberation, bySteward).when('FreezeProposal', { ...freeze, ...times }, asZara);
@@ -316,7 +316,7 @@ describe('a freeze', () => {
       .thenRefused('WrongPhase', { phase: 'frozen' });
   });
 
-  test('can also be done by the proposer once the text is 30 days old, but only with the shortest times', () => {
+  test('can also be done by the proposer once the text is 30 days old, but only with the shortest periods', () => {
     const freezes = (past: readonly Past<ProposalEvent>[], days: number, how: object = {}, by: object = byMember) =>
       given(deliberationDecider, past, by).when(
         'FreezeProposal',
@@ -338,7 +338,7 @@ describe('a freeze', () => {
     freezes(admittedLater, 30).thenRefused('StewardRequired');
   });
 
-  test('is open to the proposer after 30 days even in their own case, or an election involving every steward could never be held', () => {
+  test('is open to the proposer after 30 days even in their own case, so that an election involving every steward can be held', () => {
     const measure: Measure = {
       kind: 'choose-one',
       method: 'approval',
@@ -359,13 +359,13 @@ describe('a freeze', () => {
     freezes(ILMARI, 29, byMember).thenRefused('StewardRequired');
     expect(freezes(ILMARI, 30, byMember).decision.accepted).toBe(true);
     for (const days of [0, 30]) freezes(ZARA, days, bySteward).thenRefused('OwnCase');
-    // A steward has no more to say of it than any other proposer.
+    // A steward has the same rights here as any other proposer.
     freezes(ILMARI, 29, bySteward).thenRefused('OwnCase');
     freezes(ILMARI, 30, bySteward, { opensAt: after(OPENS, { days: 31 }) }).thenRefused('VotingTooFar');
     expect(freezes(ILMARI, 30, bySteward).decision.accepted).toBe(true);
   });
 
-  test('is refused when the protocol has changed since the text was written: nothing is overwritten unseen', () => {
+  test('is refused if the protocol has changed since the text was written, so nothing is silently overwritten', () => {
     const moved = folded(charter, ...inForce, enacted('rival', 2));
     given(deliberationDecider, inDeliberation, { ...bySteward, charter: moved })
       .when('FreezeProposal', freeze, asZara)
@@ -487,7 +487,7 @@ describe('a measure', () => {
     change({ voting: { hours: 168 }, lateSwing: { n: 2, d: 20 } }).thenRefused('RulesUnchanged');
   });
 
-  test('is decided by its class’s rule, and a charter-class measure by the strictest old or new rule of both classes', () => {
+  test('is decided by its class’s rule; a charter-class measure needs the strictest of the old and new rules of both classes', () => {
     const frozenAs = (of: Measure) => {
       const { decision } = given(
         deliberationDecider,
@@ -523,7 +523,7 @@ describe('a rebase', () => {
   const anew = { ...text, title: 'Moss stays, and ferns' };
   const again = { ...anew, proposal: P, writtenAgainst: 2 };
 
-  test('returns an outdated proposal that passed to deliberation, with a text written against the current charter', () => {
+  test('sends a passed but outdated proposal back to deliberation, with a text written against the current charter', () => {
     given(deliberationDecider, passed, needsRebase(2), moved)
       .when('RebaseProposal', again, asIlmari)
       .then(rebased(2, anew));
@@ -539,7 +539,7 @@ describe('a rebase', () => {
       });
   });
 
-  test('says which charter it was written against', () => {
+  test('must say which charter it was written against', () => {
     const { writtenAgainst: _, ...unsaid } = again;
     given(deliberationDecider, passed, needsRebase(2), moved)
       .when('RebaseProposal', unsaid, asIlmari)

@@ -1,4 +1,4 @@
-// What a dashboard asks of decisions: the votes of a period with their turnout, and each protocol's course.
+// The dashboard's queries about decisions: a period's votes with their turnout, and each protocol's timeline.
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -94,7 +94,7 @@ describe('the votes of a period', () => {
     expect(countInJune(...putToVote('a'))).toEqual({ votes: 0, eligible: 0, voted: 0 });
   });
 
-  test('a vote on a veto counts beside the first vote, and an annulled vote still counts', () => {
+  test('an override vote counts in addition to the first vote, and an annulled vote still counts', () => {
     const vetoed = [...putToVote('a'), certified('a', SIX), about('a', 'ProposalVetoed'), overrideOpened('a', 2)];
     const override = certified('a', { yes: 9, no: 0, abstain: 0 }, { override: true });
     expect(countInJune(...vetoed, override, about('a', 'ProposalAnnulled'))).toEqual({
@@ -114,7 +114,7 @@ describe('the votes of a period', () => {
     ]);
   });
 
-  describe('as a list', () => {
+  describe('the list of a period’s votes', () => {
     const tables = tablesOf(
       ...putToVote('a'),
       certified('a', SIX),
@@ -125,19 +125,19 @@ describe('the votes of a period', () => {
     const listed = (viewer: Viewer, asked = {}) =>
       findVisibleVotes(tables, viewer, JUNE, 'UTC', asked).map(({ proposal }) => proposal);
 
-    test('they come latest first, and the other filters still apply', () => {
+    test('is sorted newest first, and the other filters still apply', () => {
       expect(listed(member)).toEqual(['b', 'a']);
       expect(listed(member, { kind: 'adopt-protocol' })).toEqual(['a']);
       expect(listed(member, { search: 'tea' })).toEqual(['b']);
     });
 
-    test('while decisions are private, a non-member gets only those that involve them', () => {
+    test('shows a non-member only the votes that involve them, while decisions are private', () => {
       const outsider = { ...VISITOR, decisionsArePublic: false };
       expect(listed(outsider)).toEqual([]);
       expect(listed({ ...outsider, person: ILMARI, isInvolvedIn: (proposal) => proposal === 'a' })).toEqual(['a']);
     });
 
-    test('a cursor from another list is refused', () => {
+    test('refuses a cursor from another list', () => {
       expect(() => pageOfVotes(tables, member, [], { after: 'a' })).toThrow(/does not match the list/);
     });
   });
@@ -158,7 +158,7 @@ describe('the votes of a period', () => {
     return rows;
   }
 
-  test('steps add up to the period and to its list, and a view built from the whole log says what it said at the time', () => {
+  test('a series of votes adds up to the period’s total and list, and a rebuilt view gives the same answers about the past', () => {
     const vote = fc.record({
       hoursLater: fc.oneof(fc.nat(2), fc.nat(400)),
       yes: fc.nat(50),
@@ -214,7 +214,7 @@ describe('the votes of a period', () => {
   });
 });
 
-describe('the course of a protocol', () => {
+describe('the timeline of a protocol', () => {
   const { protocol } = measure;
   const coursesOf = (...events: readonly Past[]) => listProtocolCourses(tablesOf(...events));
   const phase = (kind: string, proposal: string, start: number, end?: number) => ({
@@ -320,7 +320,7 @@ describe('the course of a protocol', () => {
     expect(listProtocolsByState(tables, {}).rows).toHaveLength(isEnforced ? 1 : 0);
   });
 
-  test('is kept for a barrier too, which can be lifted, come back and lapse', () => {
+  test('exists for a barrier too, which can be lifted, come back and lapse', () => {
     const scope = { materials: ['moss'], parties: 'all-external', exceptions: [] };
     const raised = about('order', 'BarrierRaised', { by: ZARA, title: 'Keep it in', scope });
     const then = (days: number, type: string) => on(days, { type, data: { barrier: 'order' } });

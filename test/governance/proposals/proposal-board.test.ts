@@ -1,4 +1,4 @@
-// The proposal board: what is found of proposals, by whom, now and then; read from a view file as the service reads it.
+// Searching and filtering the proposal board, for different readers and past moments, from a real view file.
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -27,7 +27,7 @@ afterAll(() => place.remove());
 const member: Viewer = { person: ZARA, linked: true, member: true, roles: ['member'], parties: [] };
 const log = { chainAt: () => 'chain' };
 
-/** The board of a view file that the events were projected into, as of any position. */
+/** Projects the events into a view file, and returns its board as of any position. */
 function boardOf(...events: readonly ProposalEvent[]) {
   const path = join(place.path, `${files++}.sqlite`);
   const file = new ViewFileBuild(path, protocolStatusView, layoutOf(protocolStatusView));
@@ -38,7 +38,7 @@ function boardOf(...events: readonly ProposalEvent[]) {
   return {
     page: (viewer: Viewer, asked: ProposalQuery, position = events.length) =>
       listProposals(tablesFrom(position), viewer, asked),
-    /** All pages of it. */
+    /** The results from all pages. */
     found(viewer: Viewer, asked: ProposalQuery, position = events.length): string[] {
       const keys: string[] = [];
       for (let after: string | undefined; ;) {
@@ -259,7 +259,7 @@ test('a cursor continues where its page ended, and works only for that search', 
 });
 
 test('search matches a plain scan of every visible row, for every reader, as of every position', () => {
-  // Words by how they are written; the second names what they are found by.
+  // Each word as written, and the search term that finds it.
   const WORDS = {
     Moos: 'moos',
     SÄULE: 'saule',
@@ -295,7 +295,7 @@ test('search matches a plain scan of every visible row, for every reader, as of 
   });
   fc.assert(
     fc.property(fc.array(act, { maxLength: 14 }), fc.array(asking, { minLength: 1, maxLength: 6 }), (acts, asked) => {
-      // Each act on an id is its next step: a draft, its submission, its admission, a new text.
+      // Each action takes its proposal one step further: draft, submission, admission, revision.
       const steps = new Map<string, number>();
       const events = acts.map(({ id, title, prose, code, proposer }): ProposalEvent => {
         const step = steps.get(id) ?? 0;

@@ -1,4 +1,4 @@
-// A protocol for a time: announced before it ends, and proposed anew with the text that is in force.
+// A temporary protocol: its end is announced, and a member can propose to renew it.
 import { describe, expect, test } from '@jest/globals';
 import { charter, type CharterEvent } from '#community';
 import { proposalFold, type Proposal } from '#governance/proposal-state/proposal.ts';
@@ -29,7 +29,7 @@ describe('the end of a protocol', () => {
     given(sunsetAnnouncementProcess, enacted(P, 2)).thenOwed();
   });
 
-  test('is on record and on its page', () => {
+  test('is recorded, and shown on the protocol’s page', () => {
     given(sunsetDecider, inForce, forATime()).when('AnnounceSunset', { protocol: measure.protocol }).then(announced);
     given(sunsetDecider, inForce, enacted(P, 2))
       .when('AnnounceSunset', { protocol: measure.protocol })

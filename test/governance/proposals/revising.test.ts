@@ -1,4 +1,4 @@
-// Texts before the freeze: revised by who proposed them, numbered, readable for good, and compared line by line.
+// Revising a proposal before its freeze. Every text is numbered, stays readable, and can be compared line by line.
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, PUBLIC, type CharterEvent } from '#community';
 import { diffNumberedTexts } from '#governance/deliberation/text-diff.ts';
@@ -132,7 +132,7 @@ describe('a revision', () => {
     given(revisionDecider, inDeliberation, moved)
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('NeedsRebase', { touched: 'protocol moss-stays', movedTo: 2 });
-    // Who changes a word of a draft has not looked at the charter anew, but for who says so.
+    // Editing a draft keeps its old charter revision, unless the author names a newer one.
     given(revisionDecider, drafted(), moved)
       .when('ReviseProposal', revise(), asIlmari)
       .then(revision(2, false, anew, 1));
@@ -171,7 +171,7 @@ describe('a revision', () => {
     expect(findVisibleRevision(tables, insider, P, 2)).toMatchObject({ textHash: contentHash(about) });
   });
 
-  test('is what the freeze fixes, by number and by hash', () => {
+  test('is identified in the freeze by its number and hash', () => {
     const { decision } = given(deliberationDecider, inDeliberation, revision(2, true), {
       ...byMember,
       membership: steward,
@@ -266,7 +266,7 @@ describe('a diff', () => {
     expect(diff.filter((line) => /^[-+] /.test(line))).toEqual(['-    "d": 3,', '+    "d": 2,']);
   });
 
-  test('of texts with hardly a line in common shows one removed and the other added', () => {
+  test('of two very different texts shows the whole of one as removed, and the other as added', () => {
     const lines = (word: string) => Array.from({ length: 20_000 }, (_, n) => `${word}${n}`).join('\n');
     const { added, removed } = diffNumberedTexts(of(1, lines('a')), of(2, lines('b')));
     expect([added, removed].every((count) => count >= 20_000)).toBe(true);

@@ -1,4 +1,4 @@
-// What is shown of proposals, ballots and protocols, and what a frozen proposal is owed.
+// The protocol status view, and the steps that are scheduled for a frozen proposal.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { type CharterEvent } from '#community';
@@ -274,7 +274,7 @@ describe('who sees what', () => {
     expect(listProposals(mine, VISITOR, { state: 'enacted' }).rows).toHaveLength(0);
   });
 
-  test('running counts are for members; the certified ones are for all', () => {
+  test('only members see running counts, and everybody sees certified ones', () => {
     expect(findVisibleProposal(mine, member, P)?.counts).toEqual({ yes: 1, no: 0, abstain: 0 });
     expect(findVisibleProposal(mine, VISITOR, P)?.counts).toBeNull();
     expect(findVisibleProposal(tablesOf(...inDeliberation), member, P)?.counts).toBeNull();
@@ -308,7 +308,7 @@ describe('a frozen proposal schedules', () => {
     given(sealRollProcess, frozen(), sealed()).thenOwed();
   });
 
-  test('its opening at the time fixed, once its roll is sealed, or its lapse', () => {
+  test('its opening at the fixed time once its roll is sealed, or else its lapse', () => {
     given(openVotingProcess, frozen()).thenOwed();
     given(openVotingProcess, frozen(), sealed()).thenRuns(P, { command: 'OpenVoting', body }, OPENS);
     given(openVotingProcess, frozen(), sealed(), opened).thenOwed();
@@ -318,7 +318,7 @@ describe('a frozen proposal schedules', () => {
     }).thenOwed();
   });
 
-  test('the close of its polls at the time fixed, then of the voting, then its certificate', () => {
+  test('the close of its polls at the fixed time, then the close of voting, then its certificate', () => {
     given(closePollsProcess, opened).thenRuns(P, { command: 'ClosePolls', body }, CLOSES);
     given(closePollsProcess, opened, pollsClosed).thenOwed();
     given(closeVotingProcess, pollsClosed).thenRuns(P, { command: 'CloseVoting', body }, NOON);

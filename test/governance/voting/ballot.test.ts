@@ -1,4 +1,4 @@
-// One member's ballot.
+// Casting, changing and withdrawing one member's ballot.
 import { describe, test } from '@jest/globals';
 import { membership, type MembershipEvent } from '#community';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
@@ -75,7 +75,7 @@ describe('a ballot', () => {
     old.when(...withdraw).thenRefused('BallotFixed');
   });
 
-  test('can be cast by a new sign-in where none stands, and then changed', () => {
+  test('can be cast by a new sign-in if there is no current ballot, and then changed', () => {
     const relinked = { ...onRoll, ballotsFixedAt: 9 };
     given(ballotDecider, cast(ILMARI, 'yes'), withdrawn(ILMARI, 'yes'), relinked)
       .when(...vote('no'))

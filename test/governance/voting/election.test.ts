@@ -33,7 +33,7 @@ function result(
 describe('by ranking', () => {
   const ab = between('ranked', ['a', 'b']);
 
-  test('the status quo is special: an option that most do not prefer to it is not elected, even if plain Schulze puts it first', () => {
+  test('an option that most voters rank below the status quo is not elected, even if plain Schulze puts it first', () => {
     const { outcome, election } = result(ab, [
       [49, 'b>a>status-quo'],
       [21, 'status-quo>b>a'],
@@ -74,7 +74,7 @@ describe('by ranking', () => {
     });
   });
 
-  test('with equal support the less opposed link is stronger, in votes whose freeze says so', () => {
+  test('of two links with equal support, the less opposed is stronger, if the freeze says so', () => {
     const abc = between('ranked', ['a', 'b', 'c']);
     const count = countElection(abc, [
       ['a=b>c', 1],
@@ -121,7 +121,7 @@ describe('by ranking', () => {
   });
 
   test('an option must also beat the status quo by strongest paths', () => {
-    // Most prefer a to the status quo, 5 to 4; but that is above b by 7, and b above a by 6.
+    // a beats the status quo 5 to 4, but the status quo beats b with 7 votes, and b beats a with 6.
     const { outcome, election } = result(ab, [
       [3, 'a>status-quo>b'],
       [4, 'status-quo>b>a'],
@@ -142,7 +142,7 @@ describe('by ranking', () => {
 test('a ballot that ranks everything equally expresses no preference, and does not count towards the quorum', () => {
   const ab = between('ranked', ['a', 'b']);
   expect(canonicalChoice(ab, 'status-quo=b=a')).toBe('abstain');
-  // What is not named is below: the status quo here, b there.
+  // Whatever a ballot omits is ranked last: the status quo in the first ballot, and b in the second.
   expect([canonicalChoice(ab, 'b=a'), canonicalChoice(ab, 'status-quo=a')]).toEqual(['a=b', 'a=status-quo']);
   const under = { quorum: { n: 3, d: 10 } };
   expect(
@@ -259,7 +259,7 @@ describe('ballots', () => {
   });
 });
 
-describe('laws', () => {
+describe('for any ballots', () => {
   const codes = ['a', 'b', 'c', 'd'];
   const ranking = fc
     .shuffledSubarray([...codes, 'status-quo'], { minLength: 1 })

@@ -111,7 +111,7 @@ describe('a proposal with options', () => {
   });
 
   test.each(['Café garden', ' CAFÉ  Garden', 'Cafe\u0301 garden', 'Café\u00a0gar\u200bden', 'Ｃafégarden'])(
-    'cannot offer “Café garden” beside %j',
+    'refuses the options “Café garden” and %j as duplicates',
     (title) => {
       const twins = [{ ...garden, title: 'Café garden' }, moss, { ...garden, option: 'twin', title }];
       draft(choose('approval', ...twins)).thenRefused('OptionNameTwice', { options: ['garden', 'twin'] });
@@ -243,7 +243,7 @@ describe('the count', () => {
     );
   });
 
-  test('is certified with every step that led to the result', async () => {
+  test('is certified together with every step of the calculation', async () => {
     const context = { roll: undefined, swing: undefined, tally: await counted() };
     const certificate: Certificate = {
       ballots: 3,
@@ -387,7 +387,7 @@ describe('protocol status', () => {
     return [findVisibleProposal(tables, viewer, P), findVisibleProposal(tables, VISITOR, P)] as const;
   };
 
-  test('counts ballots that mark options as marked, not as zero yes and zero no', () => {
+  test('counts ballots for options as cast, instead of showing zero yes and zero no', () => {
     const withdrawn = { type: 'BallotWithdrawn', data: { proposal: P, round: 1, voter: 'b', choice: 'moss' } } as const;
     expect(shown(...fourBallots)[0]?.counts).toEqual({ marked: 3, abstain: 1 });
     expect(shown(...fourBallots, cast(NOOR, 'abstain'), cast(NOOR, 'garden', 0), withdrawn)[0]?.counts).toEqual({
@@ -487,7 +487,7 @@ describe('a recount', () => {
     });
   }
 
-  test('agrees with an honest certificate, and not with one that has another matrix', async () => {
+  test('agrees with an honest certificate, and disagrees if its pairwise counts are wrong', async () => {
     const honest = await certificateOf();
     expect(await recounted({}, honest)).toMatchObject({
       agrees: true,
@@ -500,7 +500,7 @@ describe('a recount', () => {
     expect(await recounted({}, lie)).toMatchObject({ agrees: false });
   });
 
-  test('under the other method and another rule gives the result they would have had', async () => {
+  test('can show the result under the other method and another rule', async () => {
     expect((await recounted({ method: 'approval' })).otherwise).toMatchObject({
       outcome: 'Tied',
       election: { approvals: [2, 2], tied: ['garden', 'moss'] },

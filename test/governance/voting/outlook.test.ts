@@ -20,7 +20,7 @@ describe('the outlook', () => {
     });
   });
 
-  test('gives exactly the smallest number that passes', () => {
+  test('gives the smallest number of votes that would pass it', () => {
     const fraction = fc.integer({ min: 1, max: 9 }).chain((d) => fc.record({ n: fc.nat(d), d: fc.constant(d) }));
     const rules = fc
       .record({ quorum: fraction, threshold: fraction, floor: fraction, strict: fc.boolean() })
@@ -39,7 +39,7 @@ describe('the outlook', () => {
 });
 
 describe('a rule in words', () => {
-  test('is read as people write it', () => {
+  test('is parsed from the usual ways to write it', () => {
     expect(parseRuleParts({ quorum: '1/3', turnout: '1/2', threshold: '>1/2', floor: '0/1' })).toEqual({
       quorum: { n: 1, d: 3 },
       turnout: { n: 1, d: 2 },

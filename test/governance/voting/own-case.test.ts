@@ -1,4 +1,4 @@
-// Recusal: who acts for a party has a part in whatever is decided about it, and judges nothing of that.
+// Recusal: somebody who acts for a party has a conflict of interest, and cannot judge anything about that party.
 import { expect, test } from '@jest/globals';
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { CHARTER_STREAM, memberStream, partyStream, personStream, type Clause } from '#community';
@@ -97,7 +97,7 @@ const upToTimelock: ProposalEvent[] = [
   { type: 'ProposalTimelocked', data: { proposal: P, reason: 'Certified', until: LATER, vetoUntil: LATER } },
 ];
 
-/** NOOR and ZARA hold every office. NOOR acts for the ferry, as AGENT does, who is no member; ZARA did so until noon. */
+/** NOOR and ZARA hold every office. NOOR and AGENT, who is not a member, act for the ferry. ZARA did until noon. */
 async function village(...past: readonly (readonly [stream: string, ...events: Event[]])[]) {
   const clock = new SimulatedClock(NOON);
   const log = new MemoryLog({ clock });
@@ -139,7 +139,7 @@ async function village(...past: readonly (readonly [stream: string, ...events: E
   }
   for (const [stream, ...events] of past) await append(log, stream, ...events);
   let commands = 0;
-  /** @returns 'done', or the name under which it was refused */
+  /** @returns 'done', or the name of the rejection */
   const does = async (actor: string, command: string, body: object): Promise<string> => {
     try {
       await executor.execute({
@@ -291,7 +291,7 @@ test.each([
   expect(history().at(-1)).toMatchObject({ type: 'ArbitersDrawn', data: { candidates: [BELA] } });
 });
 
-test('a guardian cannot suspend a clause about a party they act for, but a clause that binds everybody is nobody’s own case', async () => {
+test('a guardian cannot suspend a clause about a party they act for, but can suspend one that binds everybody', async () => {
   const clauses: readonly Clause[] = [
     { kind: 'untouchable', id: 'outside', materials: ['moss'], parties: 'all-external', exceptions: [] },
     { kind: 'untouchable', id: 'carts', materials: ['moss'], parties: [CARTS], exceptions: [] },

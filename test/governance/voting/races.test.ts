@@ -1,4 +1,4 @@
-// Two replicas at one vote, their commands mixed at random: each with a clock and commands of its own, so that nothing but the rules keeps the peace.
+// Two replicas race on one vote. Each has its own clock and commands, so only the rules keep them consistent.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { FEATURE_MODULES } from '#app/app.module.ts';
@@ -36,7 +36,7 @@ const RULES: Rules = {
   timelock: { ordinary: { days: 2 } },
   veto: { guardians: 2, grounds: ['unlawful'], window: { days: 2 }, override: ORDINARY },
 };
-/** What the service owes a proposal. */
+/** The processes that move a proposal forward. */
 const processes = [
   ...proposalProcesses,
   canvassEndProcess,
@@ -60,7 +60,7 @@ class Village {
 
   constructor() {
     this.clocks = Array.from({ length: 3 }, () => new SimulatedClock(NOON));
-    // Guards that are broken are found after numbering, as on a cluster.
+    // Broken guards are detected after events are numbered, as on a cluster.
     this.log = new MemoryLog({ clock: this.clocks[2] as SimulatedClock, voids: true });
     const views: Views = {
       read: (view, { asOf = this.log.head().position } = {}) =>
@@ -87,7 +87,7 @@ class Village {
     >;
   }
 
-  /** @returns the position at which it was done, or the name under which it was refused */
+  /** @returns the command's log position, or the name of its rejection */
   async does(replica: number, actor: string, command: string, body: object = {}): Promise<number | string> {
     const executor = this.executors[replica] as CommandExecutor;
     const commandId = commandIdOfRequest(actor, `${(this.commands += 1)}`);
@@ -105,19 +105,19 @@ class Village {
     }
   }
 
-  /** Both clocks, and the log's, at an instant; the second replica's a second before it. */
+  /** Moves the log's clock and both replicas' clocks to this time. The second replica's is one second slow. */
   comes(time: number): void {
     for (const [n, clock] of this.clocks.entries())
       clock.advanceTo(Math.max(clock.now(), time - (n === 1 ? 1_000 : 0)));
   }
 
-  /** Time passes, and both do what falls due. */
+  /** Lets time pass, and both replicas run what falls due. */
   async lives(ms: number): Promise<void> {
     this.comes(this.now + ms);
     await Promise.all([this.serves(0), this.serves(1)]);
   }
 
-  /** Does all that is owed and due by the replica's clock, and what follows from it. */
+  /** Runs every obligation that is due by this replica's clock, until none is left. */
   async serves(replica: number): Promise<void> {
     for (let done = true; done;) {
       done = false;
@@ -130,7 +130,9 @@ class Village {
     }
   }
 
-  /** Both are down until so long after the next thing falls due, and come back at once. @returns whether there was any */
+  /**
+   * Both replicas are down until `ms` after the next deadline, and restart together. Returns false if there is none.
+   */
   async isAway(ms: number): Promise<boolean> {
     const due = [...(await owedIn(this.log, { catalogue, processes })(0)).owed]
       .map((one) => msOf(one.due))
@@ -141,7 +143,7 @@ class Village {
     return true;
   }
 
-  /** Whoever was drawn for a dispute finds, by way of both replicas at once. */
+  /** Every drawn arbiter sends this finding to both replicas at once. */
   async rules(finding: string): Promise<void> {
     for (const { type, data } of this.history) {
       if (type !== 'ArbitersDrawn') continue;
@@ -155,7 +157,7 @@ class Village {
     }
   }
 
-  /** A proposal of Ada's, open for voting. */
+  /** Opens voting on a proposal of Ada's. */
   async opens(): Promise<void> {
     await append(this.log, CHARTER_STREAM, ...inForce, {
       type: 'RulesChanged',
@@ -178,7 +180,7 @@ class Village {
 }
 
 interface Act {
-  /** So many turns of the loop later. */
+  /** How many turns of the event loop to wait first. */
   readonly after: number;
   readonly replica: number;
   readonly who: (typeof PEOPLE)[number];
@@ -194,7 +196,7 @@ const acts = fc.array(
   { minLength: 4, maxLength: 16 },
 );
 
-/** What people do, each at their moment, while both replicas see to what is owed again and again. */
+/** Runs people's actions, each after its delay, while both replicas run their due obligations. */
 async function mixed(
   village: Village,
   all: readonly Act[],
@@ -204,12 +206,12 @@ async function mixed(
     for (let turn = 0; turn < count * 3; turn += 1) await new Promise((done) => setImmediate(done));
   };
   const people = all.map((act) => turns(act.after).then(() => does(act)));
-  // The services come to it now early, now late.
+  // The replicas get to their obligations sometimes early, and sometimes late.
   await Promise.all([0, 1].map((replica) => turns(all[replica]?.after ?? 0).then(() => village.serves(replica))));
   return Promise.all(people);
 }
 
-test('commands racing the end of the vote, contest or timelock, in any order, each take effect once, and every acknowledged one counts', async () => {
+test('commands that race the end of a vote, contest or timelock take effect once, and no acknowledged one is lost', async () => {
   const outcomes = new Set<string>();
   await fc.assert(
     fc.asyncProperty(
@@ -224,7 +226,7 @@ test('commands racing the end of the vote, contest or timelock, in any order, ea
         for (const who of PEOPLE.slice(0, 4))
           expect(await village.does(0, who, 'CastBallot', { choice: 'yes' })).toEqual(expect.any(Number));
 
-        // To the one replica the vote is over, to the other it is not yet.
+        // The vote is over by one replica's clock, but not by the other's.
         village.comes(msOf(village.state.frozen?.closesAt ?? ''));
         const cast = await mixed(village, ballots, ({ replica, who, choice }) =>
           village.does(replica, who, 'CastBallot', { choice }),
@@ -234,7 +236,7 @@ test('commands racing the end of the vote, contest or timelock, in any order, ea
           expect(typeof answer === 'number' ? answer < closed : ['VotingNotOpen', 'SameChoice'].includes(answer)).toBe(
             true,
           );
-        // Where it turned at the last moment it goes on.
+        // A late swing may have extended the vote.
         while (village.state.contestableUntil === undefined) await village.lives(DAY);
 
         village.comes(msOf(village.state.contestableUntil));

@@ -63,7 +63,7 @@ test('the next reminder waits for a day, whoever sent the last, and the refusal 
     .then(reminded(ZARA));
 });
 
-test('a reminder is owed beside the automatic notice, and an upgrade repeats none that was sent or is too late', () => {
+test('a reminder is scheduled in addition to the automatic notice, and is dropped once it is sent or the polls close', () => {
   const [notice, automatic] = [`reminder.${P}`, `vote-closes.${P}`];
   const emailed = { type: 'NoticesSent', data: { notice, rest: [] } };
   const alerted = [

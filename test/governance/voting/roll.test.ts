@@ -1,4 +1,4 @@
-// The seal of a roll.
+// Sealing a roll with a Merkle root, and proving that somebody is on it.
 import { createHash, createHmac } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
@@ -102,7 +102,7 @@ describe('an entry on the roll', () => {
   const persons = (count: number) =>
     Array.from({ length: count }, (_, n) => `person-${String((n * 7) % count).padStart(3, '0')}`);
 
-  test('leads to the sealed root for everybody on the roll, whatever its size', () => {
+  test('has a proof that leads to the sealed root, for everybody on a roll of any size', () => {
     for (let count = 1; count <= 40; count += 1) {
       const all = [...new Set(persons(count))];
       const { root, size } = computeRollSeal(key, 'p', all);
@@ -168,7 +168,7 @@ describe('a roll in the log', () => {
   });
   afterEach(() => log.shutdown());
 
-  test('is sealed like a small roll from the view, with individual members, register members and changes from objections', () => {
+  test('gets the same seal as a roll from the view, with individual members, register members and changes from objections', () => {
     expect(rollSealInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P, key })).toEqual(
       computeRollSeal(key, P, roll),
     );

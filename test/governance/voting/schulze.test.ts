@@ -1,4 +1,4 @@
-// Schulze's method held against published examples, and its laws.
+// The Schulze method, checked against published examples and its known properties.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { beats, rankBySchulze, type PreferenceMatrix } from '#governance/voting/schulze.ts';

@@ -1,4 +1,4 @@
-// What a verifier makes of stored files, and of files that somebody has tampered with.
+// Verifying stored case files, and files that somebody has tampered with.
 import { describe, expect, test } from '@jest/globals';
 import { readSignedBlock, verifyCaseFile, MAX_FILE_BYTES, signCaseFile, type Block } from '#history/case-files';
 import { leafHash, Rejection } from '#kernel';
@@ -45,7 +45,7 @@ describe('a file from an earlier version still verifies', () => {
     expect(accountIn(sample(kind))).toContain(outcome);
   });
 
-  test('for a dispute with names and statements, which are only the service’s word', () => {
+  test('for a dispute with names and statements, which are marked as signed by the service but not proven', () => {
     const { file, key } = NAMED_SAMPLE;
     expect(accountIn(file, key)).toMatch(
       /^The complaint Noor Haddad, .* We paid for 500 kg.* Ama Adeyemi, .* two pallets.* Rosa Petrov upheld .* corrected to 455 kg\.$/,
@@ -110,7 +110,7 @@ describe('a file that a dishonest service has signed', () => {
   const signer = createSigner(parsePublicKey(SAMPLE_KEY).name, Buffer.alloc(32, 1));
   const indexesOf = (entries: readonly Entry[]) => entries.map((entry) => parseEntryEvent(entry).position - 1);
 
-  /** Signs a sample anew, with correct hashes for the entries that it keeps, and then with `changes`. */
+  /** Signs a sample again with `changes`, and with correct hashes for the entries that it keeps. */
   function verdictOnForged(
     file: Buffer,
     { without, changes }: { without?: string; changes?: (block: Block) => object },
@@ -176,7 +176,7 @@ describe('a file that a dishonest service has signed', () => {
     { entries: 7 },
     { stated: { view: 'member', loads: null } },
     { position: 1 },
-  ])('is refused without a crash if it says %j', (nonsense) => {
+  ])('is refused without a crash if its data has %j', (nonsense) => {
     expect(verdictOnForged(sample('vote'), { changes: () => nonsense })).toBe('NotACaseFile');
   });
 });

@@ -98,7 +98,7 @@ describe('a member’s file verifies', () => {
     expect(lots.filter(({ lot }) => !lot?.held)).toEqual([]);
   }, 120_000);
 
-  test('for every refusal, which the rules in the file forbid again', async () => {
+  test('for every refusal, which the verifier reproduces from the rules in the file', async () => {
     const refusals = await findingsOfEvery('refusal');
     expect(refusals.length).toBeGreaterThan(100);
     expect(refusals.filter(({ refusal }) => !refusal?.isChecked)).toEqual([]);
@@ -113,7 +113,7 @@ describe('a member’s file verifies', () => {
     }
   });
 
-  test('for every case, with the matter that it is about', async () => {
+  test('for every case, including the matter in dispute', async () => {
     const cases = await findingsOfEvery('case');
     expect(cases.length).toBeGreaterThan(1);
     for (const { rulings, handover, lot, refusal } of cases) {
@@ -223,7 +223,7 @@ describe('/verify', () => {
     return [response.status, await response.text()];
   }
 
-  test('checks this community’s file for anybody, and gives the three lists', async () => {
+  test('checks this community’s file for anybody, and lists what is proven, what is only signed, and what is not shown', async () => {
     const [status, page] = await upload((await taken(member, 'lot', subjects().lot[0] as string)).html);
     expect(status).toBe(200);
     expect(page).toMatch(/The file is genuine\..*Checked.*Only the service’s signed word.*Not shown/s);

@@ -1,4 +1,4 @@
-// Files as a released version wrote them. People keep such files for years, so they must verify for ever: never write them anew.
+// Case files written by a released version. People keep such files for years, so never regenerate them.
 import { readFileSync } from 'node:fs';
 
 const stored = (name: string): Buffer => readFileSync(new URL(`./samples/${name}`, import.meta.url));

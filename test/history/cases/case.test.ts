@@ -66,7 +66,7 @@ describe('opening a case', () => {
     expect(lotChanged(51).decision.accepted).toBe(true);
   });
 
-  test('an outsider cannot get at a member’s file by naming its hash', () => {
+  test('an outsider cannot get access to a member’s file by citing its hash', () => {
     opens({ filers: [null] }, ['hash']).thenRefused('EvidenceNotFiled');
     opens({ filers: ['kim'] }, ['hash']).thenRefused('EvidenceOfAnother');
     expect(opens({ filers: ['rana'] }, ['hash']).decision.accepted).toBe(true);
@@ -109,19 +109,19 @@ describe('correcting a statement', () => {
       ...context,
     }).when('CorrectCaseStatement', { ...on, key, statement: 'Too wet' }, { actor, now });
 
-  test('is for its author alone, while they still have a part in the case', () => {
+  test('is allowed only for its author, while they are still involved in the case', () => {
     corrects({}).then(corrected('Too wet'));
     corrects({ actor: 'a colleague' }).thenRefused('NotYourStatement');
     corrects({ key: '2' }).thenRefused('NotYourStatement');
     corrects({ side: undefined }).thenRefused('NotInTheCase');
   });
 
-  test('ends with the first opinion, or with the case', () => {
+  test('is refused after the first opinion, or once the case has ended', () => {
     corrects({}, drawn(['iva', 'oren', 'zara']), opinion('iva', 'upheld')).thenRefused('HeardAlready');
     corrects({ now: UNTIL }).thenRefused('CaseClosed');
   });
 
-  test('has a limit', () => {
+  test('is allowed only a limited number of times', () => {
     const many = Array.from({ length: MAX_CORRECTIONS }, (_, n) => corrected(`Short by ${n} kg`));
     corrects({}, ...many.slice(1)).then(corrected('Too wet'));
     corrects({}, ...many).thenRefused('TooManyCorrections');
@@ -175,7 +175,7 @@ describe('a judge who steps aside', () => {
     stepsAside('mara', replaced).thenRefused('NobodyToStepIn');
   });
 
-  test('must not have given an opinion', () => {
+  test('can do so only before giving an opinion', () => {
     stepsAside('iva', opinion('iva', 'upheld')).thenRefused('TooLateToStepAside');
   });
 });

@@ -26,7 +26,7 @@ const key = parsePublicKey(sample('key.txt'));
 const excerpt = JSON.parse(sample('excerpt.json')) as Excerpt;
 const receipt = parseReceipt(sample('receipt.json')) as Receipt;
 
-/** Why something is refused; undefined if it is not. Any other error fails the test. */
+/** The reason for a refusal, or undefined if there is none. Any other error fails the test. */
 function flawOf(open: () => unknown): string | undefined {
   try {
     open();
@@ -58,7 +58,7 @@ describe('a signed note', () => {
     expect(flawOf(() => verifyNote(theirs, key))).toBe('other-key');
   });
 
-  test('of another kind does not pass for a checkpoint', () => {
+  test('of another kind is not accepted as a checkpoint', () => {
     const note = signNote(`biolithic-case-file-1\n13\n${excerpt.hashes[0]}\n`, signer);
     expect(flawOf(() => verifyCheckpoint(note, key))).toBe('malformed');
   });
@@ -71,7 +71,7 @@ test('a key may be copied with line breaks, but not with a typing mistake', () =
 });
 
 describe('the stored samples', () => {
-  test('are still reproduced from the same rows', () => {
+  test('are reproduced exactly from the same rows', () => {
     expect(new SmallLog(13).excerpt([6, 7, 11])).toEqual(excerpt);
     expect(verifyExcerpt(excerpt, key).proofOf(6)).toBe(sample('entry-6.tlog-proof'));
   });
@@ -148,20 +148,20 @@ describe('a receipt', () => {
     expect(verifyProof(proof, key)).not.toHaveProperty('event');
   });
 
-  test('catches a change before its entry, but not after it', () => {
+  test('detects tampering before its entry, but not after it', () => {
     expect(against(receipt, new SmallLog(13, 2))).toBe('rewritten');
     expect(against(receipt, new SmallLog(13, 7))).toBe('same-history');
     expect(against(receipt, new SmallLog(13), [5])).toBe('not-shown');
   });
 
-  test('catches a change that leaves the chain hashes as they were', () => {
+  test('detects tampering that leaves the chain hashes unchanged', () => {
     const forged = new SmallLog(13);
     forged.rows[1] = { ...(forged.rows[1] as StoredRow), data: '{}' };
     expect(against(older, forged)).toBe('same-hash');
     expect(against(receipt, forged)).toBe('rewritten');
   });
 
-  test('from before there were proofs stays valid', () => {
+  test('issued before proofs existed stays valid', () => {
     expect(against(older, new SmallLog(13))).toBe('same-hash');
     expect(against(older, new SmallLog(13, 2))).toBe('rewritten');
   });

@@ -1,4 +1,4 @@
-// A small log in memory, and proofs over it that are made the slow and obvious way.
+// A small log in memory, with a slow and obviously correct implementation of its proofs.
 import type { StoredRow } from '#event-log';
 import { computeChainHash, genesisHashOf } from '#engine/event-log/sqlite/chain.ts';
 import { leafHash, merkleRoot } from '#kernel';
@@ -42,7 +42,7 @@ export class SmallLog implements Rows {
   rowsRead = 0;
   private readonly leaves = new WeakMap<StoredRow, Buffer>();
 
-  /** @param rewritten the position of a row that says something else than in other logs */
+  /** @param rewritten the position of a row that differs from the other logs */
   constructor(size: number, rewritten?: number) {
     for (let position = 1; position <= size; position += 1) {
       const row = rowAt(position, position === rewritten ? 0 : position);

@@ -93,7 +93,7 @@ describe('in a community', () => {
     expect(code).toBe(0);
   });
 
-  test('an entry that the reader may not see has no proof, like one that does not exist', async () => {
+  test('an entry that the reader may not see gets the same answer as one that does not exist', async () => {
     const asked = [
       get(`/record/proofs/${delegation}`),
       get(`/record/proofs/${delegation}`, town.iva),
@@ -138,7 +138,7 @@ describe('in a community', () => {
     expect(verifyCheckpoint(grown, parsePublicKey(key)).size).toBeGreaterThan(600);
 
     await here.close();
-    // The cache of the longer log is left in place, as it would be.
+    // The longer log's cache stays in place, as it would in a real restore.
     cpSync(join(data, 'tree.cache'), join(backup, 'tree.cache'));
     here = await startTestService({ data: backup });
     expect(await witnesses()).toMatchObject({ code: 1, stderr: expect.stringContaining('has lost entries') });

@@ -1,4 +1,4 @@
-// The tree over the log: RFC 6962's proofs, and the blocks that make them cheap.
+// The log's Merkle tree: RFC 6962's proofs, and the cached blocks that make them fast.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
@@ -55,7 +55,7 @@ describe('the test vectors of Certificate Transparency', () => {
   });
 });
 
-test('a path leads from its leaf to the root, and from no other place', () => {
+test('an inclusion proof leads to the root from its own leaf, and from no other index', () => {
   fc.assert(
     fc.property(within, ({ size, position }) => {
       const index = position - 1;

@@ -1,4 +1,4 @@
-// A witness compares a log with the checkpoint that it kept, and trusts nothing that the log says.
+// A witness compares a log with the checkpoint that it saved earlier, and trusts nothing that the server says.
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -9,7 +9,7 @@ import { signer, SmallLog, stranger } from './rows.ts';
 
 const kept = new SmallLog(20).head();
 
-/** @param shown how far its checkpoint goes */
+/** @param shown the log size that its checkpoint covers */
 const serving = (log: SmallLog, shown?: number): WitnessedLog => ({
   checkpoint: async () => log.checkpoint(shown),
   consistency: async (from, to) => (to > log.rows.length ? undefined : consistencySpans(from, to).map(log.rootOf)),

@@ -1,4 +1,4 @@
-// Random logs, read by random readers: a page of the record tells nothing of what its reader may not see.
+// With random logs and readers, a page of the record reveals nothing that its reader may not see.
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
@@ -142,7 +142,7 @@ test('entries, counts, cursors and steps depend only on what the reader may see'
   await fc.assert(property, { seed: SEED, numRuns: 60 });
 });
 
-test('a large vote is one line, whose ballots are not all counted', async () => {
+test('a large vote is shown as one line, without counting all its ballots', async () => {
   const ballot = { type: 'BallotCast', actor: PERSONS[0], data: { proposal: THINGS[0], audiences: [] } } as Happening;
   const index = indexOf(Array.from({ length: 500 }, () => ballot));
   const pages = await pagesOf(index, { ...PUBLIC, member: true }, { upTo: 500, limit: 40 });

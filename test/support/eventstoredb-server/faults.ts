@@ -1,27 +1,27 @@
-// What can be made to go wrong on the test server. Plain values, so that they can be told to a server in another process.
+// Faults that can be injected into the test server. They are plain values, so that they can be sent to another process.
 
 export interface Faults {
-  /** Every call is answered as while the server starts. */
+  /** Every call is answered as if the server were still starting. */
   notReady: boolean;
   /** This many appends are committed, then their connection is dropped instead of the reply. */
   loseReplies: number;
-  /** Of appends, this fraction (0 to 1) loses the reply after the commit. */
+  /** This fraction of appends (0 to 1) loses its reply after the commit. */
   loseRepliesOften: number;
   /** This many appends have their connection dropped before the commit. */
   dropBeforeCommit: number;
-  /** The node finds no leader: it says so to whoever looks for one, and takes no calls. */
+  /** The node has no leader: it reports that in gossip, and refuses calls. */
   leaderless: boolean;
-  /** Whoever calls may read and write streams, but not $all. */
+  /** Clients may read and write streams, but not $all. */
   deniesAll: boolean;
-  /** Whoever calls may not write to streams whose names begin with this. */
+  /** Clients may not write to streams whose names begin with this. */
   deniesWrites: string | null;
-  /** Calls are taken and never answered; appends are not committed. */
+  /** Calls are accepted and never answered; appends are not committed. */
   hang: boolean;
   /** Appends are committed and never answered. */
   hangAfterCommit: boolean;
-  /** Every append is answered this much later, ms. */
+  /** Delays the reply to every append, in ms. */
   delay: number;
-  /** Live subscriptions are dropped as too slow at this many events further. */
+  /** Live subscriptions are dropped as too slow after this many more events. */
   dropSubscriptionAfter: number;
   /** Subscriptions stay open but deliver nothing. */
   muteSubscriptions: boolean;

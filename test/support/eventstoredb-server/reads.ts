@@ -172,7 +172,7 @@ export class Subscription {
 
   private arrived(count: number): void {
     if (this.over) return;
-    // 24.2 turns back to reading when the consumer does not keep up; 23.10 gives up.
+    // With a slow consumer, 24.2 falls back to catching up, and 23.10 drops the subscription.
     const waiting = this.store.records.length - this.cursor;
     if (this.live && this.version === '23.10' && waiting > LIVE_BUFFER && !this.faults.muteSubscriptions) {
       for (let left = LIVE_BUFFER - (waiting - count); left > 0; left--) this.write(this.store.records[this.cursor++]!);
@@ -204,7 +204,7 @@ export class Subscription {
   /** @returns false when the consumer does not keep up. */
   private write(record: StoreRecord): boolean {
     let room = true;
-    // 24.2 waits until the log reaches a start beyond its end; 23.10 delivers what comes.
+    // If the start is beyond the log's end, 24.2 waits until the log reaches it, and 23.10 delivers every new event.
     const early = this.version === '24.2' && record.position <= this.after;
     if (this.wanted(record) && !early) {
       this.delivered++;

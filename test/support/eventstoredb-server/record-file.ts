@@ -1,4 +1,4 @@
-// The file format in which the test server's records outlive its process: per record a length, a JSON head, data, metadata.
+// The file in which the test server persists its records. Each has a length, a JSON header, data and metadata.
 import type { StoreRecord } from './store.ts';
 
 const TOMBSTONE_IN_FILE = -1;
@@ -19,7 +19,7 @@ interface Head extends Omit<StoreRecord, 'data' | 'metadata'> {
   readonly metadataBytes: number;
 }
 
-/** Stops at a torn tail, which a killed server may leave. */
+/** Stops at an incomplete last record, which a killed server may leave. */
 export function* decodeRecords(bytes: Buffer): Iterable<StoreRecord> {
   let at = 0;
   while (at + 4 <= bytes.length) {

@@ -1,4 +1,4 @@
-// The test server in a process of its own: started with its options as JSON, told its faults over IPC.
+// Runs the test server as its own process. Options are passed as JSON, and faults are set over IPC.
 import type { Faults } from './faults.ts';
 import { TestServer, type TestServerOptions } from './server.ts';
 

@@ -10,13 +10,13 @@ import { Store } from './store.ts';
 import { consumerTooSlow, noLeader, notReady, unauthenticated, type CallError } from './wire.ts';
 
 export interface TestServerOptions {
-  /** Which server's quirks; default 23.10. */
+  /** The server version whose quirks to imitate. Default: 23.10. */
   readonly version?: ServerVersion;
-  /** Where records outlive the process. */
+  /** The file in which records are persisted. */
   readonly file?: string;
-  /** Another server's: two nodes of one cluster, each with faults of its own. */
+  /** Another server's store, to make two nodes of one cluster. Each has its own faults. */
   readonly store?: Store;
-  /** Default: any free one, kept over restarts. */
+  /** Default: any free port, which is kept across restarts. */
   readonly port?: number;
   readonly tls?: { readonly certificate: string; readonly key: string };
   /** Calls without these are refused. */
@@ -24,7 +24,7 @@ export interface TestServerOptions {
   readonly faults?: Partial<Faults>;
 }
 
-/** RESOURCE_EXHAUSTED beyond this, as the real server. */
+/** Larger messages get RESOURCE_EXHAUSTED, as on the real server. */
 const MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
 export class TestServer implements Host {
@@ -70,7 +70,7 @@ export class TestServer implements Host {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  /** All subscriptions end as for a consumer too slow. */
+  /** Drops all subscriptions, as if their consumers were too slow. */
   dropSubscriptions(): void {
     for (const subscription of this.subscriptions) subscription.drop(consumerTooSlow());
   }

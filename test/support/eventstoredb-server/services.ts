@@ -1,4 +1,4 @@
-// The gRPC services of the test server: what each call of the protocol does to the store, with the faults asked for.
+// The test server's gRPC services: what each call does to the store, and which injected faults apply.
 import { status } from '@grpc/grpc-js';
 import type {
   sendUnaryData,
@@ -33,7 +33,7 @@ export interface Host {
   readonly counts: Counts;
   /** Cuts the connection a call came on. */
   dropPeer(peer: string): void;
-  /** undefined when the call may go on. Credentials are checked only if the call is given. */
+  /** Returns undefined if the call is allowed. Credentials are checked only if the call is given. */
   refuse(call?: { readonly metadata: { get(key: string): unknown[] } }): wire.CallError | undefined;
   readonly port: number;
 }
@@ -77,7 +77,7 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
 export const mayWrite = ({ faults: { deniesWrites } }: Host, stream: string): boolean =>
   deniesWrites === null || !stream.startsWith(deniesWrites);
 
-/** Lets the faults have their way with the reply to a committed append. */
+/** Replies to a committed append, unless an injected fault delays or loses the reply. */
 export function settle(host: Host, peer: string, reply: () => void): void {
   const { faults } = host;
   if (faults.hangAfterCommit) return;
@@ -100,7 +100,7 @@ function readOrSubscribe(host: Host, call: ReadCall): void {
   if (host.faults.hang) return;
   const isDenied = host.faults.deniesAll && call.request.getOptions()!.hasAll();
   const refused = host.refuse(call) ?? (isDenied ? wire.accessDenied() : undefined);
-  // Nodes that elect a leader take their time, each call its own.
+  // During a leader election, each call is delayed separately.
   if (refused && host.faults.leaderless) return void setTimeout(() => fail(call, refused), Math.random() * ELECTION);
   if (refused) return fail(call, refused);
   if (!subscribes) return read(host.store, call);
@@ -176,7 +176,7 @@ const unary =
     else answer(null, answerOf());
   };
 
-/** Nodes that have no leader still tell of it. */
+/** A node without a leader still answers gossip requests. */
 const gossipOf = (host: Host): Unary<Gossip.ClusterInfo> => {
   const tell = unary(host, () => clusterInfo(host));
   return (call, answer) => (host.faults.leaderless ? answer(null, clusterInfo(host)) : tell(call, answer));

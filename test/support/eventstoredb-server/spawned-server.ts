@@ -1,4 +1,4 @@
-// Handle of a test server in a process of its own, that can be killed, stopped and started again on its port and file.
+// Controls a test server in its own process, which can be killed, frozen, and restarted on the same port and file.
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -19,7 +19,7 @@ export class SpawnedServer {
     this.options = options;
   }
 
-  /** @param options with a `file`, when its data shall outlive it */
+  /** @param options pass a `file` to keep the data across restarts */
   static async start(options: TestServerOptions = {}): Promise<SpawnedServer> {
     const server = new SpawnedServer(options);
     await server.start();

@@ -1,10 +1,10 @@
-// What the wire-level test server keeps: records in the order of $all, streams over them, EventStoreDB's own rules for appends.
+// The test server's storage: records in $all order, their streams, and EventStoreDB's rules for appends.
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
 import { decodeRecords, encodeRecord } from './record-file.ts';
 
 /** Revision of the record that a tombstone leaves. */
 export const TOMBSTONE = Number.POSITIVE_INFINITY;
-/** Largest sum of one append, as configured by default (MaxAppendSize). */
+/** The largest total size of one append: the default of MaxAppendSize. */
 export const MAX_APPEND_SIZE = 1024 * 1024;
 
 export interface Proposed {
@@ -22,7 +22,7 @@ export interface StoreRecord extends Proposed {
   readonly revision: number;
   /** .NET ticks (100 ns since 1970), as the wire has them. */
   readonly created: string;
-  /** The record as it goes over the wire, made when first read. */
+  /** The serialised record, cached on the first read. */
   wire?: Buffer;
 }
 
@@ -55,7 +55,7 @@ const encoder = new TextEncoder();
 export class Store {
   records: StoreRecord[] = [];
   private readonly streams = new Map<string, StreamState>();
-  /** Last record with an event id: appends that expect nothing exact are recognized by it. */
+  /** The last record with each event id. It detects repeated appends that expect no exact revision. */
   private readonly byId = new Map<string, StoreRecord>();
   private readonly listeners = new Set<(appended: readonly StoreRecord[]) => void>();
   private readonly file: string | undefined;
@@ -109,14 +109,14 @@ export class Store {
     return this.write(stream, current + 1, proposed);
   }
 
-  /** Deletes softly: the stream reads as missing, its revisions go on. */
+  /** Soft delete: the stream reads as missing, and later appends continue its revisions. */
   delete(stream: string, expected: Expected): AppendOutcome {
     const refused = this.refuseDelete(stream, expected);
     if (refused) return refused;
     return this.writeMetadata(stream, { ...this.streams.get(stream)?.metadata, $tb: SOFT_DELETED });
   }
 
-  /** Deletes for good: nothing can be appended to the stream any more. */
+  /** Hard delete: nothing can be appended to the stream any more. */
   tombstone(stream: string, expected: Expected): AppendOutcome {
     const refused = this.refuseDelete(stream, expected);
     if (refused) return refused;
@@ -197,7 +197,8 @@ export class Store {
     const number = expected === 'no_stream' ? -1 : expected;
     if (number === current) return 'write';
     if (number > current || proposed.length === 0) return 'wrong';
-    // Earlier than the head: only the same event ids at the same revisions are the same append. Their data is not looked at.
+    // An append behind the head counts as a retry only if it has the same event ids at the same revisions. Data is not
+    // compared.
     if (state!.events[number + 1]?.id === proposed[0]!.id) return this.repeated(state!, number + 1, proposed);
     return expected === 'no_stream' && isSoftDeleted(state!) ? 'write' : 'wrong';
   }
@@ -289,7 +290,7 @@ export class Store {
     this.descriptor = openSync(this.file, 'a');
   }
 
-  /** Never goes back, as the server's own clock may. */
+  /** Never goes backwards, even if the server's clock does. */
   private ticks(): string {
     const now = BigInt(this.now()) * 10_000n;
     this.lastTicks = now > this.lastTicks ? now : this.lastTicks + 1n;

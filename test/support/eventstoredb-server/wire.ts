@@ -1,4 +1,4 @@
-// The protocol's messages, from the definitions inside the client package: requests read, answers made.
+// Decodes requests and builds responses, using the protocol definitions in the client package.
 import { Metadata, status } from '@grpc/grpc-js';
 import type { StatusObject } from '@grpc/grpc-js';
 import shared from '@eventstore/db-client/generated/shared_pb.js';
@@ -10,7 +10,7 @@ import { TOMBSTONE, type Expected, type Proposed, type StoreRecord } from './sto
 const MAX_LONG = '9223372036854775807';
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 
-/** A call's end with an error, as gRPC tells it. */
+/** The error with which a gRPC call ends. */
 export interface CallError extends Partial<StatusObject> {
   readonly code: number;
   readonly details: string;

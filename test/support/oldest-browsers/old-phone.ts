@@ -41,7 +41,7 @@ function removeFeatures(missing: readonly string[][]): void {
   }
 }
 
-/** A browser treats what is misspelt as it treats what it does not know. */
+/** Browsers ignore misspelt CSS just as they ignore CSS that they do not support. */
 const misspell = (css: string): string =>
   css.replace(/:has\(|:focus-visible|@container|\bcontainer(-type)?:/g, (name) => name.replace(/[a-z]/, 'x$&'));
 

@@ -1,4 +1,4 @@
-// The charter tells its rules in sentences, and a member proposes a change to any of them.
+// The charter's pages state each rule as a sentence, and let a member propose a change to it.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { findRulesFault, FOUNDING_RULES } from '#community';
@@ -47,7 +47,7 @@ test('every rule is on the page once, and only members get the option to change 
   expect(visitor.html).not.toContain('/charter/rules/');
 });
 
-test('the charter explains what a protocol is, and keeps the settings that it does not use apart', async () => {
+test('the charter explains what a protocol is, and lists unused settings separately', async () => {
   const [used, unused] = (await iva.open('/charter')).text.split('Not in use');
   expect(used).toContain('a protocol: a rule that Biolithic enforces');
   expect([used, unused].map((text) => text?.includes('Time to vote'))).toEqual([true, false]);
@@ -109,7 +109,7 @@ test('a steward is warned before calling a vote that conflicts with one under wa
   await town.zara.posts(`/proposals/${first}/freeze`, { textRevision: 1 });
   for (const [rules, rivals] of [
     [{ voting: { days: 2 } }, [first]],
-    // Its decisions would end before a vote of 40 days could ratify them.
+    // Emergency decisions would expire before a 40-day vote could ratify them.
     [{ emergency: USUAL_EMERGENCY }, [first]],
     [{ reading: { hours: 2 } }, []],
   ] as const) {
@@ -157,7 +157,7 @@ describe('the charter’s text', () => {
     expect([status, text]).toEqual([422, expect.stringContaining('This text is the same as the charter’s.')]);
   });
 
-  test('changes by a vote, while the past keeps the old one and the proposal keeps the difference', async () => {
+  test('is changed by a vote; past pages keep the old text, and the proposal still shows the difference', async () => {
     await changeTo('We mend things.');
     const before = await town.head();
     const { page } = await changeTo('We lend things.');
@@ -187,7 +187,7 @@ describe('the charter’s text', () => {
     expect((await iva.open(location ?? '')).text).toMatch(/\[…\] Second\..*Sixth\. \[…\]/);
   });
 
-  test('is not overwritten from an older form, and an overtaken proposal is rewritten against the new text', async () => {
+  test('is not overwritten from an outdated form, and an outdated proposal is rewritten against the new text', async () => {
     await changeTo('We sort glass.');
     const form = { ...(await openForm()), text: 'We sort metal.' };
     const path = (await iva.send('/proposals', form)).location?.replace('/preview', '') ?? '';

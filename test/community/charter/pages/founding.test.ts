@@ -7,7 +7,7 @@ import { fieldsOn } from '../../../web/form-fields.ts';
 let here: ServiceHere;
 let zara: Browser;
 let printed: string;
-/** Printed by another start, and never opened. */
+/** A link that an earlier start printed, and that nobody opened. */
 let left: string;
 
 const WORDS = 'What we reclaim is ours to decide on.';
@@ -29,7 +29,7 @@ const partsOf = (url: string): { readonly path: string; readonly code: string } 
 beforeAll(async () => {
   here = await startTestService();
   left = here.service.foundingUrl();
-  // A link names the second until which it holds.
+  // A link contains its expiry in seconds, so a second later the service prints a different one.
   await new Promise((done) => setTimeout(done, 1_100));
   printed = here.service.foundingUrl();
   zara = new Browser(here.url);

@@ -1,4 +1,4 @@
-// A keeper's first day, by pages alone and without script.
+// A keeper's first day, using only pages, without JavaScript.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
@@ -62,7 +62,7 @@ describe('a loan', () => {
     expect((await kim.open(lot)).text).toMatch(/10 pieces of ladders(?!.*several loads).*never confirmed by Mara/);
   });
 
-  test('to a new outside party needs a real day before the party is registered, and can come back in parts', async () => {
+  test('to a new outside party needs a valid date before the party is registered, and can be returned in parts', async () => {
     const lot = await ladders();
     const terms = { to: ':new', newParty: 'Roofers', amount: '3' };
     const dayless = await kim.send(`${lot}/loan`, terms);
@@ -111,7 +111,7 @@ describe('a sale', () => {
     expect((await kim.open(sold)).text).toMatch(/held and owned by all of us.*Place: Back shed/);
   });
 
-  test('to private buyers uses one shared entry, however often', async () => {
+  test('to private buyers always uses the same shared party', async () => {
     const lot = await lotOf(await town.material());
     for (const keeper of [kim, lee]) {
       const to = optionIn((await keeper.open(`${lot}/sale`)).html, 'Private buyers');
@@ -120,7 +120,7 @@ describe('a sale', () => {
     expect((await kim.open(`${lot}/sale`)).html.match(/>Private buyers</g)).toHaveLength(1);
   });
 
-  test('to a party with a representative is an offer, and declining it leaves a trace', async () => {
+  test('to a party with a representative becomes an offer, which stays on record if it is declined', async () => {
     const lot = await lotOf(await town.material());
     await kim.send(`${lot}/sale`, { to: town.meridian });
     const rana = await browserOf(town.service, town.rana.id);
@@ -132,7 +132,7 @@ describe('a sale', () => {
       expect((await reader.open('/transfers')).text).toMatch(/No offer is waiting.*to Meridian, [^,]* Declined/);
   });
 
-  test('comes back with what was typed when a name or an amount is wrong', async () => {
+  test('with a wrong name or amount is refused, and the form keeps what was typed', async () => {
     const lot = await lotOf(await town.material());
     const nameless = await kim.send(`${lot}/sale`, { to: ':new', amount: '40' });
     expect(nameless.text).toContain('Name of the business or organisation : Fill this in.');
@@ -169,7 +169,7 @@ describe('a sale', () => {
     expect((await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Smithy' })).location).toBe(lot);
   });
 
-  test('that is entered late is dated by the day on which it happened', async () => {
+  test('that is entered late gets the date on which it happened', async () => {
     const lot = await lotOf(await town.material());
     const when = town.in({ days: 1 }).slice(0, 16);
     await town.passes({ days: 5, hours: 12 });
@@ -239,14 +239,14 @@ describe('adding something that a form needs', () => {
   });
 });
 
-test('a steward’s first load makes the yard the community’s place, not her own', async () => {
+test('a yard added with a steward’s first load belongs to the community, not to her', async () => {
   const zara = await browserOf(town.service, town.zara.id);
   const typed = { ...load, material: await town.material(), owner: town.community, custodian: town.zara.id };
   expect((await zara.send('/intakes', { ...typed, place: '', newPlace: 'The yard' })).status).toBe(303);
   expect(await placeNamed('The yard')).toMatchObject([{ party: town.community }]);
 });
 
-test('a keeper takes a load in at a facility that nobody represents, and runs it into a new product', async () => {
+test('a keeper takes in a load at a facility that nobody represents, and records a run that makes a new product', async () => {
   const kiln = await town.party('facility', 'Kiln');
   await town.shown();
   const place = optionIn((await lee.open('/yard/take-in')).html, 'Kiln');

@@ -1,4 +1,4 @@
-// Every search for a lot takes its number as the label spells it.
+// Every search for a lot accepts its number as printed on the label.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { wordsIn } from '#web/words';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';

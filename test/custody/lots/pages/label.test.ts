@@ -1,4 +1,4 @@
-// The address on a lot's label, over HTTP: what members, parties and strangers read there, and what they can do.
+// The URL on a lot's label: what members, parties and strangers see and can do there.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import type { Townsperson } from '../../../support/person.ts';
@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => service.close());
 
-/** A page's text, without its marks. */
+/** A page's text, without markup. */
 async function page(
   path: string,
   who?: Townsperson,
@@ -53,7 +53,7 @@ test('tells a stranger who owns the lot and whom to contact, but not its materia
   expect((await page('/lots/00000000-0000-4000-8000-000000000000')).status).toBe(404);
 });
 
-test('tells a stranger nothing of the past', async () => {
+test('shows a stranger no past state of the lot', async () => {
   expect(await page(`/lots/${lot}?asOf=5`)).toMatchObject({ status: 303, location: `/lots/${lot}` });
 });
 

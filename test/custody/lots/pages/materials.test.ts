@@ -1,4 +1,4 @@
-// What the pages of materials say: whose a lot is and where it has been, what there is in stock, and how each material looks.
+// The wording and drawings of the material pages: a lot's owner and history, the stock, and each material's look.
 import { describe, expect, test } from '@jest/globals';
 import { PUBLIC, type PartyEvent, type PersonEvent } from '#community';
 import { materialCustodyView, type Balances, type LinkRow, type LotRow } from '#custody';

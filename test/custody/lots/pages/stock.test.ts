@@ -1,4 +1,4 @@
-// What keepers see of their stock, and how it is counted, by pages alone and without script.
+// A keeper's stock pages and stock counts, without JavaScript.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
@@ -40,18 +40,21 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
     [1000, 'yes', '1000', 'changed the loss to 300 kg'],
     [900, 'yes', '900', 'changed the loss to 400 kg'],
     [1200, 'no', '1500', 'Booked as found'],
-  ])('waits for an answer: counted as %i kg and answered %s, it holds %s kg', async (counted, inCount, held, says) => {
-    const { heap, count, typed } = await countedAs(counted);
-    const asked = await kim.send('/intakes', typed);
-    expect(asked.text).toContain('Was the load in the heap when it was counted?');
-    expect(asked.html).toContain('value="300"');
-    expect(await amountOf(heap)).toBe(String(counted));
-    await kim.send('/intakes', { ...typed, inCount });
-    expect(await amountOf(heap)).toBe(held);
-    expect((await kim.open(`/counts/${count}`)).text).toContain(says);
-  });
+  ])(
+    'asks whether the count included it: counted as %i kg and answered %s, the heap holds %s kg',
+    async (counted, inCount, held, says) => {
+      const { heap, count, typed } = await countedAs(counted);
+      const asked = await kim.send('/intakes', typed);
+      expect(asked.text).toContain('Was the load in the heap when it was counted?');
+      expect(asked.html).toContain('value="300"');
+      expect(await amountOf(heap)).toBe(String(counted));
+      await kim.send('/intakes', { ...typed, inCount });
+      expect(await amountOf(heap)).toBe(held);
+      expect((await kim.open(`/counts/${count}`)).text).toContain(says);
+    },
+  );
 
-  test('needs no answer if the count found that much', async () => {
+  test('is not asked about if the count found that much', async () => {
     const { heap, typed } = await countedAs(1350);
     expect((await kim.send('/intakes', typed)).status).toBe(303);
     expect(await amountOf(heap)).toBe('1350');
@@ -69,7 +72,7 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
     expect(await town.reads(town.kim, `/counts/${count}`)).toMatchObject({ lots: [{ booked: '200' }] });
   });
 
-  test('raises the question only for programs that opt in', async () => {
+  test('is asked about over the API only if the client opts in', async () => {
     const { heap, count, load } = await countedAs(1200);
     const { status, body } = await town.tries(town.kim, 'POST /intakes', { ...load, inCount: 'ask' });
     expect([status, body]).toMatchObject([409, { details: { count, counted: kg(1200) } }]);

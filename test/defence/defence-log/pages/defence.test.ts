@@ -1,4 +1,4 @@
-// Pages of defence, and the first page: who finds what there.
+// The defence pages and the front page: what each kind of reader sees.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { entryLinks } from '#chronicle/dashboards/pages/links.ts';
 import type { Person } from '../../../support/person.ts';
@@ -46,7 +46,7 @@ describe('a siphon attempt', () => {
     expect(text).toMatch(/What you can ask for glass Ask for material/);
   });
 
-  test('is for members and the party that it is about, and for nobody else', async () => {
+  test('is shown only to members and the party concerned', async () => {
     const seen = async (name: string) => (await as(name).open(`/refused-requests/${attempt}`)).status;
     expect([await seen('oren'), await seen('rana'), await seen('other'), await seen('visitor')]).toEqual([
       200, 200, 404, 404,
@@ -64,7 +64,7 @@ describe('a siphon attempt', () => {
   });
 });
 
-describe('the first page', () => {
+describe('the front page', () => {
   test('shows refusals by party to members and the rules in force to visitors, and hides names from people who may not see them', async () => {
     const [member, visitor, outside] = [
       await as('oren').open('/dashboard'),
@@ -118,7 +118,7 @@ describe('a report of sabotage', () => {
     expect((await operator.open(incident)).status).toBe(404);
   });
 
-  test('offers a barrier once it is confirmed, and its order only to guardians', async () => {
+  test('suggests a barrier once it is confirmed, and lets only guardians order one', async () => {
     expect((await as('zara').open(incident)).text).not.toContain('Propose a barrier');
     await as('kim').send(`${report}/corroborations`);
     const [steward, guardian] = [await as('zara').open(incident), await as('kim').open(incident)];
@@ -126,14 +126,14 @@ describe('a report of sabotage', () => {
     expect([steward, guardian].map(({ html }) => html.includes('href="/barriers/new"'))).toEqual([false, true]);
   });
 
-  test('says so after a false alarm, and urges no barrier', async () => {
+  test('says that it was a false alarm, and then suggests no barrier', async () => {
     await as('zara').send(`${incident}/false-alarm`, { reason: 'The caretaker had lost the key.' });
     const { text } = await as('zara').open(incident);
     expect(text).toContain('The sabotage report was a false alarm');
     expect(text).not.toContain('Propose a barrier');
   });
 
-  test('can name a new place, gives its task the report’s own address, and lets a member who saw nothing go', async () => {
+  test('can name a new place, is linked from each member’s task, and leaves the tasks of a member who saw nothing', async () => {
     const filled = { place: ':new', newPlace: 'Compost bays', statement: 'The fence is down.' };
     const own = (await as('kim').send('/sabotage', filled)).location ?? '';
     const href = (await as('kim').open(own)).location ?? '';
@@ -166,7 +166,7 @@ describe('a report of sabotage', () => {
     expect(all.text).toMatch(/There are 4 reports of sabotage\..*“Somebody cut the lock.” False alarm/);
   });
 
-  test('is not for outsiders', async () => {
+  test('is hidden from outsiders', async () => {
     expect([(await as('rana').open(report)).status, (await as('visitor').open(report)).status]).toEqual([404, 404]);
   });
 });
@@ -224,7 +224,7 @@ describe('a guardian', () => {
   });
 });
 
-test('a voted call for help tells anybody where to come and why, and an expired barrier says so, but not of what it refused', async () => {
+test('anybody sees where and why help is called for, and a barrier shows as expired everywhere but on its past refusals', async () => {
   const glass = await town.ownLot('glass', town.oren, '10');
   const { body } = await rana.posts('/requests', { party: meridian, lot: glass, purpose: 'To melt.' });
   const until = town.in({ days: 12 });

@@ -31,13 +31,13 @@ test('members get the all-clear for a day and then find it among the news, and o
   expect(later).not.toContain('All clear');
 });
 
-test('a false alarm is called one, and stands below an alarm that is still on', async () => {
+test('a false alarm is labelled as such, and is listed below an alarm that is still open', async () => {
   await town.does(town.mara, `POST /incidents/${await raises('hurt')}/false-alarm`, { reason: 'A slip of the thumb.' });
   await raises('leak', town.place);
   expect(await todayOf(town.lee)).toMatch(/Leak at East yard Help.* All clear Injury Closed as a false alarm by Mara/);
 });
 
-test('joined incidents get one all-clear, which the next alarm at that place takes back', async () => {
+test('joined incidents get one all-clear, which disappears with the next alarm at that place', async () => {
   const [whole, part] = [await raises('leak', town.place), await raises('heat')];
   await town.does(town.mara, `POST /incidents/${part}/location`, { site: town.place });
   await closes(whole);

@@ -1,4 +1,4 @@
-// Alarms over HTTP, without script: from the label to the closed incident.
+// Alarms over HTTP, without JavaScript: from scanning a label to closing the incident.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { jpegSegment, POSITION, withPosition } from '../../../support/photo.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
@@ -22,7 +22,7 @@ async function taps(browser: Browser, label: string, kind: string): Promise<stri
   return location;
 }
 
-test('with nothing prepared, an injury shows 112 first, and a tap by mistake can be taken back', async () => {
+test('without an emergency plan, an injury alarm shows 112 first, and can be taken back if it was a mistake', async () => {
   expect((await mara.open('/')).html).toContain('href="/alarm"');
   const path = await taps(mara, '/alarm', 'hurt');
   const { text, html } = await mara.open(path);
@@ -44,7 +44,7 @@ test('plain damage has its own button, name and advice, and accuses nobody of sa
   await kim.send(`${path}/closure`, { cause: 'The storm took the fence.' });
 });
 
-test('a plan says what to do and whom to call, and the incident leads Today until it is closed', async () => {
+test('a plan says what to do and whom to call, and the incident stays at the top of Today until it is closed', async () => {
   const [label, form] = [`/alarm/${town.place}`, `/incidents/plans/${town.place}`];
   expect((await mara.open(form)).text).toContain('Only keepers and stewards');
   const plan = {
@@ -106,7 +106,7 @@ test('a corrected closing note is shown and found, and a form that is out of dat
   expect((await kim.open(`${path}?asOf=${closed}`)).text).not.toMatch(/skylight|Correct/);
 });
 
-test('the reason for a false alarm is corrected by whoever gave it, and an unchanged form adds no wording', async () => {
+test('the author can correct the reason for a false alarm, and an unchanged form records no correction', async () => {
   const path = await taps(mara, '/alarm', 'other');
   await town.does(town.mara, `POST ${path}/false-alarm`, { reason: 'It was steam.\nSorry.' });
   await town.shown();
@@ -149,7 +149,7 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   expect((await kim.open('/incidents')).text).toContain('No incident is open');
 });
 
-test('a photo can follow the alarm without words, and only members see it, without its GPS position', async () => {
+test('a photo can be added to an alarm without text, and only members see it, without its GPS position', async () => {
   const path = await taps(mara, '/alarm', 'break-in');
   const jpeg = Buffer.concat([Buffer.from('ffd8', 'hex'), jpegSegment(0xda, 'scan'), Buffer.from('01ffd9', 'hex')]);
   const { hash } = (await town.mara.brings(withPosition(jpeg), 'image/jpeg')).body as { hash: string };

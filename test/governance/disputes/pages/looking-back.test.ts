@@ -1,4 +1,4 @@
-// Looking back on the pages: disputing a vote, and telling what happened from what was known at the time.
+// Pages for disputing a vote, and for showing what happened as opposed to what was known at the time.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES } from '#community';
 import { timingOf } from '#custody/ledger';
@@ -60,7 +60,7 @@ describe('a dispute', () => {
     expect((await rana.open(`${dispute}/correction`)).status).toBe(404);
   });
 
-  test('is ruled on where the arbiter’s task leads, and an opinion that comes too late is not lost', async () => {
+  test('is ruled on from the arbiter’s task, and a late opinion is refused without losing its text', async () => {
     const zara = await as(town.zara);
     const rules = (finding: string, reasons: string) => zara.send(`${dispute}/opinions`, { finding, reasons });
     expect((await zara.open('/')).html).toContain(`href="${dispute}"`);
@@ -77,7 +77,7 @@ describe('a dispute', () => {
     expect([late.status, late.text]).toEqual([409, expect.stringContaining('On second thoughts.')]);
   });
 
-  test('has in its case file only the corrected complaint, and those who joined it', async () => {
+  test('has a case file that shows the corrected complaint and who joined it, but not the first wording', async () => {
     const { text, html } = await (
       await as(town.mara)
     ).open(`${proposal.replace('/proposals', '/case-files/vote')}?with=names`);
@@ -87,7 +87,7 @@ describe('a dispute', () => {
     expect(html).not.toContain(COMPLAINT.reasons);
   });
 
-  test('still shows the count that it was about after a later vote on the proposal', async () => {
+  test('still shows the disputed count after a later vote on the proposal', async () => {
     const { zara, oren, iva } = town;
     await town.passes({ days: 2, hours: 1 });
     await town.does(town.lee, `POST ${proposal}/veto`, { ground: 'unlawful', reasons: 'The county forbids it.' });
@@ -100,7 +100,7 @@ describe('a dispute', () => {
     expect(text).toContain('Announced Recounted Yes 2 2 No 1 1');
   });
 
-  test('that names a steward asks for her side, and a judge can step aside for a member', async () => {
+  test('that names a steward asks for her side, and a judge who steps aside is replaced by a member', async () => {
     const { page } = await town.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
     const [mara, zara, iva] = [await as(town.mara), await as(town.zara), await as(town.iva)];
     const sent = await mara.send(`/proposals/${page.key}/dispute`, { ...COMPLAINT, 'named[]:second': town.zara.id });
@@ -174,7 +174,7 @@ test('an outside party’s case file has its own complaint about a vote, and not
   expect(html).not.toMatch(/Mara|hall was locked/);
 });
 
-test('disputes of votes and of material share one list, newest first, whose pages repeat none', async () => {
+test('disputes about votes and material share one list, newest first, with no repeats across pages', async () => {
   const mara = await as(town.mara);
   const listedOn = (html: string) => [...html.matchAll(/<li><div><a href="([^"]+)"/g)].map(([, href]) => href);
   const votes = listedOn((await mara.open('/cases')).html);
@@ -208,7 +208,7 @@ describe('what was known at the time', () => {
     mara = await as(town.mara);
   });
 
-  test('a correction shows both dates, and changes the days since the entry that it corrects', async () => {
+  test('a correction shows both dates, and changes the figures for every day since the corrected entry', async () => {
     await town.service.passTime('2147-05-11T09:00:00.000Z');
     const mistyped = await town.lot(copper, 100);
     await town.service.passTime('2147-05-13T09:00:00.000Z');
@@ -238,7 +238,7 @@ describe('what was known at the time', () => {
     );
   });
 
-  test('its page of the 28th is as it was known then, and links to the entry that changes it', async () => {
+  test('the lot’s page as of the 28th shows what was known then, and links to the late entry', async () => {
     const { text, html } = await mara.open(at(`/lots/${lot}`, '2148-01-28'));
     const headingIn = (page: string) => /<h1>.*<\/h1>/.exec(page)?.[0];
     expect(headingIn(html)).toMatch(/held and owned by all\sof\sus/);
@@ -248,12 +248,12 @@ describe('what was known at the time', () => {
     expect(await shown(link.replace('&amp;', '&'))).toContain(LATE);
   });
 
-  test('the stock, the accounts and the movements of that day say so too', async () => {
+  test('the stock, the accounts and the movements as of that day also mention the late entry', async () => {
     for (const path of ['/lots', '/ledger', `/movements?material=${glass}`])
       expect(await shown(at(path, '2148-01-28'))).toContain(NOTICE);
   });
 
-  test('it changes neither an earlier day nor another material', async () => {
+  test('pages for an earlier day or another material do not mention the late entry', async () => {
     expect(await shown(at(`/lots/${lot}`, '2148-01-25'))).not.toContain(NOTICE);
     expect(await shown(at(`/movements?material=${copper}`, '2148-01-28'))).not.toContain(NOTICE);
   });
@@ -266,7 +266,7 @@ describe('what was known at the time', () => {
     }
   });
 
-  test('an event is late after more than an hour, and a correction has the date of its entry', () => {
+  test('an event counts as late if it is recorded over an hour afterwards, and a correction is dated like the entry it corrects', () => {
     const [earlier, recordedAt] = ['2148-01-20T09:00:00.000Z', '2148-02-01T09:00:00.000Z'];
     const timing = (type: string, data: object) =>
       timingOf({ type, data, time: Date.parse(recordedAt) } as Recorded, () => earlier);

@@ -1,4 +1,4 @@
-// A proposal's way through its pages: admission, calling the vote, its roll, comments, and the protocol that comes of it.
+// A proposal's pages: admission, calling the vote, the roll, comments, and the resulting protocol.
 import { generateKeyPairSync } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { USUAL_PRIVACY } from '#community';
@@ -26,7 +26,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-/** @returns its address */
+/** Submits a proposal, and returns its path. */
 async function submitted(by: Person, text: object = {}): Promise<string> {
   const { body } = await by.posts('/proposals', {
     title: 'Tea',
@@ -132,7 +132,7 @@ describe('calling the vote', () => {
     });
   });
 
-  test('with nobody ticked, the service opens a sealed vote', async () => {
+  test('with no trustee ticked, the service holds the key to a sealed vote', async () => {
     const at = await admitted({ privacy: 'sealed' });
     await browsers.zara.send(`${at}/freeze`, { ...READ, 'sealed:boolean': 'true' });
     expect((await mara.reads(at, await town.head())).body.sealing.threshold).toBe(1);
@@ -167,13 +167,13 @@ describe('admitting a proposal and opening its vote in one tap', () => {
     },
   );
 
-  test('passes over no trustee, since nobody can offer a key before the admission', async () => {
+  test('cannot leave a trustee out, since keys are refused before admission', async () => {
     const { x: key } = generateKeyPairSync('x25519').publicKey.export({ format: 'jwk' });
     const at = await submitted(mara, { privacy: 'sealed' });
     expect((await town.iva.posts(`${at}/trustee-keys`, { key })).body.name).toBe('WrongPhase');
   });
 
-  test('comes after the warning of a conflicting vote', async () => {
+  test('is offered only after a warning about a conflicting vote', async () => {
     const writtenAgainst = (await mara.reads('/community')).body.charterRevision;
     const lasting = (days: number) => ({
       measure: { kind: 'change-rules', rules: { voting: { days } } },
@@ -184,7 +184,7 @@ describe('admitting a proposal and opening its vote in one tap', () => {
     expect(text).toMatch(/conflicts with a vote under way Slow votes .* Admit and open the vote/);
   });
 
-  test('does neither for one’s own proposal, or for a text that has changed', async () => {
+  test('is refused as a whole for one’s own proposal, or for a text that has changed', async () => {
     const at = await submitted(town.oren);
     const own = await browsers.oren.send(`${at}/admission`, BOTH);
     const changed = await browsers.zara.send(`${at}/admission`, { ...BOTH, 'textRevision:number': '2' });
@@ -192,7 +192,7 @@ describe('admitting a proposal and opening its vote in one tap', () => {
     expect(changed.text).not.toContain('is admitted, but');
   });
 
-  test('is not offered for what would end before its vote, and says so if only the admission worked', async () => {
+  test('is not offered for a measure that would expire before its vote, and reports it if only the admission worked', async () => {
     const measure = { kind: 'mandate-rally', purpose: 'Sandbags', place: 'The dyke', until: town.in({ days: 1 }) };
     const at = await submitted(mara, { measure });
     expect((await browsers.zara.open(at)).text).not.toContain('Admit and open the vote');
@@ -202,7 +202,7 @@ describe('admitting a proposal and opening its vote in one tap', () => {
   });
 });
 
-test('a ballot leads to the waiting vote that closes soonest, until none is left', async () => {
+test('after each ballot, the voter is led to their open vote that closes soonest, until none is left', async () => {
   await town.passes({ days: 10 });
   const late = await admitted({ title: 'Late' });
   await browsers.zara.send(`${late}/freeze`, { ...READ, lastDay: town.in({ days: 5 }).slice(0, 10) });
@@ -221,13 +221,13 @@ test('a ballot leads to the waiting vote that closes soonest, until none is left
   expect((await vote(late)).text).not.toMatch(/Next vote|waiting for you/);
 });
 
-test('a visitor to an open vote is offered to sign in, and to come back', async () => {
+test('a visitor to an open vote is invited to sign in, and is then brought back', async () => {
   const at = await voting();
   expect((await visitor.open(at)).html).toContain(`href="/sign-in?to=${encodeURIComponent(at)}">Sign in to vote`);
 });
 
 describe('the roll and the ballots', () => {
-  test('an open vote links to both, and a withdrawn ballot leaves them', async () => {
+  test('an open vote links to both lists, and a withdrawn ballot is no longer listed', async () => {
     const at = await voting();
     await browsers.mara.send(`${at}/ballot`, { choice: 'no' });
     const { html } = await browsers.mara.open(at);
@@ -251,7 +251,7 @@ describe('the roll and the ballots', () => {
     ['ranked', 'cocoa>tea', 'Mara 1. cocoa 2. tea'],
     ['approval', 'cocoa,tea', 'Mara cocoa and tea'],
     ['approval', 'none', 'Mara None of them'],
-  ])('a ballot of the %s kind that says %s is put into words', async (method, choice, told) => {
+  ])('the list shows the %s ballot %s in words', async (method, choice, told) => {
     const options = ['tea', 'cocoa'].map((option) => ({
       option,
       title: option,
@@ -263,7 +263,7 @@ describe('the roll and the ballots', () => {
     expect((await browsers.iva.open(`${at}/ballots`)).text).toContain(told);
   });
 
-  test('a secret vote has only its roll, and visitors see neither', async () => {
+  test('a secret vote shows only its roll, and visitors see neither list', async () => {
     const at = await voting({ privacy: 'secret' });
     expect((await browsers.iva.open(at)).html).not.toContain(`${at}/ballots`);
     expect((await browsers.iva.open(`${at}/ballots`)).location).toBe(`${at}/roll`);
@@ -335,7 +335,7 @@ describe('a comment', () => {
   });
 });
 
-test('a generated title names the member to members alone, even if it was stored with the name', async () => {
+test('a generated title shows a member’s name only to members, even if the name was stored in it', async () => {
   // Today lists only the first few open votes.
   await town.passes({ days: 10 });
   const title = 'Mara becomes a keeper';
@@ -390,7 +390,7 @@ describe('a protocol', () => {
     await decided(adoption, 'yes');
   });
 
-  test('tells members what it refused lately', async () => {
+  test('shows members what it has refused recently', async () => {
     const before = town.service.service.stores.log.head().position;
     for (const path of [PROTOCOL, '/protocols'])
       expect((await browsers.mara.open(path)).text).toContain('It has refused nothing in the last 30 days.');
@@ -420,7 +420,7 @@ describe('a protocol', () => {
     expect((await browsers.mara.open('/proposals')).text).toContain(`Ideas ${title}`);
   });
 
-  test('that was repealed is nowhere said to be in force', async () => {
+  test('that was repealed is not shown as in force on any page', async () => {
     const writtenAgainst = (await mara.reads('/community')).body.charterRevision;
     const repeal = await voting({ measure: { kind: 'repeal-protocol', protocol: 'copper-stays' }, writtenAgainst });
     expect((await visitor.open(repeal)).text).toContain(`“${title}” is repealed`);
@@ -434,7 +434,7 @@ describe('a protocol', () => {
     expect((await visitor.open(PROTOCOL)).html).toContain(`href="${repeal}"`);
   });
 
-  test('that has ended is listed only by its state, with its last text and what it refused', async () => {
+  test('that has ended is listed only under its state, with its last text and what it refused', async () => {
     expect((await mara.reads('/protocols')).body.rows).toEqual([]);
     expect((await mara.reads(PROTOCOL)).status).toBe(404);
     expect((await mara.reads('/protocols?state=proposed')).status).toBe(400);
@@ -472,7 +472,7 @@ describe('the votes of a period', () => {
     expect(text).toMatch(/Counted [^.]+\. 3 of \d+ voted\. It failed\. \d+%/);
   });
 
-  test('may be none, and a date that cannot be read is refused', async () => {
+  test('can be an empty list, and an invalid date is refused', async () => {
     expect((await visitor.open('/proposals?to=2000-01-31')).text).toContain(
       'No vote was decided on or before 31 January 2000.',
     );

@@ -1,4 +1,4 @@
-// An idea's way through its pages: shared, discussed, and made a proposal or withdrawn.
+// An idea's pages: it is shared, discussed, and then made a proposal or withdrawn.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Task } from '#personal/my-page';
 import type { Person } from '../../../support/person.ts';
@@ -29,7 +29,7 @@ describe('an idea', () => {
   const share = async (title: string) =>
     (await mara.send('/proposals/idea', { title, prose: 'Ours is worn out.' })).location as string;
 
-  test('is listed for members with its comments, and is news to them and to its author', async () => {
+  test('is listed for members with its comments, and appears in their news and its author’s', async () => {
     const at = await share('A pallet truck');
     await nils.send(`${at}/comments`, { text: 'An electric one?' });
     expect((await zara.open('/proposals')).text).toMatch(/Ideas A pallet truck Idea from Mara, [^.]+\. 1 comment\./);
@@ -43,12 +43,12 @@ describe('an idea', () => {
       expect((await visitor.open(path)).html).not.toContain('pallet truck');
   });
 
-  test('needs words, and keeps its title until it has them', async () => {
+  test('is refused without a text, and the form keeps its title', async () => {
     const { status, html } = await mara.send('/proposals/idea', { title: 'A kettle', prose: ' ' });
     expect([status, fieldsOn(html, '/proposals/idea')]).toMatchObject([400, { title: 'A kettle' }]);
   });
 
-  test('becomes a protocol with its title, words and comments, and visitors never read those comments', async () => {
+  test('becomes a protocol with its title, text and comments, and visitors never see those comments', async () => {
     const at = await share('Our own glass');
     await nils.send(`${at}/comments`, { text: 'Between ourselves.' });
     const form = `${at}/measure`;
@@ -64,7 +64,7 @@ describe('an idea', () => {
     expect((await town.anybody.reads(`${at}/comments`)).body.rows).toEqual([]);
   });
 
-  test('keeps its title and words in the form of every kind of decision that it is offered', async () => {
+  test('fills its title and text into the form for every kind of decision', async () => {
     const at = await share('Anything');
     const links = [...(await mara.open(`${at}/submission`)).html.matchAll(/href="([^"]+\/measure\?[^"]+)"/g)];
     expect(links.map(([, link]) => link)).toContain(`${at}/measure?kind=quota`);
@@ -75,7 +75,7 @@ describe('an idea', () => {
       ]);
   });
 
-  test('once submitted, asks a steward to admit it and other members to support each text', async () => {
+  test('once submitted, asks a steward to admit it, and other members to support each new text', async () => {
     const at = await share('A new roof');
     const tasksOf = async (reader: Person) =>
       ((await reader.reads('/my-page', await town.head())).body.tasks as Task[])
@@ -91,7 +91,7 @@ describe('an idea', () => {
     expect((await nils.open('/')).text).toContain('“A new roof” needs support');
   });
 
-  test('asks for support for a week after a steward has declined it, also of the other stewards', async () => {
+  test('that a steward has declined asks members and other stewards for support, for a week', async () => {
     const at = await share('A sauna');
     await mara.send(`${at}/submission`);
     await town.does(town.zara, `POST ${at}/inadmissibility`, { reason: 'Too dear.' });
@@ -109,7 +109,7 @@ describe('an idea', () => {
     expect(await urgencies()).toEqual([[], [], []]);
   });
 
-  test('is not announced while it is only a trial, which its author can withdraw from the preview', async () => {
+  test('is not announced while it is only a trial draft, which its author can withdraw from the preview', async () => {
     const trial = { kind: 'expel-member', person: supporter.id, title: 'Only trying', prose: 'What if?' };
     const preview = (await mara.send('/proposals', trial)).location as string;
     const at = preview.replace('/preview', '');
@@ -121,7 +121,7 @@ describe('an idea', () => {
     for (const path of ['/', '/proposals']) expect((await zara.open(path)).html).toContain(at);
   });
 
-  test('does not count a withdrawn comment, nor call a comment public when it is edited', async () => {
+  test('does not count a withdrawn comment, or label an edited comment as public', async () => {
     const at = await share('A radio');
     const comment = `${at}/comments/${await town.makes(supporter, `POST ${at}/comments`, { text: 'Too loud.' })}`;
     const { text } = await nils.open(`${comment}/edit`);

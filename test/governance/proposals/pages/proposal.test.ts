@@ -1,4 +1,4 @@
-// What a proposal's page says of it.
+// The wording of a proposal's page: its effect, its vote, its next steps and its status.
 import { describe, expect, test } from '@jest/globals';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
@@ -108,7 +108,7 @@ describe('the state of the vote', () => {
     });
   });
 
-  test('is not said to have passed once the vote is annulled', () => {
+  test('does not show as passed once the vote is annulled', () => {
     const { tables, row } = seen(...passed);
     expect(describeVoteStanding(reader(), tables, { ...row, state: 'annulled' })?.sentences).toEqual([
       'The vote was annulled, so this count no longer stands.',
@@ -139,10 +139,10 @@ describe('the state of the vote', () => {
   });
 });
 
-describe('what comes next', () => {
+describe('a proposal’s list of next steps', () => {
   const ahead = (events: readonly object[]) => listUpcomingSteps(reader({ now: OPENS }), seen(...events).row);
 
-  test('is the late swing, and then the close', () => {
+  test('shows when the late-swing period starts, and then when the vote closes', () => {
     expect(ahead(inVoting).map((step) => step.text)).toEqual([
       'From this time on, a ballot that turns the result extends the vote.',
       'The vote closes. If it passes, it takes effect as soon as it is counted.',

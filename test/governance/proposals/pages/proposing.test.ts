@@ -1,4 +1,4 @@
-// Every kind of proposal and every clause, written without script in a community that starts with an empty catalogue.
+// Proposing every kind of measure and clause through forms, without JavaScript, starting from an empty catalogue.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
@@ -58,8 +58,8 @@ const partyNamed = async (name: string): Promise<string> => {
   return new RegExp(`value="([^"]+)">${name}<`).exec(html)?.[1] as string;
 };
 
-describe('a community with nothing in it', () => {
-  test('is asked what it wants to decide, and told what it does not have yet', async () => {
+describe('a member of a community with no materials or parties', () => {
+  test('is asked what to decide, and told what the community does not have yet', async () => {
     const { text, html } = await member.open('/proposals/new');
     expect(text).toMatch(/What do you want to decide\? Keep a material here.*Give somebody a role.*Adopt a resolution/);
     expect(html).toContain('href="/charter">Change how we decide');
@@ -76,7 +76,7 @@ describe('a community with nothing in it', () => {
     expect((await send(await form('kind=adopt-protocol'), WORDS)).text).toContain('Add a clause.');
   });
 
-  test('tells a member who can add a material, and adds none for them', async () => {
+  test('is told who can add a material, and cannot add one through the form', async () => {
     const { html, text } = await member.open('/proposals/new?rule=untouchable');
     expect(text).toContain('Only stewards and keepers can add a material');
     const sent = { ...fieldsOn(html, '/proposals'), ...WORDS, 'clauses.0.materials._material.name': 'Gold' };
@@ -96,7 +96,7 @@ describe('a community with nothing in it', () => {
     expect((await steward.open(sent.location as string)).text).toContain('there is nothing to test this against');
   });
 
-  test('adds a material and a party on the way, ticks them, and keeps what was typed', async () => {
+  test('adds a material and a party from within the form, which ticks them and keeps what was typed', async () => {
     const typed = {
       ...WORDS,
       'clauses.0.materials._material.name': 'Glass',
@@ -144,14 +144,14 @@ describe('a quota', () => {
     expect(changed.measure.clauses[0].quotas).toEqual([await quotaFor('Bell Foundry', '50')]);
   });
 
-  test('names each answer that is missing', async () => {
+  test('has a form that points out each missing answer', async () => {
     const { status, text } = await send(await form('kind=quota'), WORDS);
     expect(status).toBe(400);
     expect(text).toMatch(/Which materials\? Name at least one.* How much at most\? .* For which buyer\? /);
     expect(text).not.toContain('Add a clause.');
   });
 
-  test('goes into the protocol that already keeps the material from the party', async () => {
+  test('is added to the protocol that already keeps the material from the party', async () => {
     for (const material of ['tin', 'zinc', 'nickel']) await town.addsMaterial(material);
     const ban = (id: string, ...materials: string[]) => ({
       kind: 'untouchable',
@@ -189,7 +189,7 @@ describe('a quota', () => {
   });
 });
 
-describe('clauses', () => {
+describe('the forms for clauses', () => {
   let cafe = '';
   const length = (at: string, amount: string, unit: string) => ({ [`${at}.amount`]: amount, [`${at}.unit`]: unit });
   const clauseOf = async (page: PageSeen, fields: Fields) => {
@@ -426,7 +426,7 @@ describe('a choice between options', () => {
   });
 });
 
-test('a rule shows a material by its current catalogue name, and a protocol by its title', async () => {
+test('a rule shows a material by its current name in the catalogue, and a protocol by its title', async () => {
   await town.addsMaterial('pet');
   await town.zara.puts('/materials/pet/name', { name: 'PET flakes' });
   await town.enacts('loan-terms', [{ kind: 'two-person', id: 'pair', materials: ['pet'], second: 'keeper' }]);
@@ -460,7 +460,7 @@ describe('a draft', () => {
     expect((await stored(await steward.send(path, others))).requires).toEqual([]);
   });
 
-  test('of a resolution says that nothing will be enforced, takes a privacy and a topic, and can become a protocol', async () => {
+  test('of a resolution says that nothing will be enforced, takes a privacy level and a topic, and can become a protocol', async () => {
     const page = await form('kind=resolution');
     expect(page.text).toContain('Biolithic does not enforce it');
     const { proposal } = await proposed(page, { ...WORDS, privacy: 'secret', topic: 'water' });
@@ -475,7 +475,7 @@ describe('a draft', () => {
     });
   });
 
-  test('keeps what its form cannot show', async () => {
+  test('keeps the parts that its form cannot show', async () => {
     const first = (await town.zara.posts('/proposals', { ...WORDS, measure: { kind: 'resolution' } })).body.id;
     const protocol = {
       kind: 'adopt-protocol',

@@ -1,4 +1,5 @@
-// A proposal's text on its pages: several rules and a last day, changes that others suggest, and a text that a vote has overtaken. All without script.
+// Editing a proposal's text through forms, without JavaScript: several rules, an end date, amendments and outdated
+// texts.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
@@ -55,7 +56,7 @@ describe('a proposal with several rules', () => {
     );
   });
 
-  test('names the earliest last day in its preview, if it would end before a vote is over', async () => {
+  test('shows the earliest possible end date in its preview, if it would end before its vote is over', async () => {
     const previewUntil = async (until: string) => {
       const { location } = await (atMara as Browser).send('/proposals', { ...draft, until });
       return (await (atMara as Browser).open(location as string)).text;
@@ -130,7 +131,7 @@ describe('a text under discussion', () => {
     await (atZara as Browser).send(`${at}/admission`, { 'textRevision:number': '1' });
   });
 
-  test('is amended by another member, in wording and rules; its proposer is led to the amendment, sees the changes and accepts it', async () => {
+  test('is amended by another member, and its proposer is led to the amendment, sees the changed wording and rules, and accepts it', async () => {
     const { html } = await (atNils as Browser).open(`${at}/amendments`);
     const suggested = await (atNils as Browser).send(`${at}/amendments`, {
       ...fieldsOn(html, `${at}/amendments`),
@@ -298,7 +299,7 @@ describe('shares', () => {
         ['repairs', '20'],
       ],
     ],
-  ])('come back as typed, saying "%s"', async (fault, lines) => {
+  ])('are saved as typed, and read "%s"', async (fault, lines) => {
     const { status, text, html } = await (atMara as Browser).send('/proposals', { ...sharing, ...purposes(...lines) });
     expect([status, text]).toEqual([400, expect.stringContaining(fault)]);
     expect({
@@ -321,7 +322,7 @@ describe('shares', () => {
     expect(fieldsOn(html, '/proposals')).toMatchObject(purposes(...typed, [], []));
   });
 
-  test('lead from the empty Yields page through a vote to a district’s account, and a change keeps the untouched shares', async () => {
+  test('are proposed from the empty Yields page, reach a district’s account after the vote, and survive a change to other shares', async () => {
     const [mara, zara] = [atMara, atZara] as [Browser, Browser];
     const [, form = ''] = /href="([^"]+)">Propose shares/.exec((await mara.open('/yields')).html) ?? [];
     const share = `clauses.0.shares.${district}.percent`;

@@ -1,4 +1,4 @@
-// From what is filled in on a ballot to what it says, also where the browser seals it.
+// How a ballot form's fields become a choice, and how the browser seals it.
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { sealBallot } from '#governance/voting/sealing.ts';
@@ -16,7 +16,7 @@ interface Vector {
   choice: string;
 }
 
-describe('a filled ballot says', () => {
+describe('a ballot form is read as a choice', () => {
   test.each([
     [{ choice: 'yes' }, 'yes'],
     [{ method: 'approval', approved: ['shed', 'garden'] }, 'shed,garden'],
@@ -30,7 +30,7 @@ describe('a filled ballot says', () => {
   });
 });
 
-test('the browser seals it as the service does, and as the documented vector says', async () => {
+test('the browser seals a ballot exactly as the service does, and matches the documented test vector', async () => {
   const [, vector = '{}'] =
     /```json\n(\{\s+"vote"[^`]*\})\n```/.exec(
       readFileSync(new URL('../../../../docs/formats.md', import.meta.url), 'utf8'),
@@ -61,14 +61,14 @@ describe('when the browser’s cryptography fails', () => {
     return keys;
   }
 
-  test('once, the ballot is sealed at the next attempt, with another key', async () => {
+  test('after one failure, the ballot is sealed on a retry with a new key', async () => {
     const keys = failing(1);
     const ballot = await seal(sealing, whose, 'yes');
     expect(keys[1]).not.toEqual(keys[0]);
     expect(ballot).toBe(await sealWithContentKey(keys[1] as Uint8Array<ArrayBuffer>, sealing, whose, 'yes'));
   });
 
-  test('every time, sealing gives up', async () => {
+  test('after repeated failures, sealing gives up', async () => {
     failing(Infinity);
     await expect(seal(sealing, whose, 'yes')).rejects.toThrow('OperationError');
   });

@@ -55,7 +55,7 @@ describe('a closed vote', () => {
     expect(text).not.toContain('Count it yourself');
   });
 
-  test('gives receipts that everybody can check, and that say nothing of the ballot', async () => {
+  test('gives receipts that anybody can check, and that do not reveal the ballot', async () => {
     const { zara } = town;
     const { body } = await zara.reads(path.replace('recount', 'ballot'), await town.head());
     const receipt = (await zara.reads(`/receipts/${body.position as number}`)).text;

@@ -52,7 +52,7 @@ test('other members are led to the roll, and are told why they cannot remind', a
   expect([status, text]).toEqual([403, expect.stringContaining('Only a steward or the proposer can')]);
 });
 
-test('a second reminder is refused with the time of the next, and a page of the past knows of none', async () => {
+test('a second reminder is refused with the next possible time, and the page as of an earlier moment shows no reminder', async () => {
   const at = await voting();
   const { position } = (await mara.puts(`${at}/ballot`, { choice: 'yes' })).body;
   await browsers.oren.send(`${at}/reminders`);
@@ -64,7 +64,7 @@ test('a second reminder is refused with the time of the next, and a page of the 
   expect(past.text).not.toMatch(/sent a reminder|Send it/);
 });
 
-test('any member gets a text for the chat, which names nobody whom a visitor would not see', async () => {
+test('any member gets a text to share in a chat, which names nobody whom visitors may not see', async () => {
   const at = await voting({
     title: 'Mara becomes a keeper',
     measure: { kind: 'grant-role', person: mara.id, role: 'keeper' },

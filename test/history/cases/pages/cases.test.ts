@@ -149,7 +149,7 @@ describe('the case file of a disputed handover', () => {
     return verifyCaseFile(Buffer.from(html), await keyShownTo(browser), catalogue).summary.disclosed;
   };
 
-  test('tells it from the complaint to the end, and calls people by their part', async () => {
+  test('covers the case from complaint to outcome, and refers to people by role instead of name', async () => {
     const { text, html } = await mara.open(file);
     const told = [
       'The complaint The complainant, speaking for Meridian, disputed this handover',
@@ -165,7 +165,7 @@ describe('the case file of a disputed handover', () => {
     expect(html.slice(0, html.indexOf('<script'))).not.toContain(town.kim.id.slice(0, 8));
   });
 
-  test('has names and statements for a party or a judge, who is warned first, and for nobody else', async () => {
+  test('includes names and statements only for a party or a judge, who is warned first', async () => {
     expect((await kim.open(`${file}/about`)).text).toMatch(/cannot be recalled.*Download with names and statements/);
     expect((await kim.open(`${file}?with=names`)).text).toMatch(
       /Rana, speaking for Meridian, .* It was <b>90<\/b> kg\..* Kim, .* Our scale is old\..*Zara upheld.*signed word People’s names/,
@@ -221,7 +221,7 @@ test('the other side, the judges and the complainant each get their letters', as
     lettersTo(name).flatMap(({ message }) => /^Message-ID: <case-([a-z]+)-/m.exec(message)?.[1] ?? []);
   expect(Object.keys(readers).map(kindsTo)).toEqual([['opened', 'closed'], ['judge', 'closed'], ['closed'], []]);
 
-  // With Zara named and Kim a party, Mara and Lee fill her seat and the one that Oren gives up.
+  // Zara is named and Kim is a party, so Mara and Lee fill Zara's seat and the one that Oren gives up.
   const second = await opens(kim, { ...(await sale()), 'named[]:first': town.zara.id });
   await town.passes({ seconds: 1 });
   await oren.send(`${second}/recusal`);
@@ -230,7 +230,7 @@ test('the other side, the judges and the complainant each get their letters', as
   await kim.send(`${second}/withdrawal`);
 });
 
-test('a former keeper is asked about their sale, though they speak for no party', async () => {
+test('a former keeper is asked about a sale that they recorded, although they speak for no party', async () => {
   const lot = await town.lot(material, 5);
   const sam = await town.member('Sam', ['keeper']);
   const transfer = await town.makes(sam, `POST /lots/${lot}/offers`, { to: town.meridian, passes: SOLD });
@@ -275,7 +275,7 @@ test('keepers can still record sales to a buyer who was invited from a sale’s 
   expect((await town.tries(town.kim, `POST /lots/${next}/handovers`, { to, passes: SOLD })).status).toBe(200);
 });
 
-test('a subject has one case at a time, and opening it again brings the same judges', async () => {
+test('a subject has one open case at a time, and reopening it draws the same judges', async () => {
   const named = await sale();
   const first = await opens(rana, named);
   expect((await kim.open(formFor(named))).html).toContain(`href="${first}"`);
@@ -285,7 +285,7 @@ test('a subject has one case at a time, and opening it again brings the same jud
   expect(await judges(second)).toEqual(await judges(first));
 });
 
-test('a steward who is named is heard instead of drawn, also when the case is opened again', async () => {
+test('a steward named in the complaint is heard, and is not drawn as a judge, even if the case is reopened', async () => {
   const subject = await sale();
   const named = { 'named[]:first': town.zara.id, 'named[]:second': '' };
   expect((await rana.open(formFor(subject))).html).not.toContain('named[]');

@@ -1,4 +1,4 @@
-// Searching for disputes: by their subject, for those who may see them, and never by what was said.
+// Disputes are found by their subject, only by those who may see them, and never by their statements.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Somebody } from '../../../support/person.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
@@ -40,7 +40,7 @@ test('a member finds a dispute by its material, its buyer, its lot’s number or
   expect(await found(town.mara, title)).toContain(ofVote);
 });
 
-test('asking for a dispute puts it first', async () => {
+test('a search that includes the word “dispute” ranks the dispute first', async () => {
   expect((await found(town.mara, 'the dispute about the copper'))[0]).toBe(ofSale);
 });
 

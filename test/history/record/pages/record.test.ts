@@ -73,12 +73,12 @@ describe('the record', () => {
   const linesOf = (html: string): string[] =>
     [...html.matchAll(/<li data-entry.*?<p>(.*?)<\/p>/gs)].map(([, line = '']) => line.replace(/<[^>]+>/g, ''));
 
-  test('fills in every sentence, for each reader', async () => {
+  test('has no unfilled placeholder in any sentence, for any reader', async () => {
     for (const reader of [town.mara, town.rana, undefined])
       expect(await findUnfinishedSentences(town.url, reader?.token)).toEqual([]);
   });
 
-  test('tells an act in one line, and folds its automatic steps away with their proofs', async () => {
+  test('shows an action on one line, with its automatic steps and their proofs collapsed', async () => {
     const { html, text } = await mara.open(`/record?about=${proposal}`);
     expect(linesOf(html).join(' ')).toMatch(/was rejected.* ballots were cast.* a vote was called/);
     expect(linesOf(html).join(' ')).not.toMatch(/polls closed|The roll/);
@@ -163,7 +163,7 @@ describe('each reader sees only their part', () => {
   });
 });
 
-test('programs page through the same entries', async () => {
+test('API clients page through the same entries', async () => {
   type Listed = { readonly rows: readonly { readonly type: string }[]; readonly next?: string };
   const first = await town.reads<Listed>(town.mara, `/record?about=${sold}&limit=2`);
   const rest = await town.reads<Listed>(town.mara, `/record?about=${sold}&limit=2&cursor=${first.next}`);
