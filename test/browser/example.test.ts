@@ -6,10 +6,13 @@ import { readSheet } from 'read-excel-file/node';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
 import { shapeOf } from '../support/crawler.ts';
 import { becomeInExample, copyExample, startExample } from '../support/example.ts';
+import { journey } from '../support/journey.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from '../cli/biolithic.ts';
 import { unfold } from './founders.ts';
 import { press, type } from './keyboard.ts';
+
+journey();
 
 /** One white pixel. */
 const PHOTO = {

@@ -2,8 +2,11 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
+import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { press, type } from './keyboard.ts';
+
+journey();
 
 /** Opens a link whose code follows the #, as from a letter or a camera. */
 const linkOn = async (page: Page, nth = 0): Promise<string> =>

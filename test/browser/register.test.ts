@@ -1,10 +1,13 @@
 // From the town's file to somebody on it who votes on a phone: a steward brings the register, two confirm it, and a printed letter lets Pia in.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { journey } from '../support/journey.ts';
 import type { Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
 import { barriers, DESK, inBrowser, PHONE, signIn } from '../support/browser.ts';
+
+journey();
 
 const file = (text: string) => ({ name: 'register.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') });
 

@@ -2,9 +2,12 @@
 // not see.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 const DRY = { headers: { 'Biolithic-Dry-Run': 'true' } };
 const untouchable = { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: 'all-external' };

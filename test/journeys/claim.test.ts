@@ -1,9 +1,12 @@
 // Provisional ballots: somebody who was wrongly left off the roll votes anyway, and counts once if their claim is
 // upheld.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let [mara, early, late, other, rex]: Person[] = [];

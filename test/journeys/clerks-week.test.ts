@@ -1,8 +1,11 @@
 // A clerk's week: searching the board, the calendar, a council session, and the progress of a vote.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let clerk: Person;

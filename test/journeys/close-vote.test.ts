@@ -1,9 +1,12 @@
 // A vote that flips at the last moment is extended once, so that others can respond. The losers can verify the result.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { rootFromRollEntry } from '#governance/voting/roll.ts';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let [mara, nils]: Person[] = [];

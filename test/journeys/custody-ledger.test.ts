@@ -6,9 +6,12 @@ import { checkCustody } from '#custody/ledger';
 import type { Trace, TraceSide } from '#custody/ledger/trace.ts';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
+import { journey } from '../support/journey.ts';
 import type { Somebody } from '../support/person.ts';
 import { dataOf, positionOf } from '../support/requests.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+journey();
 
 let town: TownWithYard;
 let fibre: string, heap: string, load: string, boards: string, run: string;

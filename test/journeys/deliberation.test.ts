@@ -1,9 +1,12 @@
 // Deliberation: members comment, one steward hides a comment and another restores it, and an amendment becomes the
 // text.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 const DRAFT = { title: 'Quiet nights', prose: 'No shredder runs at night.', measure: { kind: 'resolution' } };
 

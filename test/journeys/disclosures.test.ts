@@ -1,9 +1,12 @@
 // Reads of confidential data are recorded. Each person sees who read theirs, and the auditor sees all reads.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { listen } from '../support/sse.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let [mara, nils, anke]: Person[] = [];

@@ -2,9 +2,12 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES, drawCandidates } from '#community';
 import { matchesCommitment, computeDrawSeed } from '#governance/counting/draw-secrets.ts';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 const RULES = { contest: { ordinary: { days: 2 } }, disputes: { arbiters: 3, ruling: { days: 5 } } };
 const CLAIM = {

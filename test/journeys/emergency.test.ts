@@ -1,9 +1,12 @@
 // An emergency: a blockade at the gate, a barrier within the hour, and the ordinary vote that ratifies it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { roundsChecked } from '../support/case-file.ts';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 const TWO_THIRDS = { quorum: { n: 1, d: 2 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } };
 const EMERGENCY = {

@@ -1,8 +1,11 @@
 // Founding a community, from an empty log until it is in force, with one founder who is two weeks late.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
+import { journey } from '../support/journey.ts';
 import { Person, told } from '../support/person.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
+
+journey();
 
 const FOUNDING = {
   name: 'Rivermouth',

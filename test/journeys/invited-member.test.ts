@@ -1,8 +1,11 @@
 // An invited member: from an invitation code to membership, and the codes that do not work.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 interface Envelope {
   readonly invitation: string;

@@ -2,9 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 const RULES = {
   delegation: { allowed: true, topics: [] },

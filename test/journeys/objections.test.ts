@@ -1,9 +1,12 @@
 // Before the freeze, members can object that somebody is missing from the roll or should not be on it. Two stewards
 // decide.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let [mara, nils, newcomer, packed]: Person[] = [];

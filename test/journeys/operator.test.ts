@@ -4,10 +4,13 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { begin, biolithic, type Exit } from '../cli/biolithic.ts';
+import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { Person, told } from '../support/person.ts';
 import { QUICK_RULES, TestTown } from '../support/town.ts';
+
+journey();
 
 let files: TemporaryDirectory;
 let data: string;

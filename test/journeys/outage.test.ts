@@ -1,11 +1,14 @@
 // The service is down for a night during a vote. The vote is extended, and the log says why.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { after, SimulatedClock } from '#kernel';
+import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { Person, told } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let files: TemporaryDirectory;
 let town: TestTown;

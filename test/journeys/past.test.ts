@@ -1,11 +1,14 @@
 // Reading the past by position or time, the live feed and the export, and who may see what.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request, { type Response } from 'supertest';
+import { journey } from '../support/journey.ts';
 import { listen } from '../support/sse.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
 import { until } from '../support/until.ts';
+
+journey();
 
 let town: TestTown;
 let mara: Person;

@@ -4,9 +4,12 @@ import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governanc
 import { contentHash } from '#kernel';
 import { begin } from '../cli/biolithic.ts';
 import { roundsChecked } from '../support/case-file.ts';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let [asta, bela, mara, nils, pia]: Person[] = [];

@@ -2,9 +2,12 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { roundsChecked } from '../support/case-file.ts';
+import { journey } from '../support/journey.ts';
 import { told, type Known, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let mara: Person;

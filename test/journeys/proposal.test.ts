@@ -1,10 +1,13 @@
 // A steward's proposal, from a private draft to a protocol in force, with every step that can be tried too early.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import { charterNow } from '../support/requests.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 const untouchable = (id: string, more: object = {}) => ({
   kind: 'untouchable',

@@ -1,9 +1,12 @@
 // A year under a quota: a party uses it up, is refused, and can take more once the window has passed.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let kim: Person;

@@ -1,8 +1,11 @@
 // Mara is elected for a term, and later recalled. Also the limits on what such votes can do.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Known, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let mara: Person;

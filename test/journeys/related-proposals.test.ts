@@ -1,8 +1,11 @@
 // Related proposals: one waits for another, one supersedes another, and one renews a protocol that is ending.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let mara: Person;

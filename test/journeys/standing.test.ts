@@ -1,9 +1,12 @@
 // Mara is suspended just before a vote, votes anyway, appeals, and is reinstated. Nils leaves while he still holds
 // lots.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let mara: Person;

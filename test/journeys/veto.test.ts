@@ -1,9 +1,12 @@
 // Guardians veto a proposal that has passed, and the same roll votes on whether to override them.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { rootFromRollEntry } from '#governance/voting/roll.ts';
+import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+
+journey();
 
 const RULES = {
   contest: { ordinary: { days: 2 } },

@@ -6,10 +6,13 @@ import { NameIndex } from '#web/name-index.ts';
 import { GROUPS } from '#web/search/finder.ts';
 import { parseQuery } from '#web/search/query.ts';
 import { wordsIn } from '#web/words';
+import { journey } from '../support/journey.ts';
 import { Browser, browserOf, type PageSeen } from '../support/plain-browser.ts';
 import { charterNow, positionOf } from '../support/requests.ts';
 import { kg } from '../support/town-builders.ts';
 import { openTownWithCast, type TownWithCast } from '../support/town-with-cast.ts';
+
+journey();
 
 let town: TownWithCast;
 const browsers = new Map<string, Browser>();
