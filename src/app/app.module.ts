@@ -13,6 +13,7 @@ import { AccessKeysModule } from '#community/access-keys/access-keys.module.ts';
 import { CharterModule } from '#community/charter/charter.module.ts';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { EvidenceModule } from '#community/evidence/evidence.module.ts';
+import { FoundingModule } from '#community/founding/founding.module.ts';
 import { MembershipModule } from '#community/membership/membership.module.ts';
 import { PartiesModule } from '#community/parties/parties.module.ts';
 import { PeopleModule } from '#community/people/people.module.ts';
@@ -20,7 +21,7 @@ import { RegisterModule } from '#community/register/register.module.ts';
 import { ContainersModule } from '#custody/containers/containers.module.ts';
 import { CorrectionsModule } from '#custody/corrections/corrections.module.ts';
 import { CountsModule } from '#custody/counts/counts.module.ts';
-import { EnforcementModule } from '#custody/enforcement/enforcement.module.ts';
+import { ImpactModule } from '#custody/impact/impact.module.ts';
 import { HandoversModule } from '#custody/handovers/handovers.module.ts';
 import { HeapsModule } from '#custody/heaps/heaps.module.ts';
 import { IntakeModule } from '#custody/intake/intake.module.ts';
@@ -86,7 +87,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   ShowOfHandsModule,
   LotsModule,
   MovementsModule,
-  EnforcementModule,
+  ImpactModule,
   LimitsModule,
   TrustModule,
   IntakeModule,
@@ -101,6 +102,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   NamesModule,
   SalesModule,
   LoansModule,
+  FoundingModule,
   CharterModule,
   DirectoryModule,
   PeopleModule,

@@ -3,6 +3,7 @@ export * from './access-keys/index.ts';
 export * from './charter/index.ts';
 export * from './directory/index.ts';
 export * from './evidence/index.ts';
+export * from './founding/index.ts';
 export * from './membership/index.ts';
 export * from './parties/index.ts';
 export * from './people/index.ts';

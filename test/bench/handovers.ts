@@ -1,6 +1,6 @@
 // Commands over HTTP for the benches of custody, and lots that go back and forth between two holders.
 import { randomUUID } from 'node:crypto';
-import type { Passes } from '#custody/lots/lot.events.ts';
+import type { Passes } from '#custody/lot-state/lot.events.ts';
 import { commandIdOfRequest, derivedId } from '#kernel';
 import { COMMUNITY, memberOf } from './history.ts';
 import { load, type Running, type Voters } from './product.ts';

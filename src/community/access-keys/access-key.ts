@@ -13,7 +13,7 @@ import {
   type Event,
 } from '#kernel';
 import { communityRejections } from '../directory/rejections.ts';
-import { holdsRole, type Membership } from '../membership/membership.ts';
+import { holdsRole, type Membership } from '../directory/membership.ts';
 import { hashSecretCode } from '../people/invitation.ts';
 import type { CreateAccessKey, NoteAccessKeyUse, RevokeAccessKey } from './access-key.commands.ts';
 

@@ -1,6 +1,6 @@
 // The catalogue of materials, with one stream per material code. Lots and clauses refer to these codes.
 import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
-import type { ProposedName } from './renaming.ts';
+import type { ProposedName } from '../directory/renaming.ts';
 
 export type MaterialCode = string;
 

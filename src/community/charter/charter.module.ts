@@ -1,17 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { FoundingController } from './founding.controller.ts';
-import * as handlers from './founding.handlers.ts';
 import { charterRegistry } from './index.ts';
 import { CharterPages } from './pages/charter.controller.ts';
-import { FoundingPages } from './pages/founding/founding.controller.ts';
 
-@Module(
-  featureModule({
-    registry: charterRegistry,
-    handlers: [handlers],
-    controllers: [FoundingController],
-    pages: [FoundingPages, CharterPages],
-  }),
-)
+@Module(featureModule({ registry: charterRegistry, pages: [CharterPages] }))
 export class CharterModule {}

@@ -1,6 +1,6 @@
 // The charter's record of the clauses that guardians have suspended.
 import { instantOf, type Instant, type Recorded } from '#kernel';
-import type { PersonId } from '../people/person.ts';
+import type { PersonId } from '../directory/person.ts';
 import type { CharterEvent } from './charter.events.ts';
 
 /** A current or past suspension of a clause whose protocol is still in force. */

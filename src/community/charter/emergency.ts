@@ -3,7 +3,7 @@ import { after, msOfDuration, type Duration, type Event, type Instant } from '#k
 import type { BarrierScope } from './barrier.ts';
 import type { Clause } from './clause.ts';
 import { findDecisionRuleFault, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
-import type { Office } from '../membership/membership.ts';
+import type { Office } from './offices.ts';
 import { proposalReaders } from './publicity.ts';
 
 export interface EmergencyRule {

@@ -14,17 +14,14 @@ export * from './decision-rule.ts';
 export * from './emergency.ts';
 export * from './enactment-rules.ts';
 export * from './evaluation.ts';
-export * from './founding.queries.ts';
-export * from './founding.ts';
 export * from './hold.ts';
+export * from './offices.ts';
 export * from './order.ts';
 export * from './privacy.ts';
 export * from './publicity.ts';
 export * from './ratification.ts';
-export * from './renaming.ts';
 export * from './rule-changes.ts';
 export * from './rules.ts';
-export * from './second-person.ts';
 export * from './stays.ts';
 
 export const charterRegistry: Registered = { events: [charterEvents, materialEvents] };

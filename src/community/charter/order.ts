@@ -1,9 +1,9 @@
 // An order is a vote's decision about a person or a party. It is recorded on the charter's stream first, and then
 // carried out on the stream of that person or party.
 import type { Instant } from '#kernel';
-import type { Office } from '../membership/membership.ts';
-import type { PartyId, PartyKind } from '../parties/party.ts';
-import type { PersonId } from '../people/person.ts';
+import type { Office } from './offices.ts';
+import type { PartyId, PartyKind } from '../directory/party.ts';
+import type { PersonId } from '../directory/person.ts';
 
 type OrderOnRole =
   /** `until` is when the term of office expires. */

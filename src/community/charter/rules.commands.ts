@@ -13,7 +13,7 @@ import {
 } from 'class-validator';
 import { Doc, Nested, Optional } from '#validation';
 import { VETO_GROUNDS, type VetoGround } from './enactment-rules.ts';
-import { OFFICES, type Office } from '../membership/membership.ts';
+import { OFFICES, type Office } from './offices.ts';
 import { MAX_REQUIRED_TRUSTEES, PRIVACIES, USUAL_PRIVACY, type Privacy } from './privacy.ts';
 import { StatedDecisionRule, StatedDuration, StatedFraction } from './rule-values.commands.ts';
 import { MAX_SPONSORS } from './rules.ts';

@@ -8,7 +8,7 @@ import {
   type EmergencyRule,
 } from './emergency.ts';
 import { findDecisionRuleFault, inLowestTerms, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
-import { OFFICES, type Office } from '../membership/membership.ts';
+import { OFFICES, type Office } from './offices.ts';
 import { findPrivacyRuleFault, USUAL_PRIVACY, type PrivacyRule } from './privacy.ts';
 import { NOTHING_PUBLIC, type Publicity } from './publicity.ts';
 

@@ -3,17 +3,12 @@ import { maySee, type Duration, type Instant, type Role, type Viewer } from '#ke
 import type { ListOptions, Page, ReaderOf, View } from '#runtime';
 import type { actsView } from '../people/acts.view.ts';
 import { SELF, type communityView } from './community.view.ts';
-import type { DepartureReason } from '../membership/member-suspension.ts';
-import {
-  qualifiesForRoll,
-  type Admission,
-  type FreezePoint,
-  type MembershipState,
-  type Office,
-} from '../membership/membership.ts';
-import type { FormerAffiliate, PartyKind, PartyStanding, Scope } from '../parties/party.ts';
-import type { Purpose } from '../people/person.ts';
-import type { ProposedName } from '../charter/renaming.ts';
+import type { DepartureReason } from './member-suspension.ts';
+import { qualifiesForRoll, type Admission, type FreezePoint, type MembershipState } from './membership.ts';
+import { type Office } from '../charter/offices.ts';
+import type { FormerAffiliate, PartyKind, PartyStanding, Scope } from './party.ts';
+import type { Purpose } from './person.ts';
+import type { ProposedName } from './renaming.ts';
 import type { Rules } from '../charter/rules.ts';
 import { mapPage } from './visible-page.ts';
 

@@ -3,20 +3,15 @@ import { instantOf, type Instant, type Recorded, type Role } from '#kernel';
 import { view, type RowsOf } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
 import { communityTables } from './community.rows.ts';
-import type { PersonErased } from '../people/erasure.events.ts';
+import type { PersonErased } from './erasure.events.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
-import type { Misconduct } from '../membership/member-suspension.ts';
-import {
-  applyEventToAdmissions,
-  OFFICES,
-  type Admission,
-  type MembershipEvent,
-  type Office,
-} from '../membership/membership.ts';
-import { officeKey } from '../membership/office.ts';
-import { partyProjection } from '../parties/party.projection.ts';
-import type { PartyEvent } from '../parties/party.ts';
-import type { PersonEvent } from '../people/person.ts';
+import type { Misconduct } from './member-suspension.ts';
+import { applyEventToAdmissions, type Admission, type MembershipEvent } from './membership.ts';
+import { OFFICES, type Office } from '../charter/offices.ts';
+import { officeKey } from './office.ts';
+import { partyProjection } from './party.projection.ts';
+import type { PartyEvent } from './party.ts';
+import type { PersonEvent } from './person.ts';
 import type { RegisterEvent } from '../register/register.ts';
 
 /** Key of the only row in the `community` table. */

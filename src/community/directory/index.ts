@@ -3,9 +3,18 @@ import { communityView } from './community.view.ts';
 
 export * from './community.queries.ts';
 export * from './community.view.ts';
+export * from './erasure.events.ts';
 export * from './listing.ts';
+export * from './member-suspension.ts';
+export * from './membership.ts';
+export * from './office.ts';
+export * from './party.projection.ts';
+export * from './party.ts';
+export * from './person.ts';
 export * from './rejections.ts';
+export * from './renaming.ts';
 export * from './row-schema.ts';
+export * from './second-person.ts';
 export * from './viewer.ts';
 export * from './visible-page.ts';
 

@@ -1,9 +1,9 @@
 // Builds the viewer: a person's current membership, roles and parties, which decide what they may see.
 import type { Event, Fold, Instant, Viewer } from '#kernel';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
-import { holdsRole, isBarred, isMember, membership, memberStream } from '../membership/membership.ts';
-import { appointmentOf, isExternal, isKnownParty, party, partyStream, type KnownParty } from '../parties/party.ts';
-import { isLinked, partiesEverRepresented, person, personStream } from '../people/person.ts';
+import { holdsRole, isBarred, isMember, membership, memberStream } from './membership.ts';
+import { appointmentOf, isExternal, isKnownParty, party, partyStream, type KnownParty } from './party.ts';
+import { isLinked, partiesEverRepresented, person, personStream } from './person.ts';
 
 /** A viewer who is identified, as opposed to the public. */
 export type Somebody = Viewer & { readonly person: string };

@@ -45,3 +45,10 @@ export function toPageOptions(
 ): { readonly after?: string; readonly limit?: number } {
   return { ...(limit === undefined ? {} : { limit }), ...(later === undefined ? {} : { after: later }) };
 }
+
+/** Returns the first `limit` rows that match. Rows that do not match do not count towards the limit. */
+export function takeMatching<R>(rows: Iterable<R>, limit: number, matches: (row: R) => boolean): R[] {
+  const waiting: R[] = [];
+  for (const row of rows) if (matches(row) && waiting.push(row) === limit) break;
+  return waiting;
+}

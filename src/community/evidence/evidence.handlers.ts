@@ -1,6 +1,6 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { membership, memberStream } from '../membership/membership.ts';
+import { membership, memberStream } from '../directory/membership.ts';
 import { FileEvidence } from './evidence.commands.ts';
 import { evidenceDecider, evidenceStream } from './evidence.ts';
 

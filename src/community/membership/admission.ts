@@ -3,7 +3,13 @@ import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision, type Ro
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type { Invitation } from '../people/invitation.ts';
 import type { AdmitFounder, AdmitMember, AdmitRegistered, ApplyForMembership } from './membership.commands.ts';
-import { holdsRole, membership, ROLES_AT_ADMISSION, type Membership, type MembershipEvent } from './membership.ts';
+import {
+  holdsRole,
+  membership,
+  ROLES_AT_ADMISSION,
+  type Membership,
+  type MembershipEvent,
+} from '../directory/membership.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 
 export interface AdmissionContext {

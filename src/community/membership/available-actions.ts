@@ -2,7 +2,8 @@
 // check every command.
 import type { Viewer, Instant } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
-import type { MembershipState, Office } from './membership.ts';
+import type { MembershipState } from '../directory/membership.ts';
+import type { Office } from '../charter/offices.ts';
 import type { MotionShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
 import { BY_VOTE_ONLY } from './suspending.ts';
 

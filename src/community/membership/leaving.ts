@@ -6,8 +6,8 @@ import {
   membership,
   type Membership,
   type MembershipEvent,
-  type Office,
-} from './membership.ts';
+} from '../directory/membership.ts';
+import { type Office } from '../charter/offices.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { ApplyAnew, LeaveCommunity, RefuseApplication } from './standing.commands.ts';
 

@@ -1,8 +1,8 @@
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateIf } from 'class-validator';
 import { Doc, Optional } from '#validation';
-import { NOT_A_NAMESAKE } from './membership.ts';
+import { NOT_A_NAMESAKE } from '../directory/membership.ts';
 import { ROLES, type Role } from '#kernel';
-import type { ImportTime } from '../people/relinking.events.ts';
+import type { ImportTime } from '../directory/relinking.events.ts';
 
 /** Sent by the service once a person has accepted an invitation to join and their identity is linked. */
 export class ApplyForMembership {

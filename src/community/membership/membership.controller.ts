@@ -32,15 +32,16 @@ import type { InvitationEvent } from '../people/invitation.ts';
 import { toListOptions } from '../directory/listing.ts';
 import { withInvitationCode } from '../people/issued-invitation.ts';
 import { AdmitMember } from './membership.commands.ts';
-import { DEPARTURE_REASONS } from './member-suspension.ts';
-import { NOT_A_NAMESAKE, MEMBERSHIP_STATES, OFFICES, type MembershipState } from './membership.ts';
+import { DEPARTURE_REASONS } from '../directory/member-suspension.ts';
+import { NOT_A_NAMESAKE, MEMBERSHIP_STATES, type MembershipState } from '../directory/membership.ts';
+import { OFFICES } from '../charter/offices.ts';
 import {
   DeclareAffiliate,
   RegisterParty,
   RemoveRepresentative,
   StrikeOffAffiliate,
 } from '../parties/party.commands.ts';
-import { PARTY_KINDS, PARTY_STANDINGS, SCOPES, type PartyKind, type PartyStanding } from '../parties/party.ts';
+import { PARTY_KINDS, PARTY_STANDINGS, SCOPES, type PartyKind, type PartyStanding } from '../directory/party.ts';
 import { Namesakes } from '../register/namesakes.ts';
 import { communityRejections } from '../directory/rejections.ts';
 import { arraySchemaOf, responseSchemaFromRow } from '../directory/row-schema.ts';

@@ -6,9 +6,9 @@ import { loadImportEntry } from '../register/imported-member.ts';
 import { admissionDecider } from './admission.ts';
 import { leavingDecider } from './leaving.ts';
 import { AdmitFounder, AdmitMember, AdmitRegistered, ApplyForMembership } from './membership.commands.ts';
-import { membership, memberStream, type Membership } from './membership.ts';
+import { membership, memberStream, type Membership } from '../directory/membership.ts';
 import { EndRole, KeepOffice, LayDownRole } from './office.commands.ts';
-import { findIndispensableRoles, officeDecider, officeStream } from './office.ts';
+import { findIndispensableRoles, officeDecider, officeStream } from '../directory/office.ts';
 import { officeholdingDecider } from './officeholding.ts';
 import {
   AppealDecision,

@@ -1,7 +1,7 @@
 // Commands on roles, and on the lists of who holds each role.
 import { IsIn, IsUUID } from 'class-validator';
 import { Doc, IsInstant } from '#validation';
-import { OFFICES, type Office } from './membership.ts';
+import { OFFICES, type Office } from '../charter/offices.ts';
 
 class OfRole {
   @IsIn(OFFICES)

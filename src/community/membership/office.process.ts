@@ -1,9 +1,10 @@
 // Processes that keep each role's list of holders up to date, and end terms when they expire.
 import { commandToRun, process, type Process } from '#runtime';
-import { OFFICES, type MembershipEvent, type Office } from './membership.ts';
+import { type MembershipEvent } from '../directory/membership.ts';
+import { OFFICES, type Office } from '../charter/offices.ts';
 import type { Role } from '#kernel';
 import type { EndRole, KeepOffice } from './office.commands.ts';
-import { officeKey, type OfficeEvent } from './office.ts';
+import { officeKey, type OfficeEvent } from '../directory/office.ts';
 
 type OfRole = { readonly data: { readonly person: string; readonly role: Office } };
 const officeKeyOf = ({ data: { person, role } }: OfRole): string => officeKey(role, person);

@@ -1,7 +1,8 @@
 // Decides when a person loses a role because their term expires or they resign. They keep the role if it would
 // otherwise have fewer holders than the charter requires.
 import { accept, decider, refuse, type Act } from '#kernel';
-import { holdsRole, isMember, membership, type Membership, type MembershipEvent, type Office } from './membership.ts';
+import { holdsRole, isMember, membership, type Membership, type MembershipEvent } from '../directory/membership.ts';
+import { type Office } from '../charter/offices.ts';
 import type { EndRole, LayDownRole } from './office.commands.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 

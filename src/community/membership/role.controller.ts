@@ -21,7 +21,7 @@ import {
 import { listRoleHolders } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { toListOptions } from '../directory/listing.ts';
-import { OFFICES, type Office } from './membership.ts';
+import { OFFICES, type Office } from '../charter/offices.ts';
 import { LayDownRole } from './office.commands.ts';
 import { responseSchemaFromRow } from '../directory/row-schema.ts';
 import type { Viewer } from '#kernel';

@@ -10,7 +10,7 @@ import {
   type AppealFinding,
   type DepartureReason,
   type Misconduct,
-} from './member-suspension.ts';
+} from '../directory/member-suspension.ts';
 
 class OnMember {
   @IsUUID()

@@ -22,7 +22,7 @@ import {
 } from '#http';
 import { Disclosures } from '../people/disclosures.service.ts';
 import { communityView } from '../directory/community.view.ts';
-import { APPEAL_FINDINGS, MISCONDUCT } from './member-suspension.ts';
+import { APPEAL_FINDINGS, MISCONDUCT } from '../directory/member-suspension.ts';
 import {
   AppealDecision,
   ApplyAnew,

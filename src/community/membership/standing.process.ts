@@ -1,10 +1,10 @@
 // Processes that draw the judges for an appeal and enforce a suspension's deadlines.
 import { commandToRun, process, type Process } from '#runtime';
-import type { MembershipEvent } from './membership.ts';
+import type { MembershipEvent } from '../directory/membership.ts';
 import { identityReplacementProcess, importedMemberAdmissionProcess } from '../people/relinking.ts';
 import { strikingOffProcess, missingMembersProcess } from './striking.ts';
 import type { DrawJudges, SettleSuspension } from './standing.commands.ts';
-import { personIdOf, type AboutPerson } from './person-id.ts';
+import { personIdOf, type AboutPerson } from '../directory/person-id.ts';
 
 export const judgeDrawingProcess = process<MembershipEvent>()({
   name: 'judges-drawing',

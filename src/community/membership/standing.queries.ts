@@ -1,12 +1,11 @@
 // Queries on suspensions, on striking members off, on relinkings and on register imports. Several list the cases that
 // are waiting for the viewer to act.
 import { maySee, type Instant, type Viewer } from '#kernel';
-import type { Page } from '#runtime';
-import type { CommunityTables, DecryptText, Paging } from '../directory/community.queries.ts';
+import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
 import type { SuspensionMotionRow } from '../directory/community.view.ts';
-import type { AppealFinding, DepartureReason, Misconduct } from './member-suspension.ts';
+import type { AppealFinding, DepartureReason, Misconduct } from '../directory/member-suspension.ts';
 import type { Somebody } from '../directory/viewer.ts';
-import { mapPage } from '../directory/visible-page.ts';
+import { takeMatching } from '../directory/visible-page.ts';
 
 export const SUSPENSION_STATES = ['moved', 'suspended', 'appealed', 'confirmed'] as const;
 type SuspensionStage = (typeof SUSPENSION_STATES)[number];
@@ -102,13 +101,6 @@ export interface AwaitedSuspension {
   readonly motion: number | null;
 }
 
-/** Returns the first `limit` rows that match. Rows that do not match do not count towards the limit. */
-export function takeMatching<R>(rows: Iterable<R>, limit: number, matches: (row: R) => boolean): R[] {
-  const waiting: R[] = [];
-  for (const row of rows) if (matches(row) && waiting.push(row) === limit) break;
-  return waiting;
-}
-
 export function listSuspensionsAwaiting(
   { suspension }: CommunityTables,
   { person, roles }: Somebody,
@@ -157,54 +149,6 @@ export function readStrikingOff(
   return row?.endsAt ? { because: row.gone as DepartureReason, by: null, endsAt: row.endsAt } : undefined;
 }
 
-export interface RelinkingShown {
-  readonly person: string;
-  readonly movedBy: string;
-  readonly movedAt: Instant;
-  /** The deadline for claiming and confirming the relinking. */
-  readonly expiresAt: Instant;
-  /** Identities that claim to be the person. */
-  readonly claimedBy: readonly string[];
-  readonly identity: string | null;
-  readonly confirmedBy: string | null;
-  /** When the new identity takes effect, unless somebody stops it. Null until it is confirmed. */
-  readonly effectiveAt: Instant | null;
-}
-
-type RelinkingRow = NonNullable<ReturnType<CommunityTables['relinking']['get']>>;
-
-export const toRelinkingShown = ({
-  key: person,
-  movedBy,
-  movedAt,
-  expiresAt,
-  claimedBy,
-  identity,
-  confirmedBy,
-  effectiveAt,
-}: RelinkingRow): RelinkingShown => ({
-  person,
-  movedBy,
-  movedAt,
-  expiresAt,
-  claimedBy: claimedBy as readonly string[],
-  identity,
-  confirmedBy,
-  effectiveAt,
-});
-
-export function relinkingOf({ relinking }: CommunityTables, person: string): RelinkingShown | null {
-  const row = relinking.get(person);
-  return row ? toRelinkingShown(row) : null;
-}
-
-/** Finds the relinking that an identity has claimed, so that its device can show the progress. */
-export function findRelinkingClaimedBy({ relinking }: CommunityTables, identity: string): RelinkingShown | undefined {
-  for (const row of relinking.scan())
-    if ((row.claimedBy as readonly string[]).includes(identity)) return toRelinkingShown(row);
-  return undefined;
-}
-
 /** Lists the people whose striking off this steward can confirm, because another steward has proposed it. */
 export function listStrikingsAwaiting(
   { striking }: CommunityTables,
@@ -234,47 +178,4 @@ export function listImportsAwaiting(
     limit,
     ({ by, entersAt }) => entersAt === null && !(by as readonly string[]).includes(person),
   ).map(({ key, persons }) => ({ import: key, persons }));
-}
-
-const mayReadRelinkings = (viewer: Viewer): boolean => maySee(viewer, [{ role: 'steward' }, { role: 'guardian' }]);
-
-/**
- * Lists the relinkings of members who have lost all their devices. Relinkings by printed letter, which are for imported
- * members and far more numerous, are left out.
- */
-export function listLostDeviceRelinkings(
-  tables: CommunityTables,
-  viewer: Viewer,
-  limit: number,
-): readonly RelinkingShown[] {
-  return mayReadRelinkings(viewer)
-    ? tables.relinking.list({ where: { letterHash: null }, limit }).rows.map(toRelinkingShown)
-    : listRelinkings(tables, viewer, {}).rows;
-}
-
-/**
- * Lists the imported members who have entered the code from their letter, and are waiting for a steward to confirm
- * their identity.
- */
-export function listAnsweredLetters(
-  { relinking }: CommunityTables,
-  { person, roles }: Somebody,
-  now: Instant,
-  limit: number,
-): readonly RelinkingShown[] {
-  if (!roles.includes('steward')) return [];
-  const awaitsConfirmation = ({ key, letter, identity, expiresAt, claimedBy }: RelinkingRow): boolean =>
-    letter !== null &&
-    identity === null &&
-    expiresAt > now &&
-    key !== person &&
-    (claimedBy as readonly string[]).length > 0;
-  return takeMatching(relinking.scan(), limit, awaitsConfirmation).map(toRelinkingShown);
-}
-
-/** Stewards and guardians see all relinkings in progress. Anyone else sees only their own. */
-export function listRelinkings(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<RelinkingShown> {
-  if (mayReadRelinkings(viewer)) return mapPage(tables.relinking.list(paging), toRelinkingShown);
-  const own = viewer.person === undefined ? null : relinkingOf(tables, viewer.person);
-  return { rows: own ? [own] : [] };
 }

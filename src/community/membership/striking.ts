@@ -9,12 +9,12 @@ import {
   membership,
   type Membership,
   type MembershipEvent,
-  type Office,
-} from './membership.ts';
+} from '../directory/membership.ts';
+import { type Office } from '../charter/offices.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
-import type { ImportTime } from '../people/relinking.events.ts';
+import type { ImportTime } from '../directory/relinking.events.ts';
 import type { ConfirmStriking, MoveStriking, StopStriking, StrikeMember, StrikeMissing } from './standing.commands.ts';
-import { personIdOf } from './person-id.ts';
+import { personIdOf } from '../directory/person-id.ts';
 import type { RegisterEvent } from '../register/register.ts';
 
 const TIME_TO_STOP = { days: 14 };

@@ -24,7 +24,7 @@ import {
   type AppealFinding,
   type MemberSuspension,
   type ReinstatementReason,
-} from './member-suspension.ts';
+} from '../directory/member-suspension.ts';
 import {
   holdsRole,
   isMember,
@@ -32,9 +32,9 @@ import {
   memberStream,
   type Membership,
   type MembershipEvent,
-  type Office,
-} from './membership.ts';
-import { officeDecider, officeStream } from './office.ts';
+} from '../directory/membership.ts';
+import { type Office } from '../charter/offices.ts';
+import { officeDecider, officeStream } from '../directory/office.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type {
   AppealDecision,

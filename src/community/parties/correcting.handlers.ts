@@ -2,11 +2,11 @@
 // was ever used.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { loadRenamingContext } from '../charter/renaming.ts';
-import { membership, memberStream } from '../membership/membership.ts';
+import { loadRenamingContext } from '../directory/renaming.ts';
+import { membership, memberStream } from '../directory/membership.ts';
 import { partyRenamingDecider } from './correcting.ts';
 import { RenameParty } from './party.commands.ts';
-import { partyStream } from './party.ts';
+import { partyStream } from '../directory/party.ts';
 
 @CommandHandler(RenameParty)
 export class RenamePartyHandler extends DeciderHandler(partyRenamingDecider, RenameParty, {

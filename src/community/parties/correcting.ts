@@ -2,11 +2,11 @@
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import type { Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { isNamedByProtocol, decideRenamingStep, type RenamingContext } from '../charter/renaming.ts';
-import { holdsRole, isMember, membership, memberStream, type Membership } from '../membership/membership.ts';
+import { isNamedByProtocol, decideRenamingStep, type RenamingContext } from '../directory/renaming.ts';
+import { holdsRole, isMember, membership, memberStream, type Membership } from '../directory/membership.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { RenameParty, RetireParty } from './party.commands.ts';
-import { isKnownParty, party, type KnownParty, type Party, type PartyEvent } from './party.ts';
+import { isKnownParty, party, type KnownParty, type Party, type PartyEvent } from '../directory/party.ts';
 import { registrablePartyKinds } from './representation.ts';
 
 interface ByOfficer {

@@ -9,7 +9,7 @@ import {
   RemoveRepresentative,
   StrikeOffAffiliate,
 } from './party.commands.ts';
-import { party, partyStream } from './party.ts';
+import { party, partyStream } from '../directory/party.ts';
 import { representationDecider } from './representation.ts';
 
 const representationStreams: StreamsOf<typeof representationDecider> = {

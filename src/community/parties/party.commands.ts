@@ -1,5 +1,5 @@
 import { IsIn, IsUUID } from 'class-validator';
-import { PARTY_KINDS, type PartyKind } from './party.ts';
+import { PARTY_KINDS, type PartyKind } from '../directory/party.ts';
 import { Doc, IsText, PublicText } from '#validation';
 
 export class RegisterParty {

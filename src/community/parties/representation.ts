@@ -2,7 +2,7 @@
 import { accept, decider, refuse, type Act, type Role } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type { Invitation } from '../people/invitation.ts';
-import { holdsRole, isMember, type Membership } from '../membership/membership.ts';
+import { holdsRole, isMember, type Membership } from '../directory/membership.ts';
 import type {
   AppointRepresentative,
   DeclareAffiliate,
@@ -18,7 +18,7 @@ import {
   type Party,
   type PartyEvent,
   type PartyKind,
-} from './party.ts';
+} from '../directory/party.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 
 export interface RepresentationContext {

@@ -1,7 +1,7 @@
 // A view of every action that a person took, or that was taken on their behalf, in log order.
 import { instantOf, isUuid } from '#kernel';
 import { facts, view } from '#runtime';
-import type { PersonEvent } from './person.ts';
+import type { PersonEvent } from '../directory/person.ts';
 
 export const actsView = view<PersonEvent>()({
   name: 'acts',

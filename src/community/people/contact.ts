@@ -18,7 +18,7 @@ import {
 import { LANGUAGES, type Language } from '#messages';
 import type { Encrypted } from '#runtime';
 import type { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
-import type { PersonId } from './person.ts';
+import type { PersonId } from '../directory/person.ts';
 
 export const contactStream = (person: PersonId): string => `contact-${person}`;
 

@@ -2,7 +2,7 @@
 // see. There is one entry per reader, kind of information, person concerned and day, however often it is read.
 import { accept, decider, describeEvents, type Decision, type Event, type Instant, type Recorded } from '#kernel';
 import type { RecordDisclosure } from './disclosure.commands.ts';
-import type { PersonId } from './person.ts';
+import type { PersonId } from '../directory/person.ts';
 
 /**
  * The kinds of confidential information that are not about one person: an imported register, the restricted parts of

@@ -4,7 +4,7 @@ import { temporal, view, type Page, type Read, type ReaderOf } from '#runtime';
 import { toPageOptions, type RequestedPage } from '../directory/visible-page.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { COMMON_MATTERS, type DisclosedMatter, type DisclosureEvent } from './disclosure.ts';
-import type { PersonId } from './person.ts';
+import type { PersonId } from '../directory/person.ts';
 
 const tables = {
   /**

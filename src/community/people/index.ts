@@ -10,21 +10,19 @@ import {
   founderAdmissionProcess,
   personLinkingProcess,
 } from './joining.process.ts';
-import { personEvents } from './person.ts';
+import { personEvents } from '../directory/person.ts';
 import { signInEvents } from './sign-in.ts';
 
 export * from './acts.view.ts';
 export * from './contact.ts';
 export * from './disclosure.ts';
 export * from './disclosure.view.ts';
-export * from './erasure.events.ts';
 export * from './invitation.ts';
 export * from './inviting.ts';
 export * from './joining.process.ts';
 export * from './letter-code.ts';
 export * from './linking.ts';
 export * from './naming.ts';
-export * from './person.ts';
 export * from './relinking-code.ts';
 export * from './relinking.queries.ts';
 export * from './relinking.schemas.ts';

@@ -1,7 +1,7 @@
 import { ArrayNotEmpty, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'class-validator';
 import { derivedId } from '#kernel';
 import { Personal } from '#runtime';
-import { SCOPES, type Scope } from '../parties/party.ts';
+import { SCOPES, type Scope } from '../directory/party.ts';
 import { Doc, IsInstant, IsText, Optional, WithoutSpaces } from '#validation';
 
 export class InviteMember {

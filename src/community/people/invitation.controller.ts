@@ -42,7 +42,7 @@ import {
 import { POSTER_ANSWERS_PER_HOUR, deriveInvitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
 import { toListOptions } from '../directory/listing.ts';
 import { withInvitationCode, type IssuedInvitation } from './issued-invitation.ts';
-import { PURPOSES } from './person.ts';
+import { PURPOSES } from '../directory/person.ts';
 import { communityRejections } from '../directory/rejections.ts';
 import { responseSchemaFromRow } from '../directory/row-schema.ts';
 import { mintFirstToken, LinkedAnswer } from './token.controller.ts';

@@ -3,8 +3,8 @@
 import { createHmac, hash } from 'node:crypto';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
-import type { Scope } from '../parties/party.ts';
-import type { PersonId } from './person.ts';
+import type { Scope } from '../directory/party.ts';
+import type { PersonId } from '../directory/person.ts';
 
 export const invitationStream = (invitation: string): string => `invitation-${invitation}`;
 

@@ -15,9 +15,9 @@ import {
   type InvitationEvent,
   type InvitationTerms,
 } from './invitation.ts';
-import { holdsRole, type Membership } from '../membership/membership.ts';
-import { isRegistered, type Party } from '../parties/party.ts';
-import { isLinkedAs, type Person } from './person.ts';
+import { holdsRole, type Membership } from '../directory/membership.ts';
+import { isRegistered, type Party } from '../directory/party.ts';
+import { isLinkedAs, type Person } from '../directory/person.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 
 /** Longest term of a representative. */

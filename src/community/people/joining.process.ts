@@ -3,11 +3,11 @@ import { process, commandToRun } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
 import type { InvitationEvent } from './invitation.ts';
 import type { AdmitFounder, ApplyForMembership } from '../membership/membership.commands.ts';
-import type { MembershipEvent } from '../membership/membership.ts';
+import type { MembershipEvent } from '../directory/membership.ts';
 import type { AppointRepresentative } from '../parties/party.commands.ts';
-import type { PartyEvent } from '../parties/party.ts';
+import type { PartyEvent } from '../directory/party.ts';
 import type { LinkPerson } from './person.commands.ts';
-import type { PersonEvent } from './person.ts';
+import type { PersonEvent } from '../directory/person.ts';
 
 const FIRST_FOUNDER = 'first-founder';
 

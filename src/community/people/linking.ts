@@ -4,7 +4,7 @@ import type { Charter } from '../charter/charter.ts';
 import { wantsNotice, type Contact } from './contact.ts';
 import type { Invitation } from './invitation.ts';
 import type { EndTokens, LinkPerson, MintToken } from './person.commands.ts';
-import { isLinked, isLinkedAs, person, type Person, type PersonEvent } from './person.ts';
+import { isLinked, isLinkedAs, person, type Person, type PersonEvent } from '../directory/person.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 
 export interface LinkingContext {

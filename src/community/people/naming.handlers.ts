@@ -1,10 +1,10 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { membership, memberStream } from '../membership/membership.ts';
+import { membership, memberStream } from '../directory/membership.ts';
 import { loadImportEntry } from '../register/imported-member.ts';
 import { CorrectName } from './naming.commands.ts';
 import { nameCorrectionDecider } from './naming.ts';
-import { personStream } from './person.ts';
+import { personStream } from '../directory/person.ts';
 
 @CommandHandler(CorrectName)
 export class CorrectNameHandler extends DeciderHandler(nameCorrectionDecider, CorrectName, {

@@ -1,10 +1,10 @@
 // Decides name corrections. People correct their own names. A steward corrects the name of an imported member who has
 // no account.
 import { accept, decider, refuse, type Act } from '#kernel';
-import { holdsRole, type Membership } from '../membership/membership.ts';
+import { holdsRole, type Membership } from '../directory/membership.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { CorrectName } from './naming.commands.ts';
-import { isLinked, person, type Person, type PersonEvent } from './person.ts';
+import { isLinked, person, type Person, type PersonEvent } from '../directory/person.ts';
 
 export interface NamingContext {
   /** The membership of the person who sends the command. */

@@ -2,7 +2,7 @@
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { membership, memberStream } from '../membership/membership.ts';
+import { membership, memberStream } from '../directory/membership.ts';
 import {
   hashSecretCode,
   invitation,

@@ -3,9 +3,9 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { SIGN_IN_KEY } from '#kernel';
 import { handles, type StreamsOf } from '#runtime';
-import { membership, memberStream } from '../membership/membership.ts';
-import { loadRoleHolders } from '../membership/office.ts';
-import { party, partyStream } from '../parties/party.ts';
+import { membership, memberStream } from '../directory/membership.ts';
+import { loadRoleHolders } from '../directory/office.ts';
+import { party, partyStream } from '../directory/party.ts';
 import { loadImportEntry } from '../register/imported-member.ts';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
 import { contact, CONTACT_KEY, deriveContactCode, contactDecider, contactStream } from './contact.ts';
@@ -29,7 +29,7 @@ import {
   loadCommandInvitation,
 } from './people.context.ts';
 import { EndTokens, LinkPerson, MintToken } from './person.commands.ts';
-import { person, personStream, type Person } from './person.ts';
+import { person, personStream, type Person } from '../directory/person.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, ReplaceIdentity, StopRelinking } from './relinking.commands.ts';
 import { relinkingDecider } from './relinking.ts';
 import { RenewSignIn, SignIn, SignInByLink, SignOut } from './sign-in.commands.ts';

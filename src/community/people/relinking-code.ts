@@ -1,8 +1,8 @@
 // The recovery link that a steward gives to a member who has lost every device. Only that steward can see it again.
 import type { LogReader } from '#event-log';
 import { deriveInvitationCode } from './invitation.ts';
-import { personStream, type PersonId } from './person.ts';
-import { relinkingEvents, type RelinkingEvent } from './relinking.events.ts';
+import { personStream, type PersonId } from '../directory/person.ts';
+import { relinkingEvents, type RelinkingEvent } from '../directory/relinking.events.ts';
 
 type Moved = Extract<RelinkingEvent, { type: 'RelinkingMoved' }>['data'];
 

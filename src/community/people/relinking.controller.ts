@@ -29,9 +29,9 @@ import { InvitationAnswer } from './invitation.controller.ts';
 import { withInvitationCode } from './issued-invitation.ts';
 import { toListOptions } from '../directory/listing.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from './relinking.commands.ts';
-import type { RelinkingEvent } from './relinking.events.ts';
+import type { RelinkingEvent } from '../directory/relinking.events.ts';
 import { responseSchemaFromRow } from '../directory/row-schema.ts';
-import { listRelinkings } from '../membership/standing.queries.ts';
+import { listRelinkings } from './relinking.queries.ts';
 import { mintFirstToken, LinkedAnswer } from './token.controller.ts';
 import { RELINKING_COLUMNS } from './relinking.schemas.ts';
 

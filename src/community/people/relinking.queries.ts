@@ -1,8 +1,9 @@
 // Works out who can confirm a relinking, and what members may know of one. The deciders still check every command.
-import type { Instant, Viewer } from '#kernel';
-import { readCommunity, type CommunityTables } from '../directory/community.queries.ts';
+import { maySee, type Instant, type Viewer } from '#kernel';
+import type { Page } from '#runtime';
+import { readCommunity, type CommunityTables, type Paging } from '../directory/community.queries.ts';
 import type { Somebody } from '../directory/viewer.ts';
-import { takeMatching, toRelinkingShown, type RelinkingShown } from '../membership/standing.queries.ts';
+import { mapPage, takeMatching } from '../directory/visible-page.ts';
 import { confirmersOf, type Confirmers } from './relinking.ts';
 
 export const listActiveStewards = ({ role }: CommunityTables): string[] =>
@@ -102,3 +103,94 @@ export const ballotsFixedAtOf = ({ ballotsFixed }: CommunityTables, voter: strin
 
 export const isBallotFixed = (castAt: Instant | null | undefined, fixedAt: Instant | undefined): boolean =>
   typeof castAt === 'string' && fixedAt !== undefined && castAt < fixedAt;
+
+export interface RelinkingShown {
+  readonly person: string;
+  readonly movedBy: string;
+  readonly movedAt: Instant;
+  /** The deadline for claiming and confirming the relinking. */
+  readonly expiresAt: Instant;
+  /** Identities that claim to be the person. */
+  readonly claimedBy: readonly string[];
+  readonly identity: string | null;
+  readonly confirmedBy: string | null;
+  /** When the new identity takes effect, unless somebody stops it. Null until it is confirmed. */
+  readonly effectiveAt: Instant | null;
+}
+
+type RelinkingRow = NonNullable<ReturnType<CommunityTables['relinking']['get']>>;
+
+export const toRelinkingShown = ({
+  key: person,
+  movedBy,
+  movedAt,
+  expiresAt,
+  claimedBy,
+  identity,
+  confirmedBy,
+  effectiveAt,
+}: RelinkingRow): RelinkingShown => ({
+  person,
+  movedBy,
+  movedAt,
+  expiresAt,
+  claimedBy: claimedBy as readonly string[],
+  identity,
+  confirmedBy,
+  effectiveAt,
+});
+
+export function relinkingOf({ relinking }: CommunityTables, person: string): RelinkingShown | null {
+  const row = relinking.get(person);
+  return row ? toRelinkingShown(row) : null;
+}
+
+/** Finds the relinking that an identity has claimed, so that its device can show the progress. */
+export function findRelinkingClaimedBy({ relinking }: CommunityTables, identity: string): RelinkingShown | undefined {
+  for (const row of relinking.scan())
+    if ((row.claimedBy as readonly string[]).includes(identity)) return toRelinkingShown(row);
+  return undefined;
+}
+
+const mayReadRelinkings = (viewer: Viewer): boolean => maySee(viewer, [{ role: 'steward' }, { role: 'guardian' }]);
+
+/**
+ * Lists the relinkings of members who have lost all their devices. Relinkings by printed letter, which are for imported
+ * members and far more numerous, are left out.
+ */
+export function listLostDeviceRelinkings(
+  tables: CommunityTables,
+  viewer: Viewer,
+  limit: number,
+): readonly RelinkingShown[] {
+  return mayReadRelinkings(viewer)
+    ? tables.relinking.list({ where: { letterHash: null }, limit }).rows.map(toRelinkingShown)
+    : listRelinkings(tables, viewer, {}).rows;
+}
+
+/**
+ * Lists the imported members who have entered the code from their letter, and are waiting for a steward to confirm
+ * their identity.
+ */
+export function listAnsweredLetters(
+  { relinking }: CommunityTables,
+  { person, roles }: Somebody,
+  now: Instant,
+  limit: number,
+): readonly RelinkingShown[] {
+  if (!roles.includes('steward')) return [];
+  const awaitsConfirmation = ({ key, letter, identity, expiresAt, claimedBy }: RelinkingRow): boolean =>
+    letter !== null &&
+    identity === null &&
+    expiresAt > now &&
+    key !== person &&
+    (claimedBy as readonly string[]).length > 0;
+  return takeMatching(relinking.scan(), limit, awaitsConfirmation).map(toRelinkingShown);
+}
+
+/** Stewards and guardians see all relinkings in progress. Anyone else sees only their own. */
+export function listRelinkings(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<RelinkingShown> {
+  if (mayReadRelinkings(viewer)) return mapPage(tables.relinking.list(paging), toRelinkingShown);
+  const own = viewer.person === undefined ? null : relinkingOf(tables, viewer.person);
+  return { rows: own ? [own] : [] };
+}

@@ -7,11 +7,11 @@ import { recoveryWaitOf, type Rules } from '../charter/rules.ts';
 import { hashSecretCode } from './invitation.ts';
 import { normaliseLetterCode } from './letter-code.ts';
 import type { AdmitRegistered } from '../membership/membership.commands.ts';
-import { holdsRole, isBarred, isMember, type Membership, type MembershipEvent } from '../membership/membership.ts';
-import type { PersonErased } from './erasure.events.ts';
-import { isIdentityOf, isLinked, person, type Person, type PersonEvent, type PersonId } from './person.ts';
+import { holdsRole, isBarred, isMember, type Membership, type MembershipEvent } from '../directory/membership.ts';
+import type { PersonErased } from '../directory/erasure.events.ts';
+import { isIdentityOf, isLinked, person, type Person, type PersonEvent, type PersonId } from '../directory/person.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
-import type { ImportTime } from './relinking.events.ts';
+import type { ImportTime } from '../directory/relinking.events.ts';
 import type {
   ClaimPerson,
   ConfirmRelinking,
@@ -19,7 +19,7 @@ import type {
   ReplaceIdentity,
   StopRelinking,
 } from './relinking.commands.ts';
-import { personIdOf } from '../membership/person-id.ts';
+import { personIdOf } from '../directory/person-id.ts';
 
 /** The time allowed for the person to claim the relinking and for a second person to confirm it. */
 const TIME_TO_CONFIRM = { days: 7 };

@@ -19,7 +19,7 @@ import {
   type Recorded,
 } from '#kernel';
 import type { Charter } from '../charter/charter.ts';
-import { isLinked, type Person, type PersonId } from './person.ts';
+import { isLinked, type Person, type PersonId } from '../directory/person.ts';
 import type { RenewSignIn, SignIn, SignInByLink, SignOut } from './sign-in.commands.ts';
 
 export const signInStream = (person: PersonId): string => `signins-${person}`;

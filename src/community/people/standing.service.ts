@@ -5,7 +5,7 @@ import { edgeRejections, type CallerStanding, type Identity } from '#http';
 import { instantOf, OPERATOR, seesAllDecisions, type Clock, type Viewer } from '#kernel';
 import type { StreamCache } from '#runtime';
 import { loadViewer, type LoadNow, type Somebody } from '../directory/viewer.ts';
-import { isLinked, person, resolvePersonOfIdentity, personStream } from './person.ts';
+import { isLinked, person, resolvePersonOfIdentity, personStream } from '../directory/person.ts';
 import { signInDecider, signInStream, type Device } from './sign-in.ts';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { decisionsArePublic, publicityOf } from '../charter/publicity.ts';

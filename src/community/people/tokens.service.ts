@@ -5,7 +5,7 @@ import { Acknowledgement, Commands, LocalIssuer, type Acting, type Identity, typ
 import { Doc } from '#validation';
 import { communityRejections } from '../directory/rejections.ts';
 import type { EndTokens, MintToken } from './person.commands.ts';
-import type { PersonEvent } from './person.ts';
+import type { PersonEvent } from '../directory/person.ts';
 import { Standing } from './standing.service.ts';
 
 type Minted = Extract<PersonEvent, { type: 'TokenMinted' }>;

@@ -2,7 +2,7 @@
 // confirmed by the steward.
 import { isUuid } from '#kernel';
 import { wordsOf } from '#runtime';
-import { NOT_A_NAMESAKE } from '../membership/membership.ts';
+import { NOT_A_NAMESAKE } from '../directory/membership.ts';
 import { FILTER, buildWarningWordsPattern, type Guess, type SurveyedColumn, type TableKind } from '../sheets/index.ts';
 import { columnForHeading, matchColumns, findMissingColumns, REGISTER_MEANINGS, type Column } from './columns.ts';
 

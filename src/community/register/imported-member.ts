@@ -3,8 +3,8 @@
 import type { Load } from '#runtime';
 import { admissionsOf } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
-import { membership, memberStream } from '../membership/membership.ts';
-import type { ImportTime } from '../people/relinking.events.ts';
+import { membership, memberStream } from '../directory/membership.ts';
+import type { ImportTime } from '../directory/relinking.events.ts';
 import { registerFold, REGISTER_STREAM } from './register.ts';
 
 /**

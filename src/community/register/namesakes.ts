@@ -5,7 +5,7 @@ import { hmacOf, isUuid } from '#kernel';
 import { runInSteps, type Snapshot } from '#runtime';
 import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
 import type { communityView } from '../directory/community.view.ts';
-import type { MembershipState } from '../membership/membership.ts';
+import type { MembershipState } from '../directory/membership.ts';
 import { buildNameForms } from './names.ts';
 import type { RegisterRow, RowFault } from './register-file.ts';
 import type { PartAsked, StagedPart } from './staged-persons.ts';

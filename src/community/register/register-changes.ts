@@ -1,5 +1,5 @@
 // Works out what a register would change: who is new, renamed, given a number or missing.
-import { NOT_A_NAMESAKE } from '../membership/membership.ts';
+import { NOT_A_NAMESAKE } from '../directory/membership.ts';
 import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
 import { isImportedMember, findMemberByRegisterId, findMemberForLine } from './namesakes.ts';
 import { isRenamed } from './names.ts';

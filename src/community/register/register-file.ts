@@ -2,7 +2,7 @@
 import { createHmac, type Hmac } from 'node:crypto';
 import { isUuid } from '#kernel';
 import type { UploadLimit } from '#runtime';
-import { NOT_A_NAMESAKE } from '../membership/membership.ts';
+import { NOT_A_NAMESAKE } from '../directory/membership.ts';
 import { cleanCellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
 import { readFullName, type Column } from './columns.ts';
 import { REGISTER_SHEET, TOTAL, forEachRecord, type RegisterTable } from './register-table.ts';

@@ -1,8 +1,8 @@
 // Loads the state that the import's command handlers pass to the decider.
 import type { Load } from '#runtime';
 import { communityView } from '../directory/community.view.ts';
-import { holdsRole, membership, memberStream, type Membership } from '../membership/membership.ts';
-import { officeDecider, officeStream } from '../membership/office.ts';
+import { holdsRole, membership, memberStream, type Membership } from '../directory/membership.ts';
+import { officeDecider, officeStream } from '../directory/office.ts';
 import { importStagingFold, partStream, type Register, type StagedRow } from './register.ts';
 
 /** The statuses of members who can be struck off. An imported member who has never signed in has the status `none`. */

@@ -2,7 +2,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { membership, memberStream } from '../membership/membership.ts';
+import { membership, memberStream } from '../directory/membership.ts';
 import {
   BeginImport,
   ConfirmImport,

@@ -19,8 +19,8 @@ import {
 } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { isInForce, type Charter } from '../charter/charter.ts';
-import { holdsRole, type Membership } from '../membership/membership.ts';
-import type { PersonId } from '../people/person.ts';
+import { holdsRole, type Membership } from '../directory/membership.ts';
+import type { PersonId } from '../directory/person.ts';
 import { communityRejections } from '../directory/rejections.ts';
 import type { ColumnLayout } from '../sheets/index.ts';
 import type {

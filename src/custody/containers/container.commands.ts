@@ -1,7 +1,7 @@
 // Commands for packing, moving and handing over containers.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID } from 'class-validator';
 import { Doc, IsText, Optional } from '#validation';
-import { PASSES, type Passes } from '../lots/lot.events.ts';
+import { PASSES, type Passes } from '../lot-state/lot.events.ts';
 import { MAX_LOTS } from '../movements/movement.ts';
 
 /** `lots` is optional because a form with no box ticked sends no list. The decider reports the missing lots. */

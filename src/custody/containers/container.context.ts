@@ -1,13 +1,13 @@
 // Loads the state that the decisions in container.handlers.ts need.
 import { defined, type Act } from '#kernel';
 import type { Load } from '#runtime';
-import { loadDestination } from '../heaps/destination.ts';
-import { loadHolder } from '../lots/holder.ts';
-import { lotStream } from '../lots/lot.events.ts';
-import { lotFold, type HeldLot } from '../lots/lot.ts';
+import { loadDestination } from '../movements/destination.ts';
+import { loadHolder } from '../lot-state/holder.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
+import { lotFold, type HeldLot } from '../lot-state/lot.ts';
 import { loadAnswerContext } from '../lots/transfer.context.ts';
 import { loadMovementContext } from '../movements/in-hand.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { MoveContainer, PackLots, RegisterContainer } from './container.commands.ts';
 import type { Container, KnownContainer } from './container.ts';
 import { containerRejections } from './rejections.ts';

@@ -2,9 +2,9 @@
 // container's stream, and their events also appear in the lots' streams.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold } from '#kernel';
-import { membersAnd, type LotId } from '../lots/lot.events.ts';
-import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
-import type { LotPacked } from '../movements/movement.events.ts';
+import { membersAnd, type LotId } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
+import type { LotPacked } from '../lot-state/movement.events.ts';
 
 export const containerStream = (container: string): string => `container-${container}`;
 

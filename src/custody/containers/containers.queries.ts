@@ -2,7 +2,7 @@
 import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import { membersAnd } from '../lots/lot.events.ts';
+import { membersAnd } from '../lot-state/lot.events.ts';
 import type { containersView } from './containers.view.ts';
 
 type Tables = (typeof containersView)['tables'];

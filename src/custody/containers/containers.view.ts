@@ -1,6 +1,6 @@
 // The view of containers and the lots inside them. The lots' details are in the `material-custody` view.
 import { temporal, view, type RowsOf } from '#runtime';
-import type { AnyLotEvent } from '../lots/lot.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
 import type { ContainerEvent } from './container.ts';
 
 const tables = {

@@ -1,13 +1,13 @@
 // Decides on packing, unpacking and moving a container. The actor must act for the container's holder.
 import { accept, decider, type Act } from '#kernel';
-import { requireAllowedPlace, type Destination } from '../heaps/destination.ts';
-import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
-import type { LotId } from '../lots/lot.events.ts';
-import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { requireAllowedPlace, type Destination } from '../movements/destination.ts';
+import { actsFor, isInNameOf, type Holder } from '../lot-state/holder.ts';
+import type { LotId } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { assertMayChangeLot, type MovementContext } from '../movements/in-hand.ts';
 import { MAX_LOTS, Movement } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import type { MoveContainer, PackLots, RegisterContainer, UnpackLots } from './container.commands.ts';
 import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';

@@ -16,9 +16,4 @@ export const containerRejections = defineRejections({
     'the offer has ended for one of the lots, and a container is only accepted whole',
     'Decline the offer, and ask the holder for a new one.',
   ],
-  LotMustTravelAlone: [
-    422,
-    'this lot would count towards a quota or a share, so it cannot be handed over in a container',
-    'The holder can take it out and offer it separately, after withdrawing any offer of the container.',
-  ],
 });

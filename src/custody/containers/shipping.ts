@@ -1,17 +1,15 @@
 // Decides on handing over a container. Each lot is checked separately, and one refused lot stops the whole handover.
 import { accept, decider, refuse, Rejection, type Act, type Decision } from '#kernel';
-import { checkTransfer } from '../enforcement/check-transfer.ts';
-import { EMPTY_ACCOUNT_SUMMARY } from '../limits/account.ts';
-import { isOutside } from '../lots/holder.ts';
-import type { Passes } from '../lots/lot.events.ts';
-import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { isOutside } from '../lot-state/holder.ts';
+import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import type { AnswerContext, OfferContext } from '../lots/transfer.context.ts';
 import { offerAnswerDecider, decideAcceptance, decideOffer } from '../lots/transfer.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import type { AcceptContainer, DeclineContainer, OfferContainer, WithdrawContainer } from './container.commands.ts';
 import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';
+import { countsTowardsQuotaOrShare } from '../lots/leaving.ts';
 
 type ShippingEvent = ContainerEvent | AnyLotEvent;
 
@@ -51,31 +49,6 @@ function decideAllOrNone<T extends { readonly lot: HeldLot }>(
   return accept(...events);
 }
 
-/**
- * Whether the lot would count towards a limit on what the recipient may take (a quota or an allotted share). If so, it
- * cannot travel in a container, because limits are reserved for one transfer at a time, not atomically for several
- * lots.
- */
-export function countsTowardsQuotaOrShare(
-  { material, madeOf, quantity }: HeldLot,
-  gets: Passes,
-  { charter, now, recipient, reckonings }: OfferContext,
-): boolean {
-  const { allotted, overdue, attempts } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
-  const withoutQuota = {
-    act: 'offer',
-    material,
-    madeOf,
-    quantity,
-    holder: recipient,
-    gets,
-    overdue,
-    attempts,
-    takings: {},
-  } as const;
-  return allotted !== undefined || checkTransfer(charter, now, withoutQuota) !== undefined;
-}
-
 export const containerOfferDecider = decider<ShippingEvent, Container>()({
   ...containerFold,
   decide: {
@@ -85,7 +58,7 @@ export const containerOfferDecider = decider<ShippingEvent, Container>()({
       const all = decideAllOrNone(contents, ({ lot, context }) => {
         const decision = decideOffer(lot, { to, passes }, context, newId(lot.lot));
         return decision.accepted && countsTowardsQuotaOrShare(lot, passes, context)
-          ? refuse(rejections.LotMustTravelAlone())
+          ? refuse(custodyRejections.LotMustTravelAlone())
           : decision;
       });
       return all.accepted
@@ -120,7 +93,7 @@ export const containerAnswerDecider = decider<ShippingEvent, Container>()({
       const offer = requireOpenOffer(id, state, act);
       const all = decideAllOrNone(act.offered, ({ lot, transfer, context }) => {
         const decision = decideAcceptance(lot, { transfer }, context);
-        return decision.accepted && decision.first ? refuse(rejections.LotMustTravelAlone()) : decision;
+        return decision.accepted && decision.first ? refuse(custodyRejections.LotMustTravelAlone()) : decision;
       });
       if (!all.accepted) return all;
       if (act.lapsed[0]) return refuse(rejections.ContainerOfferBroken({ lot: act.lapsed[0].lot }));

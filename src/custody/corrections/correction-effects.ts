@@ -12,10 +12,10 @@ import {
   type Quantity,
 } from '#kernel';
 import type { AccountEvent } from '../limits/account.events.ts';
-import type { LotId } from '../lots/lot.events.ts';
-import type { HeldLot } from '../lots/lot.ts';
-import { explainedPartOf } from '../movements/late-entry.ts';
-import type { Booking } from '../movements/movement.events.ts';
+import type { LotId } from '../lot-state/lot.events.ts';
+import type { HeldLot } from '../lot-state/lot.ts';
+import { explainedPartOf } from '../lot-state/late-entry.ts';
+import type { Booking } from '../lot-state/movement.events.ts';
 import type { EntryCause } from './correction.events.ts';
 import { findArrivalDetails, correctedChanges, type Entry, type Step, type Trail } from './history.ts';
 

@@ -2,9 +2,9 @@
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold, type Quantity } from '#kernel';
 import type { AccountEvent } from '../limits/account.events.ts';
-import { membersAnd, type LotId } from '../lots/lot.events.ts';
-import type { AnyLotEvent } from '../lots/lot.ts';
-import { CAUSES } from '../movements/movement.events.ts';
+import { membersAnd, type LotId } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
+import { CAUSES } from '../lot-state/movement.events.ts';
 
 export const correctionStream = (correction: string): string => `correction-${correction}`;
 

@@ -16,12 +16,12 @@ import {
 } from '#kernel';
 import { toRejection, checkTransferLimits, type Violations } from '../enforcement/check-transfer.ts';
 import type { AccountEvent } from '../limits/account.events.ts';
-import { actsFor, speaksFor, canHold, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';
+import { actsFor, speaksFor, canHold, isInNameOf, isOutside, type Holder } from '../lot-state/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
-import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import {
   toBlockingAct,
   correctionBookings,

@@ -8,7 +8,7 @@ import {
 } from '#community';
 import { maySee, type Quantity, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
-import { membersAnd } from '../lots/lot.events.ts';
+import { membersAnd } from '../lot-state/lot.events.ts';
 import type { EntryCause, ConfirmationReason } from './correction.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
 

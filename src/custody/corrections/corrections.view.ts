@@ -1,8 +1,8 @@
 // The view of correctable entries, their corrections, and the parties that have not yet read a correction.
 import { add, instantOf, quantityOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
-import type { AnyLotEvent } from '../lots/lot.ts';
-import { quantitiesAfter, type QuantityEvent } from '../movements/quantities.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
+import { quantitiesAfter, type QuantityEvent } from '../lot-state/quantities.ts';
 import { entryCauseOf, absoluteQuantity } from './correction-effects.ts';
 import type { CorrectionEvent, CorrectionTerms } from './correction.events.ts';
 

@@ -2,9 +2,9 @@
 import type { PartyId } from '#community';
 import { add, instantOf, negated, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { Load } from '#runtime';
-import { lotStream, type Arrival, type ClauseInForce, type LotId, type TransferId } from '../lots/lot.events.ts';
-import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
-import type { Booking, Cause } from '../movements/movement.events.ts';
+import { lotStream, type Arrival, type ClauseInForce, type LotId, type TransferId } from '../lot-state/lot.events.ts';
+import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import type { Booking, Cause } from '../lot-state/movement.events.ts';
 
 interface StepHeader {
   readonly lot: LotId;

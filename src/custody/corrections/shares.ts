@@ -4,7 +4,7 @@ import type { Charter } from '#community';
 import { accept, decider, instantOf, massOf, type Act, type Quantity } from '#kernel';
 import { commandToRun, process } from '#runtime';
 import { dayOf, allocationClausesFor, type Sharing, type YieldsRevised } from '../limits/yield.ts';
-import type { QuantityBooked } from '../movements/movement.events.ts';
+import type { QuantityBooked } from '../lot-state/movement.events.ts';
 import type { Trail } from './history.ts';
 
 /** Sent only by the service. It has no route. */

@@ -1,7 +1,7 @@
 // Stock count events: the amounts counted at a place, the amounts in the books, and the outcome of each difference.
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
-import { membersAnd, touchesLotStream } from '../lots/lot.events.ts';
-import type { OnLot } from '../movements/movement.events.ts';
+import { membersAnd, touchesLotStream } from '../lot-state/lot.events.ts';
+import type { OnLot } from '../lot-state/movement.events.ts';
 
 export const countStream = (count: string): string => `stock-count-${count}`;
 

@@ -4,15 +4,16 @@ import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadIntakeContext } from '../lots/intake.ts';
-import { lotStream, type LotId } from '../lots/lot.events.ts';
+import { lotStream, type LotId } from '../lot-state/lot.events.ts';
 import { loadDailyStock } from '../movements/daily-stock.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFold, placeStream } from '../movements/place.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import { countStream } from './count.events.ts';
 import { countConfirmationDecider, countDismissalDecider, stockCountDecider, type Line } from './count.ts';
-import { lotAsOf, lotBookFold, type Tally } from './lot-book.ts';
+import { lotBookFold, type Tally } from '../movements/lot-book.ts';
+import { lotAsOf } from './lot-as-of.ts';
 import { countRejections } from './rejections.ts';
 
 function loadCountLine(id: LotId, tally: Tally, load: Load, act: Act): Line {

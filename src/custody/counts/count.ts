@@ -19,17 +19,18 @@ import {
 } from '#kernel';
 import { asUnpacked } from '../containers/container.ts';
 import { loanRejections } from '../loans/rejections.ts';
-import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
+import { actsFor, isInNameOf, isOutside } from '../lot-state/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
-import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { whyNotInLotThen, type DailyStock } from '../movements/daily-stock.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { requireValidQuantity, Movement } from '../movements/movement.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import type { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import type { Comparison, CountEvent, CountOutcome } from './count.events.ts';
-import type { lotAsOf, Tally } from './lot-book.ts';
+import type { Tally } from '../movements/lot-book.ts';
+import type { lotAsOf } from './lot-as-of.ts';
 import { countRejections as rejections } from './rejections.ts';
 
 /** One counted lot, with the state needed to compare it with the books. */

@@ -2,8 +2,8 @@
 import { toPageOptions, type RequestedPage } from '#community';
 import { maySee, quantityOf, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
-import type { LastCount } from '../movements/late-entry.ts';
+import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
+import type { LastCount } from '../lot-state/late-entry.ts';
 import type { stockCountsView } from './counts.view.ts';
 
 type Tables = (typeof stockCountsView)['tables'];

@@ -1,7 +1,7 @@
 // The view of stock counts, with one line for each counted lot.
 import { add, convert, subtract, type Unit } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
-import type { QuantityBooked } from '../movements/movement.events.ts';
+import type { QuantityBooked } from '../lot-state/movement.events.ts';
 import type { Comparison, CountEvent } from './count.events.ts';
 
 const tables = {

@@ -28,10 +28,10 @@ import {
 } from '#community';
 import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
 import { defined, massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, type Role } from '#kernel';
-import { isOutside, type Holder } from '../lots/holder.ts';
-import type { Passes } from '../lots/lot.events.ts';
-import type { HeldLot } from '../lots/lot.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { isOutside, type Holder } from '../lot-state/holder.ts';
+import type { Passes } from '../lot-state/lot.events.ts';
+import type { HeldLot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { findRemedies, type Remedy } from './remedies.ts';
 
 export interface Violations {

@@ -2,7 +2,7 @@
 // smaller amount helps only while some of a quota or share is left.
 import type { Allocation, BarrierResponse, Clause, Movement, Untouchable } from '#community';
 import { isUuid, quantity } from '#kernel';
-import type { Holder } from '../lots/holder.ts';
+import type { Holder } from '../lot-state/holder.ts';
 
 export const TRANSFER_REMEDIES = [
   'offer-inside',

@@ -1,9 +1,8 @@
 // The command handler for explaining a difference found on arrival.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { loadHolder } from '../lots/holder.ts';
-import { lotStream } from '../lots/lot.events.ts';
-import { loadCharterAndMembership } from '../lots/transfer.context.ts';
+import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
 import { ExplainDifference } from './difference.commands.ts';
 import { differenceDecider } from './difference.ts';
 

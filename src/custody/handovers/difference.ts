@@ -2,13 +2,11 @@
 // recorded but changes no quantity.
 import type { Membership, PartyId } from '#community';
 import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
-import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
-import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { actsFor, isInNameOf, type Holder } from '../lot-state/holder.ts';
+import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lot-state/lot.events.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import type { ExplainDifference } from './difference.commands.ts';
 import { handoverRejections } from './rejections.ts';
-
-export const DIFFERENCE_STATES = ['tolerated', 'open', 'agreed', 'disputed'] as const;
 
 interface Difference {
   readonly lot: LotId;

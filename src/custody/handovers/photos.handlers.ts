@@ -2,9 +2,8 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { evidenceDecider, evidenceStream } from '#community';
 import { DeciderHandler } from '#http';
-import { loadHolder } from '../lots/holder.ts';
-import { lotStream } from '../lots/lot.events.ts';
-import { loadCharterAndMembership } from '../lots/transfer.context.ts';
+import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
 import { AddArrivalPhotos } from './photos.commands.ts';
 import { arrivalPhotosDecider } from './photos.ts';
 

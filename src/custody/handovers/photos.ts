@@ -1,9 +1,9 @@
 // The receiver of a load can add photos after accepting it, for instance once the phone has a signal again.
 import { evidenceRejections, type Membership, type PartyId } from '#community';
 import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
-import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
-import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { actsFor, isInNameOf, type Holder } from '../lot-state/holder.ts';
+import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lot-state/lot.events.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import type { AddArrivalPhotos } from './photos.commands.ts';
 import { handoverRejections, MAX_PHOTOS } from './rejections.ts';
 

@@ -14,11 +14,11 @@ import {
   type Quantity,
 } from '#kernel';
 import { toRejection } from '../enforcement/check-transfer.ts';
-import { canHold, isOutside } from '../lots/holder.ts';
+import { canHold, isOutside } from '../lot-state/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
-import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { requireValidQuantity } from '../movements/movement.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { statelessHeapFold, beginLotMovement, type HeapContext } from './heap.ts';
 import type { RecordFind, RecoverTaken } from './heaps.commands.ts';
 import { heapRejections } from './rejections.ts';

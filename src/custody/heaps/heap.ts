@@ -1,10 +1,10 @@
 // Decides on splitting, merging and moving lots. None of these changes the holder or the total amount.
 import { accept, decider, type Act } from '#kernel';
-import type { LotId } from '../lots/lot.events.ts';
-import type { AnyLotEvent } from '../lots/lot.ts';
+import type { LotId } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { assertMayChangeLot, type MovementContext } from '../movements/in-hand.ts';
 import { requireValidQuantity, Movement } from '../movements/movement.ts';
-import { requireAllowedPlace, type Destination } from './destination.ts';
+import { requireAllowedPlace, type Destination } from '../movements/destination.ts';
 import type { ActOnLot, MergeLots, MoveLot, SplitLot } from './heaps.commands.ts';
 import { heapRejections } from './rejections.ts';
 

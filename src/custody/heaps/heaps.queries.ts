@@ -2,8 +2,8 @@
 import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { dimensionOf, maySee, type Quantity, type Unit, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import { membersAnd } from '../lots/lot.events.ts';
-import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
+import { membersAnd } from '../lot-state/lot.events.ts';
+import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import { theftKey, type heapsView } from './heaps.view.ts';
 
 type Tables = typeof heapsView.tables;

@@ -1,7 +1,7 @@
 // The view of thefts, and of the lots that contain several loads.
 import { instantOf, isNegative, isPositive, negated, subtract, type Quantity, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
-import type { MovementEvent, QuantityBooked } from '../movements/movement.events.ts';
+import type { MovementEvent, QuantityBooked } from '../lot-state/movement.events.ts';
 
 const tables = {
   /** Lots with more than one load in them. */

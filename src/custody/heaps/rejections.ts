@@ -28,10 +28,5 @@ export const heapRejections = defineRejections({
     'that is more than went missing',
     'Enter no more than is missing, and record the rest as found.',
   ],
-  PlaceIsInOtherHands: [
-    422,
-    'at that place the lot would be in someone else’s hands',
-    'Offer them the lot instead, or choose another place.',
-  ],
   LotIsThereAlready: [409, 'the lot is already at that place', 'Choose another place, or leave it where it is.'],
 });

@@ -1,9 +1,9 @@
 // Decides on write-offs: material that was used up, disposed of, lost or stolen.
 import { accept, decider, defined, negated } from '#kernel';
 import { loanRejections } from '../loans/rejections.ts';
-import { actsFor, isInNameOf } from '../lots/holder.ts';
-import { isEmpty, type AnyLotEvent, type HeldLot } from '../lots/lot.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { actsFor, isInNameOf } from '../lot-state/holder.ts';
+import { isEmpty, type AnyLotEvent, type HeldLot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { assertLotUnlocked, assertMayChangeLot } from '../movements/in-hand.ts';
 import { Movement, requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';

@@ -2,7 +2,7 @@
 import { isHoldActive, repeatNeedsVoteUntil } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
-import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
+import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import type { holdsView } from './holds.view.ts';
 import { isAtHoldSite } from './on-hold.ts';
 

@@ -2,7 +2,7 @@
 import type { HoldEvent } from '#community';
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
-import type { AnyLotEvent } from '../lots/lot.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
 
 const tables = {
   hold: temporal(

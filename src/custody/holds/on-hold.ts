@@ -9,7 +9,7 @@ import {
   type Membership,
 } from '#community';
 import { defined, SYSTEM_ACTOR, type Act, type Instant, type Rejection } from '#kernel';
-import type { HeldLot } from '../lots/lot.ts';
+import type { HeldLot } from '../lot-state/lot.ts';
 
 interface Whereabouts {
   readonly place?: string | null;

@@ -2,9 +2,9 @@
 import { IsBoolean, IsIn, IsUUID, Matches, ValidateIf } from 'class-validator';
 import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
-import { CUSTODY_MODELS, METHODS, type CustodyModel, type Method } from '../lots/lot.events.ts';
-import { IsMaterialCode } from '../lots/material.commands.ts';
-import { IN_COUNT, type InCount } from '../movements/late-entry.ts';
+import { CUSTODY_MODELS, METHODS, type CustodyModel, type Method } from '../lot-state/lot.events.ts';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
+import { IN_COUNT, type InCount } from '../lot-state/late-entry.ts';
 import { ENTRY_KINDS, type EntryKind } from './intake.events.ts';
 
 export class TakeInLoad {

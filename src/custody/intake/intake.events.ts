@@ -2,7 +2,7 @@
 // its entry was refused).
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
-import { membersAnd, type LotId } from '../lots/lot.events.ts';
+import { membersAnd, type LotId } from '../lot-state/lot.events.ts';
 
 export type LoadTakenIn = Event<
   'LoadTakenIn',

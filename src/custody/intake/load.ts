@@ -1,16 +1,16 @@
 // Decides on taking in a load. Every load first becomes its own lot, so that it can still be traced and corrected after
 // it is merged into a heap.
 import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '#kernel';
-import { requireAllowedPlace, type Destination } from '../heaps/destination.ts';
+import { requireAllowedPlace, type Destination } from '../movements/destination.ts';
 import { decideRegistration, type IntakeContext } from '../lots/intake.ts';
-import type { AnyLotEvent, Lot } from '../lots/lot.ts';
+import type { AnyLotEvent, Lot } from '../lot-state/lot.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { requireValidQuantity, Movement, occurredAtField } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
 import { findExceededLoadLimit } from './improbable.ts';
 import type { TakeInLoad } from './intake.commands.ts';
 import type { LoadTakenIn } from './intake.events.ts';
-import { USUAL_METHOD } from '../lots/lot.events.ts';
+import { USUAL_METHOD } from '../lot-state/lot.events.ts';
 import { intakeRejections as rejections } from './rejections.ts';
 
 export const loadsStream = (heap: string): string => `loads-${heap}`;

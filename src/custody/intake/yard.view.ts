@@ -1,7 +1,7 @@
 // The yard view: each material's latest loads, each keeper's recent choices, tares and open matters.
 import { inBaseUnit, instantOf, type Unit } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 import type { IntakeEvent } from './intake.events.ts';
 
 const tables = {

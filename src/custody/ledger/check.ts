@@ -1,7 +1,7 @@
 // Audits custody using only the events. After each event, it checks that the ledger entries agree with the lot's state
 // as the deciders see it.
 import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '#kernel';
-import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
+import { evolveLot, lotFold, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import { quantityInUnit, toLedgerEntries, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
 import {
   accountKey,

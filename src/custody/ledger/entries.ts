@@ -1,8 +1,8 @@
 // Turns events into ledger entries, one for each lot affected. Traces, accounts and exports are all built from these
 // entries.
 import { inBaseUnit, negated, type Quantity, type Unit } from '#kernel';
-import type { AnyLotEvent } from '../lots/lot.ts';
-import { CAUSES } from '../movements/movement.events.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
+import { CAUSES } from '../lot-state/movement.events.ts';
 
 export const ENTRY_KINDS = [
   ...CAUSES,

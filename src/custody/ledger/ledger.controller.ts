@@ -27,7 +27,7 @@ import {
 } from '#http';
 import { Names } from '#community/directory/names.service.ts';
 import { Doc, DocsFrom, Optional } from '#validation';
-import { IsMaterialCode } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 import { readTimeZone } from './calendar.rows.ts';
 import { epcisDocument } from './epcis.ts';
 import { FIGURE_UNITS, MATERIAL_MEASURES, type MaterialMeasure } from './figures.ts';

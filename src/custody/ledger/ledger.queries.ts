@@ -2,7 +2,7 @@
 import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { defined, isInPeriod, maySee, type Audience, type Instant, type Period, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
-import { toPartyAudiences } from '../lots/material-custody.queries.ts';
+import { toPartyAudiences } from '../material-custody/material-custody.queries.ts';
 import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
 import { isLate, type Timing } from './timing.ts';

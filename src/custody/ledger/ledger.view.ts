@@ -2,7 +2,7 @@
 import type { CharterEvent, PartyEvent } from '#community';
 import { inBaseUnit, instantOf, negated, type Recorded } from '#kernel';
 import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
-import type { LotMerged, QuantityBooked } from '../movements/movement.events.ts';
+import type { LotMerged, QuantityBooked } from '../lot-state/movement.events.ts';
 import type { SourceCorrected } from '../names/source.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
 import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';

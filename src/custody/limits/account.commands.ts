@@ -1,6 +1,6 @@
 // Commands that the service sends itself to update quota and share accounts. They have no routes.
 import type { Quantity } from '#kernel';
-import type { OfferEnds } from '../lots/lot.ts';
+import type { OfferEnds } from '../lot-state/lot.ts';
 
 class OnTaking {
   /** Id of the party that receives the material. */

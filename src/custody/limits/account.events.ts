@@ -14,7 +14,7 @@ import {
   type Quantity,
   type Recorded,
 } from '#kernel';
-import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
+import type { ClauseInForce, LotId, TransferId } from '../lot-state/lot.events.ts';
 
 export const accountStream = (party: PartyId): string => `account-${party}`;
 

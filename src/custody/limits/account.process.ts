@@ -4,7 +4,7 @@ import { instantOf } from '#kernel';
 import { commandToRun, process } from '#runtime';
 import type { NoteAttempt, SettleTaking } from './account.commands.ts';
 import type { AccountEvent } from './account.events.ts';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 
 const settlementTask = (data: SettleTaking) => ({ key: `${data.party} ${data.transfer}`, data });
 

@@ -43,9 +43,9 @@ import {
   type AccountTaking,
 } from './account.events.ts';
 import { canBarAfterAttempts, type Violations } from '../enforcement/check-transfer.ts';
-import { isOutside, type Holder } from '../lots/holder.ts';
-import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
-import type { Lot } from '../lots/lot.ts';
+import { isOutside, type Holder } from '../lot-state/holder.ts';
+import type { ClauseInForce, LotId, TransferId } from '../lot-state/lot.events.ts';
+import type { Lot } from '../lot-state/lot.ts';
 import { reportDecider, listRequiredReports, reportsStream, type ReportBook } from './report.ts';
 import type { NoteOverdue } from './stay.commands.ts';
 import { computeShareUsage, allocationClauseKey, allocationClausesFor, yieldDecider, yieldStream } from './yield.ts';

@@ -14,6 +14,7 @@ export * from './account.ts';
 export * from './accounts.queries.ts';
 export * from './accounts.view.ts';
 export * from './report.process.ts';
+export * from './report.schemas.ts';
 export * from './report.ts';
 export * from './stay.process.ts';
 export * from './stay.ts';

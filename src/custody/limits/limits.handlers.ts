@@ -5,12 +5,12 @@ import { DeciderHandler } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';
 import { handles, runInSteps, type Load, type StreamsOf } from '#runtime';
 import { checkTransferLimits, attemptLimitsInForce } from '../enforcement/check-transfer.ts';
-import { loadHolder } from '../lots/holder.ts';
-import { lotStream } from '../lots/lot.events.ts';
-import { lotFold, type Lot } from '../lots/lot.ts';
-import { holdsOrReceivedSince } from '../lots/lots.queries.ts';
-import { materialCustodyView } from '../lots/material-custody.view.ts';
-import { loadCharterAndMembership, shareRecipientOf } from '../lots/transfer.context.ts';
+import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
+import { lotFold, type Lot } from '../lot-state/lot.ts';
+import { holdsOrReceivedSince } from '../material-custody/lots.queries.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
+import { shareRecipientOf, yieldDecider, yieldStream } from './yield.ts';
 import { NoteAttempt, ReserveTaking, SettleTaking } from './account.commands.ts';
 import { accountStream } from './account.events.ts';
 import { accountDecider, loadAccountSummary } from './account.ts';
@@ -19,7 +19,6 @@ import { findReportingClause, reportDecider, reportsStream } from './report.ts';
 import { JudgeStay, NoteOverdue } from './stay.commands.ts';
 import { stayDecider } from './stay.ts';
 import { EnterYield } from './yield.commands.ts';
-import { yieldDecider, yieldStream } from './yield.ts';
 
 /** Follows a merged lot to the heap that it finally ended up in. Undefined if the lot was never merged. */
 function loadHeapOf(lot: Lot, load: Load): Lot | undefined {

@@ -1,7 +1,7 @@
 // Commands for the reports that clauses require.
 import { IsUUID, Matches } from 'class-validator';
 import { Doc, IsText } from '#validation';
-import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { MATERIAL_CODE } from '../lot-state/material-code.commands.ts';
 
 const CODE = { message: '$property must be up to 64 lower-case letters, digits and hyphens' };
 

@@ -21,9 +21,9 @@ import {
 import { Doc, Optional } from '#validation';
 import { listDueReports, listFiledReports } from './accounts.queries.ts';
 import { accountsView } from './accounts.view.ts';
-import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { MATERIAL_CODE } from '../lot-state/material-code.commands.ts';
 import { FileReport } from './report.commands.ts';
-import { DUTY_COLUMNS } from '../lots/columns.schemas.ts';
+import { DUTY_COLUMNS } from './report.schemas.ts';
 
 class ReportListing extends Paging {
   @Doc('Only reports from the party with this id.')

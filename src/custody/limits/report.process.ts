@@ -1,7 +1,7 @@
 // The process that sets report deadlines, notes when they pass, and decides whether a report was missed.
 import { commandToRun, process } from '#runtime';
-import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { GrandfatheringEvent } from '../impact/grandfathering.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 import type { DueReport, JudgeReport, OweReport } from './report.commands.ts';
 import type { Duty, ReportEvent } from './report.ts';
 

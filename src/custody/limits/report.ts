@@ -27,8 +27,8 @@ import {
   type Instant,
   type Recorded,
 } from '#kernel';
-import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holder.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lot-state/holder.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import type { DueReport, FileReport, JudgeReport, OweReport } from './report.commands.ts';
 
 export const reportsStream = (party: PartyId): string => `reports-${party}`;

@@ -2,8 +2,8 @@
 // the holder's account up to date.
 import { commandToRun, process } from '#runtime';
 import type { AccountEvent } from './account.events.ts';
-import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
-import type { AnyLotEvent } from '../lots/lot.ts';
+import type { GrandfatheringEvent } from '../impact/grandfathering.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
 import type { JudgeStay, NoteOverdue } from './stay.commands.ts';
 
 type EventWithDeadline = { readonly data: { readonly lot: string; readonly leaveBy?: string | undefined } };

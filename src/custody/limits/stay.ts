@@ -2,8 +2,8 @@
 // is handed over.
 import { protocolBindingsAt, evaluateClauses, findDwellDeadline, type Charter } from '#community';
 import { accept, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
-import type { LotEvent } from '../lots/lot.events.ts';
-import { isEmpty, lotFold, type Lot } from '../lots/lot.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
+import { isEmpty, lotFold, type Lot } from '../lot-state/lot.ts';
 import type { JudgeStay } from './stay.commands.ts';
 
 const stayRejections = defineRejections({

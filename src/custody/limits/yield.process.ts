@@ -2,8 +2,8 @@
 // of every clause that covers it. It also adds the existing stock when a clause comes into force.
 import { instantOf, massOf } from '#kernel';
 import { commandToRun, process } from '#runtime';
-import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { GrandfatheringEvent } from '../impact/grandfathering.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 import type { EnterYield } from './yield.commands.ts';
 import { dayOf, type YieldEvent, type YieldsRevised } from './yield.ts';
 

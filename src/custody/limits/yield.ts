@@ -18,8 +18,9 @@ import {
   type Recorded,
 } from '#kernel';
 import { accountRejections, type AccountTaking } from './account.events.ts';
-import type { ClauseInForce } from '../lots/lot.events.ts';
+import type { ClauseInForce, Passes } from '../lot-state/lot.events.ts';
 import type { EnterYield } from './yield.commands.ts';
+import type { Lot } from '../lot-state/lot.ts';
 
 export const yieldStream = ({ protocol, clause }: ClauseInForce): string => `yield-${protocol}.${clause}`;
 
@@ -138,3 +139,25 @@ export function computeShareUsage(
 }
 
 export const allocationClauseKey = ({ protocol, clause }: Sharing): string => clauseKey(protocol, clause.id);
+
+/** The terms of an existing or planned offer. */
+export interface PartialOfferTerms {
+  readonly to?: string | undefined;
+  readonly transfer?: string | undefined;
+  readonly passes?: Passes | undefined;
+  readonly purpose?: string | undefined;
+  readonly occurredAt?: string | undefined;
+}
+
+/**
+ * The party or purpose whose allocation a transfer counts against. Undefined unless the community is giving away a lot
+ * that it owns.
+ */
+export function shareRecipientOf(
+  lot: Lot,
+  { to, passes, purpose }: PartialOfferTerms,
+  rules: Charter,
+): string | undefined {
+  if (lot.status === 'absent' || rules.status === 'absent' || passes !== 'ownership-and-custody') return undefined;
+  return lot.owner === rules.community && to !== rules.community ? (purpose ?? to) : undefined;
+}

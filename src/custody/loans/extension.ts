@@ -3,10 +3,17 @@
 import { holdsRole, type Charter, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
-import { actsFor, isInNameOf, isUnrepresented, speaksFor, type Holder } from '../lots/holder.ts';
-import { isEmpty, lotFold, type AnyLotEvent, type Lot } from '../lots/lot.ts';
-import { custodyRejections } from '../lots/rejections.ts';
-import { loadCharterAndMembership, loadHolderIfAny } from '../lots/transfer.context.ts';
+import {
+  actsFor,
+  isInNameOf,
+  isUnrepresented,
+  loadCharterAndMembership,
+  speaksFor,
+  type Holder,
+} from '../lot-state/holder.ts';
+import { isEmpty, lotFold, type AnyLotEvent, type Lot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
+import { loadHolderIfAny } from '../lots/transfer.context.ts';
 import type { ExtendLoan } from './loan.commands.ts';
 import { borrowerOf, endOfLastDay, loanOf } from './loan.ts';
 import { loanRejections as rejections } from './rejections.ts';

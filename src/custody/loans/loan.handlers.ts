@@ -1,6 +1,6 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { lotStream } from '../lots/lot.events.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
 import { extensionDecider, loadExtensionContext } from './extension.ts';
 import { ExtendLoan, RecordLoanReturn } from './loan.commands.ts';
 import { loadReturnContext, returnDecider } from './return.ts';

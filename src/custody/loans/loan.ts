@@ -2,11 +2,12 @@
 // and quota applies to it as to any other handover.
 import type { Charter, PartyId } from '#community';
 import { addDays, defined, instantOf, msOf, msOfLocalTime, type Instant, type Rejection } from '#kernel';
-import { isOutside, type Holder } from '../lots/holder.ts';
-import type { Loan } from '../lots/lot.events.ts';
-import type { HeldLot, OpenOffer } from '../lots/lot.ts';
+import { isOutside, type Holder } from '../lot-state/holder.ts';
+import type { Loan } from '../lot-state/lot.events.ts';
+import type { HeldLot, OpenOffer } from '../lot-state/lot.ts';
 import type { OfferTerms, TransferContext } from '../lots/transfer.context.ts';
 import { loanRejections as rejections } from './rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 
 /** When a loan's last day ends in the community's time zone. */
 export const endOfLastDay = (until: string, charter: Charter): Instant =>
@@ -37,7 +38,7 @@ export function whyLotCannotBeLent(
   { charter, recipient, now }: TransferContext,
 ): Rejection | undefined {
   if (!terms.loan) return leavesWithoutDay(lot, terms, recipient) ? rejections.LoanStaysInside() : undefined;
-  if (lot.loan) return rejections.LotIsOnLoan({ lot: lot.lot });
+  if (lot.loan) return custodyRejections.LotIsOnLoan({ lot: lot.lot });
   if (terms.passes !== 'custody' || terms.to === lot.owner) return rejections.NotALoan();
   const returnBy = returnDeadlineOf(terms, charter);
   if (returnBy === undefined) return isOutside(recipient) ? rejections.ReturnDayNeeded() : undefined;

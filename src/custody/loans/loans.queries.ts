@@ -2,7 +2,7 @@
 import { readVisiblePage, toPageOptions, type RequestedPage } from '#community';
 import { maySee, type Audience, type Instant, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import { toPartyAudiences } from '../lots/material-custody.queries.ts';
+import { toPartyAudiences } from '../material-custody/material-custody.queries.ts';
 import type { loansView } from './loans.view.ts';
 
 type T = (typeof loansView)['tables'];

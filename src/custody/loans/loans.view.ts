@@ -1,8 +1,8 @@
 // The view of what is on loan, or offered as a loan. A row is keyed by its lot, and closed when the loan ends.
 import { instantOf } from '#kernel';
 import { temporal, view, type Row, type RowsOf } from '#runtime';
-import type { Loan, LotEvent } from '../lots/lot.events.ts';
-import type { AnyLotEvent } from '../lots/lot.ts';
+import type { Loan, LotEvent } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
 
 const columns = {
   lender: 'text',

@@ -1,6 +1,6 @@
 // Where a lot goes when its loan ends. A lent part goes back into its lot, so that lending does not break up the stock.
 import { activeHoldsOnLot } from '../holds/on-hold.ts';
-import { isEmpty, type AnyLotEvent, type HeldLot, type Lot, type Whereabouts } from '../lots/lot.ts';
+import { isEmpty, type AnyLotEvent, type HeldLot, type Lot, type Whereabouts } from '../lot-state/lot.ts';
 import type { TransferContext } from '../lots/transfer.context.ts';
 import { lotsMix, Movement } from '../movements/movement.ts';
 

@@ -3,11 +3,6 @@ import { defineRejections } from '#kernel';
 
 export const loanRejections = defineRejections({
   NotALoan: [422, 'a loan cannot pass ownership, and a lot cannot be lent to its own owner', 'Hand it over instead.'],
-  LotIsOnLoan: [
-    409,
-    'this lot is on loan, so it cannot be lent again or mixed with another',
-    'It has to go back to its lender first.',
-  ],
   ReturnDayNeeded: [422, 'a loan to an outside party needs a return date', 'Choose the day when it is due back.'],
   LoanStaysInside: [
     409,

@@ -11,10 +11,10 @@ import {
 } from '#community';
 import { decider, defined, refuse, type Act, type Decision } from '#kernel';
 import type { Load } from '#runtime';
-import { loadDestination } from '../heaps/destination.ts';
-import { actsFor, isInNameOf, isOutside, isUnrepresented, loadHolder, type Holder } from '../lots/holder.ts';
-import { lotFold, type AnyLotEvent, type Lot } from '../lots/lot.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { loadDestination } from '../movements/destination.ts';
+import { actsFor, isInNameOf, isOutside, isUnrepresented, loadHolder, type Holder } from '../lot-state/holder.ts';
+import { lotFold, type AnyLotEvent, type Lot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { loadHolderIfAny, loadOfferContext } from '../lots/transfer.context.ts';
 import { endOffer } from '../lots/transfer.ts';
 import { recordBothSides, type HandoverContext } from '../sales/recorded-handover.ts';

@@ -1,9 +1,9 @@
 // API descriptions of the columns that both the custody routes and `/my-page` return.
 import { UNITS } from '#kernel';
-import { LAPSE_REASON_SCHEMA } from '../enforcement/grandfathering.ts';
-import { DIFFERENCE_STATES } from '../handovers/difference.ts';
-import { CUSTODY_MODELS, METHODS, OVERDUE_SCHEMA, PASSES } from './lot.events.ts';
-import { REQUEST_STATES, TRANSFER_STATES } from './material-custody.queries.ts';
+import { LAPSE_REASON_SCHEMA } from '../impact/grandfathering.ts';
+import { DIFFERENCE_STATES } from '../lot-state/tolerance.ts';
+import { CUSTODY_MODELS, METHODS, OVERDUE_SCHEMA, PASSES } from '../lot-state/lot.events.ts';
+import { REQUEST_STATES, TRANSFER_STATES } from '../material-custody/material-custody.queries.ts';
 
 const id = { type: 'string', format: 'uuid' };
 
@@ -107,10 +107,4 @@ export const REQUEST_COLUMNS = {
   },
   requestedBy: 'Id of the person who made the request.',
   requestedAt: 'When the request was made.',
-};
-
-export const DUTY_COLUMNS = {
-  missed: 'Whether the deadline has passed.',
-  due: 'When the report is due.',
-  key: 'A unique key for this row.',
 };

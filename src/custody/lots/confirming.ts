@@ -2,11 +2,11 @@
 // receiver.
 import { isMember } from '#community';
 import { accept, decider, refuse, type Decision } from '#kernel';
-import { custodyRejections as rejections } from './rejections.ts';
+import { custodyRejections as rejections } from '../lot-state/rejections.ts';
 import { completeRecordedHandover, type RecordedHandoverContext } from '../sales/recorded-handover.ts';
-import { isInNameOf } from './holder.ts';
+import { isInNameOf } from '../lot-state/holder.ts';
 import type { ConfirmTransfer } from './lot.commands.ts';
-import { lotFold, type AnyLotEvent, type Lot } from './lot.ts';
+import { lotFold, type AnyLotEvent, type Lot } from '../lot-state/lot.ts';
 import { transferFieldsOf } from './receiving.ts';
 import { isOpenOffer, findOpenOffer } from './transfer.ts';
 

@@ -5,8 +5,8 @@ import { assertMembersOnly } from '#governance';
 import { answer, Answers, Describes, ForLinkedPersons, objectOf, Reading, Rejects, Viewing, Views } from '#http';
 import { Names, namesSchema } from '#community/directory/names.service.ts';
 import { UNITS, type Viewer } from '#kernel';
-import { materialCustodyView } from './material-custody.view.ts';
-import { stockFlows } from './stock.queries.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
+import { stockFlows } from '../material-custody/stock.queries.ts';
 
 const NAMED = ['holder'] as const;
 

@@ -16,12 +16,20 @@ import { accept, decider, defined, dimensionOf, isPositive, quantity, refuse, Re
 import type { Load } from '#runtime';
 import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
 import { toRejection, checkTransfer, type Violations } from '../enforcement/check-transfer.ts';
-import { actsFor, canHold, isInNameOf, isOutside, loadHolder, whyHolderCannotTake, type Holder } from './holder.ts';
+import {
+  actsFor,
+  canHold,
+  isInNameOf,
+  isOutside,
+  loadHolder,
+  whyHolderCannotTake,
+  type Holder,
+} from '../lot-state/holder.ts';
 import type { RegisterLot } from './lot.commands.ts';
-import type { LotEvent, Method } from './lot.events.ts';
-import { lotFold, type Lot } from './lot.ts';
+import type { LotEvent, Method } from '../lot-state/lot.events.ts';
+import { lotFold, type Lot } from '../lot-state/lot.ts';
 import type { Material } from './material.ts';
-import { custodyRejections as rejections } from './rejections.ts';
+import { custodyRejections as rejections } from '../lot-state/rejections.ts';
 import { allocationClausesFor } from '../limits/yield.ts';
 
 export interface IntakeContext extends Act {

@@ -1,7 +1,7 @@
 // The process that lapses an offer when its deadline passes.
 import { commandToRun, process } from '#runtime';
 import type { LapseOffer } from './lot.commands.ts';
-import type { LotEvent } from './lot.events.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 
 export const offerExpiryProcess = process<LotEvent>()({
   name: 'lapsing-offers',

@@ -2,9 +2,16 @@
 import 'reflect-metadata';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID, Matches } from 'class-validator';
 import { AMOUNT, UNITS, type Unit } from '#kernel';
-import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type Passes } from './lot.events.ts';
-import { IsMaterialCode } from './material.commands.ts';
 import { Doc, IsDay, IsInstant, IsSha256, IsText, Nested, Optional } from '#validation';
+import {
+  CUSTODY_MODELS,
+  METHODS,
+  PASSES,
+  type CustodyModel,
+  type Method,
+  type Passes,
+} from '../lot-state/lot.events.ts';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 
 /**
  * The format of a purpose code. It must not look like a party id, or an offer could name a party as its purpose and use
@@ -186,3 +193,9 @@ export class WithdrawOffer extends OnOffer {}
 
 /** Sent by the service when an offer's deadline passes. It has no route. */
 export class LapseOffer extends OnOffer {}
+
+/** Sent by the lot's owner, to give it to the community. */
+export class GiveUpOwnership {
+  @IsUUID()
+  readonly lot!: string;
+}

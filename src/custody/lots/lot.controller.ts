@@ -38,17 +38,24 @@ import {
   AcceptOffer,
   ConfirmTransfer,
   DeclineOffer,
+  GiveUpOwnership,
   OfferCustody,
   RegisterLot,
   WithdrawOffer,
 } from './lot.commands.ts';
-import { lotById, countLotsIfCheap, listLots, searchLots, listOverdueLots, sumBalances } from './lots.queries.ts';
+import {
+  lotById,
+  countLotsIfCheap,
+  listLots,
+  searchLots,
+  listOverdueLots,
+  sumBalances,
+} from '../material-custody/lots.queries.ts';
 import { findActiveHoldOnLot, holdsView } from '../holds/index.ts';
-import { materialCustodyView } from './material-custody.view.ts';
-import { IsMaterialCode } from './material.commands.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 import { lotActionsFor } from './may.queries.ts';
 import { LOT_MAY } from './may.schemas.ts';
-import { GiveUpOwnership } from '../trust/trust.commands.ts';
 import { Doc, DocsFrom, IsText, Optional } from '#validation';
 import { LOT_COLUMNS } from './columns.schemas.ts';
 

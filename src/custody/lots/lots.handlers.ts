@@ -3,7 +3,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { materialStream, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { LapseForbiddenOffer, LapseForbiddenRequest } from '../enforcement/grandfathering.commands.ts';
+import { LapseForbiddenOffer, LapseForbiddenRequest } from '../impact/grandfathering.commands.ts';
 import { loadRecordedHandoverContext } from '../sales/recorded-handover.ts';
 import { transferConfirmationDecider } from './confirming.ts';
 import { loadIntakeContext, lotRegistrationDecider } from './intake.ts';
@@ -16,13 +16,13 @@ import {
   RegisterLot,
   WithdrawOffer,
 } from './lot.commands.ts';
-import { lotStream } from './lot.events.ts';
-import type { Lot } from './lot.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
+import type { Lot } from '../lot-state/lot.ts';
 import { RegisterMaterial } from './material.commands.ts';
 import { catalogueDecider } from './material.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import { loadRequestContext } from './request.context.ts';
-import { requestStream } from './request.events.ts';
+import { requestStream } from '../lot-state/request.events.ts';
 import { requestDecider } from './request.ts';
 import { loadAnswerContext, loadOfferContext } from './transfer.context.ts';
 import { offerAnswerDecider, offerDecider, offerLapseDecider } from './transfer.ts';

@@ -1,12 +1,7 @@
 import { Matches, ValidateBy } from 'class-validator';
 import { Doc, IsText, Optional, WithoutSpaces, PublicText } from '#validation';
 import { HAZARDOUS_WASTE } from './hazardous-waste.ts';
-
-/** Only lower-case letters, digits and hyphens, so that one material cannot be registered under two spellings. */
-export const MATERIAL_CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
-
-export const IsMaterialCode = (): PropertyDecorator =>
-  Matches(MATERIAL_CODE, { message: '$property must be a material’s code in lower case, as listed by GET /materials' });
+import { MATERIAL_CODE } from '../lot-state/material-code.commands.ts';
 
 const WASTE_CODE = /^\s*(0[1-9]|1[0-9]|20) ?[0-9]{2} ?[0-9]{2} ?\*?\s*$/;
 

@@ -19,8 +19,8 @@ import {
   notFound,
   rowOf,
 } from '#http';
-import { listMaterials } from './material-custody.queries.ts';
-import { materialCustodyView } from './material-custody.view.ts';
+import { listMaterials } from '../material-custody/material-custody.queries.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { RegisterMaterial } from './material.commands.ts';
 
 const { tables: shapes } = materialCustodyView;

@@ -10,9 +10,9 @@ import { loanAfterHandover } from '../loans/loan.ts';
 import { findHome, putBack } from '../loans/putting-back.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { isOutside, type Holder } from './holder.ts';
-import type { Arrival, KeeperEntry, Passes } from './lot.events.ts';
-import type { AnyLotEvent, HeldLot, OfferEnds, OpenOffer } from './lot.ts';
+import { isOutside, type Holder } from '../lot-state/holder.ts';
+import type { Arrival, KeeperEntry, Passes } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent, HeldLot, OfferEnds, OpenOffer } from '../lot-state/lot.ts';
 import type { AcceptanceTerms, AnswerContext, TransferContext } from './transfer.context.ts';
 
 export interface LotWithOffer {

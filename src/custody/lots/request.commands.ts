@@ -1,7 +1,7 @@
 import { IsUUID, ValidateIf } from 'class-validator';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from './lot.commands.ts';
-import { IsMaterialCode } from './material.commands.ts';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 
 export class RequestMaterial {
   @Doc('Id of the party making the request.')

@@ -3,12 +3,12 @@ import { material, materialStream, type Charter, type Membership } from '#commun
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadAccountSummary, EMPTY_ACCOUNT_SUMMARY, type AccountSummary } from '../limits/account.ts';
-import type { Holder } from './holder.ts';
-import { lotStream } from './lot.events.ts';
-import { lotFold, type Lot } from './lot.ts';
+import { loadCharterAndMembership, type Holder } from '../lot-state/holder.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
+import { lotFold, type Lot } from '../lot-state/lot.ts';
 import type { RequestMaterial } from './request.commands.ts';
-import type { Request } from './request.events.ts';
-import { loadHolderIfAny, loadLotsForRequest, loadCharterAndMembership } from './transfer.context.ts';
+import type { Request } from '../lot-state/request.events.ts';
+import { loadHolderIfAny, loadLotsForRequest } from './transfer.context.ts';
 
 export interface RequestContext extends Act {
   readonly charter: Charter;

@@ -28,8 +28,8 @@ import {
   listRequests,
   REQUEST_STATES,
   type RequestState,
-} from './material-custody.queries.ts';
-import { materialCustodyView } from './material-custody.view.ts';
+} from '../material-custody/material-custody.queries.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import { Doc, Optional } from '#validation';
 import { REQUEST_COLUMNS } from './columns.schemas.ts';

@@ -3,7 +3,6 @@
 import { communityRejections, holdsRole } from '#community';
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
 import { accept, decider, defined, refuse, SYSTEM_ACTOR, type Decision, type Quantity, type Rejection } from '#kernel';
-import { handoverRejections } from '../handovers/rejections.ts';
 import {
   siphonAttemptByRequest,
   areAttemptsCounted,
@@ -13,16 +12,16 @@ import {
   isPartyBarred,
   leavesCommunity,
 } from '../enforcement/check-transfer.ts';
-import { actsFor, canHold, isInNameOf, isOutside, type Holder } from './holder.ts';
-import type { LapseForbiddenRequest } from '../enforcement/grandfathering.commands.ts';
-import type { LotId, RequestId } from './lot.events.ts';
-import { isEmpty, type HeldLot, type Lot } from './lot.ts';
+import { actsFor, canHold, isInNameOf, isOutside, type Holder } from '../lot-state/holder.ts';
+import type { LapseForbiddenRequest } from '../impact/grandfathering.commands.ts';
+import type { LotId, RequestId } from '../lot-state/lot.events.ts';
+import { isEmpty, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import { requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections as rejections } from './rejections.ts';
+import { custodyRejections as rejections } from '../lot-state/rejections.ts';
 import type { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import type { RequestContext } from './request.context.ts';
-import { requestFold, type Request, type RequestAnswered, type RequestEvent } from './request.events.ts';
+import { requestFold, type Request, type RequestAnswered, type RequestEvent } from '../lot-state/request.events.ts';
 import type { OfferContext, OfferTerms } from './transfer.context.ts';
 
 /**
@@ -68,8 +67,8 @@ export function whyCannotAnswerRequest(
   const { state, lots } = named;
   if (state.status === 'absent') return rejections.NoSuchRequest();
   if (state.party !== recipient.id || (state.lot ?? lot.lot) !== lot.lot) return rejections.RequestIsForAnother();
-  if (state.lot === undefined && !holdsRole(membership, 'keeper')) return handoverRejections.OnlyKeepersAnswer();
-  if (state.material !== lot.material) return handoverRejections.NotTheRequestedMaterial({ material: state.material });
+  if (state.lot === undefined && !holdsRole(membership, 'keeper')) return rejections.OnlyKeepersAnswer();
+  if (state.material !== lot.material) return rejections.NotTheRequestedMaterial({ material: state.material });
   const found = findWaitingRequest(state, lots);
   return isWaitingRequest(found) ? undefined : found;
 }
@@ -165,7 +164,7 @@ export const requestDecider = decider<RequestEvent, Request>()({
       if (!mayRequest(context)) return refuse(rejections.MayNotRequest());
       if (!isInNameOf(context, context.party)) return refuse(rejections.InAnotherName());
       if (!material && !quantity) return decideLotRequest(purpose, context);
-      if (lot || !material || !quantity) return refuse(handoverRejections.AskForLotOrMaterial());
+      if (lot || !material || !quantity) return refuse(rejections.AskForLotOrMaterial());
       return decideAmountRequest(material, requireValidQuantity(quantity), purpose, context);
     },
 

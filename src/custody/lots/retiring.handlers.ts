@@ -5,7 +5,7 @@ import { RetireParty } from '#community/parties/party.commands.ts';
 import { loadRetiringContext, partyRetirementDecider, partyStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { ReaderOf } from '#runtime';
-import { materialCustodyView } from './material-custody.view.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 
 type Tables = ReaderOf<typeof materialCustodyView.tables>;
 

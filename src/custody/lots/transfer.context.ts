@@ -1,25 +1,17 @@
 // Loads the state needed to decide on offers and their answers. Each loader takes the lot, so one command can load this
 // for many lots.
-import {
-  charter,
-  CHARTER_STREAM,
-  evidenceDecider,
-  evidenceStream,
-  membership,
-  memberStream,
-  type Charter,
-  type Membership,
-} from '#community';
+import { evidenceDecider, evidenceStream, membership, memberStream, type Charter, type Membership } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
 import { loadDailyStocks, type DailyStocks } from '../movements/daily-stock.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
-import { loadHolder, type Holder } from './holder.ts';
+import { loadCharterAndMembership, loadHolder, type Holder } from '../lot-state/holder.ts';
 import type { AcceptOffer, OfferCustody } from './lot.commands.ts';
-import { lotStream, type LotId, type Passes } from './lot.events.ts';
-import { lotFold, type Lot } from './lot.ts';
-import { requestFold, requestStream, type Request } from './request.events.ts';
+import { lotStream, type LotId } from '../lot-state/lot.events.ts';
+import { lotFold, type Lot } from '../lot-state/lot.ts';
+import { requestFold, requestStream, type Request } from '../lot-state/request.events.ts';
+import { type PartialOfferTerms, shareRecipientOf } from '../limits/yield.ts';
 
 export type OfferTerms = Omit<OfferCustody, 'lot'>;
 export type AcceptanceTerms = Omit<AcceptOffer, 'lot'>;
@@ -58,37 +50,6 @@ export interface AnswerContext extends TransferContext {
 
 /** The id of the part that a command splits off a lot: the part offered, or the part refused. */
 export const splitPartId = (act: Act, lot: LotId): LotId => act.newId(`part of ${lot}`);
-
-/**
- * Loads the charter and the actor's membership. Every movement must load the charter, so that its append fails if the
- * protocols change in the meantime.
- */
-export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
-  charter: load(charter, CHARTER_STREAM),
-  membership: load(membership, memberStream(actor)),
-});
-
-/** The terms of an existing or planned offer. */
-interface PartialOfferTerms {
-  readonly to?: string | undefined;
-  readonly transfer?: string | undefined;
-  readonly passes?: Passes | undefined;
-  readonly purpose?: string | undefined;
-  readonly occurredAt?: string | undefined;
-}
-
-/**
- * The party or purpose whose allocation a transfer counts against. Undefined unless the community is giving away a lot
- * that it owns.
- */
-export function shareRecipientOf(
-  lot: Lot,
-  { to, passes, purpose }: PartialOfferTerms,
-  rules: Charter,
-): string | undefined {
-  if (lot.status === 'absent' || rules.status === 'absent' || passes !== 'ownership-and-custody') return undefined;
-  return lot.owner === rules.community && to !== rules.community ? (purpose ?? to) : undefined;
-}
 
 export const loadHolderIfAny = (id: string | undefined, rules: Charter, load: Load): Holder =>
   id === undefined ? { kind: 'unknown', id: '' } : loadHolder(id, rules, load);

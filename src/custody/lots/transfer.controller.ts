@@ -24,8 +24,8 @@ import {
   listTransfers,
   TRANSFER_STATES,
   type TransferState,
-} from './material-custody.queries.ts';
-import { materialCustodyView } from './material-custody.view.ts';
+} from '../material-custody/material-custody.queries.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { Doc, Optional } from '#validation';
 import { TRANSFER_COLUMNS } from './columns.schemas.ts';
 

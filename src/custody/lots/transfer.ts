@@ -14,7 +14,7 @@ import {
   type Fold,
   type Rejection,
 } from '#kernel';
-import { bookArrival } from '../handovers/arrival.ts';
+import { bookArrival } from './arrival.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import {
   siphonAttemptByAcceptance,
@@ -26,14 +26,21 @@ import {
 } from '../enforcement/check-transfer.ts';
 import { loanOfferedBy, whyLotCannotBeLent } from '../loans/loan.ts';
 import { putBack } from '../loans/putting-back.ts';
-import { actsFor, canHold, isInNameOf, isOutside, isReclaimingOwnLot, whyHolderCannotTake } from './holder.ts';
-import type { LapseForbiddenOffer } from '../enforcement/grandfathering.commands.ts';
+import {
+  actsFor,
+  canHold,
+  isInNameOf,
+  isOutside,
+  isReclaimingOwnLot,
+  whyHolderCannotTake,
+} from '../lot-state/holder.ts';
+import type { LapseForbiddenOffer } from '../impact/grandfathering.commands.ts';
 import type { AcceptOffer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from './lot.commands.ts';
-import type { KeeperEntry, LotEvent, Passes } from './lot.events.ts';
-import { isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot, type OpenOffer } from './lot.ts';
+import type { KeeperEntry, LotEvent, Passes } from '../lot-state/lot.events.ts';
+import { isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot, type OpenOffer } from '../lot-state/lot.ts';
 import { requireValidQuantity, Movement, occurredAtField } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections as rejections } from './rejections.ts';
+import { custodyRejections as rejections } from '../lot-state/rejections.ts';
 import {
   completeHandover,
   transferFieldsOf,
@@ -42,7 +49,7 @@ import {
   buildRecipientCheck,
   type LotWithOffer,
 } from './receiving.ts';
-import type { RequestAnswered } from './request.events.ts';
+import type { RequestAnswered } from '../lot-state/request.events.ts';
 import { requestAnsweredEvents, whyCannotAnswerRequest, linkOfferToRequest } from './request.ts';
 import {
   splitPartId,

@@ -18,9 +18,9 @@ import {
   type Rejection,
 } from '#kernel';
 import type { Load } from '#runtime';
-import { effectiveTimeOf, lotBookFold, occurredOrRecordedAt, type LotBook } from '../counts/lot-book.ts';
-import { lotStream, type LotId } from '../lots/lot.events.ts';
-import type { AnyLotEvent, HeldLot, Lot } from '../lots/lot.ts';
+import { effectiveTimeOf, lotBookFold, occurredOrRecordedAt, type LotBook } from './lot-book.ts';
+import { lotStream, type LotId } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent, HeldLot, Lot } from '../lot-state/lot.ts';
 import { movementRejections } from './rejections.ts';
 
 /** How many days with entries to keep per lot. Older entries count as if they were made on the lot's first day. */

@@ -2,10 +2,10 @@
 import { charter, CHARTER_STREAM, memberStream, membership, type Charter, type Membership } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { actsFor, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts';
-import { lotStream, type LotId } from '../lots/lot.events.ts';
-import { lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { actsFor, isInNameOf, loadHolder, type Holder } from '../lot-state/holder.ts';
+import { lotStream, type LotId } from '../lot-state/lot.events.ts';
+import { lotFold, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { loadDailyStocks, type DailyStocks } from './daily-stock.ts';
 import { movementRejections } from './rejections.ts';
 

@@ -19,13 +19,12 @@ import {
   type Quantity,
 } from '#kernel';
 import { activeHoldsOnLot, rejectionIfOnHold } from '../holds/on-hold.ts';
-import { loanRejections } from '../loans/rejections.ts';
-import { lotStream, type LotId } from '../lots/lot.events.ts';
-import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { lotStream, type LotId } from '../lot-state/lot.events.ts';
+import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { evolveDailyStock, whyNotInLotThen, type DailyStock, type DailyStocks } from './daily-stock.ts';
-import { explainCountDifference, type InCount, type LastCount } from './late-entry.ts';
-import type { Booking, InheritedRestrictions, OnLot } from './movement.events.ts';
+import { explainCountDifference, type InCount, type LastCount } from '../lot-state/late-entry.ts';
+import type { Booking, InheritedRestrictions, OnLot } from '../lot-state/movement.events.ts';
 import { placeFieldsOf, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
 
@@ -163,7 +162,7 @@ export class Movement {
   /** Merges a lot into the heap `into`, which keeps its id. The heap may be empty, so that its label can be reused. */
   merge(id: LotId, into: LotId, inCount?: InCount): void {
     const [lot, heap] = [this.requireNonEmptyLot(id), this.requireUnmergedLot(into)];
-    if (lot.loan ?? heap.loan) throw loanRejections.LotIsOnLoan({ lot: lot.loan ? id : into });
+    if (lot.loan ?? heap.loan) throw custodyRejections.LotIsOnLoan({ lot: lot.loan ? id : into });
     if (!lotsMix(lot, heap)) throw rejections.LotsDoNotMix({ lot: id, into });
     const carried = isEmpty(heap) ? this.inheritedRestrictions(lot) : this.inheritedRestrictions(lot, heap);
     const merged = {

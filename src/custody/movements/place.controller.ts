@@ -18,8 +18,8 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { membersAnd } from '../lots/lot.events.ts';
-import { materialCustodyView } from '../lots/material-custody.view.ts';
+import { membersAnd } from '../lot-state/lot.events.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { RegisterPlace } from './place.commands.ts';
 
 const placeRow = rowOf(materialCustodyView.tables.place, {

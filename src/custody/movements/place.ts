@@ -1,7 +1,7 @@
 // A place is where material is kept. Events refer to a place by id, and copy its name into `location`.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold } from '#kernel';
-import { membersAnd } from '../lots/lot.events.ts';
+import { membersAnd } from '../lot-state/lot.events.ts';
 import { movementRejections } from './rejections.ts';
 
 export const placeStream = (place: string): string => `place-${place}`;

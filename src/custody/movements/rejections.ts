@@ -44,4 +44,9 @@ export const movementRejections = defineRejections({
     'there is no such place',
     'Choose one from the list of places, or add it first. Outside parties can choose only their own.',
   ],
+  PlaceIsInOtherHands: [
+    422,
+    'at that place the lot would be in someone else’s hands',
+    'Offer them the lot instead, or choose another place.',
+  ],
 });

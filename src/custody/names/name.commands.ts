@@ -1,7 +1,7 @@
 // Commands for correcting a material's name, a place's name or a load's source.
 import { IsUUID } from 'class-validator';
 import { Doc, IsText, PublicText } from '#validation';
-import { IsMaterialCode } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 
 export class RenameMaterial {
   @IsMaterialCode()

@@ -3,9 +3,8 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { loadRenamingContext, materialStream } from '#community';
 import { DeciderHandler } from '#http';
 import { ledgerView } from '../ledger/ledger.view.ts';
-import { loadHolder } from '../lots/holder.ts';
-import { loadCharterAndMembership } from '../lots/transfer.context.ts';
-import { materialCustodyView } from '../lots/material-custody.view.ts';
+import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { placeStream } from '../movements/place.ts';
 import { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';
 import {

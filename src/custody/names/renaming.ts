@@ -13,7 +13,7 @@ import {
 import { accept, add, decider, refuse, Rejection, type Act, type Decision, type Quantity } from '#kernel';
 import { quantityInUnit } from '../ledger/entries.ts';
 import type { LedgerEntryRow, LedgerTables } from '../ledger/ledger.view.ts';
-import { actsFor, type Holder } from '../lots/holder.ts';
+import { actsFor, type Holder } from '../lot-state/holder.ts';
 import { placeFold, type Place, type PlaceEvent } from '../movements/place.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import type { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';

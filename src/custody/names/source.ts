@@ -1,6 +1,6 @@
 // The event that corrects where a load came from.
 import { describeEvents, type Event, type Quantity } from '#kernel';
-import { membersAnd, type LotId } from '../lots/lot.events.ts';
+import { membersAnd, type LotId } from '../lot-state/lot.events.ts';
 
 export const sourceStream = (lot: LotId): string => `source-${lot}`;
 

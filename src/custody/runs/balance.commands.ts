@@ -3,7 +3,7 @@ import { IsIn, Matches } from 'class-validator';
 import { AMOUNT, dimensionOf, UNITS, type Unit } from '#kernel';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
-import { IsMaterialCode } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 
 /** The most product lines, and the most loss lines, in one batch. */
 export const MAX_LINES = 20;

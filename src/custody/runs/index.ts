@@ -1,9 +1,8 @@
 import type { Registered } from '#runtime';
-import { facilityEvents } from './facilities/facility.ts';
+import { facilityEvents } from '../lot-state/facility.ts';
 import { productionView } from './production.view.ts';
 import { runEvents } from './recording/run.ts';
 
-export * from './facilities/facility.ts';
 export * from './production.queries.ts';
 export * from './production.view.ts';
 

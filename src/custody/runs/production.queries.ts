@@ -2,9 +2,9 @@
 import { toPageOptions, readVisiblePage, type CommunityTables, type RequestedPage } from '#community';
 import { maySee, type Instant, type Quantity, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
-import { membersAnd } from '../lots/lot.events.ts';
+import { membersAnd } from '../lot-state/lot.events.ts';
 import { unexplainedMassOf, type Recipe } from './balance.ts';
-import { facilityFold, type Facility } from './facilities/facility.ts';
+import { facilityFold, type Facility } from '../lot-state/facility.ts';
 import type { ProductionTables } from './production.view.ts';
 import { whoMaySeeRun, type Figures, type RunFields, type RunCorrection } from './recording/run.ts';
 

@@ -2,7 +2,7 @@
 import { listOf, objectOf, text } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import type { WeighedLine, Loss, Recipe } from './balance.ts';
-import { FACILITY_STATES, FACILITY_TYPES, type Description } from './facilities/facility.ts';
+import { FACILITY_STATES, FACILITY_TYPES, type Description } from '../lot-state/facility.ts';
 import type { FacilityShown, RunShown } from './production.queries.ts';
 import { RUN_STATES, type LotLine, type RunCorrection } from './recording/run.ts';
 import { DELIVERY_STATES, type Delivery, type YieldShare } from './yields/yields.queries.ts';

@@ -1,8 +1,8 @@
 // The production view: facilities, their runs, and deliveries to districts and purposes.
 import { instantOf, type Recorded } from '#kernel';
 import { facts, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
-import type { LotEvent } from '../lots/lot.events.ts';
-import { facilityFold, type Facility, type FacilityEvent } from './facilities/facility.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
+import { facilityFold, type Facility, type FacilityEvent } from '../lot-state/facility.ts';
 import { pickRunFigures, type RunEvent } from './recording/run.ts';
 
 const tables = {

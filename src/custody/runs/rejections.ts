@@ -12,16 +12,6 @@ export const runRejections = defineRejections({
     'the facility cannot go from its current state to that one',
     'A facility is planned, then in use or resting, and finally closed. Choose a state that can come next.',
   ],
-  FacilityNotInUse: [
-    409,
-    'this facility is not in use',
-    'Choose another one. Unless it is closed, a steward or one of its representatives can put it into use.',
-  ],
-  FacilityDoesNotTake: [
-    422,
-    'this facility does not take that material',
-    'Choose another facility, or ask a steward or one of its representatives to add the material.',
-  ],
   MoreThanFits: [422, 'that is more than fits into this facility', 'Check the amounts, or record several runs.'],
   NoSuchRecipe: [404, 'this facility has no such recipe', 'Choose one of its recipes, or go on without one.'],
   TooManyRecipes: [409, 'this facility already has 50 recipes', 'Retire one that is no longer used.'],

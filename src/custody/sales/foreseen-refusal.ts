@@ -2,10 +2,10 @@
 // for a buyer who is not registered yet.
 import { defined, type Instant, type Quantity, type Rejection } from '#kernel';
 import type { StreamCache } from '#runtime';
-import { ANY_OUTSIDER, createCachingLoader, dryRunAct, STRANGER } from '../enforcement/leaving.ts';
-import { isUnrepresented } from '../lots/holder.ts';
-import { lotStream, type Passes } from '../lots/lot.events.ts';
-import { lotFold } from '../lots/lot.ts';
+import { ANY_OUTSIDER, createCachingLoader, dryRunAct, STRANGER } from '../lots/leaving.ts';
+import { isUnrepresented } from '../lot-state/holder.ts';
+import { lotStream, type Passes } from '../lot-state/lot.events.ts';
+import { lotFold } from '../lot-state/lot.ts';
 import { loadOfferContext } from '../lots/transfer.context.ts';
 import { decideAuthorisedOffer } from '../lots/transfer.ts';
 import { recordBothSides } from './recorded-handover.ts';

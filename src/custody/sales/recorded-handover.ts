@@ -11,11 +11,11 @@ import {
   type TransferCheck,
   type Violations,
 } from '../enforcement/check-transfer.ts';
-import { requireAllowedPlace, type Destination } from '../heaps/destination.ts';
-import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holder.ts';
+import { requireAllowedPlace, type Destination } from '../movements/destination.ts';
+import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lot-state/holder.ts';
 import type { OnOffer } from '../lots/lot.commands.ts';
-import type { KeeperEntry, Passes } from '../lots/lot.events.ts';
-import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
+import type { KeeperEntry, Passes } from '../lot-state/lot.events.ts';
+import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import {
   completeHandover,
   buildOnwardTransferChecks,
@@ -38,7 +38,7 @@ import {
 } from '../lots/transfer.ts';
 import { Movement } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { saleRejections as rejections } from './rejections.ts';
 import type { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 

@@ -2,7 +2,7 @@
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { Doc, IsInstant, Nested, Optional } from '#validation';
 import { LoanTerms, OnOffer, PURPOSE, StatedQuantity } from '../lots/lot.commands.ts';
-import { PASSES, type Passes } from '../lots/lot.events.ts';
+import { PASSES, type Passes } from '../lot-state/lot.events.ts';
 
 export class RecordHandover {
   @IsUUID()

@@ -1,8 +1,8 @@
 // Command handlers for handovers that a keeper records.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { loadDestination } from '../heaps/destination.ts';
-import { lotStream } from '../lots/lot.events.ts';
+import { loadDestination } from '../movements/destination.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
 import { loadOfferContext } from '../lots/transfer.context.ts';
 import { recordAcceptanceDecider, recordHandoverDecider, loadRecordedHandoverContext } from './recorded-handover.ts';
 import { RecordAcceptance, RecordHandover } from './sale.commands.ts';

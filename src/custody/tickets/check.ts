@@ -4,7 +4,7 @@ import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
 import { findExceededLoadLimit, medianRecentLoad } from '../intake/improbable.ts';
 import type { YardTables } from '../intake/yard.view.ts';
-import type { CustodyTables } from '../lots/material-custody.queries.ts';
+import type { CustodyTables } from '../material-custody/material-custody.queries.ts';
 import { assignHeaps } from './heaps.ts';
 import { LEFT_OUT, Matching, materialAndCodeText, splitAnswer } from './matching.ts';
 import { localTimeConverter } from './reading/dates.ts';
@@ -15,7 +15,7 @@ import { normaliseName } from './reading/vocabulary.ts';
 import { isSameAmount, Recognition, type RecognitionContext } from './recognition.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
 import type { TicketIntake } from './ticket-file.events.ts';
-import { USUAL_METHOD } from '../lots/lot.events.ts';
+import { USUAL_METHOD } from '../lot-state/lot.events.ts';
 import type { TicketTables } from './ticket-files.view.ts';
 
 export interface Books {

@@ -1,10 +1,10 @@
 // Chooses the heaps that a ticket file's loads go into.
 import { communityRejections } from '#community';
 import { compare, dimensionOf, quantityOf, type Unit } from '#kernel';
-import { findLotUnchecked } from '../lots/lots.queries.ts';
-import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
+import { findLotUnchecked } from '../material-custody/lots.queries.ts';
+import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections } from '../lots/rejections.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import { splitAnswer } from './matching.ts';
 import type { Destination, TicketIntake } from './ticket-file.events.ts';
 

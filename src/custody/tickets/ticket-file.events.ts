@@ -1,7 +1,7 @@
 // Ticket file events. A file is staged in batches ("parts"), accepted as a whole, and then recorded one part at a time.
 import type { ColumnLayout, PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
-import { membersAnd, type LotId, type Method } from '../lots/lot.events.ts';
+import { membersAnd, type LotId, type Method } from '../lot-state/lot.events.ts';
 import type { SkippedGroup, WrongSum } from './reading/findings.ts';
 
 const FILE_STREAM = 'ticket-file-';

@@ -1,9 +1,9 @@
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
-import { loadDestination } from '../heaps/destination.ts';
+import { loadDestination } from '../movements/destination.ts';
 import { loadIntakeContext, type IntakeContext } from '../lots/intake.ts';
-import { lotStream } from '../lots/lot.events.ts';
-import { lotFold } from '../lots/lot.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
+import { lotFold } from '../lot-state/lot.ts';
 import { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
 import { fileStream, partStream, type Destination, type TicketIntake } from './ticket-file.events.ts';
 import { ticketFileDecider, ticketStagingDecider, type Candidate } from './ticket-file.ts';

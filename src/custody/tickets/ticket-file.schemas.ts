@@ -3,7 +3,7 @@ import { READ_COLUMNS } from '#community/sheets/table.schemas.ts';
 import type { ReadColumn } from '#community';
 import { objectOf, rowOf, text } from '#http';
 import { UNITS, type Quantity } from '#kernel';
-import { METHODS } from '../lots/lot.events.ts';
+import { METHODS } from '../lot-state/lot.events.ts';
 import { SKIP_REASONS, type SkippedGroup, type WrongSum } from './reading/findings.ts';
 import type { TicketIntake } from './ticket-file.events.ts';
 import { ticketFilesView } from './ticket-files.view.ts';

@@ -1,11 +1,11 @@
 // Decides on importing a ticket file. Each part is checked against the keeper's rights and the protocols at the time it
 // is recorded.
 import { accept, decider, refuse, Rejection, type Act } from '#kernel';
-import { requireAllowedPlace } from '../heaps/destination.ts';
-import type { Holder } from '../lots/holder.ts';
+import { requireAllowedPlace } from '../movements/destination.ts';
+import type { Holder } from '../lot-state/holder.ts';
 import { decideRegistration, type IntakeContext } from '../lots/intake.ts';
-import type { CustodyModel } from '../lots/lot.events.ts';
-import type { AnyLotEvent, Lot } from '../lots/lot.ts';
+import type { CustodyModel } from '../lot-state/lot.events.ts';
+import type { AnyLotEvent, Lot } from '../lot-state/lot.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';

@@ -1,7 +1,7 @@
 // The view of imported files, their tickets, and the remembered name matches and layouts.
 import { instantOf } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 import { groupByReason, type SkippedGroup } from './reading/findings.ts';
 import { normaliseName, normaliseTicketNumber } from './reading/vocabulary.ts';
 import { fileIdOfStream, type TicketIntake, type NameMatch, type TicketFileEvent } from './ticket-file.events.ts';

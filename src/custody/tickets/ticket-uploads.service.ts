@@ -10,7 +10,7 @@ import { defined, derivedId, Rejection, type Viewer } from '#kernel';
 import { CommandExecutor, runtimeRejections } from '#runtime';
 import { stockCountsView } from '../counts/counts.view.ts';
 import { yardView } from '../intake/yard.view.ts';
-import { materialCustodyView } from '../lots/material-custody.view.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { MAX_LOTS } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { checkTicketFile, type CheckedTicketFile } from './check.ts';

@@ -1,6 +1,5 @@
 // Commands for lots whose holder leaves, is suspended or returns. The service sends the first two itself, so they have
 // no routes.
-import { IsUUID } from 'class-validator';
 
 export class ListHoldings {
   readonly person!: string;
@@ -13,10 +12,4 @@ export class ListHoldings {
 export class KeepTrust {
   readonly lot!: string;
   readonly person!: string;
-}
-
-/** Sent by the lot's owner, to give it to the community. */
-export class GiveUpOwnership {
-  @IsUUID()
-  readonly lot!: string;
 }

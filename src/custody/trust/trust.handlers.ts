@@ -3,9 +3,10 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { lotStream } from '../lots/lot.events.ts';
-import { materialCustodyView } from '../lots/material-custody.view.ts';
-import { GiveUpOwnership, KeepTrust, ListHoldings } from './trust.commands.ts';
+import { lotStream } from '../lot-state/lot.events.ts';
+import { materialCustodyView } from '../material-custody/material-custody.view.ts';
+import { KeepTrust, ListHoldings } from './trust.commands.ts';
+import { GiveUpOwnership } from '../lots/lot.commands.ts';
 import { holdingsListingDecider, holdingsStream, listAffectedLots, trustDecider } from './trust.ts';
 
 const trustStreams: StreamsOf<typeof trustDecider> = {

@@ -2,7 +2,7 @@
 // out of trust.
 import type { MembershipEvent } from '#community';
 import { commandToRun, process, type Process } from '#runtime';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 import type { KeepTrust, ListHoldings } from './trust.commands.ts';
 import type { HoldingsEvent } from './trust.ts';
 

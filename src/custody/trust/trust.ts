@@ -15,13 +15,14 @@ import {
   type Recorded,
 } from '#kernel';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
-import type { LotEvent, LotId } from '../lots/lot.events.ts';
-import { isEmpty, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
-import type { CustodyTables } from '../lots/material-custody.queries.ts';
+import type { LotEvent, LotId } from '../lot-state/lot.events.ts';
+import { isEmpty, lotFold, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import type { CustodyTables } from '../material-custody/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections as rejections } from '../lots/rejections.ts';
+import { custodyRejections as rejections } from '../lot-state/rejections.ts';
 import { transferFieldsOf } from '../lots/receiving.ts';
-import type { GiveUpOwnership, KeepTrust, ListHoldings } from './trust.commands.ts';
+import type { KeepTrust, ListHoldings } from './trust.commands.ts';
+import type { GiveUpOwnership } from '../lots/lot.commands.ts';
 
 export const holdingsStream = (person: string): string => `holdings-${person}`;
 

@@ -9,7 +9,7 @@ import { media } from '#chronicle/media/texts.ts';
 import { neighbours } from '#chronicle/neighbours/texts.ts';
 import { stories } from '#chronicle/stories/texts.ts';
 import { accessKeys } from '#community/access-keys/texts.ts';
-import { founding } from '#community/charter/founding.texts.ts';
+import { founding } from '#community/founding/texts.ts';
 import { charter } from '#community/charter/texts.ts';
 import { standing } from '#community/membership/standing.texts.ts';
 import { membership } from '#community/membership/texts.ts';

@@ -1,6 +1,7 @@
 // A heap's book stays small, and says so when it no longer reaches back to a count.
 import { expect, test } from '@jest/globals';
-import { lotAsOf, lotBookFold, MAX_CHANGES, type LotBook } from '#custody/counts/lot-book.ts';
+import { lotBookFold, MAX_CHANGES, type LotBook } from '#custody/movements/lot-book.ts';
+import { lotAsOf } from '#custody/counts/lot-as-of.ts';
 import type { HeldLot } from '#custody';
 import { dailyStockFold, MAX_DAYS, whyNotInLotThen } from '#custody/movements/daily-stock.ts';
 import { instantOf, msOf } from '#kernel';

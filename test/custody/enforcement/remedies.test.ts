@@ -13,7 +13,7 @@ import {
 import type { Remedy } from '#custody/enforcement/remedies.ts';
 import { FileReport } from '#custody/limits/report.commands.ts';
 import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
-import type { Passes } from '#custody/lots/lot.events.ts';
+import type { Passes } from '#custody/lot-state/lot.events.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { RecordHandover } from '#custody/sales/sale.commands.ts';
 import { after, instantOf, quantity, type Duration } from '#kernel';

@@ -1,6 +1,6 @@
 // What arrives is what counts: against quotas, shares and clauses.
 import { beforeEach, expect, test } from '@jest/globals';
-import { checkArrivalAmounts } from '#custody/handovers/arrival.ts';
+import { checkArrivalAmounts } from '#custody/lots/arrival.ts';
 import {
   accountsView,
   yieldEntryProcess,

@@ -12,10 +12,16 @@ import {
 import { MergeLots, MoveLot, SplitLot, WriteOff } from '#custody/heaps/heaps.commands.ts';
 import { checkCustody } from '#custody/ledger';
 import { RecordLoanReturn } from '#custody/loans/loan.commands.ts';
-import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import {
+  AcceptOffer,
+  ConfirmTransfer,
+  DeclineOffer,
+  GiveUpOwnership,
+  OfferCustody,
+} from '#custody/lots/lot.commands.ts';
 import { RegisterPlace } from '#custody/movements/place.commands.ts';
 import { RecordHandover } from '#custody/sales/sale.commands.ts';
-import { GiveUpOwnership, KeepTrust } from '#custody/trust/trust.commands.ts';
+import { KeepTrust } from '#custody/trust/trust.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 

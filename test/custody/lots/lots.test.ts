@@ -8,9 +8,14 @@ import {
   materialCustodyView,
   type LotSearch,
 } from '#custody';
-import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import {
+  AcceptOffer,
+  ConfirmTransfer,
+  DeclineOffer,
+  GiveUpOwnership,
+  OfferCustody,
+} from '#custody/lots/lot.commands.ts';
 import { RegisterMaterial } from '#custody/lots/material.commands.ts';
-import { GiveUpOwnership } from '#custody/trust/trust.commands.ts';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER } from '../in-memory-town.ts';
 
 let town: InMemoryTown;

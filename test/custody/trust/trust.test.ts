@@ -14,8 +14,7 @@ import {
   type HoldingsEvent,
   type LotEvent,
 } from '#custody';
-import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
-import { GiveUpOwnership } from '#custody/trust/trust.commands.ts';
+import { AcceptOffer, GiveUpOwnership, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { after, SYSTEM_ACTOR, type Recorded } from '#kernel';
 import { given } from '../../support/given.ts';
 import { InMemoryTown, COMMUNITY, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';

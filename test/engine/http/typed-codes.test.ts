@@ -3,7 +3,7 @@ import 'reflect-metadata';
 import { describe, expect, test } from '@jest/globals';
 import { plainToInstance } from 'class-transformer';
 import { validateSync } from 'class-validator';
-import { FoundCommunity } from '#community/charter/founding.commands.ts';
+import { FoundCommunity } from '#community/founding/founding.commands.ts';
 import { ConfirmContact } from '#community/people/contact.commands.ts';
 import { AcceptInvitation } from '#community/people/invitation.commands.ts';
 import { ClaimPerson } from '#community/people/relinking.commands.ts';

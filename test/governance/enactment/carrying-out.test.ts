@@ -41,7 +41,7 @@ import {
   enactMeasureProcess,
 } from '#governance/proposals/proposal.process.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { canHold, classifyHolder } from '#custody/lots/holder.ts';
+import { canHold, classifyHolder } from '#custody/lot-state/holder.ts';
 import { after, derivedId } from '#kernel';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
 import {

@@ -6,7 +6,7 @@ import { describeRoles } from '#web/kit/roles.ts';
 import { oncePerSearch, type Candidate, type Finder } from '#web/search/finder.ts';
 import { contains } from '#web/search/query.ts';
 import type { Visit } from '#web/visit.ts';
-import type { MembershipState } from '../membership.ts';
+import type { MembershipState } from '../../directory/membership.ts';
 
 /** The people whose names the reader may see: a list of those that contain all the words, then one for each word. */
 export const findPeopleMatching = oncePerSearch(async (visit, { anyOf, limit }): Promise<string[][]> => {

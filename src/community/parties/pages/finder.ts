@@ -1,6 +1,6 @@
 // Finds parties by their present and former names, which are public.
 import type { Finder } from '#web/search/finder.ts';
-import type { PartyKind, PartyStanding } from '../party.ts';
+import type { PartyKind, PartyStanding } from '../../directory/party.ts';
 
 export const finder: Finder = {
   parties: ({ people, say, words: { search } }, wanted) =>

@@ -11,7 +11,7 @@ import {
   type InvitationShown,
   type SignInEvent,
 } from '#community';
-import { AcceptCharter } from '../../charter/founding.commands.ts';
+import { AcceptCharter } from '../../founding/founding.commands.ts';
 import { buildAcceptanceCommand, type AcceptInvitation } from '../invitation.commands.ts';
 import { EnterContact } from '../contact.commands.ts';
 import { SignIn } from '../sign-in.commands.ts';

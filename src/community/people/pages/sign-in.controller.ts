@@ -24,7 +24,7 @@ import {
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { NoCommunityPage } from '../../charter/pages/founding/founding.page.tsx';
+import { NoCommunityPage } from '../../founding/pages/founding.page.tsx';
 import { returnToQuery, safeRedirectPath } from './account.ts';
 import { AccountSignInPage, SignedOutPage, UnknownAccountPage } from './account.page.tsx';
 import { SignInMailer } from './sign-in-mailer.ts';

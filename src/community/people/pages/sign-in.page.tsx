@@ -4,7 +4,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm, Field } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
-import { AnotherFoundingLink } from '../../charter/pages/founding/founding.page.tsx';
+import { AnotherFoundingLink } from '../../founding/pages/founding.page.tsx';
 import { returnToQuery, safeRedirectPath } from './account.ts';
 import { describeRecoveryWait } from './recovery-wait.ts';
 import type { WhySignedOut } from './why-signed-out.ts';

@@ -1,5 +1,6 @@
 // The page for accepting a load: the weighed amount, any refused part with its reason, and where to store it.
-import { checkArrivalAmounts, tolerancePercent } from '../arrival.ts';
+import { checkArrivalAmounts } from '../../lots/arrival.ts';
+import { tolerancePercent } from '../../lot-state/tolerance.ts';
 import { loanOfLot, type CustodyTables, type LoanTables, type TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';

@@ -3,7 +3,7 @@ import { IntersectionType, OmitType, PickType } from '@nestjs/mapped-types';
 import { IsIn, Matches } from 'class-validator';
 import { AcceptOffer, OfferCustody } from '../../lots/lot.commands.ts';
 import { RequestMaterial } from '../../lots/request.commands.ts';
-import { MATERIAL_CODE } from '../../lots/material.commands.ts';
+import { MATERIAL_CODE } from '../../lot-state/material-code.commands.ts';
 import type { TransferRow } from '#custody';
 import { AMOUNT, compare, defined, isPositive, quantityOf, UNITS, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';

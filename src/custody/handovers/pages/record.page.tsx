@@ -1,6 +1,6 @@
 // The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
 import type { VNode } from 'preact';
-import { tolerancePercent } from '../arrival.ts';
+import { tolerancePercent } from '../../lot-state/tolerance.ts';
 import { viewerActsFor, type TransferRow } from '#custody';
 import { isLate } from '../../ledger/index.ts';
 import type { EvidenceRow } from '#defence/defence-log';

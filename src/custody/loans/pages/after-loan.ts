@@ -1,6 +1,6 @@
 // Where a form leads that may have put a lent part back into its lot.
 import type { Acknowledgement } from '#http';
-import type { LotMerged } from '../../movements/movement.events.ts';
+import type { LotMerged } from '../../lot-state/movement.events.ts';
 
 /** The path of the lot that the part went into, or else of the given lot. */
 export const lotPathAfterLoan = (done: Acknowledgement, lot: string): string =>

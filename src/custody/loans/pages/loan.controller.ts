@@ -9,7 +9,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { OfferCustody } from '../../lots/lot.commands.ts';
-import type { LotEvent } from '../../lots/lot.events.ts';
+import type { LotEvent } from '../../lot-state/lot.events.ts';
 import { loadLotActions } from '../../lots/pages/acts.ts';
 import { refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';

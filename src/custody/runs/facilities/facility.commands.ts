@@ -11,9 +11,9 @@ import {
   Min,
 } from 'class-validator';
 import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
-import { MATERIAL_CODE } from '../../lots/material.commands.ts';
+import { MATERIAL_CODE } from '../../lot-state/material-code.commands.ts';
 import { BatchLine, BatchLoss, BatchMass, MAX_LINES } from '../balance.commands.ts';
-import { FACILITY_STATES, FACILITY_TYPES, type FacilityState, type FacilityType } from './facility.ts';
+import { FACILITY_STATES, FACILITY_TYPES, type FacilityState, type FacilityType } from '../../lot-state/facility.ts';
 
 export class OnFacility {
   @IsUUID()

@@ -12,15 +12,15 @@ import {
 } from '#community';
 import { accept, decider, defined, refuse, type Act } from '#kernel';
 import type { Load } from '#runtime';
-import { actsFor, isInNameOf, loadHolder, speaksFor } from '../../lots/holder.ts';
+import { actsFor, isInNameOf, loadHolder, speaksFor } from '../../lot-state/holder.ts';
 import { requireValidQuantity } from '../../movements/movement.ts';
 import { placeFieldsOf, placeFold, placeStream, type PlaceEvent } from '../../movements/place.ts';
-import { custodyRejections } from '../../lots/rejections.ts';
+import { custodyRejections } from '../../lot-state/rejections.ts';
 import type { BatchLine } from '../balance.commands.ts';
 import { assertMassBalance, normaliseLosses, withMassInKilograms } from '../balance.ts';
 import { runRejections } from '../rejections.ts';
 import { AddRecipe, DescribeFacility, RetireRecipe } from './facility.commands.ts';
-import { allowedNextStates, facilityFold, type Facility, type FacilityEvent } from './facility.ts';
+import { allowedNextStates, facilityFold, type Facility, type FacilityEvent } from '../../lot-state/facility.ts';
 
 const MAX_RECIPES = 50;
 

@@ -3,7 +3,7 @@ import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
 import { AddRecipe, DescribeFacility, RetireRecipe } from './facility.commands.ts';
 import { facilityDecider, loadFacilityContext } from './facility.context.ts';
-import { facilityStream } from './facility.ts';
+import { facilityStream } from '../../lot-state/facility.ts';
 
 const facilityStreams: StreamsOf<typeof facilityDecider> = {
   stream: ({ facility }) => facilityStream(facility),

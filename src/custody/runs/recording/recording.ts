@@ -2,14 +2,14 @@
 import { isKnownParty, type Charter } from '#community';
 import { accept, compare, decider, defined, dimensionOf, negated, Rejection, type Act } from '#kernel';
 import { allocationClausesFor } from '../../limits/yield.ts';
-import { actsFor, isInNameOf, type Holder } from '../../lots/holder.ts';
+import { actsFor, isInNameOf, type Holder } from '../../lot-state/holder.ts';
 import { decideRegistration, type IntakeContext } from '../../lots/intake.ts';
-import { USUAL_METHOD, CUSTODY_MODELS, type ClauseInForce, type CustodyModel } from '../../lots/lot.events.ts';
-import type { AnyLotEvent, HeldLot } from '../../lots/lot.ts';
+import { USUAL_METHOD, CUSTODY_MODELS, type ClauseInForce, type CustodyModel } from '../../lot-state/lot.events.ts';
+import type { AnyLotEvent, HeldLot } from '../../lot-state/lot.ts';
 import { assertLotUnlocked, type MovementContext } from '../../movements/in-hand.ts';
 import { requireValidQuantity, Movement, occurredAtField } from '../../movements/movement.ts';
 import { movementRejections } from '../../movements/rejections.ts';
-import { custodyRejections } from '../../lots/rejections.ts';
+import { custodyRejections } from '../../lot-state/rejections.ts';
 import {
   assertMassBalance,
   isWithinTolerance,
@@ -18,7 +18,7 @@ import {
   withMassInKilograms,
   type Batch,
 } from '../balance.ts';
-import { whyFacilityCannotTake, type Facility } from '../facilities/facility.ts';
+import { whyFacilityCannotTake, type Facility } from '../../lot-state/facility.ts';
 import { runRejections } from '../rejections.ts';
 import type { RecordRun, RunInput } from './run.commands.ts';
 import { runFold, type LotLine, type Run, type RunStreamEvent } from './run.ts';

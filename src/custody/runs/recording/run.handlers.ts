@@ -5,10 +5,10 @@ import type { Act } from '#kernel';
 import type { Load, StreamsOf } from '#runtime';
 import { correctionFold, correctionStream } from '../../corrections/correction.events.ts';
 import { loadTrailContext } from '../../corrections/corrections.context.ts';
-import { loadHolder } from '../../lots/holder.ts';
+import { loadHolder } from '../../lot-state/holder.ts';
 import { loadIntakeContext } from '../../lots/intake.ts';
 import { loadMovementContext } from '../../movements/in-hand.ts';
-import { facilityFold, facilityStream } from '../facilities/facility.ts';
+import { facilityFold, facilityStream } from '../../lot-state/facility.ts';
 import { hasChangedHands, lineCorrectionId, runCorrectionDecider } from './correcting.ts';
 import { productId, runRecordingDecider, type RunContext } from './recording.ts';
 import {

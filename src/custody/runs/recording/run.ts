@@ -4,8 +4,8 @@ import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CorrectionEvent } from '../../corrections/correction.events.ts';
 import type { AccountEvent } from '../../limits/account.events.ts';
-import { membersAnd, type LotId } from '../../lots/lot.events.ts';
-import type { AnyLotEvent } from '../../lots/lot.ts';
+import { membersAnd, type LotId } from '../../lot-state/lot.events.ts';
+import type { AnyLotEvent } from '../../lot-state/lot.ts';
 import type { Batch, WeighedLine, Recipe } from '../balance.ts';
 
 export const runStream = (run: string): string => `run-${run}`;

@@ -10,7 +10,7 @@ import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { findPartyNamed } from '../../lots/pages/inline-registration.ts';
-import { PASSES } from '../../lots/lot.events.ts';
+import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeRefusal } from '../foreseen-refusal.ts';
 import { privateBuyersPartyId } from './sale-options.ts';
 

@@ -1,7 +1,7 @@
 // Answering an incident over HTTP: its countdown, who does what, and the hold on its lots.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { PRESETS } from '#community/charter/pages/founding/presets.ts';
+import { PRESETS } from '#community/founding/pages/presets.ts';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';

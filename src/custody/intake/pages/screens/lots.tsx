@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { matchesSearch } from '#engine/kernel/search';
-import { withoutLabelWord } from '../../../lots/label-word.ts';
+import { withoutLabelWord } from '../../../lot-state/label-word.ts';
 import { MaterialSwatch } from '#web/kit/material.tsx';
 import { YardScreenHeading } from './controls.tsx';
 import { isAboveZero } from './sums.ts';

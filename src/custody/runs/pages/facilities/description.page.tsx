@@ -1,4 +1,4 @@
-import { allowedNextStates, FACILITY_TYPES } from '../../index.ts';
+import { allowedNextStates, FACILITY_TYPES } from '../../../lot-state/facility.ts';
 import { runRejections } from '../../rejections.ts';
 import { inBaseUnit } from '#kernel';
 import { AmountField } from '#web/kit/amount.tsx';

@@ -2,7 +2,7 @@
 import { Transform } from 'class-transformer';
 import { ArrayMaxSize, IsIn, Matches } from 'class-validator';
 import { DescribeFacility, OnFacility } from '../../facilities/facility.commands.ts';
-import { FACILITY_STATES, FACILITY_TYPES, type FacilityState, type FacilityType } from '../../index.ts';
+import { FACILITY_STATES, FACILITY_TYPES, type FacilityState, type FacilityType } from '../../../lot-state/facility.ts';
 import { defined } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';

@@ -1,0 +1,63 @@
+// Projects party events into the community's view.
+import { instantOf } from '#kernel';
+import type { Projection, RowsOf } from '#runtime';
+import { formerNamesAfter } from './renaming.ts';
+import type { communityTables } from './community.rows.ts';
+import { addFormerAffiliate, type FormerAffiliate, type PartyEvent } from './party.ts';
+
+type Rows = RowsOf<typeof communityTables>;
+
+export const representativeKey = (party: string, person: string): string => `${party}.${person}`;
+
+const affiliatesIn = (rows: Rows, party: string): readonly string[] =>
+  (rows.party.current(party)?.affiliates ?? []) as readonly string[];
+
+function dropProposedName({ proposedName }: Rows, party: string): void {
+  if (proposedName.current(party)) proposedName.close(party);
+}
+
+export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
+  PartyRegistered: ({ data: { party, kind, name }, time }, rows) =>
+    rows.party.open(party, {
+      kind,
+      name,
+      registeredAt: instantOf(time),
+      standing: 'registered',
+      affiliates: [],
+      formerly: [],
+      formerNames: [],
+    }),
+  PartyRenamed({ data: { party, name } }, rows) {
+    const { name: before = name, formerNames = [] } = rows.party.current(party) ?? {};
+    rows.party.change(party, { name, formerNames: formerNamesAfter(formerNames as readonly string[], before, name) });
+    dropProposedName(rows, party);
+  },
+  PartyNameProposed({ data: { party, name, by } }, rows) {
+    if (rows.proposedName.current(party)) rows.proposedName.change(party, { name, by });
+    else rows.proposedName.open(party, { name, by });
+  },
+  PartyNameKept: ({ data }, rows) => dropProposedName(rows, data.party),
+  PartyRetired({ data: { party } }, rows) {
+    rows.party.change(party, { standing: 'retired' });
+    dropProposedName(rows, party);
+  },
+  PartyAllied: ({ data }, rows) => rows.party.change(data.party, { standing: 'allied' }),
+  PartyExpelled: ({ data }, rows) => rows.party.change(data.party, { standing: 'expelled' }),
+  AffiliateDeclared: ({ data: { party, affiliate } }, rows) =>
+    rows.party.change(party, { affiliates: [...affiliatesIn(rows, party), affiliate] }),
+  AffiliateStruckOff(event, rows) {
+    const { party, affiliate } = event.data;
+    const formerly = addFormerAffiliate(
+      (rows.party.current(party)?.formerly ?? []) as readonly FormerAffiliate[],
+      event,
+    );
+    rows.party.change(party, { affiliates: affiliatesIn(rows, party).filter((one) => one !== affiliate), formerly });
+  },
+  RepresentativeAppointed({ data: { party, person, scope, until } }, rows) {
+    const key = representativeKey(party, person);
+    if (rows.representative.current(key)) rows.representative.change(key, { scope, until });
+    else rows.representative.open(key, { party, person, scope, until });
+  },
+  RepresentativeRemoved: ({ data: { party, person } }, rows) =>
+    rows.representative.close(representativeKey(party, person)),
+};

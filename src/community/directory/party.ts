@@ -1,0 +1,189 @@
+// A party is an organisation or a facility that can hold material. The community itself and its members are not
+// registered as parties. A party's state includes its representatives.
+import { describeEvents, instantOf, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import type { PersonId } from './person.ts';
+
+export type PartyId = string;
+
+export const partyStream = (party: PartyId): string => `party-${party}`;
+
+/** A facility belongs to the community. Carriers and external parties are outside it. */
+export const PARTY_KINDS = ['external', 'facility', 'carrier'] as const;
+export type PartyKind = (typeof PARTY_KINDS)[number];
+
+/**
+ * What a representative may do: `requests` is asking for materials, and `transfers` is offering, accepting and
+ * declining lots.
+ */
+export const SCOPES = ['requests', 'transfers'] as const;
+export type Scope = (typeof SCOPES)[number];
+
+export type PartyEvent =
+  /** `proposal` is set if a vote registered the party, not a steward. */
+  | Event<
+      'PartyRegistered',
+      { readonly party: PartyId; readonly kind: PartyKind; readonly name: string; readonly proposal?: string }
+    >
+  | Event<'PartyRenamed', { readonly party: PartyId; readonly name: string }>
+  /** A steward wants to rename a party that a protocol refers to. A second steward must confirm the new name. */
+  | Event<'PartyNameProposed', { readonly party: PartyId; readonly name: string; readonly by: PersonId }>
+  /** A steward has discarded the proposed new name, so the party keeps its current one. */
+  | Event<'PartyNameKept', { readonly party: PartyId }>
+  /** The party was entered by mistake and never used. */
+  | Event<'PartyRetired', { readonly party: PartyId }>
+  | Event<'PartyAllied', { readonly party: PartyId; readonly proposal: string }>
+  /** An expelled party keeps the lots it holds and may hand them over, but receives no more. */
+  | Event<'PartyExpelled', { readonly party: PartyId; readonly proposal: string }>
+  | Event<
+      'RepresentativeAppointed',
+      {
+        readonly party: PartyId;
+        readonly person: PersonId;
+        readonly scope: readonly Scope[];
+        /** When the appointment ends. */
+        readonly until: Instant;
+        readonly invitation: string;
+      }
+    >
+  /** The affiliate now shares any quota that a clause gives `party`. */
+  | Event<'AffiliateDeclared', { readonly party: PartyId; readonly affiliate: PartyId }>
+  | Event<'AffiliateStruckOff', { readonly party: PartyId; readonly affiliate: PartyId }>
+  | Event<'RepresentativeRemoved', { readonly party: PartyId; readonly person: PersonId }>;
+
+export const partyEvents = describeEvents<PartyEvent>({
+  PartyRegistered: { wire: 'community.party-registered.v1', visibility: 'public' },
+  PartyRenamed: { wire: 'community.party-renamed.v1', visibility: 'public' },
+  PartyNameProposed: { wire: 'community.party-name-proposed.v1', visibility: 'community' },
+  PartyNameKept: { wire: 'community.party-name-kept.v1', visibility: 'community' },
+  PartyRetired: { wire: 'community.party-retired.v1', visibility: 'public' },
+  PartyAllied: { wire: 'community.party-allied.v1', visibility: 'public' },
+  PartyExpelled: { wire: 'community.party-expelled.v1', visibility: 'public' },
+  AffiliateDeclared: { wire: 'community.affiliate-declared.v1', visibility: 'public' },
+  AffiliateStruckOff: { wire: 'community.affiliate-struck-off.v1', visibility: 'public' },
+  RepresentativeAppointed: {
+    wire: 'community.representative-appointed.v1',
+    visibility: ({ party, person }) => ['community', { party }, { person }],
+  },
+  RepresentativeRemoved: {
+    wire: 'community.representative-removed.v1',
+    visibility: ({ party, person }) => ['community', { party }, { person }],
+  },
+});
+
+export interface Representative {
+  readonly person: PersonId;
+  readonly scope: readonly Scope[];
+  readonly until: Instant;
+}
+
+/** A former affiliate, and when it was removed. */
+export interface FormerAffiliate {
+  readonly party: PartyId;
+  readonly until: Instant;
+}
+
+/** Adds a removed affiliate to the list of former affiliates, replacing any earlier entry for it. */
+export const addFormerAffiliate = (
+  before: readonly FormerAffiliate[],
+  { data: { affiliate }, time }: Recorded<Extract<PartyEvent, { type: 'AffiliateStruckOff' }>>,
+): readonly FormerAffiliate[] => [
+  ...before.filter(({ party: one }) => one !== affiliate),
+  { party: affiliate, until: instantOf(time) },
+];
+
+export type Party =
+  | { readonly status: 'absent' }
+  | {
+      readonly status: PartyStanding;
+      readonly party: PartyId;
+      readonly kind: PartyKind;
+      readonly name: string;
+      readonly proposedName?: { readonly name: string; readonly by: PersonId } | undefined;
+      readonly representatives: readonly Representative[];
+      /** Ids of the parties that share this party's quotas. */
+      readonly affiliates: readonly PartyId[];
+      /** Former affiliates. Material that they took before their removal still counts towards this party's quotas. */
+      readonly formerly: readonly FormerAffiliate[];
+      /** Ids of the proposals about this party that have been carried out. */
+      readonly carriedOut: readonly string[];
+    };
+
+export const PARTY_STANDINGS = ['registered', 'allied', 'expelled', 'retired'] as const;
+export type PartyStanding = (typeof PARTY_STANDINGS)[number];
+
+export type KnownParty = Exclude<Party, { status: 'absent' }>;
+
+/** True if the party was ever registered, even if it is now expelled or retired. */
+export const isKnownParty = (state: Party): state is KnownParty => state.status !== 'absent';
+
+/** Whether the party is neither expelled nor retired. Forms offer only such parties as choices. */
+export const isActiveParty = ({ standing }: { readonly standing: string }): boolean =>
+  standing === 'registered' || standing === 'allied';
+
+/** Registered, and neither expelled nor retired since. */
+export const isRegistered = (state: Party): state is KnownParty => isActiveParty({ standing: state.status });
+
+/** Whether the party is outside the community, and so covered by `all-external` clauses. */
+export const isExternal = (state: Party): boolean => isKnownParty(state) && state.kind !== 'facility';
+
+/** The person's current appointment as the party's representative, if any. */
+export const appointmentOf = (state: Party, person: PersonId, now: Instant): Representative | undefined =>
+  isKnownParty(state) ? state.representatives.find((one) => one.person === person && now < one.until) : undefined;
+
+/** The people who currently represent the party. */
+export const representativesOf = (state: Party, now: Instant): readonly PersonId[] =>
+  isKnownParty(state) ? state.representatives.flatMap(({ person, until }) => (now < until ? person : [])) : [];
+
+/** Whether the person currently represents the party within the given scope. */
+export const isRepresentedBy = (state: Party, person: PersonId, now: Instant, scope: Scope): boolean =>
+  appointmentOf(state, person, now)?.scope.includes(scope) ?? false;
+
+function evolve(state: Party, event: Recorded<PartyEvent>): Party {
+  if (event.type === 'PartyRegistered') {
+    const { proposal, ...registered } = event.data;
+    return {
+      status: 'registered',
+      ...registered,
+      representatives: [],
+      affiliates: [],
+      formerly: [],
+      carriedOut: proposal === undefined ? [] : [proposal],
+    };
+  }
+  if (state.status === 'absent') return state;
+  switch (event.type) {
+    case 'RepresentativeAppointed': {
+      const { person, scope, until } = event.data;
+      return {
+        ...state,
+        representatives: [...state.representatives.filter((one) => one.person !== person), { person, scope, until }],
+      };
+    }
+    case 'PartyRenamed':
+      return { ...state, name: event.data.name, proposedName: undefined };
+    case 'PartyNameProposed':
+      return { ...state, proposedName: { name: event.data.name, by: event.data.by } };
+    case 'PartyNameKept':
+      return { ...state, proposedName: undefined };
+    case 'PartyRetired':
+      return { ...state, status: 'retired', proposedName: undefined };
+    case 'PartyAllied':
+      return { ...state, status: 'allied', carriedOut: [...state.carriedOut, event.data.proposal] };
+    case 'PartyExpelled':
+      return { ...state, status: 'expelled', carriedOut: [...state.carriedOut, event.data.proposal] };
+    case 'AffiliateDeclared':
+      return { ...state, affiliates: [...state.affiliates, event.data.affiliate] };
+    case 'AffiliateStruckOff':
+      return {
+        ...state,
+        affiliates: state.affiliates.filter((one) => one !== event.data.affiliate),
+        formerly: addFormerAffiliate(state.formerly, event),
+      };
+    case 'RepresentativeRemoved':
+      return { ...state, representatives: state.representatives.filter((one) => one.person !== event.data.person) };
+    default:
+      return state;
+  }
+}
+
+export const party: Fold<PartyEvent, Party> = { name: 'party', initial: { status: 'absent' }, evolve };

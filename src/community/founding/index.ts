@@ -1,0 +1,2 @@
+export * from './founding.queries.ts';
+export * from './founding.ts';

@@ -1,0 +1,264 @@
+// The founding pages: the form that starts a community, and its progress while founders are still missing.
+import type { FoundingShown } from '#community';
+import { rulesFormLabels } from '../../charter/pages/settings.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Checkbox, Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { languageOptions, nameOfLanguage, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
+import { UserText } from '#web/kit/written.tsx';
+import { ShareableLink } from '#community/people/pages/link.tsx';
+import { ProgressSteps } from '#community/people/pages/steps.tsx';
+import { RulePresetChoice } from './presets.page.tsx';
+import { PRESETS } from './presets.ts';
+import { PublicityChoice } from './publicity.tsx';
+
+const FOUNDERS = 3;
+
+interface UnfoundedProps {
+  readonly visit: Visit;
+  /** Whether people sign in through an external identity provider. */
+  readonly isByAccount: boolean;
+}
+
+export function AnotherFoundingLink({ visit, isByAccount }: UnfoundedProps) {
+  const { founding } = visit.words;
+  if (isByAccount) return <p>{founding.eachStart}</p>;
+  return (
+    <p>
+      {founding.another} <code>biolithic sign-in --first-founder</code>
+    </p>
+  );
+}
+
+export function NoCommunityPage({ visit, isByAccount }: UnfoundedProps) {
+  const { founding } = visit.words;
+  return (
+    <>
+      <Headline detail={founding.whoBegins}>
+        <b>{founding.nothing}</b>
+      </Headline>
+      <AnotherFoundingLink visit={visit} isByAccount={isByAccount} />
+    </>
+  );
+}
+
+interface FormProps {
+  readonly visit: Visit;
+  readonly timeZone: string;
+}
+
+function LanguageAndTimeZoneFields({ visit, timeZone }: FormProps) {
+  const { founding } = visit.words;
+  const { language } = visit.say;
+  return (
+    <>
+      <Select visit={visit} name="language" label={founding.language} value={language} options={languageOptions()} />
+      <Select
+        visit={visit}
+        name="timeZone"
+        label={founding.timeZone}
+        value={timeZone}
+        options={timeZoneOptions(timeZone)}
+      />
+    </>
+  );
+}
+
+export function FoundingFormPage({ visit, timeZone }: FormProps) {
+  const { founding } = visit.words;
+  const { language } = visit.say;
+  const [before, after] = founding.rest({
+    founders: founding.few({ count: FOUNDERS }),
+    language: nameOfLanguage(language),
+  });
+  const labels = {
+    name: founding.name,
+    founderName: founding.founder,
+    charterText: founding.charter,
+    founders: founding.founders,
+  };
+  return (
+    <div class="slim">
+      <Headline detail={founding.yours}>
+        <b>{founding.start}</b>
+      </Headline>
+      <ErrorSummary
+        visit={visit}
+        labels={Object.assign({}, labels, ...PRESETS.map((form) => rulesFormLabels(visit, form)))}
+      />
+      <PostForm action="/founding">
+        <Field visit={visit} name="name" label={labels.name} publicWhen="always" required />
+        <Field visit={visit} name="founderName" label={labels.founderName} autocomplete="name" required />
+        <Field
+          visit={visit}
+          name="charterText"
+          label={labels.charterText}
+          publicWhen="always"
+          rows={3}
+          value={founding.charterText}
+          required
+        />
+        <RulePresetChoice visit={visit} />
+        <Checkbox
+          visit={visit}
+          name="foundersAreKeepers:boolean"
+          label={founding.keepers}
+          hint={founding.keepersHint}
+          checked
+        />
+        <PublicityChoice visit={visit} />
+        <details class="rest" open={visit.refused !== undefined}>
+          <summary>
+            {before}
+            <span data-place="">{cityOfTimeZone(timeZone)}</span>
+            {after}
+          </summary>
+          <Field
+            visit={visit}
+            name="founders:number"
+            label={labels.founders}
+            hint={founding.foundersHint}
+            value={String(FOUNDERS)}
+            type="number"
+            min={3}
+            max={100}
+            required
+          />
+          <LanguageAndTimeZoneFields visit={visit} timeZone={timeZone} />
+        </details>
+        <div class="acts">
+          <button class="btn wide">{founding.begin}</button>
+        </div>
+      </PostForm>
+      <h2>{founding.next}</h2>
+      <ProgressSteps steps={founding.steps} done={0} />
+    </div>
+  );
+}
+
+export interface Seat {
+  readonly invitation: string;
+  readonly expiresAt: string;
+  readonly url: string;
+}
+
+/** Shows the first founder the invitation links for the other founders. All but the first link are collapsed. */
+function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
+  const { founding } = visit.words;
+  const { link } = visit.words.joining;
+  const subject = founding.subject({ name: visit.community?.name ?? '' });
+  return (
+    <>
+      {seats.map(({ invitation, expiresAt, url }, i) => {
+        const isOver = expiresAt <= visit.now;
+        const card = isOver ? (
+          <p>{founding.isOver}</p>
+        ) : (
+          <ShareableLink visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
+        );
+        const again = (
+          <ActionButton
+            action={`/founding/invitations/${invitation}/replacement`}
+            values={{ 'lost:boolean': 'true' }}
+            variant="link"
+          >
+            {isOver ? founding.offerAnew : founding.replace}
+          </ActionButton>
+        );
+        const about = !isOver && <p class="soft">{founding.oneEach({ day: visit.say.end.day(expiresAt) })}</p>;
+        return i === 0 ? (
+          <>
+            <Section class="yours" title={founding.invite({ number: 1 })}>
+              {card}
+            </Section>
+            {about}
+            {again}
+          </>
+        ) : (
+          <details>
+            <summary>{founding.invite({ number: i + 1 })}</summary>
+            {card}
+            {about}
+            {again}
+          </details>
+        );
+      })}
+    </>
+  );
+}
+
+/** Shown once every founder has accepted, with the next steps. */
+export function FoundingCompletePage({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
+  const { founding } = visit.words;
+  const [all, begun] = founding.begun({
+    founders: founding.few({ count: founders }),
+    name: visit.community?.name ?? '',
+  });
+  return (
+    <div class="slim">
+      <Headline>
+        {all} <b>{begun}</b>
+      </Headline>
+      <ProgressSteps steps={founding.steps} done={2} />
+      <p class="acts">
+        <ButtonLink href="/">{founding.nextSteps}</ButtonLink>
+        <ButtonLink variant="secondary" href="/invitations">
+          {founding.inviteAll}
+        </ButtonLink>
+      </p>
+    </div>
+  );
+}
+
+export function FoundingProgressPage({
+  visit,
+  shown,
+  seats,
+}: {
+  readonly visit: Visit;
+  readonly shown: FoundingShown;
+  readonly seats: readonly Seat[];
+}) {
+  const { founding } = visit.words;
+  const { name = '', charterText = '' } = visit.community ?? {};
+  const missing = shown.seats - shown.agreed.length;
+  const hasAgreed = visit.viewer.person !== undefined && shown.agreed.includes(visit.viewer.person);
+  const [needs, founders] = founding.needs({ name, missing });
+  return (
+    <div class="slim" data-live="page">
+      <Headline>
+        {needs} <b>{founders}</b>
+      </Headline>
+      <ErrorSummary visit={visit} />
+      {shown.isFounder && !hasAgreed && (
+        <Section class="yours" title={founding.youToo}>
+          <UserText>{visit.words.people.said({ text: charterText })}</UserText>
+          <p>
+            <a href="/charter">{founding.readRules}</a>
+          </p>
+          <ActionButton action="/founding/acceptance" wide>
+            {founding.agree}
+          </ActionButton>
+        </Section>
+      )}
+      {seats.length > 0 && <FounderInvitations visit={visit} seats={seats} />}
+      {seats.length === 0 && hasAgreed && (
+        <p class="big">{founding.wait({ founders: founding.few({ count: shown.seats }) })}</p>
+      )}
+      {!shown.isFounder && (
+        <>
+          <UserText class="big">{visit.words.people.said({ text: charterText })}</UserText>
+          <p class="soft">{founding.visitor}</p>
+        </>
+      )}
+      {seats.length > 0 && (
+        <p class="soft">
+          {founding.begins({ founders: founding.few({ count: shown.seats }) })} {founding.tryIt}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,130 @@
+// A holder is any party that can own or hold material. This file also decides who may act for one.
+import {
+  charter,
+  CHARTER_STREAM,
+  holdsRole,
+  isBarred,
+  isExternal,
+  isKnownParty,
+  isMember,
+  isMemberOrSuspended,
+  isRegistered,
+  isRepresentedBy,
+  membership,
+  memberStream,
+  party,
+  partyStream,
+  representativesOf,
+  type Charter,
+  type Membership,
+  type Party,
+  type PartyId,
+  type PartyKind,
+  type Scope,
+} from '#community';
+import type { Act, Instant, Rejection } from '#kernel';
+import type { Load } from '#runtime';
+import { facilityFold, facilityStream, whyFacilityCannotTake, type Facility } from './facility.ts';
+
+/** A party's current status, as loaded for deciding a command. */
+export type Holder =
+  | { readonly kind: 'community' | 'member'; readonly id: PartyId }
+  | { readonly kind: PartyKind; readonly id: PartyId; readonly party: Party; readonly facility?: Facility }
+  /** An expelled party may hand over what it has, but may receive nothing. */
+  | { readonly kind: 'expelled'; readonly id: PartyId; readonly party: Party }
+  /** A former member keeps their property, and may receive only lots that they already own. */
+  | { readonly kind: 'former'; readonly id: PartyId }
+  /** The id is not the community, a member or a registered party, so it can hold nothing. */
+  | { readonly kind: 'unknown'; readonly id: PartyId };
+
+/** The person who sends a command, with their membership. */
+export interface Actor {
+  readonly act: Act;
+  readonly membership: Membership;
+}
+
+export function classifyHolder(
+  id: PartyId,
+  community: Charter,
+  standing: { readonly party: Party; readonly membership: Membership },
+): Holder {
+  if (community.status !== 'absent' && community.community === id) return { kind: 'community', id };
+  if (isKnownParty(standing.party) && !isRegistered(standing.party))
+    return { kind: 'expelled', id, party: standing.party };
+  if (isRegistered(standing.party)) return { kind: standing.party.kind, id, party: standing.party };
+  if (isMember(standing.membership)) return { kind: 'member', id };
+  return isMemberOrSuspended(standing.membership) || standing.membership.endedAt === undefined
+    ? { kind: 'unknown', id }
+    : { kind: 'former', id };
+}
+
+export function loadHolder(id: PartyId, community: Charter, load: Load): Holder {
+  const holder = classifyHolder(id, community, {
+    party: load(party, partyStream(id)),
+    membership: load(membership, memberStream(id)),
+  });
+  return holder.kind === 'facility' ? { ...holder, facility: load(facilityFold, facilityStream(id)) } : holder;
+}
+
+/** The rejection if the holder is a facility that is not in use or does not take this material. */
+export const whyHolderCannotTake = (holder: Holder, material: string): Rejection | undefined =>
+  holder.kind === 'facility' ? whyFacilityCannotTake(holder.facility ?? {}, material) : undefined;
+
+/** Whether the holder may receive material at all. */
+export const canHold = ({ kind }: Holder): boolean => kind !== 'unknown' && kind !== 'expelled' && kind !== 'former';
+
+/** Whether a former member is taking back a lot that they own and somebody else holds. */
+export const isReclaimingOwnLot = (
+  { kind, id }: Holder,
+  lot: { readonly owner: PartyId; readonly custodian: PartyId },
+): boolean => kind === 'former' && lot.owner === id && lot.custodian !== id;
+
+/** Carriers, external parties and former members are outside the community. Its facilities are inside. */
+export const isOutside = (holder: Holder): boolean =>
+  holder.kind === 'former' || ('party' in holder && isExternal(holder.party));
+
+/**
+ * Whether the actor represents the holder. Members represent themselves, and keepers represent the community. A
+ * registered party's representatives count only within the scope and term of their appointment.
+ */
+export function speaksFor(holder: Holder, { act, membership: standing }: Actor, scope: Scope): boolean {
+  switch (holder.kind) {
+    case 'community':
+      return holdsRole(standing, 'keeper');
+    case 'member':
+    case 'former':
+      return holder.id === act.actor;
+    case 'unknown':
+      return false;
+    default:
+      if (isBarred(standing) && !isExternal(holder.party)) return false;
+      return isRepresentedBy(holder.party, act.actor, act.now, scope);
+  }
+}
+
+/** Like `speaksFor`, but keepers may also handle transfers for the community's facilities. */
+export const actsFor = (holder: Holder, actor: Actor, scope: Scope): boolean =>
+  speaksFor(holder, actor, scope) ||
+  (holder.kind === 'facility' && scope === 'transfers' && holdsRole(actor.membership, 'keeper'));
+
+/**
+ * Whether the holder is an outside party with no representative for transfers. It cannot answer offers, so a keeper
+ * records its handovers.
+ */
+export const isUnrepresented = (holder: Holder, now: Instant): boolean =>
+  'party' in holder &&
+  isExternal(holder.party) &&
+  !representativesOf(holder.party, now).some((person) => isRepresentedBy(holder.party, person, now, 'transfers'));
+
+/** If the command is sent on behalf of a party, that party must be one of the given holders. */
+export const isInNameOf = ({ onBehalfOf }: Act, ...holders: readonly Holder[]): boolean =>
+  onBehalfOf === undefined || holders.some(({ id }) => id === onBehalfOf);
+
+/**
+ * Loads the charter and the actor's membership. Every movement must load the charter, so that its append fails if the
+ * protocols change in the meantime.
+ */
+export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
+  charter: load(charter, CHARTER_STREAM),
+  membership: load(membership, memberStream(actor)),
+});

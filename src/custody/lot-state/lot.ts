@@ -1,0 +1,252 @@
+// A lot's state, folded from its events: its quantity, owner, holder, location and open offer.
+import type { Denial, PartyId } from '#community';
+import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import type { CountEvent } from '../counts/count.events.ts';
+import { updateCountDifferences, type CountDifference, type LastCount } from './late-entry.ts';
+import type { MovementEvent } from './movement.events.ts';
+import type { CustodyModel, KeeperEntry, Loan, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
+
+export interface OfferEnds {
+  readonly transfer: TransferId;
+  readonly from: PartyId;
+  readonly owner: PartyId;
+  readonly to: PartyId;
+  readonly passes: Passes;
+  readonly request?: RequestId;
+  readonly purpose?: string;
+}
+
+export interface OpenOffer extends OfferEnds {
+  readonly expiresAt?: Instant;
+  /** The person who made the offer. */
+  readonly offeredBy: string;
+  /** The people who have confirmed the offer. */
+  readonly confirmedBy: readonly string[];
+  /**
+   * Set if a keeper recorded the handover. It needs no acceptance, and takes effect when a second person confirms it.
+   */
+  readonly entered?: KeeperEntry;
+  /** When the lot left, if the offer was recorded later. */
+  readonly occurredAt?: Instant;
+  /** Set if the offer is to lend the lot. */
+  readonly loan?: Loan;
+}
+
+export type Whereabouts = Pick<HeldLot, 'location' | 'place'>;
+
+/** A registered lot. It always has exactly one owner and one custodian. */
+export interface HeldLot {
+  readonly status: 'held';
+  readonly lot: LotId;
+  readonly material: string;
+  /** Zero if the lot is empty. */
+  readonly quantity: Quantity;
+  readonly model: CustodyModel;
+  readonly location: string;
+  readonly place?: string;
+  readonly container?: string;
+  /** The holds that were active when the lot was last moved. They still cover it at its new place. */
+  readonly movedUnder?: readonly string[];
+  /** The lot that this one was merged into. */
+  readonly mergedInto?: LotId;
+  /** The materials that the lot was made from. Their restrictions apply to it too. */
+  readonly madeOf?: readonly string[];
+  readonly owner: PartyId;
+  readonly custodian: PartyId;
+  /** The log position at which the custodian took the lot over. */
+  readonly heldSince: number;
+  /** The time at which the custodian took the lot over. */
+  readonly heldFrom: Instant;
+  /** The clauses whose time limit the lot has exceeded. */
+  readonly overdue?: readonly Denial[];
+  readonly offer?: OpenOffer;
+  readonly loan?: Loan;
+  /** Where the lot lay when it was last lent. */
+  readonly lentFrom?: Whereabouts;
+  /** The last offer that lapsed because a protocol came into force. */
+  readonly forbidden?: OpenOffer;
+  /**
+   * Set while the community holds the lot in trust. `ended` is true if the person has left rather than being suspended.
+   */
+  readonly trust?: { readonly for: PartyId; readonly ended: boolean };
+  /** The requests that were fulfilled by accepting an offer of this lot. */
+  readonly met: readonly RequestId[];
+  /** The acceptance time of each transfer that was reserved against a quota or share. */
+  readonly drawn?: Readonly<Record<TransferId, Instant>>;
+  /** The differences booked by recent stock counts, oldest first. Cleared when the lot changes hands. */
+  readonly differences?: readonly CountDifference[];
+  /** The latest count that matched or was booked. Cleared when the lot changes hands. */
+  readonly lastCount?: LastCount | undefined;
+}
+
+export type Lot = { readonly status: 'absent' } | HeldLot;
+
+export type AnyLotEvent = LotEvent | MovementEvent;
+
+export const isEmpty = ({ quantity }: HeldLot): boolean => quantity.amount === '0';
+
+export const lotFold: Fold<AnyLotEvent, Lot> = {
+  name: 'lot',
+  initial: { status: 'absent' },
+  evolve: evolveLot,
+};
+
+/** The count events that also appear in a lot's stream. */
+type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
+
+function applyStockCount(lot: Lot, { count, lot: id, outcome, occurredAt: at, counted }: LotCountEvent['data']): Lot {
+  const applies = lot.status === 'held' && lot.lot === id && (outcome === 'agrees' || outcome === 'booked');
+  return applies ? { ...lot, lastCount: { count, at, counted } } : lot;
+}
+
+export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>): Lot {
+  if (event.type === 'LotCounted' || event.type === 'CountedLotReviewed') return applyStockCount(lot, event.data);
+  if (lot.status === 'absent') return lotCreatedBy(event) ?? lot;
+  if (event.type === 'LotMerged' && event.data.into === lot.lot) {
+    const { total, heldSince = event.position, heldFrom, madeOf, overdueBy } = event.data;
+    const { madeOf: _, ...heap } = lot;
+    return { ...heap, quantity: total, heldSince, heldFrom, ...defined({ madeOf, overdue: overdueBy }) };
+  }
+  // This stream can contain events about other lots, such as a part that was split off. Ignore them.
+  if (event.data.lot !== lot.lot) return lot;
+  const after =
+    applyMovementEvent(lot, event) ?? applyTransferEvent(lot, event) ?? applyTrustOrStayEvent(lot, event) ?? lot;
+  const hasChangedHands = after.owner !== lot.owner || after.custodian !== lot.custodian;
+  return hasChangedHands && (after.differences ?? after.lastCount)
+    ? { ...after, differences: [], lastCount: undefined }
+    : after;
+}
+
+function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
+  if (event.type !== 'LotRegistered' && event.type !== 'LotSplit') return undefined;
+  const { material, quantity, owner, custodian, model, location, place, madeOf } = event.data;
+  const held = {
+    status: 'held',
+    material,
+    quantity,
+    owner,
+    custodian,
+    model,
+    location,
+    ...defined({ place, madeOf }),
+    met: [],
+  } as const;
+  if (event.type === 'LotRegistered')
+    return { ...held, lot: event.data.lot, heldSince: event.position, heldFrom: instantOf(event.time) };
+  const { part, heldSince = event.position, heldFrom, overdueBy, loan } = event.data;
+  return { ...held, lot: part, heldSince, heldFrom, ...defined({ overdue: overdueBy, loan }) };
+}
+
+/** Sets the quantity. A lot that becomes empty stops being overdue. */
+function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
+  const { overdue: _, ...inTime } = lot;
+  return { ...(quantity.amount === '0' ? inTime : lot), quantity };
+}
+
+function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+  switch (event.type) {
+    case 'LotSplit':
+      return withQuantity(lot, event.data.left);
+    case 'QuantityBooked':
+      return {
+        ...withQuantity(lot, event.data.left),
+        ...defined({ differences: updateCountDifferences(lot.differences, event) }),
+      };
+    case 'LotMerged':
+      return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };
+    case 'LotMoved': {
+      const { place, location, holds } = event.data;
+      const { movedUnder: _, ...free } = lot;
+      return { ...free, place, location, ...defined({ movedUnder: holds }) };
+    }
+    case 'LotPacked': {
+      const { container: _, ...loose } = lot;
+      return event.data.container === null ? loose : { ...loose, container: event.data.container };
+    }
+    default:
+      return undefined;
+  }
+}
+
+function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+  switch (event.type) {
+    case 'CustodyOffered': {
+      const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered, occurredAt, loan } = event.data;
+      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan });
+      return {
+        ...lot,
+        offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },
+      };
+    }
+    case 'TransferConfirmed': {
+      const { offer } = lot;
+      return offer ? { ...lot, offer: { ...offer, confirmedBy: [...offer.confirmedBy, event.data.by] } } : lot;
+    }
+    case 'OfferAccepted': {
+      const { to, passes, request, transfer, reserved, location, place, loan } = event.data;
+      const { offer, trust: _over, overdue: _late, movedUnder: _free, loan: _, place: before, ...held } = lot;
+      const lentFrom = offer?.loan && { location: lot.location, ...defined({ place: before }) };
+      return {
+        ...held,
+        ...defined({ location, place: location === undefined ? before : place, loan, lentFrom }),
+        ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
+        ...(to === held.custodian ? {} : { custodian: to, heldSince: event.position, heldFrom: instantOf(event.time) }),
+        owner: passes === 'ownership-and-custody' ? to : held.owner,
+        met: request === undefined ? held.met : [...held.met, request],
+      };
+    }
+    case 'LoanExtended': {
+      const { offer, loan } = lot;
+      const { returnBy } = event.data;
+      if (offer?.loan) return { ...lot, offer: { ...offer, loan: { ...offer.loan, returnBy } } };
+      return loan && { ...lot, loan: { ...loan, returnBy } };
+    }
+    case 'OfferDeclined':
+    case 'OfferWithdrawn': {
+      const { offer: _settled, ...held } = lot;
+      return held;
+    }
+    case 'OfferLapsed': {
+      const { offer, ...held } = lot;
+      return event.data.because && offer ? { ...held, forbidden: offer } : held;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Makes a loan due to another lender. It ends if that lender is the borrower. */
+function withLender(before: HeldLot, loan: Loan, lender: PartyId): HeldLot {
+  const { loan: _, lentFrom: _theirs, ...lot } = before;
+  return (lot.trust?.for ?? lot.custodian) === lender ? lot : { ...lot, loan: { ...loan, lender } };
+}
+
+function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+  switch (event.type) {
+    case 'CustodyEntrusted': {
+      const { overdue: _, ...held } = lot;
+      return {
+        ...held,
+        custodian: event.data.community,
+        heldSince: event.position,
+        heldFrom: instantOf(event.time),
+        trust: { for: event.data.person, ended: event.data.because === 'ended' },
+      };
+    }
+    case 'CustodyReturned': {
+      const { trust: _, overdue: _handedOver, ...held } = lot;
+      return { ...held, custodian: event.data.person, heldSince: event.position, heldFrom: instantOf(event.time) };
+    }
+    case 'OwnershipGivenUp': {
+      const { person, community } = event.data;
+      const { trust, ...held } = lot.loan?.lender === person ? withLender(lot, lot.loan, community) : lot;
+      return { ...held, owner: community, ...(trust === undefined || trust.for === person ? {} : { trust }) };
+    }
+    case 'StayJudged': {
+      const { overdue: _, ...held } = lot;
+      return event.data.clauses.length > 0 ? { ...held, overdue: event.data.clauses } : held;
+    }
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,167 @@
+// Events that change a lot without changing its owner or holder. Each event balances by itself, so the books add up at
+// every log position.
+import type { Denial, PartyId } from '#community';
+import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
+import { lotStream, membersAnd, touchesLotStream, type CustodyModel, type Loan, type LotId } from './lot.events.ts';
+
+/** The stream for one command that changes several lots. */
+export const movementStream = (movement: string): string => `movement-${movement}`;
+
+/** The reasons why a lot's quantity can change. */
+export const CAUSES = ['intake', 'found', 'made', 'used', 'disposed', 'lost', 'taken'] as const;
+export type Cause = (typeof CAUSES)[number];
+
+export interface OnLot {
+  readonly lot: LotId;
+  readonly material: string;
+  /** Id of the party that owns the lot. */
+  readonly owner: PartyId;
+  /** Id of the party that holds the lot. */
+  readonly custodian: PartyId;
+  /**
+   * When it happened, if it was recorded later. Backdating does not change which protocols apply: those in force when
+   * it is recorded.
+   */
+  readonly occurredAt?: Instant;
+}
+
+/**
+ * The restrictions that material keeps when it goes into another lot, so that splitting or merging cannot evade a
+ * clause.
+ */
+export interface InheritedRestrictions {
+  /** The log position at which the custodian took the material over. Left out if that happens in the same command. */
+  readonly heldSince?: number;
+  /** When the custodian took the material over. Time limits count from then. */
+  readonly heldFrom: Instant;
+  /** The deadline by which the custodian must pass the material on, if a clause sets one. */
+  readonly leaveBy?: Instant;
+  /** The clauses whose time limit the material has already exceeded. */
+  readonly overdueBy?: readonly Denial[];
+  /** The materials that the lot was made from. Their restrictions apply to it too. */
+  readonly madeOf?: readonly string[];
+}
+
+export type LotSplit = Event<
+  'LotSplit',
+  OnLot &
+    InheritedRestrictions & {
+      /** Id of the new lot. */
+      readonly part: LotId;
+      /** The amount in the new lot. */
+      readonly quantity: Quantity;
+      /** The amount that remains in `lot`. */
+      readonly left: Quantity;
+      /** The ISO 22095 chain-of-custody model. */
+      readonly model: CustodyModel;
+      /** Where the new lot is kept, in words. */
+      readonly location: string;
+      /** Id of that place, if it is a registered one. */
+      readonly place?: string;
+      /** A part of a borrowed lot is borrowed too. */
+      readonly loan?: Loan;
+    }
+>;
+
+/**
+ * The part of a stock count's difference that a late entry explains. `position` is the log position of the count's
+ * booking.
+ */
+export interface ExplainedDifference {
+  readonly position: number;
+  readonly change: Quantity;
+}
+
+/**
+ * The whole lot goes into the lot `into`, which then contains `total`. The restrictions are those of both lots
+ * combined.
+ */
+export type LotMerged = Event<
+  'LotMerged',
+  OnLot &
+    InheritedRestrictions & {
+      /** Id of the lot that takes the material. */
+      readonly into: LotId;
+      /** The amount that was in `lot`. */
+      readonly quantity: Quantity;
+      /** The amount in `into` afterwards. */
+      readonly total: Quantity;
+      /** Set if `lot` was overdue. */
+      readonly overdue?: true;
+      /** The count difference that this entry explains, if it was recorded late. */
+      readonly explains?: ExplainedDifference;
+      /** Set if a lent part went back into its lot: the transfer that ended the loan. */
+      readonly afterLoan?: string;
+    }
+>;
+
+export interface Booking {
+  /** Why the amount changed. */
+  readonly cause: Cause;
+  /** How much the amount changed. Negative for a decrease. */
+  readonly change: Quantity;
+  /** The reason, in words. */
+  readonly reason?: string;
+  /** The recovery or disposal code, such as `R3` or `D10`. */
+  readonly operation?: string;
+  /** The run, count, transfer or correction that this booking belongs to. */
+  readonly partOf?: { readonly kind: 'run' | 'count' | 'transfer' | 'correction'; readonly id: string };
+  /** The log position of the entry that this booking corrects. The booking has the same cause as that entry. */
+  readonly corrects?: number;
+  /** The lot on which the corrected entry was made, if it has since been merged into this one. */
+  readonly load?: LotId;
+  /** The amount that really arrived, if this booking corrects a weight on arrival. */
+  readonly reweighed?: { readonly transfer: string; readonly arrived: Quantity };
+  /** The log positions of the handovers that passed on the wrong amount. */
+  readonly passedOn?: readonly number[];
+  /** The count difference that a late entry explains. For a correction, the change in the amount explained. */
+  readonly explains?: ExplainedDifference;
+  /**
+   * Set on a loss found by a count if the lot's owner or holder is not allowed to put the material back on the books.
+   */
+  readonly staysOffBooks?: true;
+}
+
+export type QuantityBooked = Event<
+  'QuantityBooked',
+  OnLot &
+    Booking & {
+      /** The amount in the lot afterwards. */
+      readonly left: Quantity;
+      /** The deadline for passing the lot on. Set only if an empty lot is refilled. */
+      readonly leaveBy?: Instant;
+      /** Set if an overdue lot is emptied. */
+      readonly overdue?: true;
+    }
+>;
+
+type LotMoved = Event<
+  'LotMoved',
+  OnLot & {
+    /** Id of the new place. */
+    readonly place: string;
+    /** The new place’s name at the time. */
+    readonly location: string;
+    /** Ids of the holds that covered the lot when it was moved. */
+    readonly holds?: readonly string[];
+  }
+>;
+
+/** `container` is null when the lot is taken out again. */
+export type LotPacked = Event<'LotPacked', OnLot & { readonly container: string | null }>;
+
+export type MovementEvent = LotSplit | LotMerged | QuantityBooked | LotMoved | LotPacked;
+
+const visibility = ({ owner, custodian }: OnLot) => membersAnd(owner, custodian);
+
+export const movementEvents = describeEvents<MovementEvent>({
+  LotSplit: { wire: 'custody.lot-split.v1', visibility, touches: ({ lot, part }) => [lotStream(lot), lotStream(part)] },
+  LotMerged: {
+    wire: 'custody.lot-merged.v1',
+    visibility,
+    touches: ({ lot, into }) => [lotStream(lot), lotStream(into)],
+  },
+  QuantityBooked: { wire: 'custody.quantity-booked.v1', visibility, touches: touchesLotStream },
+  LotMoved: { wire: 'custody.lot-moved.v1', visibility, touches: touchesLotStream },
+  LotPacked: { wire: 'custody.lot-packed.v1', visibility, touches: touchesLotStream },
+});

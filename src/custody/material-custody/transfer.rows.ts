@@ -1,0 +1,269 @@
+// The transfer rows: the offer, the amount that arrived, and the giver's explanation of any difference.
+import { convert, instantOf, subtract, type Recorded, type Unit } from '#kernel';
+import { temporal, type RowsOf } from '#runtime';
+import { classifyDifference } from '../lot-state/tolerance.ts';
+import type { DifferenceEvent } from '../handovers/difference.ts';
+import type { PhotosEvent } from '../handovers/photos.ts';
+import type { KeeperEntry, LotEvent } from '../lot-state/lot.events.ts';
+import type { Booking } from '../lot-state/movement.events.ts';
+import { addCustodyLink, type linkTables } from './link.rows.ts';
+import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
+import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
+
+export const transferTables = {
+  transfer: temporal(
+    {
+      lot: 'text',
+      material: 'text',
+      from: 'text',
+      owner: 'text',
+      to: 'text',
+      passes: 'text',
+      request: 'text?',
+      /** Starts as `offered`. Ends as `accepted`, `declined`, `withdrawn` or `lapsed`. */
+      state: 'text',
+      offeredBy: 'text',
+      offeredAt: 'instant',
+      expiresAt: 'instant?',
+      settledBy: 'text?',
+      settledAt: 'instant?',
+      /** Ids of the people who confirmed the offer as a second person. */
+      confirmedBy: 'json',
+      /** The new protocol that made the offer lapse, if any. */
+      because: 'json?',
+      /** The amount offered. The other amounts use the same unit. */
+      amount: 'text',
+      unit: 'text',
+      arrived: 'text?',
+      accepted: 'text?',
+      refused: 'text?',
+      refusedLot: 'text?',
+      reason: 'text?',
+      evidence: 'json?',
+      place: 'text?',
+      /** When the load left, if the offer was recorded later. */
+      sentAt: 'instant?',
+      arrivedAt: 'instant?',
+      /** Either `tolerated`, or `open` until the giver's answer makes it `agreed` or `disputed`. */
+      difference: 'text?',
+      explanation: 'text?',
+      explainedBy: 'text?',
+      explainedAt: 'instant?',
+      /** The keeper who recorded the handover on behalf of parties without an account, if one did. */
+      enteredBy: 'text?',
+      enteredFor: 'json?',
+    },
+    [['lot'], ['to', 'state'], ['from', 'state']],
+  ),
+  /** The open offers, keyed by lot id. */
+  onOffer: temporal({ transfer: 'text' }),
+  /** The transfers whose difference the giver has not yet explained. */
+  unexplained: temporal({ from: 'text' }, [['from']]),
+};
+
+type Rows = RowsOf<typeof transferTables & typeof lotTables & typeof linkTables & typeof requestTables>;
+type RecordedLotEvent<T extends LotEvent['type']> = Recorded<Extract<LotEvent, { type: T }>>;
+
+const keeperEntryColumns = ({ entered }: { readonly entered?: KeeperEntry }) => ({
+  enteredBy: entered?.by ?? null,
+  enteredFor: entered?.for ?? null,
+});
+
+export function projectCustodyOffered({ data, actor, time }: RecordedLotEvent<'CustodyOffered'>, rows: Rows): void {
+  const {
+    lot,
+    material,
+    transfer,
+    from,
+    owner,
+    to,
+    passes,
+    towards = null,
+    request = towards,
+    expiresAt = null,
+    occurredAt: sentAt = null,
+  } = data;
+  rows.transfer.open(transfer, {
+    lot,
+    material,
+    from,
+    owner,
+    to,
+    passes,
+    request,
+    amount: readLotColumn(rows, lot, 'amount'),
+    unit: readLotColumn(rows, lot, 'unit'),
+    state: 'offered',
+    offeredBy: actor,
+    offeredAt: instantOf(time),
+    sentAt,
+    expiresAt,
+    confirmedBy: [],
+    settledBy: null,
+    settledAt: null,
+    because: null,
+    arrived: null,
+    accepted: null,
+    refused: null,
+    refusedLot: null,
+    reason: null,
+    evidence: null,
+    place: null,
+    arrivedAt: null,
+    difference: null,
+    explanation: null,
+    explainedBy: null,
+    explainedAt: null,
+    ...keeperEntryColumns(data),
+  });
+  updateLotRow(rows, lot, { transfer, offeredTo: to });
+  rows.onOffer.open(lot, { transfer });
+  if (request === null) return;
+  addOfferToRequest(rows, request, transfer);
+  if (towards === null) rows.request.change(request, { state: 'offered', transfer });
+}
+
+export function projectTransferConfirmed(
+  { data: { transfer, by } }: RecordedLotEvent<'TransferConfirmed'>,
+  rows: Rows,
+): void {
+  rows.transfer.change(transfer, {
+    confirmedBy: [...(rows.transfer.cell(transfer, 'confirmedBy') as readonly string[]), by],
+  });
+}
+
+/** Earlier events have already booked any difference, so the lot's amount is exactly the amount accepted. */
+function markTransferAccepted({ data, actor, time }: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
+  const { lot, transfer, from, arrival, place = null, occurredAt: arrivedAt = null } = data;
+  const amount = readLotColumn(rows, lot, 'amount');
+  rows.transfer.change(transfer, {
+    state: 'accepted',
+    settledBy: actor,
+    settledAt: instantOf(time),
+    accepted: amount,
+    arrived: amount,
+    place,
+    arrivedAt,
+    ...keeperEntryColumns(data),
+  });
+  if (!arrival) return;
+  rows.transfer.change(transfer, {
+    ...arrival,
+    arrived: arrival.arrived.amount,
+    refused: arrival.refused?.amount ?? null,
+  });
+  if (arrival.difference === 'open') rows.unexplained.open(transfer, { from });
+}
+
+export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
+  const {
+    lot,
+    transfer,
+    from,
+    owner: before,
+    to: custodian,
+    passes,
+    request,
+    location,
+    place = null,
+    leaveBy = null,
+  } = event.data;
+  const owner = passes === 'custody' ? before : custodian;
+  const [offeredBy = null, confirmedBy] = [
+    rows.transfer.cell(transfer, 'offeredBy'),
+    rows.transfer.cell(transfer, 'confirmedBy'),
+  ];
+  addCustodyLink(rows, event, 'handed-over', {
+    lot,
+    custodian,
+    from,
+    owner,
+    formerOwner: owner === before ? null : before,
+    transfer,
+    offeredBy,
+    confirmedBy,
+  });
+  markTransferAccepted(event, rows);
+  const heldFrom = from === custodian ? readLotColumn(rows, lot, 'heldFrom') : instantOf(event.time);
+  updateLotRow(rows, lot, {
+    custodian,
+    owner,
+    heldFrom,
+    leaveBy,
+    inTrustFor: null,
+    overdue: null,
+    transfer: null,
+    offeredTo: null,
+  });
+  rows.onOffer.close(lot);
+  if (location !== undefined) updateLotRow(rows, lot, { location, place });
+  if (request !== undefined) settleRequest(rows, request, 'met');
+  reassignRequests(rows, lot, custodian);
+}
+
+const STATE_BY_ENDING_EVENT = {
+  OfferDeclined: 'declined',
+  OfferWithdrawn: 'withdrawn',
+  OfferLapsed: 'lapsed',
+} as const;
+
+/** Ends an offer that was not accepted. The lot stays where it is, and its request is reopened. */
+export function projectOfferEnded(
+  { type, data, actor, time }: RecordedLotEvent<keyof typeof STATE_BY_ENDING_EVENT>,
+  rows: Rows,
+): void {
+  const { lot, transfer, request } = data;
+  const because = type === 'OfferLapsed' ? data.because : undefined;
+  rows.transfer.change(transfer, {
+    state: STATE_BY_ENDING_EVENT[type],
+    settledBy: actor,
+    settledAt: instantOf(time),
+    because: because ?? null,
+  });
+  updateLotRow(rows, lot, { transfer: null, offeredTo: null });
+  rows.onOffer.close(lot);
+  if (request !== undefined) rows.request.change(request, { state: 'open', transfer: null });
+}
+
+export function projectPhotosAdded({ data: { transfer, evidence } }: Recorded<PhotosEvent>, rows: Rows): void {
+  const before = (rows.transfer.current(transfer)?.evidence ?? []) as readonly string[];
+  rows.transfer.change(transfer, { evidence: [...before, ...evidence] });
+}
+
+export function projectDifferenceExplained(
+  { data: { transfer, agrees, explanation }, actor, time }: Recorded<DifferenceEvent>,
+  rows: Rows,
+): void {
+  rows.transfer.change(transfer, {
+    difference: agrees ? 'agreed' : 'disputed',
+    explanation,
+    explainedBy: actor,
+    explainedAt: instantOf(time),
+  });
+  if (rows.unexplained.current(transfer)) rows.unexplained.close(transfer);
+}
+
+/**
+ * Applies a corrected weight on arrival. An existing explanation is kept, and a difference that is now within the
+ * tolerance no longer needs one.
+ */
+export function projectCorrectedArrival(
+  { transfer, arrived: weight }: NonNullable<Booking['reweighed']>,
+  rows: Rows,
+): void {
+  const before = rows.transfer.current(transfer);
+  if (!before) return;
+  const unit = before.unit as Unit;
+  const arrived = convert(weight, unit);
+  rows.transfer.change(transfer, {
+    arrived: arrived.amount,
+    accepted: subtract(arrived, { amount: before.refused ?? '0', unit }).amount,
+  });
+  const [difference, waits] = [
+    classifyDifference({ amount: before.amount, unit }, arrived),
+    before.difference === 'open',
+  ];
+  if (before.explainedAt !== null || (waits && difference === 'open')) return;
+  rows.transfer.change(transfer, { difference: difference === 'tolerated' ? difference : null });
+  if (waits) rows.unexplained.close(transfer);
+}
