@@ -2,11 +2,19 @@
 // Arguments name suites (folders or files under test/): `node scripts/test.mjs contract`. Each must match one. Without any: everything.
 // Flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`.
 // `quick`: types, format, lint, knip, and the suites that start no service, process or thread, and open no database.
+// `thorough`, alone or with names: the same run, with more kills, random cases and wrong values (test/support/thorough.ts).
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { getPriority, setPriority, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+
+const given = process.argv.slice(2);
+const firstFlag = given.findIndex((argument) => argument.startsWith('-'));
+const words = firstFlag < 0 ? given : given.slice(0, firstFlag);
+const flags = given.slice(words.length);
+const names = words.filter((word) => word !== 'thorough');
+const isQuick = names.length === 1 && names[0] === 'quick';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const bin = join(root, 'node_modules', '.bin');
@@ -15,12 +23,8 @@ const env = {
   PATH: bin + delimiter + process.env.PATH,
   // Every service starts threads, and every thread loads the product: compiled once, it comes up in half the time.
   NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? join(root, 'node_modules', '.cache', 'compiled'),
+  BIOLITHIC_TEST_THOROUGH: words.includes('thorough') ? 'yes' : '',
 };
-const given = process.argv.slice(2);
-const firstFlag = given.findIndex((argument) => argument.startsWith('-'));
-const names = firstFlag < 0 ? given : given.slice(0, firstFlag);
-const flags = given.slice(names.length);
-const isQuick = names.length === 1 && names[0] === 'quick';
 
 /** Calls that start a service, a process or threads, or open a database. A suite is quick if neither its file nor any under test/ that it imports has one. */
 const STARTS =

@@ -4,6 +4,9 @@ import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import type { Subject } from './event-log.contract.ts';
 import { everything, notes, placeOf, request, streamOf } from './requests.ts';
+import { THOROUGH } from '../support/thorough.ts';
+
+const LONG_STREAM = THOROUGH ? 100_000 : 20_000;
 
 /** The chain hash as the format says it, worked out by the test itself. */
 function chainBy(log: Subject['log'], upTo: number): string {
@@ -72,20 +75,23 @@ export function reading(subject: Subject): void {
       expect(revisions({ upTo: 1_000_000 })).toHaveLength(20);
     });
 
-    test('a stream of 20,000 events is written and read in full', async () => {
+    test(`a stream of ${LONG_STREAM} events is written and read in full`, async () => {
       const { log } = subject;
       const batch = 1_000;
-      for (let written = 0; written < 20_000; written += batch) {
+      for (let written = 0; written < LONG_STREAM; written += batch) {
         await log.append(
           request({ stream: 'long-1', expected: written === 0 ? 'none' : written - 1, events: notes(batch) }),
         );
       }
-      expect(log.streamHead('long-1')?.revision).toBe(19_999);
-      expect(log.readStream('long-1', { from: 19_998 }).map((event) => event.revision)).toEqual([19_998, 19_999]);
+      expect(log.streamHead('long-1')?.revision).toBe(LONG_STREAM - 1);
+      expect(log.readStream('long-1', { from: LONG_STREAM - 2 }).map((event) => event.revision)).toEqual([
+        LONG_STREAM - 2,
+        LONG_STREAM - 1,
+      ]);
       let next = 0;
       for (const event of streamOf(log, 'long-1'))
         if (event.revision !== next++) throw new Error(`revision ${event.revision} out of order`);
-      expect(next).toBe(20_000);
+      expect(next).toBe(LONG_STREAM);
     });
 
     test('log time never runs backwards, and any time has its position', async () => {

@@ -12,10 +12,13 @@ import { spawnTestService, startTestService, type ServiceThere, type TestService
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { call, catchingUp, dataOf, done, positionOf, type Reply } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+import { THOROUGH } from '../support/thorough.ts';
 
 const LOTS = 600;
 const PAGE = 4096;
 const VIEW = 'material-custody';
+/** The views that are compared with a rebuild: all, or only the damaged one. */
+const COMPARED = THOROUGH ? undefined : [VIEW];
 
 let place: TemporaryDirectory;
 let service: TestService;
@@ -137,7 +140,7 @@ describe('a view file that is damaged under the running service', () => {
     expect(await readAll()).toBeGreaterThan(0);
     while ((await readAll()) > 0) await sleep(50);
     await untilReady();
-    expect(await differingViews(service.data, [VIEW])).toEqual([]);
+    expect(await differingViews(service.data, COMPARED)).toEqual([]);
   });
 
   test('is rebuilt even if it is only written to', async () => {
@@ -149,7 +152,7 @@ describe('a view file that is damaged under the running service', () => {
     expect((await read(`/lots/${lots[LOTS + 99]}?waitFor=${end}`)).body).toMatchObject({
       location: `place ${LOTS + 99}`,
     });
-    expect(await differingViews(service.data, [VIEW])).toEqual([]);
+    expect(await differingViews(service.data, COMPARED)).toEqual([]);
   });
 
   test('is rebuilt if the row that the next event needs is gone', async () => {
@@ -168,7 +171,7 @@ describe('a view file that is damaged under the running service', () => {
     expect((await read(`/lots/${lot}?waitFor=${positionOf(offered)}`)).body).toMatchObject({
       offeredTo: town.oren.id,
     });
-    expect(await differingViews(service.data, [VIEW])).toEqual([]);
+    expect(await differingViews(service.data, COMPARED)).toEqual([]);
   });
 
   test.each([80, 640, 5_120])('by a few bytes in %i places never gives readers a server error', async (places) => {
@@ -188,7 +191,7 @@ describe('a view file that is damaged under the running service', () => {
       if (status >= 500) expect([path, status, body['name']]).toEqual([path, 503, 'ViewLagging']);
     }
     // Compared, it is equal or differs, and nothing else.
-    for (const problem of await differingViews(service.data, [VIEW])) expect(problem).toMatch(/^material-custody: /);
+    for (const problem of await differingViews(service.data, COMPARED)) expect(problem).toMatch(/^material-custody: /);
     const token = await service.operatorToken();
     for (;;) {
       const { rebuild } = (await call(service.url, 'GET', '/views', { token })).body as {
@@ -202,7 +205,7 @@ describe('a view file that is damaged under the running service', () => {
       await sleep(50);
     }
     expect(await readAll()).toBe(0);
-    expect(await differingViews(service.data, [VIEW])).toEqual([]);
+    expect(await differingViews(service.data, COMPARED)).toEqual([]);
   });
 });
 

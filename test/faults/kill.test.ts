@@ -16,9 +16,11 @@ import type { Townsperson } from '../support/person.ts';
 import { call, dataOf, done, positionOf, showing, type Reply } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
+import { THOROUGH } from '../support/thorough.ts';
 
-const ROUNDS = 4;
-const BEGINNINGS = 2;
+const ROUNDS = THOROUGH ? 12 : 4;
+/** How many events the log holds at each kill during the founding. */
+const KILLS_AT = THOROUGH ? [2, 22, 42] : [2, 32];
 
 interface Sent {
   readonly by: Townsperson;
@@ -239,9 +241,9 @@ describe('a service killed while its community is being founded', () => {
     return play(data, here.url).finally(() => here.close());
   }
 
-  test(`completes the founding normally after ${BEGINNINGS} kills`, async () => {
+  test(`completes the founding normally after ${KILLS_AT.length} kills`, async () => {
     const [killed, whole] = [join(place.path, 'killed'), join(place.path, 'whole')];
-    for (let round = 0; round < BEGINNINGS; round += 1) expect(await killedAt(killed, 2 + round * 30)).not.toBe(0);
+    for (const events of KILLS_AT) expect(await killedAt(killed, events)).not.toBe(0);
     expect(await playedOut(killed)).toBe(0);
     expect(await playedOut(whole)).toBe(0);
     expect(countOfTypes(killed)).toEqual(countOfTypes(whole));

@@ -8,6 +8,7 @@ import { quickRequest } from '../support/quick-request.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+import { THOROUGH } from '../support/thorough.ts';
 
 /** Parts of paths that are no ids. */
 const NAMED: Readonly<Record<string, string>> = {
@@ -109,7 +110,8 @@ describe('a body that is wrong in one place', () => {
       const { status, name } = await send(route, token, JSON.stringify(body));
       if (REFUSED_AS.includes(name) || status >= 500)
         faults.push(`${id} refuses a body that is as described: ${status} ${name}`);
-      const next = worthTrying(mutations(body, schemaOf(route), document.components.schemas));
+      const all = mutations(body, schemaOf(route), document.components.schemas);
+      const next = THOROUGH ? all : worthTrying(all);
       const worker = async (): Promise<void> => {
         for (const one of next) {
           const text = one.text();
@@ -124,7 +126,7 @@ describe('a body that is wrong in one place', () => {
     }
     expect(faults).toEqual([]);
     expect([tried > 3_000, forbidden > 2_500]).toEqual([true, true]);
-  }, 600_000);
+  }, 1_800_000);
 
   test('leaves the service as it was', async () => {
     expect((await call(service.url, 'GET', '/health/ready')).status).toBe(200);

@@ -10,6 +10,7 @@ import { SEED } from '../support/seed.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+import { THOROUGH } from '../support/thorough.ts';
 
 let service: ServiceHere;
 let town: TestTown;
@@ -115,7 +116,7 @@ describe('whatever a client sends', () => {
               ...(route.operation.requestBody ? { body: '{}' } : {}),
             })),
         ),
-        { numRuns: 6, seed: seedFor(route) },
+        { numRuns: THOROUGH ? 12 : 6, seed: seedFor(route) },
       );
     }
   });
@@ -128,7 +129,7 @@ describe('whatever a client sends', () => {
         .map(([name, text]) => `?${name}=${encodeURIComponent(text.toWellFormed())}`);
       await fc.assert(
         fc.asyncProperty(query, async (odd) => void (await send(route, { query: odd }))),
-        { numRuns: 6, seed: seedFor(route) },
+        { numRuns: THOROUGH ? 12 : 6, seed: seedFor(route) },
       );
     }
   });
@@ -137,7 +138,7 @@ describe('whatever a client sends', () => {
     for (const route of tested().filter(({ method }) => method !== 'get')) {
       await fc.assert(
         fc.asyncProperty(wrongBody, async (body) => void (await send(route, { body: JSON.stringify(body) }))),
-        { numRuns: 8, seed: seedFor(route) },
+        { numRuns: THOROUGH ? 25 : 8, seed: seedFor(route) },
       );
     }
   });
@@ -145,7 +146,7 @@ describe('whatever a client sends', () => {
   test('as invalid JSON, too deeply nested, too large or of another media type, the answer is a 4xx', async () => {
     // One parser reads all bodies, and the tours send such bodies to every route.
     const withBody = tested().filter(
-      ({ operation }, n) => n % 10 === 0 && operation.requestBody?.content['application/json'],
+      ({ operation }, n) => (THOROUGH || n % 10 === 0) && operation.requestBody?.content['application/json'],
     );
     expect(withBody.length).toBeGreaterThan(5);
     for (const route of withBody) {

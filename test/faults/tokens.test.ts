@@ -14,6 +14,7 @@ import { startTestService, type ServiceHere } from '../support/service.ts';
 import { listen } from '../support/sse.ts';
 import { call } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+import { THOROUGH } from '../support/thorough.ts';
 
 const HOUR = 3_600_000;
 const now = (): number => Math.floor(Date.now() / 1000);
@@ -64,10 +65,10 @@ async function askAll(url: string, token: string, isAsked: (route: Route, n: num
   return answers;
 }
 
-const SHARES = 6;
+const SHARES = THOROUGH ? 1 : 6;
 let faultyTokens = 0;
 
-/** One guard checks all tokens. So each faulty token goes to a share of the routes, and six of them in a row meet every route. */
+/** One guard checks all tokens. So each faulty token goes to a share of the routes, and the shares together are all routes. */
 async function expectRefused(url: string, token: string): Promise<void> {
   const share = (faultyTokens += 1) % SHARES;
   const answers = await askAll(url, token, (_, n) => n % SHARES === share);
@@ -154,7 +155,7 @@ describe('a service with its own issuer refuses a token', () => {
       async () => altered(await signedAs(namespace, audience, Date.now() - 60_000), { exp: now() + 600 }),
     ],
     ['that is a text', () => 'biolithic'],
-  ])('%s', async (_, token) => expectRefused(service.url, await token()), 30_000);
+  ])('%s', async (_, token) => expectRefused(service.url, await token()));
 });
 
 describe('a service with another issuer refuses a token', () => {
@@ -215,5 +216,5 @@ describe('a service with another issuer refuses a token', () => {
         return local.operatorToken(instantOf(Date.now() + HOUR));
       },
     ],
-  ])('%s', async (_, token) => expectRefused(service.url, await token()), 30_000);
+  ])('%s', async (_, token) => expectRefused(service.url, await token()));
 });

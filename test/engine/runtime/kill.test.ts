@@ -23,9 +23,10 @@ import * as registry from './kill-registry.ts';
 import { allOf } from './owed.ts';
 import { executorOver } from './service.ts';
 import { catalogue, make, processes } from './village.ts';
+import { THOROUGH } from '../../support/thorough.ts';
 
-const LIVES = 12;
-const FRESH = 5;
+const LIVES = THOROUGH ? 26 : 12;
+const FRESH = THOROUGH ? 10 : 5;
 const registryUrl = new URL('./kill-registry.ts', import.meta.url).href;
 
 let place: TemporaryDirectory;

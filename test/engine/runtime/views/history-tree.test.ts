@@ -16,6 +16,7 @@ import {
   type HistoryNode,
   type HistoryNodes,
 } from '#engine/runtime/views/history-tree.ts';
+import { THOROUGH } from '../../../support/thorough.ts';
 
 /** Nodes as the file keeps them: packed whenever they rest, so that nothing lives on in memory. */
 class PackedNodes implements HistoryNodes, HistorySource {
@@ -157,7 +158,7 @@ describe('the history tree', () => {
         const history = grown(moves);
         agree(history, 4, evenly(history.head, 60));
       }),
-      { numRuns: 20 },
+      { numRuns: THOROUGH ? 40 : 20 },
     );
   });
 
