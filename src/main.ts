@@ -50,17 +50,16 @@ async function serve(config: Config): Promise<ExitCode> {
 }
 
 /**
- * Listens for SIGTERM and SIGINT. The returned `told()` resolves at the first signal, and a second signal exits at
- * once.
+ * Listens for SIGTERM and SIGINT. The returned `told()` resolves at the first signal, and a later one exits at once.
  * A signal during startup also exits at once, which is safe because no command has been accepted yet.
  */
 function listenForStopSignal(): { told(): Promise<NodeJS.Signals> } {
   let settle: (signal: NodeJS.Signals) => void = () => process.exit(1);
   for (const name of ['SIGTERM', 'SIGINT'] as const) {
     process.on(name, () => {
-      const first = settle;
-      settle = () => process.exit(1);
-      first(name);
+      settle(name);
+      // One Ctrl-C can arrive twice: from the terminal, and from npm or Nest, which pass it on.
+      setTimeout(() => (settle = () => process.exit(1)), 1_000).unref();
     });
   }
   return {
