@@ -2,8 +2,6 @@
 import { readFileSync } from 'node:fs';
 
 const swc = JSON.parse(readFileSync(new URL('./.swcrc', import.meta.url), 'utf8'));
-// The build rewrites specifiers to .js; tests run the sources.
-delete swc.jsc.rewriteRelativeImportExtensions;
 delete swc.$schema;
 
 export default {

@@ -59,7 +59,6 @@ async function compile({ path }) {
     configFile: join(root, '.swcrc'),
     sourceMaps: 'inline',
     sourceFileName: basename(path),
-    jsc: { rewriteRelativeImportExtensions: false },
   });
   // Code finds workers and assets relative to its own file, so it is told where that would be.
   const ownUrl = `new URL('./${relative(src, path).replace(/\.tsx?$/, '.js')}', ${DIST_URL}).href`;

@@ -22,7 +22,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 let checkout: string;
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'checkout-'));
-  for (const path of ['scripts', '.swcrc', 'package.json'])
+  for (const path of ['scripts', '.swcrc', 'package.json', 'nest-cli.json', 'tsconfig.json', 'tsconfig.build.json'])
     cpSync(join(root, path), join(checkout, path), { recursive: true });
 });
 afterEach(() => rmSync(checkout, { recursive: true }));
@@ -143,5 +143,20 @@ describe('a build', () => {
     expect(run('build')).toMatchObject({ status: 1, stderr: expect.stringContaining('cli.ts') });
     expect(read('dist/cli.js')).toBe('before');
     expect(leftovers()).toEqual([]);
+  });
+
+  const nest = (command: string) => spawnSync('node_modules/.bin/nest', [command], { cwd: checkout, encoding: 'utf8' });
+
+  test('is also what nest build makes', () => {
+    write('src/cli.ts', 'export const after: number = 1;');
+    expect(nest('build').status).toBe(0);
+    expect(read('dist/cli.js')).toContain('after = 1');
+    expect(existsSync(join(checkout, 'dist/web/assets/style.css'))).toBe(true);
+  });
+
+  test.each(['build', 'start'])('that fails makes nest %s fail, and leaves the previous one in place', (command) => {
+    write('src/cli.ts', "import './missing.ts';");
+    expect(nest(command)).toMatchObject({ status: 1, stderr: expect.stringMatching(/missing\.ts.*The build failed/s) });
+    expect(read('dist/cli.js')).toBe('before');
   });
 });
