@@ -60,6 +60,7 @@ describe('a running service', () => {
   });
 
   test('shows events on the feed, with personal texts encrypted', async () => {
+    await found(here);
     const reader = await listen(`${here.url}/feed?after=0`, { authorization: `Bearer ${await here.founderToken()}` });
     while (!reader.events.some(({ event }) => event === 'community.person-linked.v1'))
       await new Promise((done) => setTimeout(done, 5));
@@ -70,6 +71,7 @@ describe('a running service', () => {
   });
 
   test('reports metrics', async () => {
+    await found(here);
     await request(here.url).get(`/community?waitFor=${here.service.stores.log.head().position}`).expect(200);
     const { text } = await request(here.url).get('/metrics');
     for (const name of [

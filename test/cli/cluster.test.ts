@@ -4,10 +4,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SYSTEM_ACTOR } from '#kernel';
 import { Store, TestServer } from '../support/eventstoredb-server/index.ts';
+import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { TestTown } from '../support/town.ts';
 import { begin, biolithic } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
+
+journey();
 
 const place = temporaryDirectory();
 let server: TestServer;

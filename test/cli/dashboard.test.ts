@@ -14,11 +14,14 @@ import { instantOf } from '#kernel';
 import { startService, type Service } from '#app/service.ts';
 import { CHILD_ENV } from '../support/child-env.ts';
 import { TestServer } from '../support/eventstoredb-server/index.ts';
+import { journey } from '../support/journey.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import type { Townsperson } from '../support/person.ts';
 import { call, done } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
+
+journey();
 
 const PASSWORD = 'rusty-gate-hinge';
 

@@ -9,6 +9,7 @@ import { readExample } from '#cli/story/example.ts';
 import { readConfig } from '#app/config.ts';
 import type { ExamplePart } from '#http';
 import { EventChecker } from '../support/event-checker.ts';
+import { journey } from '../support/journey.ts';
 import type { ApiDescription } from '../support/openapi.ts';
 import { exportedTo, type Published } from '../support/published.ts';
 import { EXAMPLE_TOWN } from '#web/reference/start/setup.ts';
@@ -17,6 +18,8 @@ import { copyExample, startExample } from '../support/example.ts';
 import { followStartHere, shellTest } from '../support/shell.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from './biolithic.ts';
+
+journey();
 
 type Key = ExamplePart['key'];
 

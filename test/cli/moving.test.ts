@@ -10,6 +10,7 @@ import { logFileIn, openLogReader, RestoreUnfinished, RevisionConflict } from '#
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../support/case-file.ts';
 import { TestServer } from '../support/eventstoredb-server/index.ts';
+import { journey } from '../support/journey.ts';
 import { Browser } from '../support/plain-browser.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
@@ -20,6 +21,8 @@ import { done, type Reply } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { kg } from '../support/town-builders.ts';
 import { begin, biolithic } from './biolithic.ts';
+
+journey();
 
 const place = temporaryDirectory();
 const at = (name: string): string => join(place.path, name);

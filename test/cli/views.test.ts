@@ -6,10 +6,13 @@ import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { views } from '#registry.ts';
 import { biolithic, STACK, type Exit } from './biolithic.ts';
+import { journey } from '../support/journey.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call, done, positionOf } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+
+journey();
 
 const VIEWS = [...views.map(({ name }) => name), 'obligations'];
 const LOTS = 20;

@@ -50,7 +50,7 @@ describe.each(['file', 'smtp'] as const)('mail by %s', (kind) => {
   test('accepts a letter with its id, language and sender, and marks it as automatic', async () => {
     expect(mail.kind).toBe(kind);
     expect(await mail.send(letter({ unsubscribe: 'https://quay.example/u/1' }))).toEqual({ outcome: 'sent' });
-    const [message = ''] = letters();
+    const message = letters().find((one) => one.includes('<vote-opens-1@')) ?? '';
     for (const line of [
       'From: town@quay.example',
       'To: mara@quay.example',

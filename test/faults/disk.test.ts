@@ -8,11 +8,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { logFileIn, openLogReader, verifyLog } from '#event-log';
 import { commandIdOfRequest } from '#kernel';
+import { journey } from '../support/journey.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { call, positionOf, type Reply } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+
+journey();
 
 let place: TemporaryDirectory;
 let service: ServiceThere;

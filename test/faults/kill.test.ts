@@ -9,6 +9,7 @@ import { logFileIn, openLogReader, verifyLog, type StoredEvent } from '#event-lo
 import { commandIdOfRequest } from '#kernel';
 import { biolithic, STORY } from '../cli/biolithic.ts';
 import { everything } from '../contract/requests.ts';
+import { journey } from '../support/journey.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { spawnTestService, startTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
@@ -17,6 +18,8 @@ import { call, dataOf, done, positionOf, showing, type Reply } from '../support/
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 import { THOROUGH } from '../support/thorough.ts';
+
+journey();
 
 const ROUNDS = THOROUGH ? 12 : 4;
 /** How many events the log holds at each kill during the founding. */

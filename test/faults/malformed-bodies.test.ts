@@ -3,12 +3,15 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { mutations, validBody, type Json, type Mutated } from '../support/bodies.ts';
+import { journey } from '../support/journey.ts';
 import { endsTokens, inApi, newAjv, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { THOROUGH } from '../support/thorough.ts';
+
+journey();
 
 /** Parts of paths that are no ids. */
 const NAMED: Readonly<Record<string, string>> = {

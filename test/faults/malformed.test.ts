@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { readConfig } from '#app/config.ts';
+import { journey } from '../support/journey.ts';
 import { endsTokens, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { SEED } from '../support/seed.ts';
@@ -11,6 +12,8 @@ import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { THOROUGH } from '../support/thorough.ts';
+
+journey();
 
 let service: ServiceHere;
 let town: TestTown;

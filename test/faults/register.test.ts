@@ -1,11 +1,14 @@
 // SIGKILL of the whole service while it takes in a register: what was begun goes on under its key, and ends whole.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../support/journey.ts';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import type { Townsperson } from '../support/person.ts';
 import { call, done } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+
+journey();
 
 const PERSONS = 6_000;
 const register = (name: string): string =>

@@ -7,6 +7,7 @@ import { instantOf } from '#kernel';
 import { everything } from '../contract/requests.ts';
 import { SteeredClock } from '../engine/runtime/service.ts';
 import { Store, TestServer } from '../support/eventstoredb-server/index.ts';
+import { journey } from '../support/journey.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { expectAccepted, expectEqualAnswers, inStorms, storm, type Copy } from '../support/storm.ts';
@@ -14,6 +15,8 @@ import { temporaryDirectory, type TemporaryDirectory } from '../support/temporar
 import type { Townsperson } from '../support/person.ts';
 import { call, dataOf, done, positionOf, showing, type Reply } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+
+journey();
 
 /** It stands still while people vote, however long a busy machine takes over that. */
 const clock = new SteeredClock(instantOf(Date.now()));

@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { Recorded } from '#kernel';
+import { journey } from '../support/journey.ts';
 import { expectLawful } from '../support/laws.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { BOTH, Replicas } from '../support/replicas.ts';
@@ -11,6 +12,8 @@ import type { Townsperson } from '../support/person.ts';
 import { call, charterNow, dataOf, done, positionOf, type Reply } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
+
+journey();
 
 const RULES = {
   reading: { seconds: 0 },

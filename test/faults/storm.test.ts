@@ -2,11 +2,14 @@
 // and all answers of an accepted command are equal.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { instantOf } from '#kernel';
+import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { expectAccepted, expectEqualAnswers, inStorms, storm } from '../support/storm.ts';
 import type { Townsperson } from '../support/person.ts';
 import { call, done, showing } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+
+journey();
 
 let service: ServiceHere;
 let town: TestTown;

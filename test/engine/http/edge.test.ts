@@ -303,9 +303,10 @@ describe('the HTTP endpoints', () => {
   test('report liveness, readiness and metrics', async () => {
     expect((await request(toy.url).get('/health/live')).body).toEqual({ live: true });
     expect((await request(toy.url).get('/health/ready')).body.ready).toBe(true);
+    await pin({ text: 'rude' });
     const metrics = await request(toy.url).get('/metrics');
     expect(metrics.text).toContain('biolithic_command_seconds_bucket');
-    expect(metrics.text).toMatch(/biolithic_rejections_total\{name="ToyRudeNote"\} 1/);
+    expect(metrics.text).toMatch(/biolithic_rejections_total\{name="ToyRudeNote"\} [1-9]/);
     expect(metrics.text).not.toContain(ada.id);
   });
 

@@ -147,8 +147,10 @@ describe('the export', () => {
       .map((line) => JSON.parse(line) as { position: number; type: string });
 
   test('pages through what the caller may see', async () => {
+    for (let n = 0; n < 20; n += 1) await (n % 5 === 0 ? hidden('unseen') : pinned('seen'));
+    const all = toy.log.readAll(0).filter(({ type }) => type === 'toy.note-pinned.v1');
     const seen: number[] = [];
-    let path: string | undefined = '/events?limit=300';
+    let path: string | undefined = `/events?limit=${Math.floor(all.length / 4)}`;
     let pages = 0;
     while (path) {
       const response: request.Response = await request(toy.url).get(path);
@@ -157,7 +159,6 @@ describe('the export', () => {
       path = /<([^>]+)>; rel="next"/.exec(response.headers['link'] ?? '')?.[1];
       pages += 1;
     }
-    const all = toy.log.readAll(0).filter(({ type }) => type === 'toy.note-pinned.v1');
     expect(seen.filter((position) => position > 1)).toEqual(all.map(({ position }) => position));
     expect(pages).toBeGreaterThan(3);
   });

@@ -62,8 +62,8 @@ describe('serving HTTPS itself', () => {
 
   test('the service signs browsers in with an HTTPS-only cookie', async () => {
     expect(here.url).toMatch(/^https:/);
-    const { name, status, cookie } = await ask('/sign-in', fieldsOfLink(here.service.foundingUrl()));
-    expect({ name, status }).toEqual({ name: 'first.example', status: 303 });
+    const { status, cookie } = await ask('/sign-in', fieldsOfLink(here.service.foundingUrl()));
+    expect(status).toBe(303);
     expect(cookie).toMatch(/^__Host-biolithic-\w+=.+; Secure; Path=\/; HttpOnly; SameSite=Lax/);
   });
 

@@ -150,9 +150,15 @@ describe('with an external issuer', () => {
       .sign(keys.privateKey);
 
   test('an unreachable key set is a server error, not an invalid token', async () => {
+    // A new service, which has not cached the keys yet.
+    const fresh = await openToyService({
+      tokens: (clock) => TokenVerifier.external(keySetUrl(), issuer, audience, clock),
+    });
     reachable = false;
-    expect(await ask(toy, `Bearer ${await token({})}`)).toMatchObject({ status: 503, name: 'IssuerUnavailable' });
+    const answer = await ask(fresh, `Bearer ${await token({})}`);
     reachable = true;
+    await fresh.close();
+    expect(answer).toMatchObject({ status: 503, name: 'IssuerUnavailable' });
   });
 
   test('the subject is the person that was linked', async () => {
