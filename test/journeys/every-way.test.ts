@@ -152,7 +152,7 @@ test('given a sealed vote, when people vote in every way that there is, then the
   await town.passes({ days: 7 });
   await counted('no');
   const certified = await town.passes({ days: 2 });
-  // Dora and Cara; Late, who has left, and Bela, and a paper.
+  // Yes: Dora and Cara. No: Late, who has left, Bela through Late, and one paper.
   expect(await shown(certified)).toMatchObject({
     certificate: { yes: 2, no: 3, abstain: 0, spoiled: 1, roll: 10, paper: { marked: 1 }, delegation: { carried: 2 } },
   });

@@ -8,12 +8,15 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { SimulatedClock } from '#kernel';
 import { Neighbourhood } from '#chronicle/neighbours/neighbourhood.service.ts';
 import { parsePublicKey, verifyCheckpoint } from '#history/proofs';
+import { journey } from '../../support/journey.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { Person, told } from '../../support/person.ts';
 import type { TestTown } from '../../support/town.ts';
 import { kg, openTown, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
+
+journey();
 
 const directory = temporaryDirectory();
 const [data, backup] = [join(directory.path, 'data'), join(directory.path, 'backup')];

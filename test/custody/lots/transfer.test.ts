@@ -88,7 +88,7 @@ describe('an accepted offer', () => {
 });
 
 describe('permission to offer', () => {
-  test('custody belongs only to somebody who acts for the custodian', async () => {
+  test('custody is held only by somebody who acts for the custodian', async () => {
     expect((await refusal(offer(mo, {}, 'mo'))).name).toBe('NotTheCustodian');
     expect((await refusal(offer(mo, {}, 'kaito'))).name).toBe('NotTheCustodian');
     lot = await town.lot();

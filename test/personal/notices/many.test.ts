@@ -4,11 +4,14 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { ContactEvent, MembershipEvent } from '#community';
 import { derivedId, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
+import { journey } from '../../support/journey.ts';
 import { spawnTestService, startTestService, type ServiceHere } from '../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { TestTown } from '../../support/town.ts';
 import { until } from '../../support/until.ts';
+
+journey();
 
 const PEOPLE = 350;
 const data = temporaryDirectory();

@@ -11,10 +11,13 @@ import { parsePublicKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { biolithic } from '../../../cli/biolithic.ts';
 import { download, openTownWithStory, unpack, type TownWithStory } from '../town.ts';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
 import { kg } from '../../../support/town-builders.ts';
 import { VISITOR } from '../../../support/visitor.ts';
+
+journey();
 
 const YEAR = { from: '2147-01-01', to: '2147-12-31' };
 const scratch = temporaryDirectory();

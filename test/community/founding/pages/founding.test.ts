@@ -1,8 +1,11 @@
 // From the link that the service prints to a community in force, by browsers alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { Browser, fieldsOfLink } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let here: ServiceHere;
 let zara: Browser;

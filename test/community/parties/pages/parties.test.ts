@@ -1,8 +1,11 @@
 // How a party from outside gets its representative, and loses it: by pages alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import { TestTown } from '../../../support/town.ts';
+
+journey();
 
 let here: ServiceHere;
 let zara: Browser;

@@ -2,11 +2,14 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { disclosureStream } from '#community';
 import { instantOf } from '#kernel';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import type { Person } from '../../../support/person.ts';
 import { positionOf } from '../../../support/requests.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
+
+journey();
 
 let town: TestTown;
 let mara: Person;

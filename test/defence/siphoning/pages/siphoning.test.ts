@@ -1,9 +1,12 @@
 // Who is after what: members' reports, the summaries and their patterns, and who may see them.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { PatternWithEntries, Summary } from '#defence/siphoning';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import type { Person, Somebody } from '../../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+
+journey();
 
 type Answered = Omit<Summary, 'patterns'> & { trend: number[]; patterns: PatternWithEntries[] };
 

@@ -3,10 +3,13 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES } from '#community';
 import { timingOf } from '#custody/ledger';
 import type { Recorded } from '#kernel';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let town: TownWithYard;
 const as = ({ id }: Somebody) => browserOf(town.service, id);

@@ -1,9 +1,12 @@
 // The roll is checked before the freeze, by pages alone: a steward opens it, members object, and two stewards rule.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { told, type Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
+
+journey();
 
 let town: TestTown;
 let proposal: string;

@@ -2,11 +2,14 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { communityView } from '#community';
 import { FilledSession, toConveneSession } from '#governance/sessions/pages/calling.form.ts';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 const EMERGENCY = {
   conveners: ['steward'],
