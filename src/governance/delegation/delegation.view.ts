@@ -1,25 +1,31 @@
 // The view of current delegations, with each delegate's number of direct delegations.
 import { instantOf } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
-import type { DelegationEvent } from './delegation.ts';
+import { temporal, view, oneOf, type RowsOf } from '#runtime';
+import type { DelegationEvent, DelegationScope } from './delegation.ts';
 
 const tables = {
   /** Keyed by `delegationKey`. */
-  delegation: temporal({ person: 'text', to: 'text', scope: 'text', named: 'boolean', givenAt: 'instant' }, [
-    ['person'],
-    ['to'],
-    ['named'],
-  ]),
+  delegation: temporal(
+    { person: 'text', to: 'text', scope: oneOf<DelegationScope>(), named: 'boolean', givenAt: 'instant' },
+    [['person'], ['to'], ['named']],
+  ),
   /** Delegations that have ended but still apply to votes frozen before `endedAt`. Keyed by `delegationKey`. */
   kept: temporal(
-    { person: 'text', to: 'text', scope: 'text', named: 'boolean', endedAt: 'integer', endedOn: 'instant' },
+    {
+      person: 'text',
+      to: 'text',
+      scope: oneOf<DelegationScope>(),
+      named: 'boolean',
+      endedAt: 'integer',
+      endedOn: 'instant',
+    },
     [['person'], ['to']],
   ),
   /**
    * Each delegate's number of direct delegations, and whether it is high enough to publish. Keyed by the delegate's
    * `delegationKey`.
    */
-  delegate: temporal({ person: 'text', scope: 'text', direct: 'integer', isTold: 'boolean' }, [
+  delegate: temporal({ person: 'text', scope: oneOf<DelegationScope>(), direct: 'integer', isTold: 'boolean' }, [
     ['isTold'],
     ['scope', 'isTold'],
   ]),
@@ -35,7 +41,7 @@ type Rows = RowsOf<typeof tables>;
 
 export const delegationKey = (person: string, scope: string): string => `${person}/${scope}`;
 
-function adjustDirectCount(rows: Rows, person: string, scope: string, by: 1 | -1): void {
+function adjustDirectCount(rows: Rows, person: string, scope: DelegationScope, by: 1 | -1): void {
   const key = delegationKey(person, scope);
   const direct = (rows.delegate.current(key)?.direct ?? 0) + by;
   if (direct === 0) rows.delegate.close(key);

@@ -1,9 +1,11 @@
 // The view of amendments and their outcomes.
 import { instantOf } from '#kernel';
-import { temporal, view } from '#runtime';
+import { temporal, view, json, nullable, oneOf } from '#runtime';
+import type { Privacy } from '#community';
 import type { AmendmentEvent } from './amendment.ts';
 import { withoutNames } from '../proposal-state/generated-titles.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import type { Measure } from '../proposal-state/measure.ts';
 
 /** The stored states. `lapsed` is not stored: queries derive it from the proposal. */
 export type AmendmentState = 'open' | 'withdrawn' | 'rejected' | 'accepted';
@@ -21,11 +23,11 @@ export const amendmentsView = view<AmendmentEvent | ProposalEvent>()({
         against: 'integer',
         title: 'text',
         prose: 'text',
-        measure: 'json',
+        measure: json<Measure>(),
         topic: 'text?',
-        requires: 'json',
-        privacy: 'text?',
-        state: 'text',
+        requires: json<readonly string[]>(),
+        privacy: nullable(oneOf<Privacy>()),
+        state: oneOf<AmendmentState>(),
         proposedAt: 'instant',
         settledAt: 'instant?',
         /** Why it was rejected. Encrypted. */

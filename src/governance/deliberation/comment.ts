@@ -25,6 +25,7 @@ import type {
 } from './comment.commands.ts';
 import { hasConflictOfInterest, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
+import type { Shown } from '../proposal-state/proposal.events.ts';
 
 export const commentStream = (comment: string): string => `comment-${comment}`;
 
@@ -33,7 +34,7 @@ interface OfComment {
   readonly proposal: string;
   readonly author: string;
   /** Who may read the comment: the proposal's audience at the time of posting. */
-  readonly shown: 'community' | 'public';
+  readonly shown: Shown;
 }
 
 /** A steward's ruling. It is an official act, so its reason is not encrypted. */

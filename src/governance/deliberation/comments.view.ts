@@ -1,7 +1,8 @@
 // The view of comments on proposals, with every version. Texts stay encrypted, as in the log.
-import { instantOf } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { instantOf, type Recorded } from '#kernel';
+import { temporal, view, oneOf, type RowsOf } from '#runtime';
 import type { CommentEvent, CommentState } from './comment.ts';
+import type { Shown } from '../proposal-state/proposal.events.ts';
 
 const tables = {
   /** Keyed by CommentId. */
@@ -10,9 +11,8 @@ const tables = {
       proposal: 'text',
       author: 'text',
       replyTo: 'text?',
-      /** Who may read it: 'community' or 'public'. */
-      shown: 'text',
-      state: 'text',
+      shown: oneOf<Shown>(),
+      state: oneOf<CommentState>(),
       /** The current text, encrypted. */
       text: 'text',
       /** How many versions of the text there have been. */
@@ -53,16 +53,7 @@ const NOT_MODERATED = {
 
 const projectAppealDecision =
   (state: CommentState) =>
-  (
-    {
-      data,
-      time,
-    }: {
-      readonly data: { readonly comment: string; readonly by: string; readonly reason: string };
-      readonly time: number;
-    },
-    rows: Rows,
-  ) =>
+  ({ data, time }: Recorded<Extract<CommentEvent, { type: 'HidingUpheld' | 'CommentRestored' }>>, rows: Rows) =>
     rows.comment.change(data.comment, {
       state,
       decidedBy: data.by,
@@ -91,7 +82,7 @@ export const commentsView = view<CommentEvent>()({
       addVersion(rows, comment, 1, text, time);
     },
     CommentEdited({ data: { comment, text }, time }, rows) {
-      const texts = (rows.comment.current(comment)?.texts ?? 0) + 1;
+      const texts = rows.comment.require(comment).texts + 1;
       rows.comment.change(comment, { state: 'shown', text, texts, editedAt: instantOf(time) });
       addVersion(rows, comment, texts, text, time);
     },

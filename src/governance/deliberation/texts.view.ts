@@ -1,14 +1,16 @@
 // The view of every proposal revision, and every version of each protocol that has been in force.
 import { contentHash, instantOf } from '#kernel';
-import type { CharterEvent } from '#community';
-import { temporal, view, type RowsOf } from '#runtime';
-import { pickTextFields, type ProposedText } from '../proposal-state/measure.ts';
-import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import type { CharterEvent, Privacy, Clause, ProtocolOrigin } from '#community';
+import { temporal, view, json, nullable, oneOf, type RowsOf } from '#runtime';
+import { pickTextFields, type ProposedText, type Measure } from '../proposal-state/measure.ts';
+import type { ProposalEvent, Shown } from '../proposal-state/proposal.events.ts';
 import { withoutNames } from '../proposal-state/generated-titles.ts';
 
 /** How a protocol's text went out of force. */
 export const ENDINGS = ['replaced', 'repealed', 'ended'] as const;
 type Ending = (typeof ENDINGS)[number];
+
+type AcceptedAmendment = { readonly amendment: string; readonly author: string };
 
 const tables = {
   /** Proposal revisions, keyed by `textKey`. */
@@ -18,23 +20,23 @@ const tables = {
       /** Revision 1 is the first draft. */
       revision: 'integer',
       /** Who may read it: 'community', or 'public' if this revision was admitted or written after admission. */
-      shown: 'text',
+      shown: oneOf<Shown>(),
       title: 'text',
       prose: 'text',
-      measure: 'json',
+      measure: json<Measure>(),
       topic: 'text?',
       /** The ids of the proposals that must be enacted first. */
-      requires: 'json',
-      privacy: 'text?',
+      requires: json<readonly string[]>(),
+      privacy: nullable(oneOf<Privacy>()),
       /** The ids of the attached files. */
-      attachments: 'json',
+      attachments: json<readonly string[]>(),
       /**
        * The hash of the text, including topic, requirements, privacy and attachments. If this revision is frozen for a
        * vote, `ProposalFrozen` records the same hash.
        */
       textHash: 'text',
-      /** `{ amendment, author }`, if the revision came from an accepted amendment. */
-      amendment: 'json?',
+      /** Set if the revision came from an accepted amendment. */
+      amendment: nullable(json<AcceptedAmendment>()),
       writtenAgainst: 'integer',
       writtenAt: 'instant',
       /** When this revision was last frozen. */
@@ -61,9 +63,9 @@ const tables = {
       revision: 'integer',
       title: 'text',
       prose: 'text',
-      clauses: 'json',
-      /** `{ community, protocol, textHash }`, if the text was adopted from another community. */
-      origin: 'json?',
+      clauses: json<readonly Clause[]>(),
+      /** Set if the text was adopted from another community. */
+      origin: nullable(json<ProtocolOrigin>()),
       /** The expiry date, if it has one. */
       until: 'instant?',
       /** The proposal that enacted it. */
@@ -75,7 +77,7 @@ const tables = {
       /** The log position at which this version ceased to apply. */
       endedFrom: 'integer?',
       endedAt: 'instant?',
-      ending: 'text?',
+      ending: nullable(oneOf<Ending>()),
       /** The proposal that replaced or repealed it. */
       endedBy: 'text?',
     },
@@ -91,7 +93,7 @@ export const textKey = (proposal: string, revision: number): string => `${propos
 export const protocolTextKey = (protocol: string, revision: number): string => `${protocol}.${revision}`;
 
 interface Written extends ProposedText {
-  readonly amendment?: object;
+  readonly amendment?: AcceptedAmendment;
   readonly proposal: string;
   readonly writtenAgainst: number;
 }
@@ -100,7 +102,7 @@ function addRevision(
   rows: Rows,
   { proposal, writtenAgainst, amendment, ...text }: Written,
   time: number,
-  shown: 'community' | 'public',
+  shown: Shown,
 ): void {
   const present = rows.present.current(proposal);
   const revision = (present?.revision ?? 0) + 1;
@@ -128,7 +130,7 @@ function addRevision(
 }
 
 const currentRevisionKey = (rows: Rows, proposal: string): string =>
-  textKey(proposal, rows.present.current(proposal)?.revision ?? 0);
+  textKey(proposal, rows.present.require(proposal).revision);
 
 function endProtocolVersion(
   rows: Rows,
@@ -194,7 +196,7 @@ export const textsView = view<CharterEvent | ProposalEvent>()({
     EmergencyRatified({ data: { stands } }, rows) {
       if (stands?.kind !== 'protocol') return;
       const { protocol, until } = stands;
-      rows.protocolText.change(protocolTextKey(protocol, rows.protocolTexts.current(protocol)?.count ?? 0), { until });
+      rows.protocolText.change(protocolTextKey(protocol, rows.protocolTexts.require(protocol).count), { until });
     },
     ProtocolRepealed: (event, rows) =>
       endProtocolVersion(rows, event.data.protocol, 'repealed', event, event.data.proposal),

@@ -5,6 +5,9 @@ import {
   facts,
   temporal,
   view,
+  json,
+  nullable,
+  oneOf,
   type Page,
   type Read,
   type ReaderOf,
@@ -13,7 +16,7 @@ import {
   type TableReader,
 } from '#runtime';
 import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
-import type { DisputeEvent, Finding, DrawPool } from './dispute.events.ts';
+import type { DisputeEvent, Finding, DrawPool, Irregularity, RecountOnRecord, Remedy } from './dispute.events.ts';
 import { answerDeadline } from './panel.ts';
 
 /** `joined` marks a claim that is heard as part of another dispute on the same matter. */
@@ -29,6 +32,8 @@ export interface Opinion {
 
 /** How the arbiters were drawn. */
 export interface Panel extends DrawPool {
+  readonly secret: string | null;
+  readonly seed: string;
   readonly reserves: readonly DrawPool[];
   readonly arbiters: readonly string[];
   readonly steppedAside: readonly string[];
@@ -47,14 +52,14 @@ const tables = {
     {
       proposal: 'text',
       round: 'integer',
-      state: 'text',
+      state: oneOf<(typeof DISPUTE_STATES)[number]>(),
       by: 'text',
-      irregularity: 'text',
+      irregularity: oneOf<Irregularity>(),
       affected: 'integer',
-      remedy: 'text',
+      remedy: oneOf<Remedy>(),
       reasons: 'text',
-      named: 'json',
-      answers: 'json',
+      named: json<readonly string[]>(),
+      answers: json<readonly DisputeAnswer[]>(),
       /** Until when the arbiters wait for the answers. Null if the complaint names nobody. */
       answerBy: 'instant?',
       openedAt: 'instant',
@@ -65,11 +70,9 @@ const tables = {
        * later moves the deadline without updating this column, so use `hearingTimesOf` to get the real deadline.
        */
       until: 'instant',
-      /** The random draw of arbiters: `secret`, `seed`, `candidates`, and `arbiters` in the order drawn. */
-      lot: 'json?',
-      opinions: 'json',
-      /** The result of the recount, and whether it matches the certificate. */
-      recount: 'json?',
+      lot: nullable(json<Panel>()),
+      opinions: json<readonly Opinion[]>(),
+      recount: nullable(json<RecountOnRecord>()),
     },
     [['proposal'], ['state'], ['heardIn'], ['proposal', 'by']],
   ),
@@ -103,7 +106,7 @@ function addClaimWording(
 /** Adds an answer, or replaces its text with the correction. */
 function writeAnswer({ type, data, time }: EventOf<'DisputeAnswered' | 'DisputeAnswerCorrected'>, rows: Rows): void {
   const { dispute, by, statement } = data;
-  const before = rows.dispute.cell(dispute, 'answers') as readonly DisputeAnswer[];
+  const before = rows.dispute.require(dispute).answers;
   const answers =
     type === 'DisputeAnswered'
       ? [...before, { by, statement, at: instantOf(time) }]
@@ -185,14 +188,15 @@ export const disputesView = view<DisputeEvent>()({
       rows.dispute.change(dispute, { lot: { secret, seed, office, candidates, reserves, arbiters, steppedAside: [] } });
     },
     ArbiterReplaced({ data: { dispute, before, arbiter, from } }, rows) {
-      const lot = rows.dispute.current(dispute)?.lot as Panel;
+      const { lot } = rows.dispute.require(dispute);
+      if (!lot) throw new Error(`an arbiter of dispute ${dispute} was replaced before the draw`);
       const steppedAside = from ? [...lot.steppedAside, before] : lot.steppedAside;
       rows.dispute.change(dispute, {
         lot: { ...lot, steppedAside, arbiters: lot.arbiters.map((one) => (one === before ? arbiter : one)) },
       });
     },
     OpinionGiven({ data: { dispute, arbiter, finding, reasons }, time }, rows) {
-      const before = (rows.dispute.current(dispute)?.opinions ?? []) as readonly Opinion[];
+      const before = rows.dispute.require(dispute).opinions;
       rows.dispute.change(dispute, {
         opinions: [
           ...before.filter((one) => one.arbiter !== arbiter),
@@ -254,7 +258,7 @@ interface WithWordings {
 export type AnswerShown = DisputeAnswer<string | null> & WithWordings;
 
 /** A dispute with its reasons and answers decrypted. Each is null if its key was destroyed. */
-export type DisputeShown = Omit<DisputeRow, 'reasons'> &
+export type DisputeShown = Omit<DisputeRow, 'reasons' | 'answers'> &
   HearingTimes &
   WithWordings & { readonly reasons: string | null; readonly answers: readonly AnswerShown[] };
 
@@ -263,7 +267,7 @@ const decryptDispute = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Se
   ...hearingTimesOf(tables, row),
   reasons: secrets.open(row.reasons) ?? null,
   wordings: listDisputeWordings(tables, secrets, row.key),
-  answers: (row.answers as readonly DisputeAnswer[]).map((one) => ({
+  answers: row.answers.map((one) => ({
     ...one,
     statement: secrets.open(one.statement) ?? null,
     wordings: listDisputeWordings(tables, secrets, answerKey(row.key, one.by)),
@@ -271,8 +275,8 @@ const decryptDispute = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Se
 });
 
 /** The people whom a complaint names, and who have not given their side. */
-export const listUnheardIn = ({ named, answers }: Pick<DisputeRow, 'named' | 'answers'>): string[] =>
-  (named as readonly string[]).filter((one) => !(answers as readonly DisputeAnswer[]).some(({ by }) => by === one));
+export const listUnheardIn = ({ named, answers }: Pick<DisputeRow | DisputeShown, 'named' | 'answers'>): string[] =>
+  named.filter((one) => !answers.some(({ by }) => by === one));
 
 /** Lists the disputes about a proposal's votes, newest first. */
 export function listDisputes(
@@ -302,8 +306,8 @@ const awaitsOpinionFrom = (
   person: string,
   since: string | null = null,
 ): boolean =>
-  (lot as Panel | null)?.arbiters.includes(person) === true &&
-  !(opinions as readonly Opinion[]).some(({ arbiter, at }) => arbiter === person && (since === null || at >= since));
+  lot?.arbiters.includes(person) === true &&
+  !opinions.some(({ arbiter, at }) => arbiter === person && (since === null || at >= since));
 
 /** The disputes that an arbiter still has to rule on. */
 export const listUnruledDisputesOf = (

@@ -1,13 +1,23 @@
 // The view of polling stations, paper counts, provisional ballots and objections to the roll.
 import { instantOf, type Instant } from '#kernel';
-import { temporal, view, type Read, type ReaderOf, type RowsOf, type TableReader } from '#runtime';
+import {
+  temporal,
+  view,
+  json,
+  nullable,
+  oneOf,
+  type Read,
+  type ReaderOf,
+  type RowsOf,
+  type TableReader,
+} from '#runtime';
 import { ballotKey, voteKey } from '../voting/ballots.rows.ts';
 import { CLAIM_FINDINGS, type ClaimEvent, type ClaimFinding } from './claim.ts';
-import type { MarkEvent } from '../voting/paper-mark.ts';
-import type { ObjectionEvent } from './objections.ts';
+import type { MarkEvent, MarkSays } from '../voting/paper-mark.ts';
+import type { ObjectionEvent, ObjectionKind } from './objections.ts';
 import type { ProvisionalEvent } from './provisional.ts';
 import { totalPapersIn } from './paper-votes.ts';
-import type { PollingEvent } from './paper-votes.events.ts';
+import type { PollingEvent, PaperCount } from './paper-votes.events.ts';
 
 const tables = {
   /** Keyed by `stationKey`. `vote` is the round's `voteKey`. */
@@ -16,51 +26,62 @@ const tables = {
       vote: 'text',
       station: 'text',
       name: 'text',
-      officers: 'json',
+      officers: json<readonly string[]>(),
       /** The number of papers in agreed batches, including invalid ones. */
       papers: 'integer',
       drawn: 'integer',
     },
     [['vote']],
   ),
-  /**
-   * Nominations waiting for a second steward, keyed by `stationKey`. `proposals` is `[{ steward, name, officers }]`.
-   */
-  proposedStation: temporal({ vote: 'text', station: 'text', proposals: 'json' }, [['vote']]),
+  /** Nominations waiting for a second steward, keyed by `stationKey`. */
+  proposedStation: temporal({ vote: 'text', station: 'text', proposals: json<readonly StationProposal[]>() }, [
+    ['vote'],
+  ]),
   /** Agreed batches, keyed by `batchKey`. */
   batch: temporal(
     {
       vote: 'text',
       station: 'text',
       batch: 'text',
-      officers: 'json',
+      officers: json<readonly string[]>(),
       papers: 'integer',
-      counted: 'json?',
+      counted: nullable(json<readonly PaperCount[]>()),
       invalid: 'integer',
       drawn: 'integer',
       scan: 'text',
-      corrections: 'json',
+      corrections: json<readonly CorrectionShown[]>(),
     },
     [['vote']],
   ),
   /** Counts and corrections that are not yet agreed, with the officers who entered them. Keyed by `batchKey`. */
   counting: temporal(
-    { vote: 'text', station: 'text', batch: 'text', officers: 'json', corrects: 'boolean', scan: 'text' },
+    {
+      vote: 'text',
+      station: 'text',
+      batch: 'text',
+      officers: json<readonly string[]>(),
+      corrects: 'boolean',
+      scan: 'text',
+    },
     [['vote']],
   ),
   /**
    * One officer's reports that a voter has voted on paper, or was marked by mistake, which a second officer has yet to
    * confirm. Keyed by `ballotKey`.
    */
-  statedMark: temporal({ vote: 'text', station: 'text', voter: 'text', officer: 'text', says: 'text' }, [
+  statedMark: temporal({ vote: 'text', station: 'text', voter: 'text', officer: 'text', says: oneOf<MarkSays>() }, [
     ['vote', 'station'],
   ]),
-  /**
-   * Provisional ballots, keyed by `ballotKey`. `findings` is `[{ steward, finding, reason }]`. Grounds and reasons are
-   * encrypted.
-   */
+  /** Provisional ballots, keyed by `ballotKey`. Grounds and reasons are encrypted. */
   claim: temporal(
-    { vote: 'text', voter: 'text', state: 'text', grounds: 'text', castAt: 'instant', findings: 'json' },
+    {
+      vote: 'text',
+      voter: 'text',
+      state: oneOf<'open' | ClaimFinding>(),
+      grounds: 'text',
+      castAt: 'instant',
+      findings: json<readonly FindingShown[]>(),
+    },
     [['vote'], ['vote', 'state']],
   ),
   /** Rolls opened for inspection, keyed by proposal. */
@@ -74,11 +95,11 @@ const tables = {
       proposal: 'text',
       by: 'text',
       person: 'text',
-      says: 'text',
-      state: 'text',
+      says: oneOf<ObjectionKind>(),
+      state: oneOf<'open' | ClaimFinding>(),
       grounds: 'text',
       madeAt: 'instant',
-      findings: 'json',
+      findings: json<readonly ObjectionFound[]>(),
     },
     [['proposal']],
   ),
@@ -125,7 +146,7 @@ const batchKey = ({ proposal, round, station, batch }: Of<'BatchEntered' | 'Batc
 function recordPendingCount(data: Of<'BatchEntered' | 'CorrectionEntered'>, { counting }: Rows): void {
   const key = batchKey(data);
   const { proposal, round, station, batch, officer, scan } = data;
-  const before = (counting.current(key)?.officers ?? []) as readonly string[];
+  const before = counting.current(key)?.officers ?? [];
   const officers = [...before.filter((one) => one !== officer), officer];
   if (before.length > 0) counting.change(key, { officers, scan });
   else
@@ -143,11 +164,11 @@ function applyAgreedCount({ data }: { readonly data: Of<'BatchAgreed' | 'BatchCo
   const { proposal, round, station, batch, officers, invalid, drawn, scan, secret } = data;
   const vote = voteKey(proposal, round);
   const papers = totalPapersIn(data);
-  const at = rows.station.current(stationKey(vote, station));
+  const at = rows.station.require(stationKey(vote, station));
   const before = rows.batch.current(key);
   rows.station.change(stationKey(vote, station), {
-    papers: (at?.papers ?? 0) - (before?.papers ?? 0) + papers,
-    drawn: (at?.drawn ?? 0) - (before?.drawn ?? 0) + drawn,
+    papers: at.papers - (before?.papers ?? 0) + papers,
+    drawn: at.drawn - (before?.drawn ?? 0) + drawn,
   });
   rows.counting.close(key);
   return {
@@ -164,7 +185,7 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
     StationProposed({ data: { proposal, round, station, steward, name, officers } }, { proposedStation }) {
       const vote = voteKey(proposal, round);
       const key = stationKey(vote, station);
-      const before = proposedStation.current(key)?.proposals as readonly StationProposal[] | undefined;
+      const before = proposedStation.current(key)?.proposals;
       const proposals = [...(before ?? []).filter((one) => one.steward !== steward), { steward, name, officers }];
       if (before) proposedStation.change(key, { proposals });
       else proposedStation.open(key, { vote, station, proposals });
@@ -193,7 +214,7 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
     BatchCorrected(event, rows) {
       const { row, key } = applyAgreedCount(event, rows);
       const { officers, reasons, secret } = event.data;
-      const before = (rows.batch.current(key)?.corrections ?? []) as readonly CorrectionShown[];
+      const before = rows.batch.require(key).corrections;
       rows.batch.change(key, {
         ...row,
         corrections: [...before, { officers, reasons: secret ? null : reasons, at: instantOf(event.time) }],
@@ -217,7 +238,7 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
       });
     },
     ObjectionJudged({ data: { objection, steward, finding, reasons, reason } }, rows) {
-      const before = (rows.objection.current(objection)?.findings ?? []) as readonly ObjectionFound[];
+      const before = rows.objection.require(objection).findings;
       rows.objection.change(objection, {
         findings: [...before, { steward, finding, ...(reasons === undefined ? { reason } : { reasons }) }],
       });
@@ -232,7 +253,7 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
     },
     ClaimJudged({ data: { proposal, round, voter, steward, finding, reason } }, rows) {
       const key = ballotKey(voteKey(proposal, round), voter);
-      const before = (rows.claim.current(key)?.findings ?? []) as readonly FindingShown[];
+      const before = rows.claim.require(key).findings;
       rows.claim.change(key, { findings: [...before, { steward, finding, reason }] });
     },
     ClaimSettled: ({ data: { proposal, round, voter, finding } }, rows) =>

@@ -15,6 +15,9 @@ import type { RollCorrections } from './on-roll.ts';
 import type { ProposedText } from './measure.ts';
 import type { FrozenTerms, MissedPeriod, Extension, Certificate } from './certificate.ts';
 
+/** Who may read a proposal, one of its revisions, or a comment on it. */
+export type Shown = 'community' | 'public';
+
 /** One guardian's veto. */
 export interface Veto {
   readonly guardian: string;

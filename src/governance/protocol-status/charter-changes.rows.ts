@@ -1,7 +1,7 @@
 // Records the revision at which each part of the charter last changed, so that proposers can be warned when their text
 // is out of date.
 import { FOUNDING_RULES, settingsChangedBy, type CharterPart, type Rules, type TrackedPart } from '#community';
-import { temporal, type ReaderOf, type RowsOf } from '#runtime';
+import { temporal, json, type ReaderOf, type RowsOf } from '#runtime';
 import { findChangeSince } from '../proposal-state/charter-changes.ts';
 import type { Measure } from '../proposal-state/measure.ts';
 
@@ -9,7 +9,7 @@ export const charterChangeTables = {
   /** Keyed by the part's `TrackedPart` name. `by` is the proposal that changed it, or null if it expired. */
   movedPart: temporal({ movedTo: 'integer', by: 'text?' }),
   /** One row, with the rules in force. */
-  charterRules: temporal({ rules: 'json' }),
+  charterRules: temporal({ rules: json<Rules>() }),
 };
 
 type Rows = RowsOf<typeof charterChangeTables>;
@@ -17,9 +17,7 @@ type Tables = ReaderOf<typeof charterChangeTables>;
 
 const ONLY_ROW = 'rules';
 
-const rulesIn = (row: { readonly rules: unknown } | undefined): Rules => (row ? (row.rules as Rules) : FOUNDING_RULES);
-
-export const rulesInForce = (tables: Tables): Rules => rulesIn(tables.charterRules.get(ONLY_ROW));
+export const rulesInForce = (tables: Tables): Rules => tables.charterRules.get(ONLY_ROW)?.rules ?? FOUNDING_RULES;
 
 export function recordRules(rows: Rows, rules: Rules): void {
   if (rows.charterRules.current(ONLY_ROW)) rows.charterRules.change(ONLY_ROW, { rules });
@@ -33,7 +31,7 @@ export function recordCharterChange(rows: Rows, touched: TrackedPart, movedTo: n
 }
 
 export function recordRulesChange(rows: Rows, rules: Rules, movedTo: number, by: string): void {
-  for (const setting of settingsChangedBy(rules, rulesIn(rows.charterRules.current(ONLY_ROW))))
+  for (const setting of settingsChangedBy(rules, rows.charterRules.current(ONLY_ROW)?.rules ?? FOUNDING_RULES))
     recordCharterChange(rows, `setting ${setting}`, movedTo, by);
   recordCharterChange(rows, 'rules', movedTo, by);
   recordRules(rows, rules);
@@ -50,8 +48,8 @@ export function recordCharterExpiry(rows: Rows, touched: CharterPart, movedTo: n
 /** Whether a vote since this text was written has made a change that stands in its way. */
 export function isBasedOnOutdatedCharter(
   tables: Tables,
-  { measure, writtenAgainst }: { readonly measure: unknown; readonly writtenAgainst: number },
+  { measure, writtenAgainst }: { readonly measure: Measure; readonly writtenAgainst: number },
 ): boolean {
   const history = { rules: rulesInForce(tables), lastChangeOf: (part: TrackedPart) => tables.movedPart.get(part) };
-  return findChangeSince(history, measure as Measure, writtenAgainst) !== undefined;
+  return findChangeSince(history, measure, writtenAgainst) !== undefined;
 }

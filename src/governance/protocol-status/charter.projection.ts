@@ -11,8 +11,6 @@ type Rows = RowsOf<typeof tables>;
 const protocolRef = (rule: string) => ({ kind: 'protocol', rule }) as const;
 const barrierRef = (rule: string) => ({ kind: 'barrier', rule }) as const;
 
-const suspendedClausesOf = (rows: Rows, protocol: string) => rows.protocol.current(protocol)?.suspended ?? [];
-
 function setSuspendedClauses(rows: Rows, protocol: string, suspended: readonly SuspendedClause[]): void {
   rows.protocol.change(protocol, { suspended });
   rows.course.change(courseKey(protocolRef(protocol)), { state: suspended.length > 0 ? 'suspended' : 'in-force' });
@@ -23,11 +21,13 @@ const setSuspensionEnd = (
   { protocol, clause, until }: { readonly protocol: string; readonly clause: string; readonly until: Instant },
 ): void =>
   rows.protocol.change(protocol, {
-    suspended: suspendedClausesOf(rows, protocol).map((one) => (one.clause === clause ? { ...one, until } : one)),
+    suspended: rows.protocol
+      .require(protocol)
+      .suspended.map((one) => (one.clause === clause ? { ...one, until } : one)),
   });
 
 function endProtocol(rows: Rows, protocol: string, state: 'repealed' | 'expired', time: number): void {
-  endInForce(rows, protocolRef(protocol), state, time, { ...rows.protocol.current(protocol), suspended: [] });
+  endInForce(rows, protocolRef(protocol), state, time, { ...rows.protocol.require(protocol), suspended: [] });
   rows.protocol.close(protocol);
 }
 
@@ -62,7 +62,7 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
     if (stands?.kind !== 'protocol') return;
     const { protocol, until } = stands;
     rows.protocol.change(protocol, { until });
-    recordCharterChange(rows, `protocol ${protocol}`, rows.protocol.current(protocol)?.charterRevision ?? 0, decision);
+    recordCharterChange(rows, `protocol ${protocol}`, rows.protocol.require(protocol).charterRevision, decision);
   },
   SunsetAnnounced: ({ data, time }, rows) => rows.protocol.change(data.protocol, { announcedAt: instantOf(time) }),
   ProtocolRepealed({ data, time }, rows) {
@@ -71,21 +71,21 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
   },
   ProtocolEnded(event, rows) {
     const { protocol, charterRevision, proposal } = event.data;
-    addMilestone(rows, 'protocol-ended', protocol, rows.protocol.current(protocol)?.title ?? protocol, event);
+    addMilestone(rows, 'protocol-ended', protocol, rows.protocol.require(protocol).title, event);
     endProtocol(rows, protocol, 'expired', event.time);
     recordCharterExpiry(rows, `protocol ${protocol}`, charterRevision, proposal);
   },
 
   ClauseSuspended: ({ data: { protocol, clause, ground, by, until } }, rows) =>
     setSuspendedClauses(rows, protocol, [
-      ...suspendedClausesOf(rows, protocol).filter((one) => one.clause !== clause),
+      ...rows.protocol.require(protocol).suspended.filter((one) => one.clause !== clause),
       { clause, ground, by, until },
     ]),
   SuspensionRatified: ({ data }, rows) => setSuspensionEnd(rows, data),
   EmergencyAnnulled: ({ data: { suspended } }, rows) => suspended && setSuspensionEnd(rows, suspended),
   SuspensionEnded({ data: { protocol, clause, charterRevision } }, rows) {
     if (rows.protocol.current(protocol)?.charterRevision !== charterRevision) return;
-    const others = suspendedClausesOf(rows, protocol).filter((one) => one.clause !== clause);
+    const others = rows.protocol.require(protocol).suspended.filter((one) => one.clause !== clause);
     setSuspendedClauses(rows, protocol, others);
   },
 

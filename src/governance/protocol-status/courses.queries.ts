@@ -55,7 +55,7 @@ function listProposedProtocols({ title, measure: stored, elected }: ProposalRow)
 function* listCoursesUnderWay({ proposal: proposals, admission }: GovernanceTables): Generator<ProtocolCourse> {
   for (const [state, proposalStates] of UNDER_WAY)
     for (const proposalState of proposalStates)
-      for (const kind of ['adopt-protocol', 'choose-one'])
+      for (const kind of ['adopt-protocol', 'choose-one'] as const)
         for (const row of proposals.scan({ kind, state: proposalState })) {
           const proposal = row.key;
           const start = admission.get(proposal)?.admittedAt ?? row.standsSince;

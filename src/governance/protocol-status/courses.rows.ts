@@ -1,7 +1,8 @@
 // The course of each protocol and barrier that has ever been in force: when it was proposed, applied and ended.
 import { instantOf, type Instant } from '#kernel';
 import type { CharterPart, Clause } from '#community';
-import { temporal, type RowsOf } from '#runtime';
+import { temporal, json, nullable, oneOf, type RowsOf, type Row } from '#runtime';
+import type { protocolColumns } from './protocol-status.tables.ts';
 
 /** The states of a protocol that has been in force. It is `suspended` while any of its clauses is. */
 export const ENACTED_STATES = ['in-force', 'suspended', 'repealed', 'expired'] as const;
@@ -19,20 +20,22 @@ export interface Phase {
 
 export type Materials = readonly string[] | 'all';
 
+type ProtocolText = Row<typeof protocolColumns>;
+
 export const courseTables = {
   /** Keyed by `courseKey`. */
   course: temporal(
     {
-      kind: 'text',
+      kind: oneOf<CourseRef['kind']>(),
       /** The protocol's code or the barrier's id. */
       rule: 'text',
-      state: 'text',
+      state: oneOf<EnactedState>(),
       title: 'text',
       proposal: 'text',
-      materials: 'json',
-      phases: 'json',
+      materials: json<Materials>(),
+      phases: json<readonly Phase[]>(),
       /** For a protocol that has ended, its last row in the table `protocol`. */
-      lastText: 'json?',
+      lastText: nullable(json<ProtocolText>()),
     },
     [['kind'], ['kind', 'state']],
   ),
@@ -56,10 +59,7 @@ export const materialsCoveredBy = (clauses: readonly Clause[]): Materials =>
 
 /** The phases so far, with the one that still lasts ended at this time. */
 const endPhases = (rows: Rows, ref: CourseRef, time: number): Phase[] =>
-  ((rows.course.cell(courseKey(ref), 'phases') ?? []) as readonly Phase[]).map((phase) => ({
-    ...phase,
-    end: phase.end ?? instantOf(time),
-  }));
+  (rows.course.cell(courseKey(ref), 'phases') ?? []).map((phase) => ({ ...phase, end: phase.end ?? instantOf(time) }));
 
 /** Brings a text into force, whether it is the first, an amendment, a renewal, or one that follows a repeal. */
 export function startInForce(
@@ -77,7 +77,7 @@ export function startInForce(
     ...(admittedAt === undefined ? [] : [{ kind: 'proposed', proposal, start: admittedAt, end: now } as const]),
     { kind: 'in-force', proposal, start: now, end: null },
   ];
-  const row = { ...ref, ...text, state: 'in-force', phases, lastText: null };
+  const row = { ...ref, ...text, state: 'in-force', phases, lastText: null } as const;
   if (rows.course.current(key)) rows.course.change(key, row);
   else rows.course.open(key, row);
 }
@@ -87,7 +87,7 @@ export function endInForce(
   ref: CourseRef,
   state: Extract<EnactedState, 'repealed' | 'expired'>,
   time: number,
-  lastText: object | null = null,
+  lastText: ProtocolText | null = null,
 ): void {
   rows.course.change(courseKey(ref), { state, phases: endPhases(rows, ref, time), lastText });
 }

@@ -1,9 +1,16 @@
 // Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
-import { mapPage, toPageOptions, type Admission, type DecisionRule, type RequestedPage } from '#community';
+import {
+  mapPage,
+  toPageOptions,
+  type Admission,
+  type DecisionRule,
+  type RequestedPage,
+  type VoteClass,
+} from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
 import { contentHash, maySee, msOf, seesAllDecisions, defined, type Duration, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, TableReader } from '#runtime';
-import { isElection, type ChooseOne } from '../proposal-state/measure.ts';
+import { isElection, type ChooseOne, type Measure } from '../proposal-state/measure.ts';
 import { decideElection } from '../voting/election.ts';
 import { outlookOf, countOutstandingVoters, type Outlook } from '../voting/outlook.ts';
 import { ballotKey, voteKey } from '../voting/ballots.rows.ts';
@@ -54,7 +61,7 @@ const mayRead = (viewer: Viewer, { key, shown }: ProposalRow): boolean =>
   maySee(viewer, [shown === 'public' ? { decision: key } : 'community']);
 
 /** A filter that hides proposals from non-members until they are admitted. */
-const admittedFilter = (viewer: Viewer) => (maySee(viewer, ['community']) ? {} : { shown: 'public' });
+export const admittedFilter = (viewer: Viewer) => (maySee(viewer, ['community']) ? {} : { shown: 'public' as const });
 
 /** The newest proposals in a state, without those that the viewer may not read. */
 export const newestVisibleProposals = (
@@ -157,8 +164,8 @@ export interface ProposalQuery {
   /** Words to find in the title, prose or protocol code. */
   readonly search?: string;
   readonly state?: ProposalState;
-  readonly kind?: string;
-  readonly decisionClass?: string;
+  readonly kind?: Measure['kind'];
+  readonly decisionClass?: VoteClass;
   readonly proposer?: string;
   readonly protocol?: string;
   readonly after?: string;

@@ -1,5 +1,5 @@
 // The tables of the protocol status projection.
-import type { Clause, DecisionRule, Outcome, SuspensionGround } from '#community';
+import type { Clause, DecisionRule, Outcome, SuspensionGround, CharterPart, Privacy, VoteClass } from '#community';
 import { instantOf, type Duration } from '#kernel';
 import { facts, json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
 import type { Sealing } from '../voting/sealing.ts';
@@ -19,50 +19,46 @@ import { ballotTables } from '../voting/ballots.rows.ts';
 import { charterChangeTables } from './charter-changes.rows.ts';
 import { courseTables } from './courses.rows.ts';
 import { queueTables } from './queue.rows.ts';
-import type { Veto } from '../proposal-state/proposal.events.ts';
+import type { Veto, Shown } from '../proposal-state/proposal.events.ts';
 import { voteTables } from './votes.rows.ts';
 import { presenceTables } from '../voting/presence.rows.ts';
 
+export const protocolColumns = {
+  title: 'text',
+  prose: 'text',
+  clauses: json<readonly Clause[]>(),
+  proposal: 'text',
+  charterRevision: 'integer',
+  enactedAt: 'instant',
+  /** The protocol's expiry date, if it has one. */
+  until: 'instant?',
+  announcedAt: 'instant?',
+  suspended: json<readonly SuspendedClause[]>(),
+} as const;
+
 export const tables = {
   /** The protocols in force, keyed by code. A row's `since` is the log position from which it applies. */
-  protocol: temporal(
-    {
-      title: 'text',
-      prose: 'text',
-      clauses: json<readonly Clause[]>(),
-      proposal: 'text',
-      charterRevision: 'integer',
-      enactedAt: 'instant',
-      /** The protocol's expiry date, if it has one. */
-      until: 'instant?',
-      announcedAt: 'instant?',
-      /** The suspended clauses: `[{ clause, ground, by, until }]`. */
-      suspended: json<readonly SuspendedClause[]>(),
-    },
-    [],
-    { ordered: ['until'] },
-  ),
+  protocol: temporal(protocolColumns, [], { ordered: ['until'] }),
   /** Keyed by ProposalId. */
   proposal: temporal(
     {
       state: oneOf<ProposalState>(),
       /** 'community' until it is admitted, then 'public'. The charter's `privateDecisions` still applies. */
-      shown: 'text',
+      shown: oneOf<Shown>(),
       proposer: 'text',
       title: 'text',
       prose: 'text',
       measure: json<Measure>(),
       /** The current revision number. */
       textRevision: 'integer',
-      /** The measure's kind. */
-      kind: 'text',
+      kind: oneOf<Measure['kind']>(),
       protocol: 'text?',
       /** The charter topic that determines which delegations apply. */
       topic: 'text?',
       /** The ids of the proposals that must be enacted first. */
       requires: json<readonly string[]>(),
       /** The ballot privacy: the requested level before the freeze, and the actual level after it. */
-      privacy: 'text?',
+      privacy: nullable(oneOf<Privacy>()),
       /** The trustees' keys and other sealing settings, if the vote is sealed. */
       sealing: nullable(json<Sealing>()),
       unsealingUntil: 'instant?',
@@ -75,14 +71,14 @@ export const tables = {
       standsSince: 'instant',
       /** How many members sponsor the current revision. */
       sponsors: 'integer',
-      /** `{ by, reason }`: a steward's ruling that it is inadmissible, even if sponsors overturned it. */
+      /** A steward's ruling that it is inadmissible, even if sponsors overturned it. */
       inadmissible: nullable(json<{ readonly by: string; readonly reason: string }>()),
       /** The number of the current round of voting; 0 before the first freeze. */
       round: 'integer',
       /** If it needs a rebase, the part of the charter that has changed. */
-      touched: 'text?',
+      touched: nullable(oneOf<CharterPart>()),
       /** If the proposal needs a rebase, the protocol's clauses that have changed since it was frozen. */
-      movedClauses: 'json?',
+      movedClauses: nullable(json<readonly string[]>()),
       /** The proposal that made this one pointless, by doing the same thing or making it impossible. */
       supersededBy: 'text?',
       /** If enactment failed, the name of the rejection. */
@@ -91,17 +87,17 @@ export const tables = {
       frozenAt: 'integer?',
       frozenTime: 'instant?',
       membershipBeforeFreeze: nullable(json<Duration>()),
-      /** `{ added, struck }`: changes to the roll from upheld objections. */
+      /** Changes to the roll from upheld objections. */
       corrections: nullable(json<RollCorrections>()),
       charterRevision: 'integer?',
       /** Which of the charter's decision rules applies. It is derived from the measure, and fixed at the freeze. */
-      decisionClass: 'text',
+      decisionClass: oneOf<VoteClass>(),
       rule: nullable(json<DecisionRule>()),
       opensAt: 'instant?',
       closesAt: 'instant?',
       /** The start of the late-swing period. A change of outcome after this time extends the vote. */
       swingFrom: 'instant?',
-      /** `{ quiet }` if the vote can be closed early. */
+      /** Set if the vote can be closed early. */
       earlyClose: nullable(json<EarlyClose>()),
       equalLinks: nullable(oneOf<EqualLinks>()),
       rollSize: 'integer?',
@@ -111,11 +107,11 @@ export const tables = {
        * How long officials have after the close to count papers and decide provisional ballots. Null if the vote takes
        * neither.
        */
-      canvass: 'json?',
+      canvass: nullable(json<Duration>()),
       /** The deadline for counting paper ballots. */
       canvassUntil: 'instant?',
       /** An outage longer than this extends the vote. */
-      outage: 'json?',
+      outage: nullable(json<Duration>()),
       /** Why the vote was extended, if it was. */
       extended: nullable(oneOf<Extended>()),
       outcome: nullable(oneOf<Outcome>()),
@@ -124,9 +120,9 @@ export const tables = {
       certificate: nullable(json<Certificate>()),
       /** The waiting periods and veto rules before enactment, as fixed at the freeze. */
       aftermath: nullable(json<EnactmentDelays>()),
-      /** `{ topic, cap }`, if votes can be delegated. */
+      /** Set if votes can be delegated. */
       delegation: nullable(json<FrozenDelegation>()),
-      /** `{ session, presence, effect }`, if the vote is held in an emergency session. */
+      /** Set if the vote is held in an emergency session. */
       emergency: nullable(json<FrozenEmergency>()),
       /** The id of the session that decides the proposal by a show of hands, if any. */
       meeting: 'text?',
@@ -136,7 +132,6 @@ export const tables = {
       /** When the timelock ends and the proposal can be enacted. */
       timelockedUntil: 'instant?',
       vetoUntil: 'instant?',
-      /** The vetoes that guardians have cast: `[{ guardian, ground, reasons, at }]`. */
       vetoes: nullable(json<readonly VetoShown[]>()),
       vetoedCertificate: nullable(json<Certificate>()),
     },
@@ -150,7 +145,7 @@ export const tables = {
   /** Adopted resolutions, by proposal id. */
   resolution: temporal({ title: 'text', prose: 'text', adoptedAt: 'instant' }),
   /** Decisions in the order they took effect. `about` is a proposal id or a protocol code. */
-  milestone: facts({ what: 'text', about: 'text', title: 'text', at: 'instant' }, [['what'], ['about']]),
+  milestone: facts({ what: oneOf<Milestone>(), about: 'text', title: 'text', at: 'instant' }, [['what'], ['about']]),
   ...ballotTables,
   ...voteTables,
   ...courseTables,
@@ -159,8 +154,7 @@ export const tables = {
   ...presenceTables,
 };
 
-const MILESTONES = ['vote-decided', 'protocol-enacted', 'protocol-ended', 'barrier-raised'] as const;
-export type Milestone = (typeof MILESTONES)[number];
+export type Milestone = 'vote-decided' | 'protocol-enacted' | 'protocol-ended' | 'barrier-raised';
 
 export const addMilestone = (
   rows: RowsOf<typeof tables>,

@@ -5,7 +5,7 @@ import { view, type RowsOf } from '#runtime';
 import type { MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
-import { ballotKey, projectBallot, voteKey } from '../voting/ballots.rows.ts';
+import { ballotProjection } from '../voting/ballots.rows.ts';
 import { charterProjection } from './charter.projection.ts';
 import {
   decisionClassOf,
@@ -20,7 +20,7 @@ import { withoutNames } from '../proposal-state/generated-titles.ts';
 import type { SponsorEvent } from '../deliberation/sponsoring.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
-import { projectPresence } from '../voting/presence.rows.ts';
+import { presenceProjection } from '../voting/presence.rows.ts';
 import type { PresenceEvent } from '../voting/presence.ts';
 import type { AboutProposal } from '../proposal-state/proposal-id.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
@@ -91,11 +91,9 @@ function addSubjects(
     rows.subject.add({ subject, proposal });
 }
 
-const roundOf = (rows: Rows, proposal: string): number => rows.proposal.current(proposal)?.round ?? 0;
-
 /** Moves the start of the late-swing period along with a new closing time, keeping its length. */
 function shiftSwingStart(closesAt: Instant, rows: Rows, proposal: string): { readonly swingFrom: Instant | null } {
-  const { swingFrom = null, closesAt: closed = null } = rows.proposal.current(proposal) ?? {};
+  const { swingFrom, closesAt: closed } = rows.proposal.require(proposal);
   return {
     swingFrom:
       swingFrom === null || closed === null ? null : instantOf(msOf(closesAt) - (msOf(closed) - msOf(swingFrom))),
@@ -112,13 +110,13 @@ const setFinalState = (state: ProposalState) => (event: AboutProposal, rows: Row
 };
 
 const adjustSponsorCount = (rows: Rows, proposal: string, delta: 1 | -1) =>
-  rows.proposal.change(proposal, { sponsors: (rows.proposal.current(proposal)?.sponsors ?? 0) + delta });
+  rows.proposal.change(proposal, { sponsors: rows.proposal.require(proposal).sponsors + delta });
 
 /** Adjusts the number of disputes that still await a ruling or its remedy. */
 const adjustDisputeCount =
   (delta: number) =>
   ({ data: { proposal } }: AboutProposal, rows: Rows) =>
-    rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.current(proposal)?.disputes ?? 0) + delta) });
+    rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.require(proposal).disputes ?? 0) + delta) });
 
 export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
@@ -126,12 +124,12 @@ export const protocolStatusView = view<
   name: 'protocol-status',
   version: 30,
   tables,
-  parts: [charterProjection],
+  parts: [charterProjection, ballotProjection, presenceProjection],
   project: {
     ProposalDrafted({ data, time }, rows) {
       const { proposal, proposer, writtenAgainst, renews = null } = data;
-      const row = {
-        state: 'draft' as const,
+      rows.proposal.open(proposal, {
+        state: 'draft',
         shown: 'community',
         proposer,
         ...textColumnsOf(withoutNames(data)),
@@ -143,8 +141,8 @@ export const protocolStatusView = view<
         sponsors: 0,
         inadmissible: null,
         round: 0,
-      };
-      rows.proposal.open(proposal, { ...row, ...UNFROZEN_COLUMNS });
+        ...UNFROZEN_COLUMNS,
+      });
       addSubjects(rows, data);
     },
     ProposalRevised({ data, time }, rows) {
@@ -159,7 +157,7 @@ export const protocolStatusView = view<
     },
     ProposalRebased({ data, time }, rows) {
       addSubjects(rows, data);
-      const textRevision = (rows.proposal.current(data.proposal)?.textRevision ?? 0) + 1;
+      const textRevision = rows.proposal.require(data.proposal).textRevision + 1;
       rows.proposal.change(data.proposal, {
         state: 'deliberation',
         ...textColumnsOf(withoutNames(data)),
@@ -172,7 +170,7 @@ export const protocolStatusView = view<
     ProposalSubmitted(event, rows) {
       setState('submitted')(event, rows);
       const { proposal } = event.data;
-      addToAdmissionQueue(rows, proposal, rows.proposal.current(proposal)?.proposer as string);
+      addToAdmissionQueue(rows, proposal, rows.proposal.require(proposal).proposer);
     },
     ProposalAdmitted({ data: { proposal }, time }, rows) {
       removeFromAdmissionQueue(rows, proposal);
@@ -192,7 +190,7 @@ export const protocolStatusView = view<
       rows.proposal.change(proposal, { corrections: { added, struck } }),
     ProposalFrozen({ data, position, time }, rows) {
       const { proposal, textHash: _, textRevision: _fixed, lateSwing, privacy = 'open', ...frozen } = data;
-      const round = roundOf(rows, proposal) + 1;
+      const round = rows.proposal.require(proposal).round + 1;
       rows.proposal.change(proposal, {
         state: 'frozen',
         round,
@@ -204,44 +202,27 @@ export const protocolStatusView = view<
       });
     },
     RollSealed: ({ data }, rows) => rows.proposal.change(data.proposal, { rollSize: data.size, rollRoot: data.root }),
-    VotingOpened(event, rows) {
-      setState('voting')(event, rows);
-      const { proposal, closesAt } = event.data;
-      rows.tally.open(voteKey(proposal, roundOf(rows, proposal)), {
-        yes: 0,
-        no: 0,
-        abstain: 0,
-        marked: 0,
-        closesAt,
-        stampedLater: {},
-      });
-    },
+    VotingOpened: setState('voting'),
     ProposalLapsed: setState('lapsed'),
     ProposalReturned: ({ data: { proposal } }, rows) =>
       rows.proposal.change(proposal, {
         state: 'deliberation',
         ...UNFROZEN_COLUMNS,
-        decisionClass: decisionClassOf(rows.proposal.current(proposal)?.measure as Measure),
+        decisionClass: decisionClassOf(rows.proposal.require(proposal).measure),
       }),
-    CheckedIn: projectPresence,
-    CheckedOut: projectPresence,
-    MarkedPresent: projectPresence,
-    MarkedAbsent: projectPresence,
     ProposalExpired: setFinalState('expired'),
     ProposalSuperseded: ({ data: { proposal, touched, by = null } }, rows) =>
       rows.proposal.change(proposal, { state: 'superseded', touched, supersededBy: by }),
-    BallotCast: ({ data, time, position }, rows) => projectBallot(rows, data, { choice: data.choice, time, position }),
-    BallotWithdrawn: ({ data }, rows) => projectBallot(rows, data),
     PollsClosed({ data: { proposal, early }, position, time }, rows) {
       const closesAt = instantOf(time);
       const moved =
-        early || rows.proposal.current(proposal)?.meeting
+        early || rows.proposal.require(proposal).meeting
           ? { closesAt, ...shiftSwingStart(closesAt, rows, proposal) }
           : {};
       rows.proposal.change(proposal, { state: 'polls-closed', pollsClosedAt: position, ...moved });
     },
     VotingExtended({ data: { proposal, closesAt, reason } }, rows) {
-      const { extended: before, vetoedCertificate } = rows.proposal.current(proposal) ?? {};
+      const { extended: before, vetoedCertificate } = rows.proposal.require(proposal);
       const state = vetoedCertificate === null ? 'voting' : 'override-voting';
       rows.proposal.change(proposal, {
         state,
@@ -250,29 +231,17 @@ export const protocolStatusView = view<
         ...shiftSwingStart(closesAt, rows, proposal),
         pollsClosedAt: null,
       });
-      // Reset the list of late ballots, because they are no longer late under the new closing time.
-      rows.tally.change(voteKey(proposal, roundOf(rows, proposal)), { closesAt, stampedLater: {} });
     },
-    VoterMarked({ data: { proposal, round, voter, station, assisted = false }, time }, rows) {
-      const vote = voteKey(proposal, round);
-      rows.onPaper.open(ballotKey(vote, voter), { vote, voter, station, assisted, markedAt: instantOf(time) });
-    },
-    VoterMarkStruck: ({ data: { proposal, round, voter } }, rows) =>
-      rows.onPaper.close(ballotKey(voteKey(proposal, round), voter)),
     UnsealingBegan: ({ data: { proposal, until = null } }, rows) =>
       rows.proposal.change(proposal, { state: 'unsealing', unsealingUntil: until }),
-    BallotsUnsealed({ data: { proposal, round, ballots } }, rows) {
-      for (const { voter, choice = null } of ballots)
-        if (choice !== null) rows.ballot.change(ballotKey(voteKey(proposal, round), voter), { choice });
-    },
     VotingClosed: ({ data: { proposal, canvassUntil = null } }, rows) =>
       rows.proposal.change(proposal, { state: canvassUntil === null ? 'voting-closed' : 'canvass', canvassUntil }),
     CanvassExtended: ({ data: { proposal, canvassUntil } }, rows) => rows.proposal.change(proposal, { canvassUntil }),
     CanvassClosed: setState('voting-closed'),
     ProposalCertified(event, rows) {
       const { proposal, ...certificate } = event.data;
-      addMilestone(rows, 'vote-decided', proposal, rows.proposal.current(proposal)?.title ?? '', event);
-      recordVote(rows, { proposal, round: roundOf(rows, proposal), time: event.time }, certificate);
+      addMilestone(rows, 'vote-decided', proposal, rows.proposal.require(proposal).title, event);
+      recordVote(rows, { proposal, round: rows.proposal.require(proposal).round, time: event.time }, certificate);
       const state = certificate.outcome === 'passed' ? 'passed' : 'failed';
       rows.proposal.change(proposal, {
         state,
@@ -293,12 +262,12 @@ export const protocolStatusView = view<
       rows.proposal.change(proposal, { state: 'timelocked', timelockedUntil: until, vetoUntil }),
     ProposalReleased: setState('passed'),
     VetoCast({ data: { proposal, ...veto }, time }, rows) {
-      const before = rows.proposal.current(proposal)?.vetoes ?? [];
+      const before = rows.proposal.require(proposal).vetoes ?? [];
       rows.proposal.change(proposal, { vetoes: [...before, { ...veto, at: instantOf(time) }] });
     },
     ProposalVetoed: setState('vetoed'),
     OverrideVotingOpened({ data: { proposal, round, rule, closesAt, sealing = null }, time }, rows) {
-      const { certificate = null, vetoedCertificate = null } = rows.proposal.current(proposal) ?? {};
+      const { certificate, vetoedCertificate } = rows.proposal.require(proposal);
       rows.proposal.change(proposal, {
         state: 'override-voting',
         meeting: null,
@@ -319,7 +288,6 @@ export const protocolStatusView = view<
         certificate: null,
         vetoedCertificate: vetoedCertificate ?? certificate,
       });
-      rows.tally.open(voteKey(proposal, round), { yes: 0, no: 0, abstain: 0, marked: 0, closesAt, stampedLater: {} });
     },
     VetoUpheld: setState('veto-upheld'),
     DisputeOpened: adjustDisputeCount(1),

@@ -27,7 +27,7 @@ export function listProtocolsByState(
   { state, ...page }: RequestedPage & { readonly state?: StateFilter },
 ): Page<ProtocolWithState> {
   if (state === undefined) return mapPage(tables.protocol.list(toPageOptions(page)), withState);
-  const where = { kind: 'protocol', ...(state === 'all' ? {} : { state }) };
+  const where = { kind: 'protocol' as const, ...(state === 'all' ? {} : { state }) };
   return mapPage(
     tables.course.list({ ...toPageOptions(page), where }),
     ({ rule: key, since, lastText, state: ending }) =>

@@ -1,25 +1,24 @@
 // The queue of proposals awaiting admission. It holds only each proposer's latest few, so that one person cannot bury
 // everyone else's.
-import { temporal, type ReaderOf, type RowsOf } from '#runtime';
+import { temporal, json, type ReaderOf, type RowsOf } from '#runtime';
 
 export const queueTables = {
   /** Keyed by ProposalId. */
   queue: temporal({ proposer: 'text' }),
   /** The ids of each proposer's queued proposals, oldest first. Keyed by PersonId. */
-  places: temporal({ proposals: 'json' }),
+  places: temporal({ proposals: json<readonly string[]>() }),
 };
 
 const MAX_QUEUED_PER_PROPOSER = 3;
 
 type Rows = RowsOf<typeof queueTables>;
 
-const queuedProposalsOf = (rows: Rows, proposer: string) =>
-  (rows.places.current(proposer)?.proposals ?? []) as readonly string[];
+const queuedProposalsOf = (rows: Rows, proposer: string) => rows.places.current(proposer)?.proposals ?? [];
 
 /** Queues a submitted proposal. If its proposer is at the limit, their oldest one drops out. */
 export function addToAdmissionQueue(rows: Rows, proposal: string, proposer: string): void {
   const proposals = [...queuedProposalsOf(rows, proposer), proposal];
-  if (proposals.length > MAX_QUEUED_PER_PROPOSER) rows.queue.close(proposals.shift() as string);
+  for (const oldest of proposals.splice(0, proposals.length - MAX_QUEUED_PER_PROPOSER)) rows.queue.close(oldest);
   if (rows.places.current(proposer)) rows.places.change(proposer, { proposals });
   else rows.places.open(proposer, { proposals });
   rows.queue.open(proposal, { proposer });

@@ -1,6 +1,7 @@
 // One row for each vote that was decided, with how many people could vote and how many did.
 import { instantOf } from '#kernel';
-import { facts, type RowsOf } from '#runtime';
+import { facts, oneOf, type RowsOf } from '#runtime';
+import type { Outcome } from '#community';
 import type { Certificate } from '../proposal-state/certificate.ts';
 
 export const voteTables = {
@@ -11,7 +12,7 @@ export const voteTables = {
     /** Whether it was a vote on overriding a veto. */
     override: 'boolean',
     decidedAt: 'instant',
-    outcome: 'text',
+    outcome: oneOf<Outcome>(),
     eligible: 'integer',
     voted: 'integer',
   }),

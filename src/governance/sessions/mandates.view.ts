@@ -1,7 +1,7 @@
 // The view of mandates: barriers, rallies and emergency decisions, with their current status.
-import type { CharterEvent } from '#community';
+import type { CharterEvent, BarrierScope, Transit } from '#community';
 import { instantOf } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { temporal, view, json, oneOf, type RowsOf } from '#runtime';
 
 export const BARRIER_STATES = ['raised', 'lifted', 'ended'] as const;
 
@@ -11,10 +11,10 @@ const tables = {
     {
       /** The guardian who ordered it. */
       orderedBy: 'text?',
-      state: 'text',
+      state: oneOf<(typeof BARRIER_STATES)[number]>(),
       title: 'text',
-      scope: 'json',
-      transit: 'text',
+      scope: json<BarrierScope>(),
+      transit: oneOf<Transit>(),
       reasons: 'text',
       raisedAt: 'instant',
       until: 'instant',
@@ -30,7 +30,7 @@ const tables = {
   /** Emergency decisions, keyed by the id of the session's proposal or the guardian's order. */
   decision: temporal(
     {
-      what: 'text',
+      what: oneOf<EmergencyDecisionKind>(),
       decidedAt: 'instant',
       /** When it expires, unless an ordinary vote ratifies it first. */
       until: 'instant',
@@ -76,10 +76,7 @@ export const mandatesView = view<CharterEvent>()({
     ProtocolEnacted: (event, rows) =>
       recordEmergencyDecision(rows, 'protocol-adopted', event, event.data.ifRatified && event.data.until),
     BarrierRaised(event, rows) {
-      const {
-        data: { proposal, by = null, title, scope, transit, reasons, until, ifRatified = null },
-        time,
-      } = event;
+      const { proposal, by = null, title, scope, transit, reasons, until, ifRatified = null } = event.data;
       recordEmergencyDecision(rows, 'barrier-raised', event, ifRatified && until);
       rows.barrier.open(proposal, {
         orderedBy: by,
@@ -90,7 +87,7 @@ export const mandatesView = view<CharterEvent>()({
         until,
         ifRatified,
         state: 'raised',
-        raisedAt: instantOf(time),
+        raisedAt: instantOf(event.time),
         liftedBy: null,
         liftedUntil: null,
       });
@@ -106,12 +103,9 @@ export const mandatesView = view<CharterEvent>()({
       rows.barrier.change(barrier, { state: 'raised', liftedBy: null, liftedUntil: null }),
     BarrierEnded: ({ data: { barrier } }, rows) => rows.barrier.change(barrier, { state: 'ended' }),
     RallyMandated(event, rows) {
-      const {
-        data: { proposal, title, purpose, place, until, ifRatified = null },
-        time,
-      } = event;
+      const { proposal, title, purpose, place, until, ifRatified = null } = event.data;
       recordEmergencyDecision(rows, 'rally-mandated', event, ifRatified && until);
-      rows.rally.open(proposal, { title, purpose, place, calledAt: instantOf(time), until, ifRatified });
+      rows.rally.open(proposal, { title, purpose, place, calledAt: instantOf(event.time), until, ifRatified });
     },
     EmergencyAnnulled({ data: { proposal }, time }, rows) {
       // If the decision has been ratified, it stays in force even though the emergency vote was annulled.

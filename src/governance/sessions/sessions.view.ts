@@ -1,8 +1,8 @@
 // The view of council sessions: time, place, agenda, notes and attendance.
 import { contentHash, instantOf } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { temporal, view, json, oneOf, type RowsOf } from '#runtime';
 import type { PresenceEvent } from '../voting/presence.ts';
-import type { AgendaItem, SessionEvent } from './session.events.ts';
+import type { AgendaItem, SessionEvent, SessionKind } from './session.events.ts';
 
 export const SESSION_STATES = ['convened', 'open', 'closed', 'called-off', 'never-opened'] as const;
 export type SessionState = (typeof SESSION_STATES)[number];
@@ -11,8 +11,8 @@ const tables = {
   /** Keyed by SessionId. */
   session: temporal(
     {
-      state: 'text',
-      kind: 'text',
+      state: oneOf<SessionState>(),
+      kind: oneOf<SessionKind>(),
       title: 'text',
       place: 'text',
       reasons: 'text?',
@@ -22,8 +22,7 @@ const tables = {
       endsAt: 'instant',
       openedAt: 'instant?',
       closedAt: 'instant?',
-      /** `[{ proposal, textRevision } | { words }]` */
-      agenda: 'json',
+      agenda: json<readonly AgendaItem[]>(),
       calledOffBecause: 'text?',
       /** True for an emergency session that held no vote. It does not delay other conveners. */
       idle: 'boolean',
@@ -43,7 +42,7 @@ export const noteKey = (session: string, item: AgendaItem): string => `${session
 
 /** Replaces a session's rows in `item`. Call it before changing the session's own row. */
 function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: readonly AgendaItem[]): void {
-  const before = (rows.session.cell(session, 'agenda') ?? []) as readonly AgendaItem[];
+  const before = rows.session.cell(session, 'agenda') ?? [];
   const items = new Map(agenda.map((item) => [noteKey(session, item), item]));
   for (const key of new Set(before.map((item) => noteKey(session, item)))) if (!items.delete(key)) rows.item.close(key);
   for (const [key, item] of items)
@@ -57,7 +56,7 @@ function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: read
 const adjustAttendance =
   (by: 1 | -1) =>
   ({ data: { session } }: PresenceEvent, { attendance }: RowsOf<typeof tables>) =>
-    attendance.change(session, { present: (attendance.current(session)?.present ?? 0) + by });
+    attendance.change(session, { present: attendance.require(session).present + by });
 
 export const sessionsView = view<SessionEvent | PresenceEvent>()({
   name: 'sessions',

@@ -1,9 +1,14 @@
-// The ballot and tally tables of the protocol status projection, which change with every ballot cast.
+// Ballots and running tallies, as rows of the protocol status view. They change with every ballot cast.
 import { instantOf, msOf } from '#kernel';
-import { temporal, type RowsOf } from '#runtime';
+import { temporal, json, type RowsOf, type Projection, type Row } from '#runtime';
 import { isConcealed } from './secrecy.ts';
-import { CHOICES, type Choice } from '../proposal-state/choice.ts';
+import type { Choice } from '../proposal-state/choice.ts';
 import type { Tally } from './result.ts';
+import type { BallotEvent } from './ballot.ts';
+import type { MarkEvent } from './paper-mark.ts';
+import type { UnsealingEvent } from '../privacy/unsealing.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import type { tables } from '../protocol-status/protocol-status.tables.ts';
 
 export const ballotTables = {
   /**
@@ -28,7 +33,7 @@ export const ballotTables = {
     marked: 'integer',
     closesAt: 'instant',
     /** The log positions of ballots timestamped at or after the closing time, by voter. */
-    stampedLater: 'json',
+    stampedLater: json<Readonly<Record<string, number>>>(),
   }),
 };
 
@@ -39,7 +44,7 @@ export const voteKey = (proposal: string, round: number): string => (round === 1
 
 export const ballotKey = (vote: string, voter: string): string => `${vote}/${voter}`;
 
-type StampedLater = Readonly<Record<string, number>>;
+type TallyRow = Row<typeof ballotTables.tally.columns>;
 
 interface BallotRef {
   readonly proposal: string;
@@ -48,7 +53,7 @@ interface BallotRef {
 }
 
 /** Stores a voter's ballot, replacing any earlier one, and updates the tally. Without `cast`, removes the ballot. */
-export function projectBallot(
+function projectBallot(
   rows: Rows,
   { proposal, round, voter }: BallotRef,
   cast?: { readonly choice: string; readonly time: number; readonly position: number },
@@ -56,8 +61,7 @@ export function projectBallot(
   const vote = voteKey(proposal, round);
   const key = ballotKey(vote, voter);
   const before = rows.ballot.current(key);
-  const tally = rows.tally.current(vote);
-  if (!tally) throw new Error(`a ballot on ${proposal}, whose vote never opened`);
+  const tally = rows.tally.require(vote);
   const { yes, no, abstain, marked } = tally;
   const counts = { yes, no, abstain, marked };
   if (before) counts[tallyColumnOf(before.choice)] -= 1;
@@ -75,15 +79,14 @@ export function projectBallot(
  * `marked`.
  */
 const tallyColumnOf = (choice: string | null): Choice | 'marked' =>
-  (CHOICES as readonly (string | null)[]).includes(choice) ? (choice as Choice) : 'marked';
+  choice === 'yes' || choice === 'no' || choice === 'abstain' ? choice : 'marked';
 
 /** Returns the update to `stampedLater`, or an empty object if it is unchanged, as it nearly always is. */
 function updateLateBallots(
-  { closesAt, stampedLater }: { readonly closesAt: string; readonly stampedLater: unknown },
+  { closesAt, stampedLater: others }: TallyRow,
   voter: string,
   cast?: { readonly time: number; readonly position: number },
-): { readonly stampedLater?: unknown } {
-  const others = stampedLater as StampedLater;
+): Partial<TallyRow> {
   if (cast && cast.time >= msOf(closesAt)) return { stampedLater: { ...others, [voter]: cast.position } };
   // Check for the usual empty case first: using a voter's id as a property key makes V8 intern the string.
   if (Object.keys(others).length === 0 || !(voter in others)) return {};
@@ -91,13 +94,34 @@ function updateLateBallots(
   return { stampedLater: left };
 }
 
+const openTally = (rows: Rows, vote: string, closesAt: string): void =>
+  rows.tally.open(vote, { yes: 0, no: 0, abstain: 0, marked: 0, closesAt, stampedLater: {} });
+
+export const ballotProjection: Projection<ProposalEvent | BallotEvent | MarkEvent | UnsealingEvent, typeof tables> = {
+  VotingOpened: ({ data: { proposal, closesAt } }, rows) =>
+    openTally(rows, voteKey(proposal, rows.proposal.require(proposal).round), closesAt),
+  OverrideVotingOpened: ({ data: { proposal, round, closesAt } }, rows) =>
+    openTally(rows, voteKey(proposal, round), closesAt),
+  BallotCast: ({ data, time, position }, rows) => projectBallot(rows, data, { choice: data.choice, time, position }),
+  BallotWithdrawn: ({ data }, rows) => projectBallot(rows, data),
+  // Ballots that were late are no longer late under the new closing time.
+  VotingExtended: ({ data: { proposal, closesAt } }, rows) =>
+    rows.tally.change(voteKey(proposal, rows.proposal.require(proposal).round), { closesAt, stampedLater: {} }),
+  VoterMarked({ data: { proposal, round, voter, station, assisted = false }, time }, rows) {
+    const vote = voteKey(proposal, round);
+    rows.onPaper.open(ballotKey(vote, voter), { vote, voter, station, assisted, markedAt: instantOf(time) });
+  },
+  VoterMarkStruck: ({ data: { proposal, round, voter } }, rows) =>
+    rows.onPaper.close(ballotKey(voteKey(proposal, round), voter)),
+  BallotsUnsealed({ data: { proposal, round, ballots } }, rows) {
+    for (const { voter, choice = null } of ballots)
+      if (choice !== null) rows.ballot.change(ballotKey(voteKey(proposal, round), voter), { choice });
+  },
+};
+
 /** Converts the tally row of a yes/no vote into the form that certification needs. */
-export function toTally(
-  row:
-    | { readonly yes: number; readonly no: number; readonly abstain: number; readonly stampedLater: unknown }
-    | undefined,
-): Tally | undefined {
+export function toTally(row: TallyRow | undefined): Tally | undefined {
   if (!row) return undefined;
   const { yes, no, abstain, stampedLater } = row;
-  return { yes, no, abstain, stampedLater: Object.values(stampedLater as StampedLater).toSorted((a, b) => a - b) };
+  return { yes, no, abstain, stampedLater: Object.values(stampedLater).toSorted((a, b) => a - b) };
 }

@@ -939,7 +939,15 @@ test('disputes are shown with their draw, opinions and outcome', () => {
     by: NOOR,
     remedy: 'recount',
     affected: 1,
-    lot: { secret: null, seed: 's', office: 'arbiter', candidates: PANEL, arbiters: PANEL },
+    lot: {
+      secret: null,
+      seed: 's',
+      office: 'arbiter',
+      candidates: PANEL,
+      reserves: [],
+      arbiters: PANEL,
+      steppedAside: [],
+    },
     opinions: [{ arbiter: 'a', finding: 'upheld', reasons: 'r', at: NOON }],
     recount: { recounted: { yes: 5, no: 3, abstain: 0, roll: 9, outcome: 'passed' }, agrees: true },
   });
@@ -947,7 +955,15 @@ test('disputes are shown with their draw, opinions and outcome', () => {
     type: 'ArbiterReplaced',
     data: { proposal: P, dispute: D, before: 'b', arbiter: 'd' },
   }).thenRow('dispute', D, {
-    lot: { secret: null, seed: 's', office: 'arbiter', candidates: PANEL, arbiters: ['a', 'd', 'c'] },
+    lot: {
+      secret: null,
+      seed: 's',
+      office: 'arbiter',
+      candidates: PANEL,
+      reserves: [],
+      arbiters: ['a', 'd', 'c'],
+      steppedAside: [],
+    },
   });
   given(disputesView, opened(), lapsed('NoRuling')).thenRow('dispute', D, { state: 'lapsed' });
   const joins: DisputeEvent = {

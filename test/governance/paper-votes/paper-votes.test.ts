@@ -537,7 +537,7 @@ describe('a batch of papers', () => {
       given(pollingView, station(), entered(ASTA), agreed, stated, corrected).thenRow('batch', `${P}/hall/b1`, {
         counted: right.counted,
         papers: 6,
-        corrections: [{ officers: [BELA, ASTA], reasons: corrected.data.reasons }],
+        corrections: [{ officers: [BELA, ASTA], reasons: corrected.data.reasons, at: NOON }],
       });
       given(pollingView, station(), entered(ASTA), agreed, stated, corrected).thenRow('station', `${P}/hall`, {
         papers: 6,
@@ -545,7 +545,7 @@ describe('a batch of papers', () => {
       const secretly: PollingEvent = { type: 'BatchCorrected', data: { ...corrected.data, secret: true } };
       given(pollingView, station(), entered(ASTA), agreed, stated, secretly).thenRow('batch', `${P}/hall/b1`, {
         counted: null,
-        corrections: [{ reasons: null }],
+        corrections: [{ officers: [BELA, ASTA], reasons: null, at: NOON }],
       });
       expect(catalogue.audienceOf(secretly)).toEqual([{ person: BELA }, { person: ASTA }]);
     });

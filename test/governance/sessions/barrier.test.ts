@@ -121,7 +121,7 @@ describe('a barrier', () => {
   test('is shown with its current state', () => {
     const { scope, transit, reasons, until } = raise;
     const row = {
-      state: 'raised',
+      state: 'raised' as const,
       orderedBy: null,
       title: text.title,
       scope,

@@ -1,13 +1,16 @@
 // Serves the pages for calling a session and changing its agenda.
 import { Controller } from '@nestjs/common';
-import { maySee } from '#kernel';
 import { Acting, Command, ForLinkedPersons, notFound, ServiceClock, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalState } from '../../proposal-state/machine.ts';
-import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import {
+  admittedFilter,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import {
   sessionKindsCallableBy,
@@ -33,7 +36,7 @@ const UNDECIDED: readonly ProposalState[] = [
 const MAX_PROPOSALS_OFFERED = 40;
 
 function listUndecidedProposals({ proposal }: GovernanceTables, { viewer }: Visit): ProposalRow[] {
-  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
+  const shown = admittedFilter(viewer);
   return UNDECIDED.flatMap(
     (state) => proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_PROPOSALS_OFFERED }).rows,
   ).slice(0, MAX_PROPOSALS_OFFERED);
