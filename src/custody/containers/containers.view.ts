@@ -23,7 +23,7 @@ type Rows = RowsOf<typeof tables>;
 function adjustOfferedCount(rows: Rows, lot: string, delta: number): void {
   const { container } = rows.packed.current(lot) ?? {};
   if (container === undefined) return;
-  const lots = (rows.offered.current(container)?.lots ?? 0) + delta;
+  const lots = rows.offered.require(container).lots + delta;
   rows.offered.change(container, { lots });
   if (lots === 0) rows.container.change(container, { offer: null, offeredTo: null });
 }

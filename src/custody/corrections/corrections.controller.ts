@@ -21,15 +21,9 @@ import {
 import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
-import {
-  CORRECTION_STATES,
-  correctionById,
-  findCorrections,
-  listLotEntries,
-  type CorrectionState,
-} from './corrections.queries.ts';
+import { correctionById, findCorrections, listLotEntries } from './corrections.queries.ts';
 import { correctionRow, entryRow } from './corrections.schemas.ts';
-import { correctionsView } from './corrections.view.ts';
+import { correctionsView, CORRECTION_STATES, type CorrectionState } from './corrections.view.ts';
 
 class CorrectionListing extends Paging {
   @Doc('Only corrections with this status.')

@@ -6,27 +6,15 @@ import {
   type CommunityTables,
   type RequestedPage,
 } from '#community';
-import { maySee, type Quantity, type Viewer } from '#kernel';
-import type { Page, ReaderOf } from '#runtime';
+import { maySee, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
-import type { EntryCause, ConfirmationReason } from './correction.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
 
-export const CORRECTION_STATES = ['waiting', 'made', 'dropped'] as const;
-export type CorrectionState = (typeof CORRECTION_STATES)[number];
-
-export type CorrectionTables = ReaderOf<typeof correctionsView.tables>;
-type RowIn<T extends keyof CorrectionTables> = NonNullable<ReturnType<CorrectionTables[T]['get']>>;
-
-export type EntryRow = RowIn<'entry'> & Quantity & { readonly cause: EntryCause };
-export type CorrectionRow = RowIn<'correction'> & {
-  readonly cause: EntryCause;
-  readonly was: Quantity;
-  readonly quantity: Quantity;
-  readonly state: CorrectionState;
-  readonly because: ConfirmationReason | null;
-  readonly told: readonly string[];
-};
+type Tables = typeof correctionsView.tables;
+export type CorrectionTables = ReaderOf<Tables>;
+export type EntryRow = Read<Tables['entry']['columns']>;
+export type CorrectionRow = Read<Tables['correction']['columns']>;
 
 const whoMaySeeEntry = ({ custodian }: EntryRow) => membersAnd(custodian);
 const whoMaySeeCorrection = ({ custodian, told }: CorrectionRow) => membersAnd(custodian, ...told);
@@ -41,9 +29,7 @@ export function findLotEntry(
   position?: number,
 ): EntryRow | undefined {
   const intake = entry.get(lot);
-  const row = (position === undefined || intake?.entry === position ? intake : entry.get(String(position))) as
-    | EntryRow
-    | undefined;
+  const row = position === undefined || intake?.entry === position ? intake : entry.get(String(position));
   return row?.lot === lot && maySee(viewer, whoMaySeeEntry(row)) ? row : undefined;
 }
 
@@ -56,7 +42,7 @@ export function listLotEntries(
 ): Page<EntryRow> {
   const readEntryPage = (later?: string) =>
     tables.entry.list({ where: { listedOn: lot }, order: 'newest', ...toPageOptions(asked, later) });
-  const page = readVisiblePage(viewer, whoMaySeeEntry, (later) => readEntryPage(later) as Page<EntryRow>);
+  const page = readVisiblePage(viewer, whoMaySeeEntry, readEntryPage);
   const intake = findLotEntry(tables, viewer, lot);
   return intake && intake.listedOn !== lot && page.next === undefined ? { rows: [...page.rows, intake] } : page;
 }
@@ -66,7 +52,7 @@ export function correctionById(
   viewer: Viewer,
   id: string,
 ): CorrectionRow | undefined {
-  const row = correction.get(id) as CorrectionRow | undefined;
+  const row = correction.get(id);
   return row && maySee(viewer, whoMaySeeCorrection(row)) ? row : undefined;
 }
 
@@ -79,10 +65,8 @@ export const findCorrections = (
   where: Filter,
   asked: RequestedPage = {},
 ): Page<CorrectionRow> =>
-  readVisiblePage(
-    viewer,
-    whoMaySeeCorrection,
-    (later) => correction.find({ where, order: 'newest', ...toPageOptions(asked, later) }) as Page<CorrectionRow>,
+  readVisiblePage(viewer, whoMaySeeCorrection, (later) =>
+    correction.find({ where, order: 'newest', ...toPageOptions(asked, later) }),
   );
 
 export const listUnreadCorrections = (tables: CorrectionTables, viewer: Viewer): CorrectionRow[] => {

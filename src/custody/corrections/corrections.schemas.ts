@@ -1,7 +1,7 @@
 import { quantity, rowOf } from '#http';
 import { UNITS } from '#kernel';
 import { ENTRY_CAUSES, CONFIRMATION_REASONS } from './correction.events.ts';
-import { CORRECTION_STATES } from './corrections.queries.ts';
+import { CORRECTION_STATES } from './corrections.view.ts';
 import { correctionsView } from './corrections.view.ts';
 
 const about = {

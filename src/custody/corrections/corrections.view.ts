@@ -1,31 +1,40 @@
 // The view of correctable entries, their corrections, and the parties that have not yet read a correction.
-import { add, instantOf, quantityOf, type Recorded } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { add, instantOf, quantityOf, type Quantity, type Recorded, type Unit } from '#kernel';
+import { json, nullable, oneOf, temporal, view, type Row, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { quantitiesAfter, type QuantityEvent } from '../lot-state/quantities.ts';
 import { entryCauseOf, absoluteQuantity } from './correction-effects.ts';
-import type { CorrectionEvent, CorrectionTerms } from './correction.events.ts';
+import type { CorrectionEvent, CorrectionTerms, ConfirmationReason, EntryCause } from './correction.events.ts';
 
-const about = { lot: 'text', entry: 'integer', cause: 'text', material: 'text', custodian: 'text' } as const;
+export const CORRECTION_STATES = ['waiting', 'made', 'dropped'] as const;
+export type CorrectionState = (typeof CORRECTION_STATES)[number];
+
+const about = {
+  lot: 'text',
+  entry: 'integer',
+  cause: oneOf<EntryCause>(),
+  material: 'text',
+  custodian: 'text',
+} as const;
 
 const tables = {
   /**
    * One row per entry, keyed by lot id for a registration and by log position for a booking. When a lot is merged into
    * a heap, `listedOn` in its registration's row becomes the heap's id.
    */
-  entry: temporal({ ...about, listedOn: 'text', amount: 'text', unit: 'text', by: 'text', at: 'instant' }, [
+  entry: temporal({ ...about, listedOn: 'text', amount: 'text', unit: oneOf<Unit>(), by: 'text', at: 'instant' }, [
     ['listedOn'],
   ]),
   correction: temporal(
     {
       ...about,
-      was: 'json',
-      quantity: 'json',
+      was: json<Quantity>(),
+      quantity: json<Quantity>(),
       reason: 'text?',
-      state: 'text',
-      because: 'text?',
+      state: oneOf<CorrectionState>(),
+      because: nullable(oneOf<ConfirmationReason>()),
       bookedOn: 'text?',
-      told: 'json',
+      told: json<readonly string[]>(),
       proposedBy: 'text',
       proposedAt: 'instant',
       settledBy: 'text?',
@@ -41,7 +50,7 @@ const tables = {
   /**
    * Each lot's current amount, if it has changed since the intake. Needed because an acceptance may omit the amount.
    */
-  held: temporal({ amount: 'text', unit: 'text' }),
+  held: temporal({ amount: 'text', unit: oneOf<Unit>() }),
   unread: temporal({ party: 'text', correction: 'text' }, [['party']]),
 };
 
@@ -63,7 +72,7 @@ const toEntryColumns = (
 const toWaitingCorrectionRow = (
   { lot, entry, cause, material, custodian, was, quantity, reason, proposedBy }: CorrectionTerms,
   time: number,
-) => ({
+): Row<typeof tables.correction.columns> => ({
   lot,
   entry,
   cause,
@@ -135,7 +144,7 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
       rows.correction.open(data.correction, { ...toWaitingCorrectionRow(data, time), because: data.because }),
     CorrectionMade({ data, actor, time }, rows) {
       const { correction, lot, entry, quantity, bookedOn, told } = data;
-      const made = { state: 'made', bookedOn, told, settledBy: actor, settledAt: instantOf(time) };
+      const made = { state: 'made', bookedOn, told, settledBy: actor, settledAt: instantOf(time) } as const;
       if (rows.correction.current(correction)) rows.correction.change(correction, made);
       else rows.correction.open(correction, { ...toWaitingCorrectionRow(data, time), ...made });
       const key = rows.entry.current(lot)?.entry === entry ? lot : String(entry);

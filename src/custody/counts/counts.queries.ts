@@ -1,6 +1,6 @@
 // Queries for stock counts and the lots to count. A count is visible to members and to the person who counted.
 import { toPageOptions, type RequestedPage } from '#community';
-import { maySee, quantityOf, type Viewer } from '#kernel';
+import { maySee, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import type { LastCount } from '../lot-state/late-entry.ts';
@@ -36,11 +36,11 @@ export function withOtherSheets({ count, line }: ReaderOf<Tables>, own: Count): 
 
 /** The lot's latest count that either matched the books or was booked. */
 export function lastCountOf({ count, line }: ReaderOf<Tables>, lot: string): LastCount | undefined {
-  return ['agrees', 'booked']
+  return (['agrees', 'booked'] as const)
     .flatMap((outcome) => line.list({ where: { lot, outcome }, order: 'newest', limit: 1 }).rows)
     .flatMap(({ count: id, counted: amount, unit }) => {
       const at = count.get(id)?.occurredAt;
-      return at === undefined ? [] : { count: id, at, counted: quantityOf({ amount, unit }) };
+      return at === undefined ? [] : { count: id, at, counted: { amount, unit } };
     })
     .toSorted((a, b) => a.at.localeCompare(b.at))
     .at(-1);

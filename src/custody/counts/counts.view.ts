@@ -1,12 +1,19 @@
 // The view of stock counts, with one line for each counted lot.
 import { add, convert, subtract, type Unit } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { oneOf, temporal, view, type RowsOf } from '#runtime';
 import type { QuantityBooked } from '../lot-state/movement.events.ts';
-import type { Comparison, CountEvent } from './count.events.ts';
+import type { Comparison, CountEvent, CountOutcome } from './count.events.ts';
 
 const tables = {
   count: temporal(
-    { place: 'text', location: 'text', countedBy: 'text', occurredAt: 'instant', waiting: 'integer', state: 'text' },
+    {
+      place: 'text',
+      location: 'text',
+      countedBy: 'text',
+      occurredAt: 'instant',
+      waiting: 'integer',
+      state: oneOf<'waiting' | 'settled'>(),
+    },
     [['state'], ['countedBy'], ['occurredAt']],
   ),
   line: temporal(
@@ -14,12 +21,12 @@ const tables = {
       count: 'text',
       lot: 'text',
       material: 'text',
-      unit: 'text',
+      unit: oneOf<Unit>(),
       counted: 'text',
       book: 'text',
       difference: 'text',
       booked: 'text',
-      outcome: 'text',
+      outcome: oneOf<CountOutcome>(),
       reviewedBy: 'text?',
     },
     [['count'], ['lot', 'outcome']],
@@ -39,7 +46,7 @@ const toComparisonColumns = ({ counted, book, outcome }: Comparison) => ({
 });
 
 function adjustWaitingCount(rows: RowsOf<typeof tables>, count: string, delta: number): void {
-  const waiting = (rows.count.current(count)?.waiting ?? 0) + delta;
+  const waiting = rows.count.require(count).waiting + delta;
   rows.count.change(count, { waiting, state: waiting > 0 ? 'waiting' : 'settled' });
 }
 
@@ -73,7 +80,7 @@ export const stockCountsView = view<CountEvent | QuantityBooked>()({
       const key = rows.booking.current(String(corrects ?? position))?.line;
       const line = key && rows.line.current(key);
       if (!line) return;
-      const unit = line.unit as Unit;
+      const { unit } = line;
       rows.line.change(key, { booked: add({ amount: line.booked, unit }, convert(change, unit)).amount });
     },
 

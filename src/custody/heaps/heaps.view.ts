@@ -1,6 +1,6 @@
 // The view of thefts, and of the lots that contain several loads.
 import { instantOf, isNegative, isPositive, negated, subtract, type Quantity, type Recorded } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { json, temporal, view, type RowsOf } from '#runtime';
 import type { MovementEvent, QuantityBooked } from '../lot-state/movement.events.ts';
 
 const tables = {
@@ -14,8 +14,8 @@ const tables = {
     by: 'text',
     at: 'instant',
     material: 'text',
-    taken: 'json',
-    missing: 'json',
+    taken: json<Quantity>(),
+    missing: json<Quantity>(),
   }),
   /** Recoveries, keyed by log position. Correcting a recovery changes the amount missing, but not the amount taken. */
   recovery: temporal({ lot: 'text' }),
@@ -40,7 +40,7 @@ function projectTheft({ theft, recovery }: Rows, event: Recorded<QuantityBooked>
       theft.open(key, { ...toTheftColumns(event), material, taken: negated(change), missing: negated(change) });
     return;
   }
-  const [taken, missing] = [subtract(before.taken as Quantity, change), subtract(before.missing as Quantity, change)];
+  const [taken, missing] = [subtract(before.taken, change), subtract(before.missing, change)];
   const isNew = corrects === undefined;
   if (isNew && isPositive(change)) recovery.open(String(event.position), { lot });
   if (recovery.current(String(corrects ?? event.position))) theft.change(key, { missing });

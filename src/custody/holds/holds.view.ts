@@ -1,7 +1,7 @@
 // The view of holds, and of the lots that were moved to safety during a hold.
 import type { HoldEvent } from '#community';
 import { instantOf } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { json, temporal, view, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 
 const tables = {
@@ -21,7 +21,7 @@ const tables = {
     [['incident'], ['place'], ['facility']],
   ),
   /** The holds under which each lot was moved to safety, keyed by lot id. */
-  moved: temporal({ holds: 'json' }),
+  moved: temporal({ holds: json<readonly string[]>() }),
 };
 
 function clearMovedLot(lot: string, { moved }: RowsOf<typeof tables>): void {

@@ -1,8 +1,8 @@
 // The view of grandfathered holdings: lots that a party already had when a protocol forbidding them came into force.
 import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import type { Viewer } from '#kernel';
-import { facts, view, type Page, type Read, type ReaderOf } from '#runtime';
-import type { GrandfatheringEvent } from './grandfathering.ts';
+import { facts, json, oneOf, view, type Page, type Read, type ReaderOf } from '#runtime';
+import type { GrandfatheringEvent, HELD_AS } from './grandfathering.ts';
 
 const tables = {
   holding: facts(
@@ -13,8 +13,8 @@ const tables = {
       party: 'text',
       lot: 'text',
       material: 'text',
-      as: 'text',
-      clauses: 'json',
+      as: oneOf<(typeof HELD_AS)[number]>(),
+      clauses: json<readonly string[]>(),
     },
     [['protocol'], ['party'], ['lot']],
   ),

@@ -251,7 +251,9 @@ function findForbiddenAmountRequests(
   forbiddingClauses: ClauseCheck,
   community: string,
 ): Findings['requests'] {
-  const waiting = ['offered', 'open'].flatMap((state) => [...tables.request.scan({ holder: community, state })]);
+  const waiting = (['offered', 'open'] as const).flatMap((state) => [
+    ...tables.request.scan({ holder: community, state }),
+  ]);
   return waiting
     .flatMap((request) => {
       const { key, material, amount, unit } = request;

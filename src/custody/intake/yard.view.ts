@@ -1,27 +1,27 @@
 // The yard view: each material's latest loads, each keeper's recent choices, tares and open matters.
 import { inBaseUnit, instantOf, type Unit } from '#kernel';
-import { temporal, view, type ReaderOf } from '#runtime';
+import { json, oneOf, temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lot-state/lot.events.ts';
-import type { IntakeEvent } from './intake.events.ts';
+import type { IntakeEvent, EntryKind } from './intake.events.ts';
 
 const tables = {
   /** The latest loads' amounts in the base unit, keyed by `loadsKey`. */
-  loads: temporal({ amounts: 'json' }),
+  loads: temporal({ amounts: json<readonly string[]>() }),
   /** Each person's last place, and their recent sources and heaps, newest first. */
-  habit: temporal({ place: 'text?', sources: 'json', heaps: 'json' }),
-  tare: temporal({ name: 'text', amount: 'text', unit: 'text' }),
+  habit: temporal({ place: 'text?', sources: json<readonly string[]>(), heaps: json<readonly string[]>() }),
+  tare: temporal({ name: 'text', amount: 'text', unit: oneOf<Unit>() }),
   matter: temporal(
     {
-      kind: 'text',
+      kind: oneOf<EntryKind>(),
       material: 'text',
       amount: 'text',
-      unit: 'text',
+      unit: oneOf<Unit>(),
       lot: 'text?',
       party: 'text?',
       refusal: 'text',
       occurredAt: 'instant',
       openedBy: 'text',
-      state: 'text',
+      state: oneOf<'open' | 'resolved'>(),
       resolution: 'text?',
       resolvedBy: 'text?',
     },
@@ -37,8 +37,8 @@ export const loadsKey = (material: string, unit: Unit): string =>
 
 const MAX_RECENT = 15;
 
-const prependToRecent = (latest: string, earlier: unknown): string[] =>
-  [...new Set([latest, ...(earlier as string[])])].slice(0, MAX_RECENT);
+const prependToRecent = (latest: string, earlier: readonly string[]): string[] =>
+  [...new Set([latest, ...earlier])].slice(0, MAX_RECENT);
 
 export const yardView = view<LotEvent | IntakeEvent>()({
   name: 'yard',
@@ -48,7 +48,7 @@ export const yardView = view<LotEvent | IntakeEvent>()({
     LotRegistered({ data: { material, quantity, cause, provenance, place = null }, actor }, { loads, habit }) {
       if (cause !== undefined) return;
       const [key, { amount }] = [loadsKey(material, quantity.unit), inBaseUnit(quantity)];
-      const earlier = loads.current(key)?.amounts as string[] | undefined;
+      const earlier = loads.current(key)?.amounts;
       if (earlier) loads.change(key, { amounts: [amount, ...earlier].slice(0, MAX_RECENT) });
       else loads.open(key, { amounts: [amount] });
       const before = habit.current(actor);

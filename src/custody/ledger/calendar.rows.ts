@@ -1,7 +1,7 @@
 // The day on which each ledger entry counts: the day on which it happened, in the community's time zone. A correction
 // counts on the day of the entry that it corrects.
 import { countingDayOf, FIRST_DAY, msOf, type Day, type Recorded } from '#kernel';
-import { temporal, type ReaderOf, type Row, type RowsOf } from '#runtime';
+import { json, temporal, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LedgerEvent } from './entries.ts';
 
 export const calendarTables = {
@@ -13,7 +13,7 @@ export const calendarTables = {
    */
   stretch: temporal({ firstPosition: 'integer', day: 'text' }),
   /** The days that have entries, in order, keyed by year. */
-  year: temporal({ days: 'json' }),
+  year: temporal({ days: json<readonly Day[]>() }),
 };
 
 type Rows = RowsOf<typeof calendarTables>;
@@ -39,7 +39,7 @@ function localDay(ms: number, timeZone: string): Day {
 
 function addDayToYear({ year }: Rows, day: Day): void {
   const key = day.slice(0, 4);
-  const days = year.cell(key, 'days') as readonly Day[] | undefined;
+  const days = year.cell(key, 'days');
   if (!days) year.open(key, { days: [day] });
   else if (!days.includes(day)) year.change(key, { days: [...days, day].toSorted() });
 }
@@ -75,4 +75,4 @@ export const readTimeZone = ({ calendar }: ReaderOf<typeof calendarTables>): str
 
 /** Earliest first. Reads one row for each year. */
 export const listDaysWithEntries = ({ year }: ReaderOf<typeof calendarTables>): Day[] =>
-  [...year.scan()].toSorted((a, b) => Number(a.key) - Number(b.key)).flatMap(({ days }) => days as readonly Day[]);
+  [...year.scan()].toSorted((a, b) => Number(a.key) - Number(b.key)).flatMap(({ days }) => days);

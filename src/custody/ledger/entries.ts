@@ -50,7 +50,7 @@ export interface Entry {
   readonly formerCustodian?: string;
 }
 
-export const quantityInUnit = (unit: string, amount = '0'): Quantity => ({ amount, unit: unit as Unit });
+export const quantityInUnit = (unit: Unit, amount = '0'): Quantity => ({ amount, unit });
 
 const changeAndBalance = (change: Quantity, balance: Quantity) => ({
   change: inBaseUnit(change),

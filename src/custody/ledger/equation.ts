@@ -1,6 +1,6 @@
 // The ledger's balance equation. For each material, owner and dimension, the amount that came in equals the amount
 // still held plus the amount that went out.
-import { add, negated, subtract, type Quantity } from '#kernel';
+import { add, negated, subtract, type Quantity, type Unit } from '#kernel';
 import { quantityInUnit, type Entry } from './entries.ts';
 import type { FormerOwner } from './lineage.ts';
 
@@ -8,7 +8,7 @@ export const INCOMING = ['intake', 'found', 'received', 'made'] as const;
 export const ACCOUNTED = ['held', 'used', 'disposed', 'given', 'lost', 'taken'] as const;
 export type Term = (typeof INCOMING)[number] | (typeof ACCOUNTED)[number];
 
-export type LedgerAccount = Readonly<Record<Term | 'material' | 'owner' | 'unit', string>>;
+export type LedgerAccount = Readonly<Record<Term | 'material' | 'owner', string> & { unit: Unit }>;
 
 /** The amount that an owner has in one lot, in the base unit. */
 export interface AccountBalance {

@@ -36,7 +36,7 @@ function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][]
   const latest = ledger.latest.get(LATEST)?.day;
   let next = 0;
   const skipWhile = (isPassed: (day: Day) => boolean): number => {
-    while (next < days.length && isPassed(days[next] as Day)) next += 1;
+    for (let day = days[next]; day !== undefined && isPassed(day); day = days[next]) next += 1;
     return next;
   };
   return periods.map(({ from, to }) => {
@@ -49,7 +49,7 @@ function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][]
 }
 
 /** Most figures are zero, and exact arithmetic is slow. */
-const minus = (unit: string, a: string, b: string): string =>
+const minus = (unit: Unit, a: string, b: string): string =>
   b === '0' ? a : subtract(quantityInUnit(unit, a), quantityInUnit(unit, b)).amount;
 
 type RunningFigures = { -readonly [Figure in keyof MaterialFigures]: MaterialFigures[Figure] };
@@ -87,7 +87,7 @@ function readSums({ sum }: LedgerTables, span: string, filter: FigureFilter) {
 function sumStep(sums: ReturnType<typeof readSums>, before: readonly MaterialFigures[]) {
   const step = new Map(before.map((one) => [keyOf(one), startFigures(one.material, one.unit, one.inStock)]));
   for (const row of sums) {
-    const figures = step.get(keyOf(row)) ?? startFigures(row.material, row.unit as Unit, '0');
+    const figures = step.get(keyOf(row)) ?? startFigures(row.material, row.unit, '0');
     for (const measure of STOCK_CHANGES) figures[measure] = addAmounts(figures[measure], row[measure]);
     for (const gain of GAINS) figures.inStock = addAmounts(figures.inStock, row[gain]);
     for (const loss of LOSSES) figures.inStock = minus(row.unit, figures.inStock, row[loss]);
@@ -132,7 +132,7 @@ export function sumWentOutByParty(
       if (!matches(row, filter)) continue;
       const key = `${row.party} ${keyOf(row)}`;
       const amount = addAmounts(step.get(key)?.amount ?? '0', row.amount);
-      step.set(key, { party: row.party, material: row.material, unit: row.unit as Unit, amount });
+      step.set(key, { party: row.party, material: row.material, unit: row.unit, amount });
     }
     return [...step.values()].filter(({ amount }) => amount !== '0');
   });

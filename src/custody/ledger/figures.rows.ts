@@ -1,8 +1,8 @@
 // Adds the ledger's postings to the community's figures. Sums are kept for every day, week, month and year, so that any
 // period can be read from a few of them. Most entries are for the latest day, which is added to the longer spans only
 // when a later day begins.
-import { addAmounts, negated, type Day } from '#kernel';
-import { facts, temporal, type Row, type RowsOf } from '#runtime';
+import { addAmounts, negated, type Day, type Unit } from '#kernel';
+import { facts, json, oneOf, temporal, type Row, type RowsOf } from '#runtime';
 import { findDayOfEntry, type calendarTables } from './calendar.rows.ts';
 import type { Posting, Term } from './equation.ts';
 import { NO_CHANGES, STOCK_CHANGES, type StockChange } from './figures.ts';
@@ -15,7 +15,7 @@ export const figureTables = {
     {
       span: 'text',
       material: 'text',
-      unit: 'text',
+      unit: oneOf<Unit>(),
       takenIn: 'text',
       made: 'text',
       found: 'text',
@@ -28,9 +28,9 @@ export const figureTables = {
     [['span']],
   ),
   /** Keyed by span, outside party, material and unit. */
-  wentOut: temporal({ span: 'text', party: 'text', material: 'text', unit: 'text', amount: 'text' }, [['span']]),
+  wentOut: temporal({ span: 'text', party: 'text', material: 'text', unit: oneOf<Unit>(), amount: 'text' }, [['span']]),
   /** One row: the day that is not yet in its week, month and year, and the keys of its rows in the two tables above. */
-  latest: temporal({ day: 'text', sum: 'json', wentOut: 'json' }),
+  latest: temporal({ day: 'text', sum: json<readonly string[]>(), wentOut: json<readonly string[]>() }),
   /**
    * What one entry adds to one figure. `datedBy` is the log position of the entry that gives it its day. `party` is the
    * outside party, for `wentOut`.
@@ -40,9 +40,9 @@ export const figureTables = {
       entry: 'text',
       day: 'text',
       datedBy: 'integer',
-      measure: 'text',
+      measure: oneOf<StockChange>(),
       material: 'text',
-      unit: 'text',
+      unit: oneOf<Unit>(),
       amount: 'text',
       party: 'text?',
     },
@@ -86,8 +86,7 @@ const MEASURE_OF_TERM: Readonly<Record<Exclude<Term, 'held'>, StockChange>> = {
 export const sumKey = (span: string, material: string, unit: string): string => `${span} ${material} ${unit}`;
 
 function noteNewRow({ latest }: Rows, table: 'sum' | 'wentOut', span: string, key: string): void {
-  if (span === latest.cell(LATEST, 'day'))
-    latest.change(LATEST, { [table]: [...(latest.cell(LATEST, table) as readonly string[]), key] });
+  if (span === latest.cell(LATEST, 'day')) latest.change(LATEST, { [table]: [...latest.require(LATEST)[table], key] });
 }
 
 function addToSum(rows: Rows, { span, material, unit }: Omit<Sum, StockChange>, measure: StockChange, amount: string) {
@@ -107,8 +106,8 @@ function addToWentOut(rows: Rows, part: WentOut): void {
 }
 
 function addDayToLongSpans(rows: Rows, latest: Row<typeof figureTables.latest.columns>): void {
-  const sums = (latest.sum as readonly string[]).flatMap((key) => rows.sum.current(key) ?? []);
-  const wentOut = (latest.wentOut as readonly string[]).flatMap((key) => rows.wentOut.current(key) ?? []);
+  const sums = latest.sum.flatMap((key) => rows.sum.current(key) ?? []);
+  const wentOut = latest.wentOut.flatMap((key) => rows.wentOut.current(key) ?? []);
   for (const span of LONG_SPANS.map((spanOf) => spanOf(latest.day))) {
     for (const sum of sums)
       for (const measure of STOCK_CHANGES.filter((one) => sum[one] !== '0'))

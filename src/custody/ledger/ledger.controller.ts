@@ -3,7 +3,7 @@ import { Controller, Get } from '@nestjs/common';
 import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
-import type { Viewer } from '#kernel';
+import type { Unit, Viewer } from '#kernel';
 import {
   Answers,
   Describes,
@@ -62,7 +62,7 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
   @Doc('Only kilograms, litres or pieces.')
   @Optional()
   @IsIn(FIGURE_UNITS)
-  readonly unit?: string;
+  readonly unit?: Unit;
 
   @Doc('Only the material with this code.')
   @Optional()

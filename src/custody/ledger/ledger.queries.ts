@@ -1,6 +1,6 @@
 // Queries for ledger entries and accounts. Members see them all. Others see those that name a party they act for.
 import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
-import { defined, isInPeriod, maySee, type Audience, type Instant, type Period, type Viewer } from '#kernel';
+import { defined, isInPeriod, maySee, type Audience, type Instant, type Period, type Unit, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import { toPartyAudiences } from '../material-custody/material-custody.queries.ts';
 import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
@@ -22,7 +22,7 @@ export interface EntryFilter {
   readonly lot?: string | undefined;
   readonly party?: string | undefined;
   readonly material?: string | undefined;
-  readonly unit?: string | undefined;
+  readonly unit?: Unit | undefined;
   /** Only entries that count on these days. */
   readonly period?: Period | undefined;
   /** Only entries after this log position. */

@@ -1,12 +1,12 @@
 // The ledger view: every lot's entries, each owner's account for each material, and the community's figures.
 import type { CharterEvent, PartyEvent } from '#community';
-import { inBaseUnit, instantOf, negated, type Recorded } from '#kernel';
-import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
+import { inBaseUnit, instantOf, negated, type Recorded, type Unit } from '#kernel';
+import { facts, json, oneOf, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LotMerged, QuantityBooked } from '../lot-state/movement.events.ts';
 import type { SourceCorrected } from '../names/source.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
 import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';
-import { quantityInUnit, toLedgerEntries, type Entry, type LedgerEvent } from './entries.ts';
+import { quantityInUnit, toLedgerEntries, type Entry, type LedgerEvent, type EntryKind } from './entries.ts';
 import { accountKey, applyPosting, postingsOf, type Posting } from './equation.ts';
 import { addToFigures, figureTables } from './figures.rows.ts';
 import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage.ts';
@@ -18,10 +18,10 @@ const tables = {
       at: 'instant',
       lot: 'text',
       material: 'text',
-      kind: 'text',
+      kind: oneOf<EntryKind>(),
       amount: 'text',
       balance: 'text',
-      unit: 'text',
+      unit: oneOf<Unit>(),
       bookedTo: 'text?',
       owner: 'text',
       custodian: 'text',
@@ -63,7 +63,7 @@ const tables = {
     {
       material: 'text',
       owner: 'text',
-      unit: 'text',
+      unit: oneOf<Unit>(),
       intake: 'text',
       found: 'text',
       received: 'text',
@@ -81,11 +81,11 @@ const tables = {
   lot: temporal({
     owner: 'text',
     balance: 'text',
-    unit: 'text',
+    unit: oneOf<Unit>(),
     location: 'text',
     place: 'text?',
     container: 'text?',
-    lineage: 'json',
+    lineage: json<Lineage>(),
     /** The log position of the lot's intake. Cleared as soon as anything else happens to the lot. */
     takenInAt: 'integer?',
   }),
@@ -109,13 +109,12 @@ export function withSourceCorrected({ source }: LedgerTables, row: LedgerEntryRo
   return corrected ? { ...row, provenance: corrected.provenance } : row;
 }
 
-const readLineage = (state: LotState | undefined) => state?.lineage as Lineage | undefined;
-
 function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
   const { type, data, position } = event;
   return {
+    // A lot's first entry always sets its balance, unit and location.
     balance: '0',
-    unit: '',
+    unit: 'KGM',
     location: '',
     place: null,
     container: null,
@@ -125,7 +124,7 @@ function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotSt
     ...('location' in data && { location: data.location, place: data.place ?? null }),
     ...(type === 'LotPacked' && { container: data.container }),
     takenInAt: type === 'LotRegistered' && entry.kind === 'intake' ? position : null,
-    lineage: lineageAfter(event, position, entry, readLineage(before)),
+    lineage: lineageAfter(event, position, entry, before?.lineage),
   };
 }
 
@@ -160,7 +159,7 @@ function postToAccounts(
   after: LotState,
 ): { readonly bookedTo: string; readonly postings: readonly Posting[] } {
   const { material } = event.data;
-  const givers = ownersSinceCorrectedEntry(event, (lot) => readLineage(rows.lot.current(lot)));
+  const givers = ownersSinceCorrectedEntry(event, (lot) => rows.lot.current(lot)?.lineage);
   const toAccountBalance = ({ owner, unit, balance }: LotState) => ({
     owner,
     material,
@@ -235,7 +234,7 @@ function projectAmendments(
   const [amount, opposite] = [inBaseUnit(change).amount, inBaseUnit(negated(change)).amount];
   const amendments = [{ lot: load, entry: corrects, amount }];
   for (let from = load; from !== lot;) {
-    const { mergedInto, mergedAt } = readLineage(rows.lot.current(from)) ?? {};
+    const { mergedInto, mergedAt } = rows.lot.current(from)?.lineage ?? {};
     if (!mergedInto || !mergedAt) return;
     amendments.push({ lot: from, entry: mergedAt, amount: opposite }, { lot: mergedInto, entry: mergedAt, amount });
     from = mergedInto;

@@ -149,7 +149,7 @@ function contributionsByDay(
       return {
         ...redactEntry(tables, viewer, entry),
         day: part.day,
-        measure: part.measure as StockChange,
+        measure: part.measure,
         counted: lowersStock ? negated(quantityOf(part)).amount : part.amount,
         outsideParty: part.party,
       };

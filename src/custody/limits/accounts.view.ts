@@ -1,7 +1,7 @@
 // The accounts view: the amounts taken or reserved under quotas and shares, and the reports that are due or filed.
 import { clauseKey } from '#community';
 import { instantOf, type Instant } from '#kernel';
-import { facts, temporal, view, type RowsOf } from '#runtime';
+import { facts, json, temporal, view, type RowsOf } from '#runtime';
 import { correctedMass, type AccountEvent } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
 import { yieldDecider, type YieldEvent, type Yields } from './yield.ts';
@@ -28,7 +28,7 @@ const tables = {
     revision: 'integer',
     from: 'instant',
     /** Kilograms by day. */
-    days: 'json',
+    days: json<Yields['days']>(),
   }),
   /** Outstanding reports, keyed by party and clause. */
   duty: temporal(
@@ -81,7 +81,7 @@ export const accountsView = view<AccountEvent | ReportEvent | YieldEvent>()({
       const key = clauseKey(event.data.protocol, event.data.clause);
       const before = rows.yield.current(key);
       const { since: revision, days } = yieldDecider.evolve(
-        before ? { since: before.revision, days: before.days as Yields['days'] } : yieldDecider.initial,
+        before ? { since: before.revision, days: before.days } : yieldDecider.initial,
         event,
       );
       if (!before) rows.yield.open(key, { revision, from: instantOf(event.time), days });

@@ -1,6 +1,6 @@
 // The view of what is on loan, or offered as a loan. A row is keyed by its lot, and closed when the loan ends.
 import { instantOf } from '#kernel';
-import { temporal, view, type Row, type RowsOf } from '#runtime';
+import { oneOf, temporal, view, type Row, type RowsOf } from '#runtime';
 import type { Loan, LotEvent } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 
@@ -24,8 +24,7 @@ const tables = {
   /** What a transfer meant for a loan, keyed by the transfer. The rows outlast the loan. */
   handover: temporal(
     {
-      /** Either `lent`, `passed-on` or `returned`. */
-      step: 'text',
+      step: oneOf<'lent' | 'passed-on' | 'returned'>(),
       /** Who got the loan if it was lent, and otherwise who had it until then. */
       borrower: 'text',
       /** The day that was agreed at the time. */

@@ -3,7 +3,8 @@ import { UNITS } from '#kernel';
 import { LAPSE_REASON_SCHEMA } from '../impact/grandfathering.ts';
 import { DIFFERENCE_STATES } from '../lot-state/tolerance.ts';
 import { CUSTODY_MODELS, METHODS, OVERDUE_SCHEMA, PASSES } from '../lot-state/lot.events.ts';
-import { REQUEST_STATES, TRANSFER_STATES } from '../material-custody/material-custody.queries.ts';
+import { REQUEST_STATES } from '../material-custody/request.rows.ts';
+import { TRANSFER_STATES } from '../material-custody/transfer.rows.ts';
 
 const id = { type: 'string', format: 'uuid' };
 

@@ -22,14 +22,9 @@ import {
   withTotal,
 } from '#http';
 import { Names, namesSchema } from '#community/directory/names.service.ts';
-import {
-  requestById,
-  countRequestsIfCheap,
-  listRequests,
-  REQUEST_STATES,
-  type RequestState,
-} from '../material-custody/material-custody.queries.ts';
+import { requestById, countRequestsIfCheap, listRequests } from '../material-custody/material-custody.queries.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
+import { REQUEST_STATES, type RequestState } from '../material-custody/request.rows.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import { Doc, Optional } from '#validation';
 import { REQUEST_COLUMNS } from './columns.schemas.ts';

@@ -22,11 +22,10 @@ import {
   transferById,
   countTransfersIfCheap,
   listTransfers,
-  TRANSFER_STATES,
-  type TransferState,
 } from '../material-custody/material-custody.queries.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { Doc, Optional } from '#validation';
+import { TRANSFER_STATES, type TransferState } from '../material-custody/transfer.rows.ts';
 import { TRANSFER_COLUMNS } from './columns.schemas.ts';
 
 const { tables: shapes } = materialCustodyView;

@@ -1,13 +1,15 @@
 // The rows that record each lot's chain of custody.
 import { instantOf, type Recorded } from '#kernel';
-import { facts, type Row, type RowsOf } from '#runtime';
+import { facts, json, oneOf, type Row, type RowsOf } from '#runtime';
+
+type LinkKind = 'taken-in' | 'found' | 'made' | 'split-off' | 'handed-over' | 'entrusted' | 'returned' | 'given-up';
 
 export const linkTables = {
   /** One row for the intake, and one for each change of custodian or owner. */
   link: facts(
     {
       lot: 'text',
-      how: 'text',
+      how: oneOf<LinkKind>(),
       /** The new custodian. */
       custodian: 'text',
       from: 'text?',
@@ -17,26 +19,13 @@ export const linkTables = {
       /** Id of the person who recorded the step. For a handover, the person who accepted it. */
       by: 'text',
       offeredBy: 'text?',
-      confirmedBy: 'json',
+      confirmedBy: json<readonly string[]>(),
       transfer: 'text?',
       at: 'instant',
     },
     [['lot']],
   ),
 };
-
-/** The ways in which a link in the chain of custody can arise. */
-const LINK_KINDS = [
-  'taken-in',
-  'found',
-  'made',
-  'split-off',
-  'handed-over',
-  'entrusted',
-  'returned',
-  'given-up',
-] as const;
-export type LinkKind = (typeof LINK_KINDS)[number];
 
 type Link = Row<typeof linkTables.link.columns>;
 type LinkFields = Pick<Link, 'lot' | 'custodian' | 'owner'> &

@@ -1,8 +1,9 @@
 // The lot rows, and how movements change them. An empty lot moves to a separate table, so it is in no list or total but
 // its label still finds it.
-import { instantOf, type Recorded } from '#kernel';
-import { temporal, type Row, type RowsOf } from '#runtime';
-import type { LotEvent } from '../lot-state/lot.events.ts';
+import type { Denial } from '#community';
+import { instantOf, type Recorded, type Unit } from '#kernel';
+import { json, nullable, oneOf, temporal, type Row, type RowsOf } from '#runtime';
+import type { LotEvent, CustodyModel, Method, RequestId } from '../lot-state/lot.events.ts';
 import type { LotMerged, LotSplit, QuantityBooked } from '../lot-state/movement.events.ts';
 import {
   updateTotalsForHandover,
@@ -18,9 +19,8 @@ const columns = {
   material: 'text',
   /** Exact decimal. */
   amount: 'text',
-  /** A unit code from UN/CEFACT Recommendation 20. */
-  unit: 'text',
-  method: 'text',
+  unit: oneOf<Unit>(),
+  method: oneOf<Method>(),
   instrument: 'text?',
   ticket: 'text?',
   owner: 'text',
@@ -35,18 +35,18 @@ const columns = {
   /** The lot that this one was merged into. */
   mergedInto: 'text?',
   /** The materials that the lot was made from. Their restrictions apply to it too. */
-  madeOf: 'json?',
+  madeOf: nullable(json<readonly string[]>()),
   provenance: 'text',
-  model: 'text',
+  model: oneOf<CustodyModel>(),
   /** Id of the open offer, if any. */
   transfer: 'text?',
   offeredTo: 'text?',
-  /** Ids of the requests that are waiting for an answer. */
-  requests: 'json',
+  /** The requests that are waiting for an answer. */
+  requests: json<readonly RequestId[]>(),
   /** The deadline by which the custodian must pass the lot on, if a clause sets one. */
   leaveBy: 'instant?',
   /** The clauses whose time limit the lot has exceeded. */
-  overdue: 'json?',
+  overdue: nullable(json<readonly Denial[]>()),
 } as const;
 
 export const lotTables = {

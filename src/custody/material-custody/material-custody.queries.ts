@@ -1,9 +1,11 @@
 // Queries for the catalogue, transfers and requests. The tables are read as of one log position, and rows are filtered
 // by viewer.
 import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
-import { maySee, type Audience, type Viewer } from '#kernel';
+import { maySee, defined, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import type { materialCustodyView } from './material-custody.view.ts';
+import type { RequestState } from './request.rows.ts';
+import type { TransferState } from './transfer.rows.ts';
 
 type T = (typeof materialCustodyView)['tables'];
 export type CustodyTables = ReaderOf<T>;
@@ -29,9 +31,6 @@ const whoMaySeeRequest = ({ party, holder }: RequestRow): readonly Audience[] =>
 /** Lists the catalogue of materials, which is public. */
 export const listMaterials = ({ material }: CustodyTables, page: RequestedPage = {}): Page<MaterialRow> =>
   material.list(toPageOptions(page));
-
-export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed'] as const;
-export type TransferState = (typeof TRANSFER_STATES)[number];
 
 export interface TransferFilter {
   readonly lot?: string | undefined;
@@ -78,7 +77,7 @@ export function countTransfersIfCheap(
   if (!maySee(viewer, ['community', ...toPartyAudiences(to ?? from ?? null)])) return undefined;
   if (lot !== undefined) return state === undefined ? transfer.count({ lot }) : undefined;
   if ((state ?? 'offered') !== 'offered') return undefined;
-  return transfer.count(to === undefined ? { from: from as string, state: 'offered' } : { to, state: 'offered' });
+  return transfer.count({ ...defined({ to, from }), state: 'offered' });
 }
 
 export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: string): TransferRow | undefined {
@@ -100,9 +99,6 @@ export function listUnexplainedDifferences(
     return { ...rest, rows: rows.flatMap(({ key }) => tables.transfer.get(key) ?? []) };
   });
 }
-
-export const REQUEST_STATES = ['open', 'offered', 'met', 'declined', 'withdrawn', 'lapsed'] as const;
-export type RequestState = (typeof REQUEST_STATES)[number];
 
 export interface RequestFilter {
   readonly party?: string | undefined;

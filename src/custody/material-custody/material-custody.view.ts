@@ -1,7 +1,7 @@
 // The material custody projection: who owns and holds each lot, where it is, and its open offers and requests.
 import { formerNamesAfter, type CharterEvent, type PartyEvent } from '#community';
 import { instantOf, negated, type Recorded } from '#kernel';
-import { temporal, view, type RowsOf } from '#runtime';
+import { json, temporal, view, type RowsOf } from '#runtime';
 import type { GrandfatheringEvent } from '../impact/grandfathering.ts';
 import type { DifferenceEvent } from '../handovers/difference.ts';
 import type { PhotosEvent } from '../handovers/photos.ts';
@@ -35,9 +35,13 @@ import {
 } from './transfer.rows.ts';
 
 const tables = {
-  material: temporal({ name: 'text', wasteCode: 'text?', productClass: 'text?', formerNames: 'json' }, [], {
-    text: ['name', 'formerNames', 'wasteCode'],
-  }),
+  material: temporal(
+    { name: 'text', wasteCode: 'text?', productClass: 'text?', formerNames: json<readonly string[]>() },
+    [],
+    {
+      text: ['name', 'formerNames', 'wasteCode'],
+    },
+  ),
   /** Proposed names that are waiting for a second steward, keyed by material. */
   renaming: temporal({ name: 'text', by: 'text' }),
   ...lotTables,
@@ -107,8 +111,8 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
       });
     },
     MaterialRenamed({ data: { material, name } }, rows) {
-      const { name: before = name, formerNames = [] } = rows.material.current(material) ?? {};
-      rows.material.change(material, { name, formerNames: formerNamesAfter(formerNames as string[], before, name) });
+      const { name: before, formerNames } = rows.material.require(material);
+      rows.material.change(material, { name, formerNames: formerNamesAfter(formerNames, before, name) });
       if (rows.renaming.current(material)) rows.renaming.close(material);
     },
     MaterialRenameProposed: ({ data: { material, name }, actor }, rows) =>

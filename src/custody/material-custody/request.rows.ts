@@ -1,8 +1,13 @@
 // The request rows. A request for a specific lot is also listed in that lot's row until it is settled.
-import { instantOf, type Recorded } from '#kernel';
-import { temporal, type RowsOf } from '#runtime';
+import { instantOf, type Recorded, type Unit } from '#kernel';
+import { json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
+import type { LapseReason, TransferId } from '../lot-state/lot.events.ts';
 import type { RequestEvent } from '../lot-state/request.events.ts';
 import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
+
+/** A request is `offered` while an offer for it is open. The last four states are final. */
+export const REQUEST_STATES = ['open', 'offered', 'met', 'declined', 'withdrawn', 'lapsed'] as const;
+export type RequestState = (typeof REQUEST_STATES)[number];
 
 export const requestTables = {
   request: temporal(
@@ -12,19 +17,18 @@ export const requestTables = {
       lot: 'text?',
       material: 'text',
       amount: 'text?',
-      unit: 'text?',
+      unit: nullable(oneOf<Unit>()),
       /** The party that has to answer. It follows the lot's custodian while the request is open. */
       holder: 'text',
       purpose: 'text',
-      /** `open`, or `offered` while an offer for it is open. Ends as `met`, `declined`, `withdrawn` or `lapsed`. */
-      state: 'text',
+      state: oneOf<RequestState>(),
       transfer: 'text?',
-      /** Ids of all the offers made for the request. */
-      loads: 'json',
+      /** All the offers made for the request. */
+      loads: json<readonly TransferId[]>(),
       requestedBy: 'text',
       requestedAt: 'instant',
       /** The new protocol that made the request lapse, if any. */
-      because: 'json?',
+      because: nullable(json<LapseReason>()),
     },
     [['party'], ['lot'], ['holder', 'state']],
   ),
@@ -32,14 +36,14 @@ export const requestTables = {
 
 type Rows = RowsOf<typeof requestTables & typeof lotTables>;
 
-const openRequestsFor = (rows: Rows, lot: string) => readLotColumn(rows, lot, 'requests') as readonly string[];
+const openRequestsFor = (rows: Rows, lot: string) => readLotColumn(rows, lot, 'requests');
 
 export function projectMaterialRequested(
   { data, actor, time }: Recorded<Extract<RequestEvent, { type: 'MaterialRequested' }>>,
   rows: Rows,
 ): void {
   const { request, party, lot = null, material, quantity, holder, purpose } = data;
-  const columns = {
+  rows.request.open(request, {
     party,
     lot,
     material,
@@ -49,9 +53,6 @@ export function projectMaterialRequested(
     transfer: null,
     loads: [],
     requestedBy: actor,
-  };
-  rows.request.open(request, {
-    ...columns,
     amount: null,
     unit: null,
     ...quantity,
@@ -62,14 +63,14 @@ export function projectMaterialRequested(
 }
 
 export function addOfferToRequest(rows: Rows, request: string, transfer: string): void {
-  rows.request.change(request, { loads: [...(rows.request.cell(request, 'loads') as readonly string[]), transfer] });
+  rows.request.change(request, { loads: [...rows.request.require(request).loads, transfer] });
 }
 
 export function settleRequest(
   rows: Rows,
   request: string,
-  state: 'met' | 'declined' | 'withdrawn' | 'lapsed',
-  because: object | null = null,
+  state: Exclude<RequestState, 'open' | 'offered'>,
+  because: LapseReason | null = null,
 ): void {
   rows.request.change(request, { state, because });
   const lot = rows.request.cell(request, 'lot');

@@ -1,10 +1,10 @@
 // Running totals of the stock by material, holder and source. They are updated whenever a lot changes, so that reading
 // them needs no scan of the lots.
 import { add, inBaseUnit, negated, subtract, type Quantity, type Unit } from '#kernel';
-import { temporal, type RowsOf } from '#runtime';
+import { oneOf, temporal, type RowsOf } from '#runtime';
 
 /** The columns of a total: an exact sum in the base unit, and the number of lots in it. */
-const totalColumns = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
+const totalColumns = { material: 'text', amount: 'text', unit: oneOf<Unit>(), lots: 'integer' } as const;
 
 export const stockTables = {
   /**
@@ -25,7 +25,7 @@ export const stockTables = {
    * Totals of the material that outside parties own (claim `owned`), or hold without owning (claim `held`). Keyed by
    * claim, material and unit.
    */
-  outside: temporal({ ...totalColumns, claim: 'text' }, [['claim']]),
+  outside: temporal({ ...totalColumns, claim: oneOf<OutsideClaim>() }, [['claim']]),
   /** Totals of everything ever taken in, keyed by material, unit and provenance. */
   source: temporal({ ...totalColumns, provenance: 'text' }),
 };
@@ -33,18 +33,14 @@ export const stockTables = {
 type Rows = RowsOf<typeof stockTables>;
 
 /** The fields of a lot that the stock totals depend on. */
-export interface StockFields {
+export interface StockFields extends Quantity {
   readonly material: string;
-  readonly amount: string;
-  readonly unit: string;
   readonly custodian: string;
   readonly owner: string;
 }
 
-type Amount = Pick<StockFields, 'amount' | 'unit'>;
-
-const toBaseQuantity = ({ amount, unit }: Amount): Quantity => inBaseUnit({ amount, unit: unit as Unit });
-const countIfNotEmpty = ({ amount }: Amount): number => (amount === '0' ? 0 : 1);
+const toBaseQuantity = ({ amount, unit }: Quantity): Quantity => inBaseUnit({ amount, unit });
+const countIfNotEmpty = ({ amount }: Quantity): number => (amount === '0' ? 0 : 1);
 const addToTotal = (sum: { readonly amount: string }, change: Quantity): string =>
   add(change, { amount: sum.amount, unit: change.unit }).amount;
 
@@ -88,7 +84,7 @@ export function updateTotalsForHandover(rows: Rows, before: StockFields, after: 
 }
 
 /** Updates the totals when a lot's amount changes. For a new lot, pass zero as the previous amount. */
-export function updateTotalsForAmount(rows: Rows, before: Amount, after: StockFields): void {
+export function updateTotalsForAmount(rows: Rows, before: Quantity, after: StockFields): void {
   if (before.amount === '0' && after.amount === '0') return;
   const [change, lots] = [
     subtract(toBaseQuantity(after), toBaseQuantity(before)),

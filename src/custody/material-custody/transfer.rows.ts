@@ -1,14 +1,17 @@
 // The transfer rows: the offer, the amount that arrived, and the giver's explanation of any difference.
 import { convert, instantOf, subtract, type Recorded, type Unit } from '#kernel';
-import { temporal, type RowsOf } from '#runtime';
-import { classifyDifference } from '../lot-state/tolerance.ts';
+import { json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
+import { classifyDifference, type DIFFERENCE_STATES } from '../lot-state/tolerance.ts';
 import type { DifferenceEvent } from '../handovers/difference.ts';
 import type { PhotosEvent } from '../handovers/photos.ts';
-import type { KeeperEntry, LotEvent } from '../lot-state/lot.events.ts';
+import type { KeeperEntry, LotEvent, LapseReason, Passes } from '../lot-state/lot.events.ts';
 import type { Booking } from '../lot-state/movement.events.ts';
 import { addCustodyLink, type linkTables } from './link.rows.ts';
 import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
 import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
+
+export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed'] as const;
+export type TransferState = (typeof TRANSFER_STATES)[number];
 
 export const transferTables = {
   transfer: temporal(
@@ -18,40 +21,39 @@ export const transferTables = {
       from: 'text',
       owner: 'text',
       to: 'text',
-      passes: 'text',
+      passes: oneOf<Passes>(),
       request: 'text?',
-      /** Starts as `offered`. Ends as `accepted`, `declined`, `withdrawn` or `lapsed`. */
-      state: 'text',
+      state: oneOf<TransferState>(),
       offeredBy: 'text',
       offeredAt: 'instant',
       expiresAt: 'instant?',
       settledBy: 'text?',
       settledAt: 'instant?',
       /** Ids of the people who confirmed the offer as a second person. */
-      confirmedBy: 'json',
+      confirmedBy: json<readonly string[]>(),
       /** The new protocol that made the offer lapse, if any. */
-      because: 'json?',
+      because: nullable(json<LapseReason>()),
       /** The amount offered. The other amounts use the same unit. */
       amount: 'text',
-      unit: 'text',
+      unit: oneOf<Unit>(),
       arrived: 'text?',
       accepted: 'text?',
       refused: 'text?',
       refusedLot: 'text?',
       reason: 'text?',
-      evidence: 'json?',
+      evidence: nullable(json<readonly string[]>()),
       place: 'text?',
       /** When the load left, if the offer was recorded later. */
       sentAt: 'instant?',
       arrivedAt: 'instant?',
       /** Either `tolerated`, or `open` until the giver's answer makes it `agreed` or `disputed`. */
-      difference: 'text?',
+      difference: nullable(oneOf<(typeof DIFFERENCE_STATES)[number]>()),
       explanation: 'text?',
       explainedBy: 'text?',
       explainedAt: 'instant?',
       /** The keeper who recorded the handover on behalf of parties without an account, if one did. */
       enteredBy: 'text?',
-      enteredFor: 'json?',
+      enteredFor: nullable(json<readonly string[]>()),
     },
     [['lot'], ['to', 'state'], ['from', 'state']],
   ),
@@ -127,9 +129,7 @@ export function projectTransferConfirmed(
   { data: { transfer, by } }: RecordedLotEvent<'TransferConfirmed'>,
   rows: Rows,
 ): void {
-  rows.transfer.change(transfer, {
-    confirmedBy: [...(rows.transfer.cell(transfer, 'confirmedBy') as readonly string[]), by],
-  });
+  rows.transfer.change(transfer, { confirmedBy: [...rows.transfer.require(transfer).confirmedBy, by] });
 }
 
 /** Earlier events have already booked any difference, so the lot's amount is exactly the amount accepted. */
@@ -169,10 +169,8 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
     leaveBy = null,
   } = event.data;
   const owner = passes === 'custody' ? before : custodian;
-  const [offeredBy = null, confirmedBy] = [
-    rows.transfer.cell(transfer, 'offeredBy'),
-    rows.transfer.cell(transfer, 'confirmedBy'),
-  ];
+  const offeredBy = rows.transfer.cell(transfer, 'offeredBy') ?? null;
+  const confirmedBy = rows.transfer.cell(transfer, 'confirmedBy') ?? [];
   addCustodyLink(rows, event, 'handed-over', {
     lot,
     custodian,
@@ -226,7 +224,7 @@ export function projectOfferEnded(
 }
 
 export function projectPhotosAdded({ data: { transfer, evidence } }: Recorded<PhotosEvent>, rows: Rows): void {
-  const before = (rows.transfer.current(transfer)?.evidence ?? []) as readonly string[];
+  const before = rows.transfer.require(transfer).evidence ?? [];
   rows.transfer.change(transfer, { evidence: [...before, ...evidence] });
 }
 
@@ -253,7 +251,7 @@ export function projectCorrectedArrival(
 ): void {
   const before = rows.transfer.current(transfer);
   if (!before) return;
-  const unit = before.unit as Unit;
+  const { unit } = before;
   const arrived = convert(weight, unit);
   rows.transfer.change(transfer, {
     arrived: arrived.amount,

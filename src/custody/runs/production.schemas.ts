@@ -4,8 +4,9 @@ import { UNITS, type Quantity } from '#kernel';
 import type { WeighedLine, Loss, Recipe } from './balance.ts';
 import { FACILITY_STATES, FACILITY_TYPES, type Description } from '../lot-state/facility.ts';
 import type { FacilityShown, RunShown } from './production.queries.ts';
+import { DELIVERY_STATES } from './production.view.ts';
 import { RUN_STATES, type LotLine, type RunCorrection } from './recording/run.ts';
-import { DELIVERY_STATES, type Delivery, type YieldShare } from './yields/yields.queries.ts';
+import type { Delivery, YieldShare } from './yields/yields.queries.ts';
 
 const timestampSchema = (description: string) => ({ ...text(description), format: 'date-time' });
 const quantitySchema = (description: string) => ({

@@ -1,34 +1,38 @@
 // The production view: facilities, their runs, and deliveries to districts and purposes.
 import { instantOf, type Recorded } from '#kernel';
-import { facts, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
+import { facts, json, nullable, oneOf, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import type { LotEvent } from '../lot-state/lot.events.ts';
 import { facilityFold, type Facility, type FacilityEvent } from '../lot-state/facility.ts';
-import { pickRunFigures, type RunEvent } from './recording/run.ts';
+import type { Recipe } from './balance.ts';
+import { pickRunFigures, type RunEvent, type Figures, type RunCorrection } from './recording/run.ts';
+
+export const DELIVERY_STATES = ['claimed', 'delivered', 'back'] as const;
+export type DeliveryState = (typeof DELIVERY_STATES)[number];
 
 const tables = {
-  facility: temporal({ folded: 'json' }),
+  facility: temporal({ folded: json<Facility>() }),
   run: temporal(
     {
       facility: 'text',
       owner: 'text',
       at: 'instant',
       by: 'text',
-      state: 'text',
-      inputs: 'json',
-      outputs: 'json',
-      losses: 'json',
-      recipe: 'json?',
-      waiting: 'json?',
+      state: oneOf<Figures['state']>(),
+      inputs: json<Figures['inputs']>(),
+      outputs: json<Figures['outputs']>(),
+      losses: json<Figures['losses']>(),
+      recipe: nullable(json<Recipe>()),
+      waiting: nullable(json<RunCorrection>()),
       needsSecond: 'boolean',
     },
     [['facility'], ['needsSecond']],
   ),
   /** Each run's history: who did what, and when. */
-  step: facts({ run: 'text', type: 'text', by: 'text', at: 'instant', note: 'text?' }, [['run']]),
+  step: facts({ run: 'text', type: oneOf<RunEvent['type']>(), by: 'text', at: 'instant', note: 'text?' }, [['run']]),
   /** Maps each product lot to the run that made it. */
   product: facts({ lot: 'text', run: 'text' }, [['lot']]),
   /** Offers of ownership, keyed by transfer id. `account` is the offer's purpose, or its recipient if it has none. */
-  delivery: temporal({ owner: 'text', account: 'text', lot: 'text', state: 'text', at: 'instant' }, [
+  delivery: temporal({ owner: 'text', account: 'text', lot: 'text', state: oneOf<DeliveryState>(), at: 'instant' }, [
     ['owner', 'account'],
     ['owner', 'account', 'state'],
   ]),
@@ -38,7 +42,7 @@ export type ProductionTables = ReaderOf<typeof tables>;
 type Rows = RowsOf<typeof tables>;
 
 function foldFacility(event: Recorded<FacilityEvent>, { facility }: Rows): void {
-  const before = facility.current(event.data.facility)?.folded as Facility | undefined;
+  const before = facility.current(event.data.facility)?.folded;
   facility[before ? 'change' : 'open'](event.data.facility, {
     folded: facilityFold.evolve(before ?? facilityFold.initial, event),
   });

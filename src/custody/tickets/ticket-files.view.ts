@@ -1,9 +1,11 @@
 // The view of imported files, their tickets, and the remembered name matches and layouts.
-import { instantOf } from '#kernel';
-import { temporal, view, type ReaderOf } from '#runtime';
-import type { LotEvent } from '../lot-state/lot.events.ts';
+import type { ColumnLayout } from '#community';
+import { instantOf, type Unit } from '#kernel';
+import { json, oneOf, temporal, view, type ReaderOf } from '#runtime';
+import type { LotEvent, Method } from '../lot-state/lot.events.ts';
 import { groupByReason, type SkippedGroup } from './reading/findings.ts';
 import { normaliseName, normaliseTicketNumber } from './reading/vocabulary.ts';
+import type { RecordedLoad } from './recognition.ts';
 import { fileIdOfStream, type TicketIntake, type NameMatch, type TicketFileEvent } from './ticket-file.events.ts';
 
 const tables = {
@@ -16,7 +18,7 @@ const tables = {
     recorded: 'integer',
     keptApart: 'integer',
     partsLeft: 'integer',
-    skipped: 'json',
+    skipped: json<readonly SkippedGroup[]>(),
   }),
   /** Each ticket as it appeared in its file, keyed by lot id. */
   ticket: temporal(
@@ -26,18 +28,18 @@ const tables = {
       occurredAt: 'instant',
       material: 'text',
       amount: 'text',
-      unit: 'text',
-      method: 'text',
+      unit: oneOf<Unit>(),
+      method: oneOf<Method>(),
       provenance: 'text',
     },
     [['file'], ['occurredAt', 'amount']],
   ),
   /** Tickets that were entered by hand, keyed by `handEnteredTicketKey`. */
-  typed: temporal({ load: 'json' }),
+  typed: temporal({ load: json<RecordedLoad>() }),
   /** The material code or source that a name stands for, keyed by `matchKey`. */
   match: temporal({ means: 'text' }),
   /** The remembered column meanings for each set of headings. */
-  layout: temporal({ layout: 'json' }),
+  layout: temporal({ layout: json<ColumnLayout>() }),
 } as const;
 
 export type TicketTables = ReaderOf<typeof tables>;
@@ -67,9 +69,8 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
     },
 
     TicketsRecorded({ data: { file, recorded, keptApart = 0, skipped, partsLeft } }, rows) {
-      const before = rows.file.current(file);
-      if (!before) throw new Error(`there is no ticket file ${file}`);
-      const allSkipped = groupByReason([...(before.skipped as SkippedGroup[]), ...skipped]);
+      const before = rows.file.require(file);
+      const allSkipped = groupByReason([...before.skipped, ...skipped]);
       rows.file.change(file, {
         recorded: before.recorded + recorded,
         keptApart: before.keptApart + keptApart,

@@ -24,7 +24,7 @@ export async function loadRefusedBuyerTest(visit: Visit): Promise<(party: string
     const [first] = deniedOffer.list({ where: { intendedReceiver: party }, limit: 1 }).rows;
     if (!first || derivedId(partyCommandId(first.key)) !== party || !hasNoAccount(visit, party)) return false;
     const dealings = [{ to: party }, { from: party }].flatMap((end) =>
-      ['offered', 'accepted'].flatMap((state) => transfer.list({ where: { ...end, state }, limit: 1 }).rows),
+      (['offered', 'accepted'] as const).flatMap((state) => transfer.list({ where: { ...end, state }, limit: 1 }).rows),
     );
     return dealings.length === 0;
   };
