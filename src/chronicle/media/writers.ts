@@ -10,6 +10,7 @@ import {
   publicityOf,
   type CommunityTables,
   type LoadNow,
+  type Office,
   type Publicity,
 } from '#community';
 import type { Act, Viewer } from '#kernel';
@@ -34,7 +35,7 @@ export function loadWritingRights(load: LoadNow, { actor }: Pick<Act, 'actor'>):
   };
 }
 
-const listActiveRoleHolders = (people: CommunityTables, role: string): string[] =>
+const listActiveRoleHolders = (people: CommunityTables, role: Office): string[] =>
   [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
 
 /** The ids of everybody who may write for the public. */

@@ -23,5 +23,5 @@ export const listAccessKeys = (
   Array.from(tables.credential.scan(), ({ key: accessKey, kind, name, createdBy, createdAt, lastUsedAt: logged }) => {
     const seen = recentUses?.get(accessKey);
     const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
-    return { accessKey, kind: kind as AccessKeyKind, name, createdBy, createdAt, lastUsedAt };
+    return { accessKey, kind, name, createdBy, createdAt, lastUsedAt };
   });

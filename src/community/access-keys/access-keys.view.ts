@@ -1,6 +1,6 @@
 // The screen links and read keys that have not been revoked. The view has nothing of their secrets.
-import { instantOf } from '#kernel';
-import { temporal, view } from '#runtime';
+import { instantOf, type AccessKeyKind } from '#kernel';
+import { oneOf, temporal, view } from '#runtime';
 import type { AccessKeyEvent } from './access-key.ts';
 
 export const accessKeysView = view<AccessKeyEvent>()({
@@ -9,7 +9,7 @@ export const accessKeysView = view<AccessKeyEvent>()({
   tables: {
     /** `lastUsedAt` is the first use on the last day on which the key was used. */
     credential: temporal({
-      kind: 'text',
+      kind: oneOf<AccessKeyKind>(),
       name: 'text',
       createdBy: 'text',
       createdAt: 'instant',

@@ -123,7 +123,7 @@ export function readCommunity(tables: CommunityTables): CommunityShown | undefin
   const row = tables.community.get(SELF);
   if (!row) return undefined;
   const { key: _, since: _since, ...shown } = row;
-  return shown as unknown as CommunityShown;
+  return shown;
 }
 
 /** A person's name. Null unless the viewer is a member, an auditor or that person. */
@@ -156,7 +156,7 @@ export function readAnyName(
  * member.
  */
 export const admissionsOf = (tables: Pick<CommunityTables, 'member'>, person: string): readonly Admission[] =>
-  (tables.member.get(person)?.admissions ?? []) as readonly Admission[];
+  tables.member.get(person)?.admissions ?? [];
 
 /**
  * Lists the people on a proposal's roll. The tables must be read as of the log position at which the proposal was
@@ -169,14 +169,15 @@ export function listRollAtFreeze(
 ): string[] {
   const persons: string[] = [];
   for (const { key, admissions } of member.scan())
-    if ((admissions as readonly Admission[]).some((one) => qualifiesForRoll(one, freeze, wait))) persons.push(key);
+    if (admissions.some((one) => qualifiesForRoll(one, freeze, wait))) persons.push(key);
   return persons;
 }
 
 /** A person's roles that have a fixed term, sorted by end date. */
 function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
-  const held = [...tables.role.scan({ person })] as { readonly role: string; readonly until: Instant | null }[];
-  const terms = held.flatMap(({ role, until }) => (until === null ? [] : [{ role: role as Office, until }]));
+  const terms = [...tables.role.scan({ person })].flatMap(({ role, until }) =>
+    until === null ? [] : [{ role, until }],
+  );
   return terms.toSorted((a, b) => (a.until < b.until ? -1 : a.until > b.until ? 1 : a.role < b.role ? -1 : 1));
 }
 
@@ -194,7 +195,10 @@ const createMemberMapper =
       admittedBy,
       endedAt,
       endsAt,
-      ...({ status, roles, as, gone } as Pick<MemberShown, 'status' | 'roles' | 'as' | 'gone'>),
+      status,
+      roles,
+      as,
+      gone,
     };
   };
 
@@ -203,7 +207,7 @@ export function listMembers(
   tables: CommunityTables,
   viewer: Viewer,
   open: DecryptText,
-  filter: Paging & { readonly status?: string },
+  filter: Paging & { readonly status?: MembershipState },
 ): Page<MemberShown> {
   const show = createMemberMapper(tables, viewer, open);
   const { status, ...paging } = filter;
@@ -228,7 +232,7 @@ export function listRoleHolders(
   tables: CommunityTables,
   viewer: Viewer,
   open: DecryptText,
-  filter: Paging & { readonly role?: string; readonly person?: string },
+  filter: Paging & { readonly role?: Office; readonly person?: string },
 ): Page<HolderShown> {
   const { role: asked, person: of, ...paging } = filter;
   const own = maySee(viewer, ['community']) ? {} : { person: viewer.person ?? '' };
@@ -240,7 +244,7 @@ export function listRoleHolders(
   return mapPage(
     tables.role.list({ ...paging, ...(Object.keys(where).length > 0 ? { where } : {}) }),
     ({ role, person, grantedAt, until, proposal, resting }) => ({
-      role: role as Office,
+      role,
       person,
       name: readPersonName(tables, person, viewer, open),
       grantedAt,
@@ -258,19 +262,19 @@ const createPartyMapper =
     const proposed = maySee(viewer, ['community']) ? tables.proposedName.get(party) : undefined;
     const shown = {
       party,
-      kind: kind as PartyKind,
+      kind,
       name,
       registeredAt,
-      standing: standing as PartyStanding,
-      affiliates: affiliates as readonly string[],
-      formerNames: formerNames as readonly string[],
+      standing,
+      affiliates,
+      formerNames,
       ...(proposed && { proposedName: { name: proposed.name, by: proposed.by } }),
     };
     if (!maySee(viewer, ['community', { party }])) return shown;
     const representatives = [...tables.representative.scan({ party })].map(({ person, scope, until }) => ({
       person,
       name: readPersonName(tables, person, viewer, open),
-      scope: scope as readonly Scope[],
+      scope,
       until,
     }));
     return { ...shown, representatives };
@@ -278,18 +282,18 @@ const createPartyMapper =
 
 /** Ids of the parties that share this party's quotas. */
 export const affiliatesOf = ({ party }: Pick<CommunityTables, 'party'>, of: string): readonly string[] =>
-  (party.get(of)?.affiliates ?? []) as readonly string[];
+  party.get(of)?.affiliates ?? [];
 
 /** The party's former affiliates, each with the time it was removed. */
 export const formerAffiliatesOf = ({ party }: CommunityTables, of: string): readonly FormerAffiliate[] =>
-  (party.get(of)?.formerly ?? []) as readonly FormerAffiliate[];
+  party.get(of)?.formerly ?? [];
 
 /** The list of parties is public, but their representatives are not. */
 export function listParties(
   tables: CommunityTables,
   viewer: Viewer,
   open: DecryptText,
-  filter: Paging & { readonly kind?: string; readonly standing?: string },
+  filter: Paging & { readonly kind?: PartyKind; readonly standing?: PartyStanding },
 ): Page<PartyShown> {
   const { kind, standing, ...paging } = filter;
   const where = { ...(kind === undefined ? {} : { kind }), ...(standing === undefined ? {} : { standing }) };
@@ -339,7 +343,7 @@ const toInvitationShown = ({
   several,
 }: Row<'invitation'>): InvitationShown => ({
   invitation,
-  purpose: purpose as Purpose,
+  purpose,
   party,
   issuedBy,
   issuedAt,
@@ -383,7 +387,7 @@ export function readInvitationPreview(
   if (!row) return undefined;
   const { purpose, party, issuedBy, expiresAt } = row;
   const name = person.get(issuedBy)?.name;
-  return { invitedBy: name === undefined ? null : (open(name) ?? null), purpose: purpose as Purpose, party, expiresAt };
+  return { invitedBy: name === undefined ? null : (open(name) ?? null), purpose, party, expiresAt };
 }
 
 /** Lists the actions taken by a person or on their behalf, newest first. */

@@ -1,5 +1,27 @@
 // The tables of the community's view.
-import { facts, temporal } from '#runtime';
+import type { Instant, Role } from '#kernel';
+import { facts, json, nullable, oneOf, temporal } from '#runtime';
+import type { Office } from '../charter/offices.ts';
+import type { Rules } from '../charter/rules.ts';
+import type { Appeal, DepartureReason, JudgesDraw, Misconduct } from './member-suspension.ts';
+import type { Admission, MembershipState } from './membership.ts';
+import type { FormerAffiliate, PartyKind, PartyStanding, Scope } from './party.ts';
+import type { Purpose } from './person.ts';
+
+/** A suspension is `moved` while it is only proposed. */
+export const SUSPENSION_STATES = ['moved', 'suspended', 'appealed', 'confirmed'] as const;
+export type SuspensionStage = (typeof SUSPENSION_STATES)[number];
+
+/** A proposed suspension that awaits confirmation. Its reasons are encrypted. */
+export interface SuspensionMotionRow {
+  readonly motion: number;
+  readonly by: string;
+  readonly ground: Misconduct;
+  readonly reasons: string;
+  readonly since: Instant;
+  readonly until: Instant;
+  readonly nextUntil: Instant;
+}
 
 export const communityTables = {
   community: temporal({
@@ -8,11 +30,10 @@ export const communityTables = {
     timeZone: 'text',
     language: 'text',
     charterText: 'text',
-    /** `forming` at first, then `in-force`. */
-    status: 'text',
+    status: oneOf<'forming' | 'in-force'>(),
     /** Ids of the founders who have accepted the charter. */
-    founders: 'json',
-    rules: 'json',
+    founders: json<readonly string[]>(),
+    rules: json<Rules>(),
     /** The charter's revision number: 1 at the founding, plus one for each change. */
     charterRevision: 'integer',
     foundedAt: 'instant',
@@ -37,20 +58,19 @@ export const communityTables = {
   nameCorrection: facts({ person: 'text' }),
   member: temporal(
     {
-      /** One of `MEMBERSHIP_STATES`. */
-      status: 'text',
-      roles: 'json',
-      /** How the person became a member: `founder` or `admitted`. */
-      as: 'text?',
+      status: oneOf<MembershipState>(),
+      roles: json<readonly Role[]>(),
+      /** How the person became a member. */
+      as: nullable(oneOf<Admission['as']>()),
       appliedAt: 'instant?',
       admittedAt: 'instant?',
-      /** A list of `Admission`s, which decide which rolls the person is on. */
-      admissions: 'json',
+      /** The periods of membership, which decide which rolls the person is on. */
+      admissions: json<readonly Admission[]>(),
       admittedBy: 'text?',
       /** When the membership ended. */
       endedAt: 'instant?',
-      /** Why the member is being struck off (died or moved away). Null unless two stewards have agreed to it. */
-      gone: 'text?',
+      /** Why the member is being struck off. Null unless two stewards have agreed to it. */
+      gone: nullable(oneOf<DepartureReason>()),
       endsAt: 'instant?',
       /** True for a member imported from a register who has never signed in. They vote on paper. */
       onPaper: 'boolean',
@@ -63,31 +83,28 @@ export const communityTables = {
    */
   suspension: temporal(
     {
-      /** `moved` while the suspension is only proposed, then `suspended`, `appealed` or `confirmed`. */
-      state: 'text',
-      ground: 'text',
+      state: oneOf<SuspensionStage>(),
+      ground: oneOf<Misconduct>(),
       reasons: 'text',
       /** Ids of the stewards who proposed and confirmed it. */
-      by: 'json',
+      by: json<readonly string[]>(),
       /** When the suspension began. While it is only proposed, when it was proposed. */
       begunAt: 'instant',
       until: 'instant',
       /** The deadline for the next step: confirmation, appeal or ruling. */
       nextUntil: 'instant?',
       statement: 'text?',
-      /** The random draw of the judges: `seed`, `candidates` and `judges`. */
-      lot: 'json?',
-      /** A list of `{ judge, finding }`. */
-      opinions: 'json',
-      /** The proposed suspensions that await a second steward, as `SuspensionMotionRow`s. */
-      motions: 'json',
+      lot: nullable(json<JudgesDraw>()),
+      opinions: json<Appeal['opinions']>(),
+      /** The proposed suspensions that await a second steward. */
+      motions: json<readonly SuspensionMotionRow[]>(),
     },
     [['state']],
   ),
   /** Every role held except `member`, keyed by `officeKey`. */
   role: temporal(
     {
-      role: 'text',
+      role: oneOf<Office>(),
       person: 'text',
       grantedAt: 'instant',
       /** When the term expires. */
@@ -109,7 +126,7 @@ export const communityTables = {
       /** The deadline for claiming and confirming the relinking. */
       expiresAt: 'instant',
       /** Identities that have claimed to be the person. */
-      claimedBy: 'json',
+      claimedBy: json<readonly string[]>(),
       /**
        * The identity that a second person (`confirmedBy`) has confirmed as the person's. It takes over at
        * `effectiveAt`.
@@ -129,7 +146,7 @@ export const communityTables = {
   /** Keyed by person: when a new sign-in took over. Ballots cast before then cannot be changed. */
   ballotsFixed: temporal({ at: 'instant' }),
   /** Proposals to strike off a member that await a second steward, keyed by person. */
-  striking: temporal({ movedBy: 'text', because: 'text' }),
+  striking: temporal({ movedBy: 'text', because: oneOf<DepartureReason>() }),
   /**
    * Members who joined by invitation and also appear in an imported register. The key is the id derived from their
    * register number, and `member` is their actual id.
@@ -139,31 +156,38 @@ export const communityTables = {
    * Register imports that are not yet complete, keyed by import id. `by` lists the stewards who have backed the import
    * so far.
    */
-  import: temporal({ by: 'json', persons: 'integer', renamed: 'integer', missing: 'integer', entersAt: 'instant?' }),
+  import: temporal({
+    by: json<readonly string[]>(),
+    persons: 'integer',
+    renamed: 'integer',
+    missing: 'integer',
+    entersAt: 'instant?',
+  }),
   party: temporal(
     {
-      kind: 'text',
+      kind: oneOf<PartyKind>(),
       name: 'text',
       registeredAt: 'instant',
-      /** One of `PARTY_STANDINGS`. */
-      standing: 'text',
+      standing: oneOf<PartyStanding>(),
       /** Ids of the parties that share this party's quotas. */
-      affiliates: 'json',
-      /** Former affiliates, as `{ party, until }`. */
-      formerly: 'json',
+      affiliates: json<readonly string[]>(),
+      formerly: json<readonly FormerAffiliate[]>(),
       /** Oldest first. */
-      formerNames: 'json',
+      formerNames: json<readonly string[]>(),
     },
     [['kind'], ['standing'], ['kind', 'standing']],
     { text: ['name', 'formerNames'] },
   ),
   /** New names that are waiting for a second steward, keyed by party. */
   proposedName: temporal({ name: 'text', by: 'text' }),
-  representative: temporal({ party: 'text', person: 'text', scope: 'json', until: 'instant' }, [['party'], ['person']]),
+  representative: temporal({ party: 'text', person: 'text', scope: json<readonly Scope[]>(), until: 'instant' }, [
+    ['party'],
+    ['person'],
+  ]),
   /** Open invitations only. A row is closed when its invitation is accepted or revoked. */
   invitation: temporal(
     {
-      purpose: 'text',
+      purpose: oneOf<Purpose>(),
       party: 'text?',
       issuedBy: 'text',
       issuedAt: 'instant',

@@ -2,10 +2,9 @@
 import { instantOf, type Instant, type Recorded, type Role } from '#kernel';
 import { view, type RowsOf } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
-import { communityTables } from './community.rows.ts';
+import { communityTables, type SuspensionMotionRow } from './community.rows.ts';
 import type { PersonErased } from './erasure.events.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
-import type { Misconduct } from './member-suspension.ts';
 import { applyEventToAdmissions, type Admission, type MembershipEvent } from './membership.ts';
 import { OFFICES, type Office } from '../charter/offices.ts';
 import { officeKey } from './office.ts';
@@ -23,8 +22,7 @@ export const FIRST_SEAT = 'first';
 type Rows = RowsOf<typeof communityTables>;
 
 function removeRole(rows: Rows, { person, role }: { readonly person: string; readonly role: Office }): void {
-  const roles = rows.member.current(person)?.roles as readonly Role[];
-  rows.member.change(person, { roles: roles.filter((one) => one !== role) });
+  rows.member.change(person, { roles: rows.member.require(person).roles.filter((one) => one !== role) });
   rows.role.close(officeKey(role, person));
 }
 
@@ -33,25 +31,14 @@ const officesAmongRoles = ({ roles }: { readonly roles: readonly Role[] }): Offi
 
 /** The person's admissions after an event that puts them on the roll or takes them off. */
 const admissionsAfterEvent = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
-  applyEventToAdmissions((rows.member.current(event.data.person)?.admissions ?? []) as readonly Admission[], event);
+  applyEventToAdmissions(rows.member.current(event.data.person)?.admissions ?? [], event);
 
 function closeIfOpen<K extends string>(table: { current(key: K): unknown; close(key: K): void }, key: K): void {
   if (table.current(key)) table.close(key);
 }
 
-/** A proposed suspension that awaits confirmation. Its reasons are encrypted. */
-export interface SuspensionMotionRow {
-  readonly motion: number;
-  readonly by: string;
-  readonly ground: Misconduct;
-  readonly reasons: string;
-  readonly since: Instant;
-  readonly until: Instant;
-  readonly nextUntil: Instant;
-}
-
-const pendingMotionsOf = (rows: Rows, person: string) =>
-  (rows.suspension.current(person)?.motions ?? []) as readonly SuspensionMotionRow[];
+const founderInvitationRow = (issuedBy: string, time: number, expiresAt: Instant) =>
+  ({ purpose: 'founder', party: null, issuedBy, issuedAt: instantOf(time), expiresAt, several: false }) as const;
 
 type Ended = Recorded<Extract<MembershipEvent, { type: 'MemberLeft' | 'MemberExpelled' }>>;
 
@@ -101,27 +88,17 @@ export const communityView = view<
         foundedAt: instantOf(time),
         inForceSince: null,
       });
-      const issued = { purpose: 'founder', party: null, issuedBy: actor, issuedAt: instantOf(time), several: false };
       for (const { invitation, expiresAt } of founderInvitations)
-        rows.invitation.open(invitation, { ...issued, expiresAt });
+        rows.invitation.open(invitation, founderInvitationRow(actor, time, expiresAt));
     },
     FounderInvitationReplaced({ data, time, actor }, rows) {
       // The old invitation's row is already closed if somebody accepted it but never accepted the charter.
       closeIfOpen(rows.invitation, data.replaces);
       closeIfOpen(rows.seat, data.replaces);
-      const { invitation, expiresAt } = data;
-      rows.invitation.open(invitation, {
-        purpose: 'founder',
-        party: null,
-        issuedBy: actor,
-        issuedAt: instantOf(time),
-        expiresAt,
-        several: false,
-      });
+      rows.invitation.open(data.invitation, founderInvitationRow(actor, time, data.expiresAt));
     },
     CharterAccepted({ data }, rows) {
-      const founders = (rows.community.current(SELF)?.founders ?? []) as readonly string[];
-      rows.community.change(SELF, { founders: [...founders, data.person] });
+      rows.community.change(SELF, { founders: [...rows.community.require(SELF).founders, data.person] });
     },
     RulesChanged: ({ data: { rules, charterRevision } }, rows) =>
       rows.community.change(SELF, { rules, charterRevision }),
@@ -173,7 +150,7 @@ export const communityView = view<
     },
 
     MembershipApplied({ data, time }, rows) {
-      const applied = { status: 'applied', appliedAt: instantOf(time) };
+      const applied = { status: 'applied', appliedAt: instantOf(time) } as const;
       if (rows.member.current(data.person)) return rows.member.change(data.person, applied);
       rows.member.open(data.person, {
         ...applied,
@@ -208,7 +185,7 @@ export const communityView = view<
         gone: null,
         endsAt: null,
         onPaper: false,
-      };
+      } as const;
       if (rows.member.current(person)) rows.member.change(person, admitted);
       else rows.member.open(person, { appliedAt: null, ...admitted });
       closeIfOpen(rows.striking, person);
@@ -235,7 +212,7 @@ export const communityView = view<
         gone: null,
         endsAt: null,
         onPaper: true,
-      };
+      } as const;
       for (const { person, name } of data.members) {
         rows.person.open(person, { name, linkedAt: instantOf(time) });
         rows.member.open(person, { ...entered, admissions: [{ position, time, as: 'admitted' }] });
@@ -257,9 +234,7 @@ export const communityView = view<
         entersAt: null,
       }),
     ImportSupported: ({ data }, rows) =>
-      rows.import.change(data.import, {
-        by: [...((rows.import.current(data.import)?.by ?? []) as readonly string[]), data.by],
-      }),
+      rows.import.change(data.import, { by: [...rows.import.require(data.import).by, data.by] }),
     ImportConfirmed: ({ data }, rows) => rows.import.change(data.import, { entersAt: data.entersAt }),
     ImportRejected: ({ data }, rows) => rows.import.close(data.import),
     StrikingMoved({ data: { person, by, because } }, rows) {
@@ -281,7 +256,7 @@ export const communityView = view<
     SuspensionMoved({ data: { person, by, ground, reasons, until, lapsesAt }, position, time }, rows) {
       const begunAt = instantOf(time);
       const motions = [
-        ...pendingMotionsOf(rows, person).filter((one) => one.by !== by),
+        ...(rows.suspension.current(person)?.motions ?? []).filter((one) => one.by !== by),
         { motion: position, by, ground, reasons, since: begunAt, until, nextUntil: lapsesAt },
       ];
       const moved = {
@@ -296,14 +271,16 @@ export const communityView = view<
         lot: null,
         opinions: [],
         motions,
-      };
+      } as const;
       if (rows.suspension.current(person)) rows.suspension.change(person, moved);
       else rows.suspension.open(person, moved);
     },
     MemberSuspended({ data, time }, rows) {
       const { person, by, ground, until, appealUntil } = data;
       rows.member.change(person, { status: 'suspended' });
-      const { reasons } = pendingMotionsOf(rows, person).find((one) => one.by === by[0]) as SuspensionMotionRow;
+      const { reasons } = rows.suspension
+        .require(person)
+        .motions.find((one) => one.by === by[0]) as SuspensionMotionRow;
       rows.suspension.change(person, {
         state: 'suspended',
         ground,
@@ -321,8 +298,7 @@ export const communityView = view<
     },
     JudgesDrawn: ({ data: { person, ...lot } }, rows) => rows.suspension.change(person, { lot }),
     SuspensionJudged({ data: { person, judge, finding } }, rows) {
-      const before = (rows.suspension.current(person)?.opinions ?? []) as readonly unknown[];
-      rows.suspension.change(person, { opinions: [...before, { judge, finding }] });
+      rows.suspension.change(person, { opinions: [...rows.suspension.require(person).opinions, { judge, finding }] });
     },
     SuspensionConfirmed(event, rows) {
       const { person } = event.data;
@@ -336,17 +312,10 @@ export const communityView = view<
       for (const role of officesAmongRoles(event.data)) rows.role.change(officeKey(role, person), { resting: false });
     },
     RoleGranted({ data: { person, role, until = null, proposal }, time }, rows) {
-      const roles = rows.member.current(person)?.roles as readonly Role[];
+      const { roles, status } = rows.member.require(person);
       if (!roles.includes(role)) rows.member.change(person, { roles: [...roles, role] });
       const key = officeKey(role, person);
-      const row = {
-        role,
-        person,
-        grantedAt: instantOf(time),
-        until,
-        proposal,
-        resting: rows.member.current(person)?.status === 'suspended',
-      };
+      const row = { role, person, grantedAt: instantOf(time), until, proposal, resting: status === 'suspended' };
       if (rows.role.current(key)) rows.role.change(key, row);
       else rows.role.open(key, row);
     },
@@ -370,7 +339,7 @@ export const communityView = view<
       else rows.relinking.open(person, moved);
     },
     PersonClaimed({ data: { person, identity } }, rows) {
-      const before = (rows.relinking.current(person)?.claimedBy ?? []) as readonly string[];
+      const before = rows.relinking.require(person).claimedBy;
       rows.relinking.change(person, { claimedBy: [...before.filter((one) => one !== identity), identity] });
     },
     RelinkingConfirmed({ data: { person, identity, by, effectiveAt } }, rows) {

@@ -2,6 +2,7 @@ import type { Registered } from '#runtime';
 import { communityView } from './community.view.ts';
 
 export * from './community.queries.ts';
+export * from './community.rows.ts';
 export * from './community.view.ts';
 export * from './erasure.events.ts';
 export * from './listing.ts';

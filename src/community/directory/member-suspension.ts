@@ -92,6 +92,8 @@ export type StandingEvent =
   | Event<'MemberLeft', WithRoles & { readonly because?: DepartureReason }>
   | Event<'MemberExpelled', WithRoles & { readonly proposal: string }>;
 
+export type JudgesDraw = Omit<Extract<StandingEvent, { type: 'JudgesDrawn' }>['data'], 'person'>;
+
 const visibleToMembersAndPerson = ({ person }: OfPerson) => ['community', { person }] as const;
 const visibleToOfficersAndPerson = ({ person }: OfPerson) => [{ role: 'steward' }, { role: 'guardian' }, { person }];
 

@@ -3,14 +3,11 @@ import { instantOf } from '#kernel';
 import type { Projection, RowsOf } from '#runtime';
 import { formerNamesAfter } from './renaming.ts';
 import type { communityTables } from './community.rows.ts';
-import { addFormerAffiliate, type FormerAffiliate, type PartyEvent } from './party.ts';
+import { addFormerAffiliate, type PartyEvent } from './party.ts';
 
 type Rows = RowsOf<typeof communityTables>;
 
 export const representativeKey = (party: string, person: string): string => `${party}.${person}`;
-
-const affiliatesIn = (rows: Rows, party: string): readonly string[] =>
-  (rows.party.current(party)?.affiliates ?? []) as readonly string[];
 
 function dropProposedName({ proposedName }: Rows, party: string): void {
   if (proposedName.current(party)) proposedName.close(party);
@@ -28,8 +25,8 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
       formerNames: [],
     }),
   PartyRenamed({ data: { party, name } }, rows) {
-    const { name: before = name, formerNames = [] } = rows.party.current(party) ?? {};
-    rows.party.change(party, { name, formerNames: formerNamesAfter(formerNames as readonly string[], before, name) });
+    const { name: before, formerNames } = rows.party.require(party);
+    rows.party.change(party, { name, formerNames: formerNamesAfter(formerNames, before, name) });
     dropProposedName(rows, party);
   },
   PartyNameProposed({ data: { party, name, by } }, rows) {
@@ -44,14 +41,14 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
   PartyAllied: ({ data }, rows) => rows.party.change(data.party, { standing: 'allied' }),
   PartyExpelled: ({ data }, rows) => rows.party.change(data.party, { standing: 'expelled' }),
   AffiliateDeclared: ({ data: { party, affiliate } }, rows) =>
-    rows.party.change(party, { affiliates: [...affiliatesIn(rows, party), affiliate] }),
+    rows.party.change(party, { affiliates: [...rows.party.require(party).affiliates, affiliate] }),
   AffiliateStruckOff(event, rows) {
     const { party, affiliate } = event.data;
-    const formerly = addFormerAffiliate(
-      (rows.party.current(party)?.formerly ?? []) as readonly FormerAffiliate[],
-      event,
-    );
-    rows.party.change(party, { affiliates: affiliatesIn(rows, party).filter((one) => one !== affiliate), formerly });
+    const { affiliates, formerly } = rows.party.require(party);
+    rows.party.change(party, {
+      affiliates: affiliates.filter((one) => one !== affiliate),
+      formerly: addFormerAffiliate(formerly, event),
+    });
   },
   RepresentativeAppointed({ data: { party, person, scope, until } }, rows) {
     const key = representativeKey(party, person);

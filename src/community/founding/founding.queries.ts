@@ -23,7 +23,7 @@ export function readFoundingProgress(tables: CommunityTables, viewer: Viewer): F
   const isFirst = viewer.person !== undefined && tables.seat.get(FIRST_SEAT)?.person === viewer.person;
   return {
     seats: tables.seat.count() + tables.invitation.count(),
-    agreed: self.founders as readonly string[],
+    agreed: self.founders,
     isFounder: viewer.person !== undefined && tables.seat.count({ person: viewer.person }) > 0,
     isFirst,
     open: isFirst ? listOpenInvitations(tables, viewer, { limit: 100 }).rows : [],

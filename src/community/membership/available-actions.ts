@@ -3,7 +3,6 @@
 import type { Viewer, Instant } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import type { MembershipState } from '../directory/membership.ts';
-import type { Office } from '../charter/offices.ts';
 import type { MotionShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
 import { BY_VOTE_ONLY } from './suspending.ts';
 
@@ -22,7 +21,7 @@ export interface AvailableMemberActions {
   readonly relink: boolean;
 }
 
-const BELONGING: readonly string[] = ['member', 'suspended'] satisfies MembershipState[];
+const BELONGING: readonly MembershipState[] = ['member', 'suspended'];
 
 export function availableMemberActions(
   tables: CommunityTables,
@@ -34,7 +33,7 @@ export function availableMemberActions(
   const isSteward = roles.includes('steward');
   const isOthers = actor !== person;
   const belongs = row !== undefined && BELONGING.includes(row.status);
-  const holds = (row?.roles ?? []) as readonly Office[];
+  const holds = row?.roles ?? [];
   const isConfirmed = striking?.endsAt != null;
   return {
     admit: isSteward && isOthers && row?.status === 'applied',

@@ -22,7 +22,8 @@ import {
 } from '#http';
 import { Disclosures } from '../people/disclosures.service.ts';
 import { communityView } from '../directory/community.view.ts';
-import { APPEAL_FINDINGS, MISCONDUCT } from '../directory/member-suspension.ts';
+import { SUSPENSION_STATES } from '../directory/community.rows.ts';
+import { APPEAL_FINDINGS, MISCONDUCT, type JudgesDraw } from '../directory/member-suspension.ts';
 import {
   AppealDecision,
   ApplyAnew,
@@ -35,13 +36,7 @@ import {
   MoveSuspension,
   StopStriking,
 } from './standing.commands.ts';
-import {
-  SUSPENSION_STATES,
-  readMemberSuspension,
-  type JudgesShown,
-  type MotionShown,
-  type SuspensionShown,
-} from './standing.queries.ts';
+import { readMemberSuspension, type MotionShown, type SuspensionShown } from './standing.queries.ts';
 import type { Viewer } from '#kernel';
 
 const inConfidence = {
@@ -68,7 +63,7 @@ const SUSPENSION = objectOf<SuspensionShown>({
   reasons: inConfidence,
   statement: { ...inConfidence, description: 'The member’s appeal, if any. Shown to the same people as `reasons`.' },
   lot: {
-    ...objectOf<JudgesShown>({
+    ...objectOf<JudgesDraw>({
       seed: {
         type: 'string',
         description: 'SHA-256 over three lines: PersonId, position of the appeal, its log time in ms.',

@@ -1,20 +1,10 @@
-// Queries on suspensions, on striking members off, on relinkings and on register imports. Several list the cases that
-// are waiting for the viewer to act.
+// Queries on suspensions and on striking members off, and the lists of those and of imports that await the viewer.
 import { maySee, type Instant, type Viewer } from '#kernel';
 import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
-import type { SuspensionMotionRow } from '../directory/community.view.ts';
-import type { AppealFinding, DepartureReason, Misconduct } from '../directory/member-suspension.ts';
+import type { SuspensionMotionRow, SuspensionStage } from '../directory/community.rows.ts';
+import type { AppealFinding, DepartureReason, JudgesDraw, Misconduct } from '../directory/member-suspension.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { takeMatching } from '../directory/visible-page.ts';
-
-export const SUSPENSION_STATES = ['moved', 'suspended', 'appealed', 'confirmed'] as const;
-type SuspensionStage = (typeof SUSPENSION_STATES)[number];
-
-export interface JudgesShown {
-  readonly seed: string;
-  readonly candidates: readonly string[];
-  readonly judges: readonly string[];
-}
 
 /** A suspension that one steward has proposed and another must confirm. */
 export type MotionShown = Omit<SuspensionMotionRow, 'reasons'> & { readonly reasons: string | null };
@@ -35,7 +25,7 @@ export interface SuspensionShown {
    */
   readonly reasons: string | null;
   readonly statement: string | null;
-  readonly lot: JudgesShown | null;
+  readonly lot: JudgesDraw | null;
   readonly opinions: readonly { readonly judge: string; readonly finding: AppealFinding }[];
   /**
    * The proposed suspensions that await a second steward. If there are several, this object's other properties describe
@@ -57,7 +47,7 @@ export function readMemberSuspension(
   const row = suspension.get(person);
   if (!row) return undefined;
   const { state, ground, by, until, nextUntil, reasons, statement, lot, opinions, begunAt, motions } = row;
-  const judges = (lot as JudgesShown | null)?.judges ?? [];
+  const judges = lot?.judges ?? [];
   const inConfidence = maySee(viewer, [
     { role: 'steward' },
     { role: 'guardian' },
@@ -73,12 +63,12 @@ export function readMemberSuspension(
     nextUntil,
     reasons: decryptIfAllowed(reasons),
     statement: decryptIfAllowed(statement),
-    lot: lot as JudgesShown | null,
-    motions: (motions as readonly SuspensionMotionRow[]).map((one) => ({
-      ...one,
-      reasons: decryptIfAllowed(one.reasons),
-    })),
-    ...({ state, ground, by, opinions } as Pick<SuspensionShown, 'state' | 'ground' | 'by' | 'opinions'>),
+    lot,
+    motions: motions.map((one) => ({ ...one, reasons: decryptIfAllowed(one.reasons) })),
+    state,
+    ground,
+    by,
+    opinions,
   };
 }
 
@@ -87,9 +77,7 @@ export type OwnSuspension = Pick<SuspensionShown, 'state' | 'ground' | 'until' |
 
 export function readOwnSuspension({ suspension }: CommunityTables, person: string): OwnSuspension | null {
   const row = suspension.get(person);
-  return row
-    ? ({ state: row.state, ground: row.ground, until: row.until, nextUntil: row.nextUntil } as OwnSuspension)
-    : null;
+  return row ? { state: row.state, ground: row.ground, until: row.until, nextUntil: row.nextUntil } : null;
 }
 
 /** A suspension that is waiting for a second steward or for a judge. */
@@ -116,13 +104,13 @@ export function listSuspensionsAwaiting(
   ): boolean => until !== null && waiting.push({ person: key, state, until, motion }) === limit;
   if (roles.includes('steward')) {
     for (const { key, motions } of suspension.scan({ state: 'moved' })) {
-      for (const { by, nextUntil, motion } of motions as readonly SuspensionMotionRow[])
+      for (const { by, nextUntil, motion } of motions)
         if (by !== person && nextUntil > now && addAndCheckIfFull(key, 'moved', nextUntil, motion)) return waiting;
     }
   }
   for (const { key, lot, opinions, nextUntil } of suspension.scan({ state: 'appealed' })) {
-    const isJudge = (lot as JudgesShown | null)?.judges.includes(person) ?? false;
-    const hasJudged = (opinions as SuspensionShown['opinions']).some(({ judge }) => judge === person);
+    const isJudge = lot?.judges.includes(person) ?? false;
+    const hasJudged = opinions.some(({ judge }) => judge === person);
     if (isJudge && !hasJudged && addAndCheckIfFull(key, 'appealed', nextUntil)) return waiting;
   }
   return waiting;
@@ -145,8 +133,8 @@ export function readStrikingOff(
 ): StrikingShown | undefined {
   if (!maySee(viewer, ['community', { person }])) return undefined;
   const [moved, row] = [striking.get(person), member.get(person)];
-  if (moved) return { because: moved.because as DepartureReason, by: moved.movedBy, endsAt: null };
-  return row?.endsAt ? { because: row.gone as DepartureReason, by: null, endsAt: row.endsAt } : undefined;
+  if (moved) return { because: moved.because, by: moved.movedBy, endsAt: null };
+  return row?.gone && row.endsAt ? { because: row.gone, by: null, endsAt: row.endsAt } : undefined;
 }
 
 /** Lists the people whose striking off this steward can confirm, because another steward has proposed it. */
@@ -173,9 +161,7 @@ export function listImportsAwaiting(
   limit: number,
 ): AwaitedImport[] {
   if (!roles.includes('steward')) return [];
-  return takeMatching(
-    tables.import.scan(),
-    limit,
-    ({ by, entersAt }) => entersAt === null && !(by as readonly string[]).includes(person),
-  ).map(({ key, persons }) => ({ import: key, persons }));
+  return takeMatching(tables.import.scan(), limit, ({ by, entersAt }) => entersAt === null && !by.includes(person)).map(
+    ({ key, persons }) => ({ import: key, persons }),
+  );
 }

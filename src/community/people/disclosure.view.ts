@@ -1,6 +1,6 @@
 // A view of who has read confidential information, with one row per person concerned.
 import { instantOf, maySee } from '#kernel';
-import { temporal, view, type Page, type Read, type ReaderOf } from '#runtime';
+import { oneOf, temporal, view, type Page, type Read, type ReaderOf } from '#runtime';
 import { toPageOptions, type RequestedPage } from '../directory/visible-page.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { COMMON_MATTERS, type DisclosedMatter, type DisclosureEvent } from './disclosure.ts';
@@ -11,7 +11,7 @@ const tables = {
    * `person` is who the information is about, or null if it concerns everybody. `at` is when the reader first read it
    * that day.
    */
-  disclosure: temporal({ reader: 'text', matter: 'text', person: 'text?', at: 'instant' }, [
+  disclosure: temporal({ reader: 'text', matter: oneOf<DisclosedMatter>(), person: 'text?', at: 'instant' }, [
     ['reader'],
     ['matter'],
     ['person'],

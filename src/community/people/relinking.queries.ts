@@ -134,7 +134,7 @@ export const toRelinkingShown = ({
   movedBy,
   movedAt,
   expiresAt,
-  claimedBy: claimedBy as readonly string[],
+  claimedBy,
   identity,
   confirmedBy,
   effectiveAt,
@@ -147,8 +147,7 @@ export function relinkingOf({ relinking }: CommunityTables, person: string): Rel
 
 /** Finds the relinking that an identity has claimed, so that its device can show the progress. */
 export function findRelinkingClaimedBy({ relinking }: CommunityTables, identity: string): RelinkingShown | undefined {
-  for (const row of relinking.scan())
-    if ((row.claimedBy as readonly string[]).includes(identity)) return toRelinkingShown(row);
+  for (const row of relinking.scan()) if (row.claimedBy.includes(identity)) return toRelinkingShown(row);
   return undefined;
 }
 
@@ -180,11 +179,7 @@ export function listAnsweredLetters(
 ): readonly RelinkingShown[] {
   if (!roles.includes('steward')) return [];
   const awaitsConfirmation = ({ key, letter, identity, expiresAt, claimedBy }: RelinkingRow): boolean =>
-    letter !== null &&
-    identity === null &&
-    expiresAt > now &&
-    key !== person &&
-    (claimedBy as readonly string[]).length > 0;
+    letter !== null && identity === null && expiresAt > now && key !== person && claimedBy.length > 0;
   return takeMatching(relinking.scan(), limit, awaitsConfirmation).map(toRelinkingShown);
 }
 

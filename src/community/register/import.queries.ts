@@ -1,7 +1,6 @@
 // Queries on a register import: what it would change, and how that affects the quorum.
 import type { Instant } from '#kernel';
 import { ballotsNeededForQuorum } from '../charter/decision-rule.ts';
-import type { Rules } from '../charter/rules.ts';
 import { SELF } from '../directory/community.view.ts';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import { stewardsNeededForImport } from './register.ts';
@@ -33,8 +32,7 @@ export function computeImportEffect(
   { community, member }: CommunityTables,
   { persons, missing }: ImportCounts,
 ): ImportEffect {
-  const { rules } = community.get(SELF) as { readonly rules: unknown };
-  const { ordinary } = (rules as Rules).decision;
+  const { ordinary } = community.require(SELF).rules.decision;
   const now = member.count({ status: 'member' });
   const afterwards = now + persons - missing;
   return {
@@ -56,15 +54,7 @@ export function findPendingImport(tables: CommunityTables): ImportShown | undefi
   const [row] = tables.import.list({ limit: 1 }).rows;
   if (!row) return undefined;
   const { key, by, persons, renamed, missing, entersAt } = row;
-  return {
-    import: key,
-    by: by as readonly string[],
-    persons,
-    renamed,
-    missing,
-    entersAt,
-    ...computeImportEffect(tables, row),
-  };
+  return { import: key, by, persons, renamed, missing, entersAt, ...computeImportEffect(tables, row) };
 }
 
 /** How many more stewards must confirm the import. Undefined if the community has too few stewards. */

@@ -1,12 +1,13 @@
 // Remembers how stewards mapped the columns for each set of headings, so that the next file needs no questions. Also
 // records how many lines each import skipped.
-import { temporal, view } from '#runtime';
+import { json, temporal, view } from '#runtime';
+import type { ColumnLayout } from '../sheets/index.ts';
 import type { ImportEvent } from './register.ts';
 
 export const registerLayoutsView = view<ImportEvent>()({
   name: 'register-layouts',
   version: 2,
-  tables: { layout: temporal({ layout: 'json' }), skipped: temporal({ lines: 'integer' }) },
+  tables: { layout: temporal({ layout: json<ColumnLayout>() }), skipped: temporal({ lines: 'integer' }) },
   project: {
     ImportBegun({ data: { import: id, layout, skipped } }, rows) {
       if (skipped) rows.skipped.open(id, { lines: skipped });

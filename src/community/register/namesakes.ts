@@ -34,7 +34,7 @@ type MemberRow = NonNullable<ReturnType<CommunityTables['member']['get']>>;
 export const isImportedMember = ({ as, appliedAt }: Pick<MemberRow, 'as' | 'appliedAt'>): boolean =>
   as !== 'founder' && appliedAt === null;
 const isMatchCandidate = (row: MemberRow | undefined): boolean =>
-  row !== undefined && STATES_TO_MATCH.includes(row.status as MembershipState);
+  row !== undefined && STATES_TO_MATCH.includes(row.status);
 
 /**
  * Finds a member by the id derived from their register number. For an imported member, that id is their own. A member
@@ -104,9 +104,7 @@ export class Namesakes {
     const name = this.open(tables.person.get(applicant)?.name ?? '');
     if (name === undefined) return [];
     const marks = this.lookupHashesFor(name);
-    const here = this.findByHashes(marks, tables).filter((one) =>
-      isImportedMember(tables.member.get(one) as MemberRow),
-    );
+    const here = this.findByHashes(marks, tables).filter((one) => isImportedMember(tables.member.require(one)));
     return [...new Set([...here, ...(this.coming ? lookUpInIndex(this.coming.named, marks) : [])])];
   }
 

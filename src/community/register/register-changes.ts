@@ -30,7 +30,7 @@ export interface Change {
  */
 const RANK: Readonly<Record<ChangeKind, number>> = { missing: 0, renamed: 1, new: 2, number: 2, plain: 3 };
 
-const ENDED = ['left', 'expelled'];
+const ENDED = ['left', 'expelled'] as const;
 
 /** How many rows to process before yielding to the event loop. */
 const STEP = 200;
@@ -115,7 +115,7 @@ export function* findFormerMembers(
   for (const [at, row] of rows.entries()) {
     if (at % STEP === STEP - 1) yield;
     const person = referencedMemberOf(row) ?? findMemberForLine(tables, row);
-    if (person !== undefined && ENDED.includes(tables.member.get(person)?.status ?? ''))
+    if (person !== undefined && ENDED.some((status) => status === tables.member.get(person)?.status))
       former.push({ person, name: row.name, line: row.line });
   }
   return former;

@@ -12,7 +12,7 @@ import type { Somebody } from '../directory/viewer.ts';
 import { computeImportEffect, findPendingImport, type ImportCounts } from './import.queries.ts';
 import { registerLayoutsView } from './layouts.view.ts';
 import { openRegister, type RegisterTable } from './register-table.ts';
-import { retryWhileLagging, type ColumnLayout } from '../sheets/index.ts';
+import { retryWhileLagging } from '../sheets/index.ts';
 import type { TableAnswers } from '../sheets/table.commands.ts';
 import { Namesakes } from './namesakes.ts';
 import {
@@ -70,7 +70,7 @@ export class RegisterImports {
     const { tables } = await this.views.read(registerLayoutsView, { waitFor: this.log.head().position });
     const layouts = {
       hashKey: this.secrets.key(REGISTER_KEY),
-      recall: (key: string) => tables.layout.get(key)?.layout as ColumnLayout | undefined,
+      recall: (key: string) => tables.layout.get(key)?.layout,
     };
     const timeZone = (await this.views.read(communityView)).tables.community.get(SELF)?.timeZone ?? 'UTC';
     // The Swedish locale formats dates as 2026-05-20.

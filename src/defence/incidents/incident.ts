@@ -101,6 +101,6 @@ export const sceneFold: Fold<IncidentEvent, string | null> = {
  */
 export function peopleToAlert({ contacts, by }: Pick<Alarm, 'contacts' | 'by'>, people: CommunityTables): string[] {
   if (contacts.length > 0) return [...contacts];
-  const officers = ['keeper', 'steward'].flatMap((role) => [...people.role.scan({ role })]);
+  const officers = (['keeper', 'steward'] as const).flatMap((role) => [...people.role.scan({ role })]);
   return [...new Set(officers.flatMap(({ person, resting }) => (resting || person === by ? [] : person)))];
 }

@@ -107,7 +107,7 @@ describe('the community’s view', () => {
       issuedAt: NOON,
       expiresAt: IN_TWO_WEEKS,
       several: false,
-    };
+    } as const;
     given(communityView, at(issued, { actor: ZARA })).then('invitation', { i: open });
     given(communityView, issued, taken('i', ILMARI)).then('invitation', {});
     given(communityView, issued, { type: 'InvitationRevoked', data: { invitation: 'i' } }).then('invitation', {});
@@ -137,7 +137,7 @@ describe('the community’s view', () => {
       issuedAt: NOON,
       expiresAt: NEXT_MONTH,
       several: false,
-    };
+    } as const;
     given(communityView, founded, at(replaced, { actor: ZARA })).then('invitation', { other: seat });
     given(communityView, founded, taken('second', ILMARI), at(replaced, { actor: ZARA })).then('invitation', {
       other: seat,
@@ -157,7 +157,7 @@ describe('the community’s view', () => {
       endsAt: null,
       onPaper: false,
       admissions: [{ position: 7, time: msOf(NOON), as: 'admitted' }],
-    };
+    } as const;
     given(communityView, applied(ILMARI), at(admitted(ILMARI, 'admitted'), { position: 7, actor: ZARA })).then(
       'member',
       { [ILMARI]: member },

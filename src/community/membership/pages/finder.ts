@@ -1,12 +1,10 @@
 // Finds people by name.
 import { listAppointments } from '#community';
 import { toSearchable, type Searchable } from '#engine/kernel/search';
-import type { Role } from '#kernel';
 import { describeRoles } from '#web/kit/roles.ts';
 import { oncePerSearch, type Candidate, type Finder } from '#web/search/finder.ts';
 import { contains } from '#web/search/query.ts';
 import type { Visit } from '#web/visit.ts';
-import type { MembershipState } from '../../directory/membership.ts';
 
 /** The people whose names the reader may see: a list of those that contain all the words, then one for each word. */
 export const findPeopleMatching = oncePerSearch(async (visit, { anyOf, limit }): Promise<string[][]> => {
@@ -30,8 +28,8 @@ function toCandidates(visit: Visit, person: string): Candidate[] {
       title,
       describe: () => [words.search.represents({ party: visit.name(party) })],
     }));
-  const status = member.status as MembershipState;
-  const offices = (member.roles as readonly Role[]).filter((role) => role !== 'member');
+  const { status, roles } = member;
+  const offices = roles.filter((role) => role !== 'member');
   const describe = () =>
     status === 'member'
       ? [

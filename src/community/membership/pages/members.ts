@@ -1,5 +1,5 @@
 // Loads the data for the members page: members, applicants and role holders.
-import { listMembers, OFFICES, listRoleHolders, type MemberShown, type Office } from '#community';
+import { listMembers, OFFICES, listRoleHolders, type MemberShown, type MembershipState, type Office } from '#community';
 import { cursorRejections, runInSteps, type Page } from '#runtime';
 import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
 import { compareNames } from '#web/kit/order.ts';
@@ -36,7 +36,7 @@ function loadPeoplePage(visit: Visit, keep: (person: string) => boolean): Promis
 /** Loads the data for the members page. A reader who is neither a member nor an auditor gets only their own records. */
 export async function loadMembersOverview(visit: Visit): Promise<Members> {
   const { people: tables, viewer, open } = visit;
-  const listByStatus = (status: string, more = {}) =>
+  const listByStatus = (status: MembershipState, more = {}) =>
     listMembers(tables, viewer, open, { status, limit: MAX_BY_STATUS, ...more });
   const roles = listRoleHolders(tables, viewer, open, { limit: 500 }).rows.toSorted((a, b) =>
     compareNames(a.name ?? '', b.name ?? ''),

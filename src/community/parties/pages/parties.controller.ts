@@ -43,7 +43,7 @@ export class PartyPages {
     const { people, viewer, open, words } = visit;
     const fits = matchesSearch(searchQueryOf(visit));
     const found = sortByName(people.party.scan()).filter(({ name, formerNames }) =>
-      fits([name, ...(formerNames as readonly string[])].join(', ')),
+      fits([name, ...formerNames].join(', ')),
     );
     const { rows: listed, next } = paginate(visit, found, PARTIES_PER_PAGE);
     const rows = listed.flatMap(({ key }) => readParty(people, viewer, open, key) ?? []);

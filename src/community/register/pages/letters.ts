@@ -48,7 +48,7 @@ export function* collectLetterStatus(
     if (!row || row.expiresAt <= now) {
       needed += 1;
       if (without.length < MAX_LETTERS) without.push(person);
-    } else if ((row.claimedBy as readonly string[]).length > 0) claimed += 1;
+    } else if (row.claimedBy.length > 0) claimed += 1;
     else if (row.movedBy === by && row.letter !== null)
       own.push({ person, code: deriveLetterCode(key, row.letter), madeAt: row.movedAt, until: row.expiresAt });
     else others += 1;
