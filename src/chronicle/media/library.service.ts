@@ -31,6 +31,15 @@ export class MediaLibrary implements OnApplicationBootstrap {
    */
   async find(media: readonly string[], viewer: Viewer): Promise<ReadonlyMap<string, ShownMedium>> {
     if (media.length === 0) return new Map();
+    const resolveMedium = await this.resolverFor(viewer);
+    return new Map(media.map((medium) => [medium, resolveMedium(medium)]));
+  }
+
+  async findOne(medium: string, viewer: Viewer): Promise<ShownMedium> {
+    return (await this.resolverFor(viewer))(medium);
+  }
+
+  private async resolverFor(viewer: Viewer): Promise<(medium: string) => ShownMedium> {
     const [{ tables }, { tables: people }] = await Promise.all([
       this.views.read(mediaView, PRESENT),
       this.views.read(communityView, PRESENT),
@@ -40,17 +49,12 @@ export class MediaLibrary implements OnApplicationBootstrap {
       arePicturesPublic: publicityOf(readCommunity(people)).pictures,
       now: instantOf(this.clock.now()),
     };
-    const resolveMedium = (medium: string): ShownMedium =>
+    return (medium) =>
       // Ask the file store too: it knows of a withdrawal even if the view lags or the log was restored from an earlier
       // backup.
       tables.medium.get(medium) && this.files.isRemoved(medium)
         ? { medium, state: 'withdrawn' }
         : resolveMediumForReader(tables, medium, looking);
-    return new Map(media.map((medium) => [medium, resolveMedium(medium)]));
-  }
-
-  async findOne(medium: string, viewer: Viewer): Promise<ShownMedium> {
-    return (await this.find([medium], viewer)).get(medium) as ShownMedium;
   }
 
   /**

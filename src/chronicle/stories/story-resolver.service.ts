@@ -65,10 +65,12 @@ export class StoryResolver {
     viewer = PUBLIC,
   ): Promise<Resolved<S>> {
     const publicity = await this.readPublicityRules();
-    const moments = [position, ...story.quotes.map((quote) => quote.position)];
-    const readers = new Map(moments.map((moment) => [moment, this.viewReaderAt(moment)]));
-    const resolveQuoteAt = async (quote: Quote, moment: number) =>
-      (await resolveQuote(quote, readers.get(moment) as ReadView, publicity, language)) ?? null;
+    const readers = new Map<number, ReadView>();
+    const resolveQuoteAt = async (quote: Quote, moment: number) => {
+      const read = readers.get(moment) ?? this.viewReaderAt(moment);
+      readers.set(moment, read);
+      return (await resolveQuote(quote, read, publicity, language)) ?? null;
+    };
     const quotes = story.quotes.map(async (quote) => ({
       ...quote,
       original: await resolveQuoteAt(quote, quote.position),

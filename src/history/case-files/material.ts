@@ -61,12 +61,13 @@ export function deriveLotFindings(log: WholeLog, id: string, { holding }: Stated
   return { held: { ...holding, material: lot.material }, agrees: hasSameContent(toHolding(lot), holding) };
 }
 
-const ENDS = {
+type End = 'accepted' | 'declined' | 'withdrawn' | 'lapsed';
+const ENDS: Readonly<Partial<Record<OnLot['type'], End>>> = {
   OfferAccepted: 'accepted',
   OfferDeclined: 'declined',
   OfferWithdrawn: 'withdrawn',
   OfferLapsed: 'lapsed',
-} as const;
+};
 
 export interface HandoverFound {
   readonly material: string;
@@ -74,7 +75,7 @@ export interface HandoverFound {
   readonly to: string;
   readonly offered: Quantity;
   /** `entered` means that a keeper recorded the handover without the receiver confirming it. */
-  readonly state: 'offered' | 'entered' | (typeof ENDS)[keyof typeof ENDS];
+  readonly state: 'offered' | 'entered' | End;
   /** The amount that arrived, after any corrections. `refused` is the part of it that the receiver turned down. */
   readonly arrived?: Quantity;
   readonly refused?: Quantity;
@@ -136,7 +137,7 @@ export function deriveHandoverFindings(
   const [offer] = filterEventsByType(events, 'CustodyOffered');
   if (!offer || !offered) return undefined;
   const { material, from, to } = offer.data;
-  const end = events.find(({ type }) => type in ENDS);
+  const [end = 'offered'] = events.flatMap(({ type }) => ENDS[type] ?? []);
   const { arrival, entered } = filterEventsByType(events, 'OfferAccepted')[0]?.data ?? {};
   const correction = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed);
   const reweighed = correction?.data.reweighed;
@@ -146,7 +147,7 @@ export function deriveHandoverFindings(
     from,
     to,
     offered,
-    state: entered?.for.includes(to) ? 'entered' : end ? ENDS[end.type as keyof typeof ENDS] : 'offered',
+    state: entered?.for.includes(to) ? 'entered' : end,
     ...defined({
       arrived: (reweighed ?? arrival)?.arrived,
       firstRecorded: reweighed && (arrival?.arrived ?? offered),

@@ -3,15 +3,15 @@ import type { CommunityTables } from '#community';
 import { callById, listCallsCutShort, type CallTables } from '#defence/calls-for-help';
 import type { gatheringsView } from '#defence/gatherings';
 import {
+  INCIDENT_KINDS,
   listIncidentAlarms,
   listIncidentParts,
   peopleToAlert,
-  type IncidentKind,
   type IncidentRow,
   type IncidentTables,
 } from '#defence/incidents';
 import { listResponders, type ResponseTables } from '#defence/response';
-import { after, type Instant } from '#kernel';
+import { after, defined, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
 import type { PendingNotice } from './notice.ts';
@@ -44,7 +44,7 @@ export function addressAlarm(
     concerns: (person) => isMember(tables, person),
     facts: {
       title: wasLocated ? (incident.location ?? '') : title,
-      alarm: alarm as IncidentKind,
+      ...defined({ alarm: INCIDENT_KINDS.find((kind) => kind === alarm) }),
       at,
       path: `/incidents/${subject}`,
     },

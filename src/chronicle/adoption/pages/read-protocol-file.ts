@@ -18,7 +18,7 @@ const describesAllReferences = ({ clauses, materials, parties }: ProtocolFile): 
   clauses.flatMap(partiesNamedIn).every((id) => parties.some(({ party }) => party === id));
 
 const hasProtocolFormatTag = (json: unknown): boolean => {
-  const format = (json as { readonly format?: unknown } | null | undefined)?.format;
+  const format = typeof json === 'object' && json !== null && 'format' in json && json.format;
   return typeof format === 'string' && format.startsWith('biolithic-protocol/');
 };
 

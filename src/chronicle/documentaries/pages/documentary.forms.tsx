@@ -20,13 +20,14 @@ const dayField: FieldKind = {
 
 /** A checkbox for each story, with a number field for its place in the chapter order. */
 const orderedStoriesField: FieldKind = {
-  Input({ field, options, initial = [] }) {
+  Input({ field, options, initial }) {
     const { visit, name } = field;
+    const chosen = new Set(Array.isArray(initial) ? initial : []);
     return (
       <FieldGroup {...field}>
         {options.map(({ id, name: title }, index) => (
           <div class="chapter-choice">
-            <Checkbox visit={visit} name={`${name}.${id}`} label={title} checked={(initial as string[]).includes(id)} />
+            <Checkbox visit={visit} name={`${name}.${id}`} label={title} checked={chosen.has(id)} />
             <input
               class="f"
               type="number"

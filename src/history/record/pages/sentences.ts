@@ -119,7 +119,8 @@ class SentenceBuilder {
     if (Array.isArray(value)) return say.list(value.filter(isUuid).map((id) => this.nameAndRemember(id))) || undefined;
     if (typeof value !== 'string' || value === '') return undefined;
     if (/returnBy$/i.test(name)) return say.end.date(value);
-    if (name === 'role') return (words.clauses.roles as Templates)[value];
+    const roles: Templates = words.clauses.roles;
+    if (name === 'role') return roles[value];
     if (name === 'material') return this.lookups.names.material(value);
     if (name.endsWith('protocol')) return this.lookups.names.protocolLink(value);
     if (name === 'actor' || name === 'by' || isUuid(value)) return this.describeId(name, value);
