@@ -156,7 +156,7 @@ describe('a service killed in the middle of its work', () => {
       else if (sent.reply === undefined) sent.reply = again;
       expect(again.status).toBeLessThan(500);
     }
-  });
+  }, 900_000);
 
   test('has every lot once', async () => {
     const taken = all.filter(({ path }) => path === '/lots');

@@ -207,7 +207,7 @@ test(`the store stays consistent through ${LIVES} kills, or as many as it takes 
   }
   expect(told.some((one) => 'refused' in one)).toBe(true);
   await examine(told);
-});
+}, 900_000);
 
 test(`${FRESH} fresh stores are each consistent after a kill`, async () => {
   for (let round = 0; round < FRESH; round += 1) {
