@@ -13,8 +13,7 @@ export class LocalTimeQueryHook {
     private readonly visits: Visits,
   ) {
     const translate: preHandlerHookHandler = (request, _reply, done) => {
-      if (asksForPage(request) && 'at' in (request.query as object))
-        this.translateAtToAsOf(request).then(() => done(), done);
+      if (asksForPage(request) && 'at' in request.query) this.translateAtToAsOf(request).then(() => done(), done);
       else done();
     };
     host.httpAdapter.getInstance<FastifyInstance>().addHook('onRoute', (route) => {
@@ -25,7 +24,7 @@ export class LocalTimeQueryHook {
 
   private async translateAtToAsOf(request: FastifyRequest): Promise<void> {
     const { isPast, position } = await this.visits.begin(request);
-    const { at: _at, ...rest } = request.query as Readonly<Record<string, unknown>>;
+    const { at: _at, ...rest } = request.query;
     request.query = isPast ? { ...rest, asOf: String(position) } : rest;
   }
 }

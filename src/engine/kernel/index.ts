@@ -1,5 +1,6 @@
 // The kernel's exports. The kernel is pure TypeScript and imports nothing from the rest of the project.
 export * from './canonical-json.ts';
+export * from './caught.ts';
 export * from './clock.ts';
 export * from './decider.ts';
 export * from './defined.ts';

@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { link, mkdir, open, readdir, stat, unlink, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Transform, type Readable } from 'node:stream';
-import { systemClock } from '#kernel';
+import { errorCodeOf, systemClock } from '#kernel';
 import { BlobTooLarge, type Blobs, type StoredBlob } from './blobs.ts';
 
 const HASH = /^[0-9a-f]{64}$/;
@@ -60,7 +60,7 @@ class BlobsDirectory implements Blobs {
     try {
       file = await open(path, 'r');
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+      if (errorCodeOf(error) === 'ENOENT') return undefined;
       throw error;
     }
     const { size } = await file.stat();
@@ -86,7 +86,7 @@ class BlobsDirectory implements Blobs {
     try {
       await link(incoming, path);
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+      if (errorCodeOf(error) !== 'EEXIST') throw error;
     }
     for (const entry of [directory, this.directory]) await syncDirectory(entry);
   }

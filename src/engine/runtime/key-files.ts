@@ -15,6 +15,8 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { errorCodeOf } from '#kernel';
+import { syncToDisk } from '#event-log';
 
 const HEADER = 'biolithic key 1';
 const DESTROYED = `${HEADER}\ndestroyed\n`;
@@ -34,8 +36,6 @@ export class KeyFileDamaged extends Error {
   }
 }
 
-const isErrno = (error: unknown, code: string): boolean => (error as NodeJS.ErrnoException).code === code;
-
 const checksum = (key: string): string => createHash('sha256').update(`${HEADER}\n${key}`).digest('hex').slice(0, 16);
 
 function formatKeyFile(key: Uint8Array): string {
@@ -49,7 +49,7 @@ export function readKeyFile(file: string): Uint8Array | 'destroyed' | undefined 
   try {
     text = readFileSync(file, 'latin1');
   } catch (error) {
-    if (isErrno(error, 'ENOENT')) return undefined;
+    if (errorCodeOf(error) === 'ENOENT') return undefined;
     throw error;
   }
   if (text === DESTROYED) return 'destroyed';
@@ -65,7 +65,7 @@ export function readKeyFile(file: string): Uint8Array | 'destroyed' | undefined 
 export function writeFileAtomically(file: string, content: Uint8Array): void {
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   renameSync(writeDraft(file, content), file);
-  syncDirectory(dirname(file));
+  syncToDisk(dirname(file));
 }
 
 /** Creates a random key and stores it durably. If another process got there first, returns that process's key. */
@@ -76,10 +76,10 @@ export function makeKeyFile(file: string): Uint8Array | 'destroyed' {
   try {
     // Unlike rename, link fails if the name is taken. The file still appears with all its content at once.
     linkSync(draft, file);
-    syncDirectory(dirname(file));
+    syncToDisk(dirname(file));
     return key;
   } catch (error) {
-    if (!isErrno(error, 'EEXIST')) throw error;
+    if (errorCodeOf(error) !== 'EEXIST') throw error;
     const theirs = readKeyFile(file);
     if (theirs === undefined) throw new KeyFileDamaged(file, 'the key file vanished while it was read');
     return theirs;
@@ -99,10 +99,10 @@ export function destroyKeyFile(file: string): void {
   try {
     old = openSync(file, constants.O_RDWR);
   } catch (error) {
-    if (!isErrno(error, 'ENOENT')) throw error;
+    if (errorCodeOf(error) !== 'ENOENT') throw error;
   }
   renameSync(draft, file);
-  syncDirectory(dirname(file));
+  syncToDisk(dirname(file));
   if (old === undefined) return;
   try {
     writeSync(old, Buffer.alloc(formatKeyFile(new Uint8Array(KEY_BYTES)).length), 0, null, 0);
@@ -127,13 +127,4 @@ function writeDraft(file: string, content: string | Uint8Array): string {
     closeSync(descriptor);
   }
   return draft;
-}
-
-function syncDirectory(directory: string): void {
-  const descriptor = openSync(directory, constants.O_RDONLY);
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
 }

@@ -13,6 +13,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { errorCodeOf } from '#kernel';
 import { writeFileAtomically } from './key-files.ts';
 
 const HEADER = Buffer.from('biolithic pack 1');
@@ -44,7 +45,7 @@ export function makeKeyPack(directory: string, persons: readonly string[]): KeyP
   return { name, keys };
 }
 
-const isOtherThanMissingFile = (error: unknown): boolean => (error as NodeJS.ErrnoException).code !== 'ENOENT';
+const isOtherThanMissingFile = (error: unknown): boolean => errorCodeOf(error) !== 'ENOENT';
 
 /**
  * Returns the key at an index of a pack, or 'destroyed'. Returns undefined if the pack is missing or the key is someone

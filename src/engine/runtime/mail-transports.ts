@@ -2,6 +2,7 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { errorCodeOf } from '#kernel';
 import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail } from './mail.ts';
 
 /** The most simultaneous connections to the server. */
@@ -74,7 +75,7 @@ class MailDirectory implements Mail {
       await writeFile(`${file}.part`, message as Buffer, { mode: 0o600 });
       await rename(`${file}.part`, file);
     } catch (error) {
-      throw new MailUnavailable((error as NodeJS.ErrnoException).code ?? 'the directory cannot be written');
+      throw new MailUnavailable(errorCodeOf(error) ?? 'the directory cannot be written');
     }
     return { outcome: 'sent' };
   }

@@ -24,7 +24,7 @@ export function keyHolderOf(command: object, actor: string): string {
 /** Names of the personal fields of a command class, inherited ones included. */
 export function personalFieldsOf(commandClass: { readonly prototype: object }): readonly string[] {
   const fields: string[] = [];
-  for (let at: object | null = commandClass.prototype; at; at = Object.getPrototypeOf(at) as object | null) {
+  for (let at: object | null = commandClass.prototype; at; at = Reflect.getPrototypeOf(at)) {
     fields.push(...(marked.get(at) ?? []));
   }
   return fields;
@@ -49,5 +49,5 @@ export function mapPersonalFields<C extends object>(
       throw new TypeError(`personal field ${field} of ${command.constructor.name} is no text`);
     replaced[field] = replace(text);
   }
-  return Object.assign(Object.create(Object.getPrototypeOf(command) as object) as C, command, replaced);
+  return Object.assign(Object.create(Reflect.getPrototypeOf(command)) as C, command, replaced);
 }

@@ -105,7 +105,7 @@ function createUnknownKindClass(kinds: Kinds): new () => object {
 /** The class that matches an object's `kind`. */
 function classForKind(value: unknown, kinds: Kinds, none: new () => object): new () => object {
   const kind = (value as { readonly kind?: unknown } | null | undefined)?.kind;
-  return typeof kind === 'string' && Object.hasOwn(kinds, kind) ? (kinds[kind] as new () => object) : none;
+  return (typeof kind === 'string' && Object.hasOwn(kinds, kind) && kinds[kind]) || none;
 }
 
 /** Validates a property as one object, whose `kind` selects its class. */

@@ -20,11 +20,11 @@ export const privateDecisionRejections = (path: string): string[] =>
 export class PrivateDecisionsGuard implements CanActivate {
   /** @throws Rejection DecisionsArePrivate, whether or not the decision exists */
   canActivate(context: ExecutionContext): boolean {
-    const request = context.switchToHttp().getRequest<FastifyRequest<{ Params: { proposal?: string } }>>();
+    const request = context.switchToHttp().getRequest<FastifyRequest>();
     if (!DECISION_ROUTES.test(request.routeOptions.url ?? '')) return true;
     const { viewer } = callerOf(request);
     // A route without a proposal is only for those who may read every decision.
-    if (maySee(viewer, [{ decision: request.params.proposal ?? '' }])) return true;
+    if (maySee(viewer, [{ decision: request.params['proposal'] ?? '' }])) return true;
     throw proposalRejections.DecisionsArePrivate();
   }
 }

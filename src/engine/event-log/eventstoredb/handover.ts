@@ -115,8 +115,8 @@ export class Handover {
   }
 
   private drainBuffer(): void {
-    while (!this.over && !this.checking && this.waiting.length > 0 && this.running.size < OVERLAP) {
-      const first = this.waiting[0]!;
+    while (!this.over && !this.checking && this.waiting[0] && this.running.size < OVERLAP) {
+      const first = this.waiting[0];
       if (isCheck(first)) {
         if (this.running.size > 0) return;
         this.waiting.shift();

@@ -3,6 +3,7 @@ import type { ConnectionOptions } from '@eventstore/db-client/dist/Client/parseC
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { connect } from 'node:tls';
+import { errorCodeOf } from '#kernel';
 import { LogError } from '../errors.ts';
 import { UNAVAILABLE } from './client-errors.ts';
 
@@ -25,7 +26,7 @@ function describeFileFault(file: string): string | undefined {
   try {
     return readFileSync(file, 'utf8').includes('-----BEGIN ') ? undefined : 'is not a PEM file';
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
+    const code = errorCodeOf(error);
     return code === 'ENOENT' ? 'does not exist' : `cannot be read (${code})`;
   }
 }

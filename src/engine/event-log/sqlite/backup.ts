@@ -2,6 +2,7 @@
 import { closeSync, existsSync, linkSync, mkdirSync, openSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
+import { errorCodeOf } from '#kernel';
 import { LogError } from '../errors.ts';
 import { toDiskError } from './failure.ts';
 import { openCheckedReader } from './file-check.ts';
@@ -71,7 +72,7 @@ function linkWithoutOverwriting(from: string, to: string): void {
   try {
     linkSync(from, to);
   } catch (cause) {
-    throw (cause as NodeJS.ErrnoException).code === 'EEXIST' ? new TargetExists(to) : cause;
+    throw errorCodeOf(cause) === 'EEXIST' ? new TargetExists(to) : cause;
   }
   syncToDisk(dirname(to));
 }

@@ -164,6 +164,9 @@ export function renameDurably(from: string, to: string): void {
 
 export function syncToDisk(path: string): void {
   const descriptor = openSync(path, 'r');
-  fsyncSync(descriptor);
-  closeSync(descriptor);
+  try {
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
 }

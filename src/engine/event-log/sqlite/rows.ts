@@ -1,5 +1,6 @@
 // Writes rows with their positions and chain hashes, and tracks each stream's head. The caller must hold a transaction.
-import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
+import { prepareArrays } from './array-statement.ts';
 import { computeChainHash, genesisHashOf } from './chain.ts';
 import { hashOfCommand, hashOfName, type CopySetting } from './schema.ts';
 import { Touches, touchesOf } from './touches.ts';
@@ -50,8 +51,6 @@ export interface FoundAppend {
 
 const CACHED_STREAMS = 20_000;
 
-type Cells = (number | string | Uint8Array)[];
-
 export class LogRows {
   end: LogEnd;
   private readonly statements: ReturnType<typeof prepareWrites>;
@@ -71,18 +70,17 @@ export class LogRows {
   headOf(stream: string): StreamHead | undefined {
     const known = this.heads.get(stream);
     if (known) return known;
-    const id = asArrays(this.statements.streamId.all(hashOfName(stream), stream))[0]?.[0] as number | undefined;
+    const id = this.statements.streamId.all(hashOfName(stream), stream)[0]?.[0];
     if (id === undefined) return undefined;
-    const [revision = -1, isVoid] = (asArrays(this.statements.streamHead.all(id))[0] ?? []) as number[];
-    const inEffect =
-      isVoid === 0 ? revision : ((asArrays(this.statements.streamInEffect.all(id))[0]?.[0] as number) ?? -1);
+    const [revision = -1, isVoid] = this.statements.streamHead.all(id)[0] ?? [];
+    const inEffect = isVoid === 0 ? revision : (this.statements.streamInEffect.all(id)[0]?.[0] ?? -1);
     return this.cacheHead(stream, { id, revision, inEffect, touchedAt: this.touches.lastPosition(id) });
   }
 
   /** A command's appends, in log order. */
   appendsOf(commandId: string): FoundAppend[] {
-    const positions = asArrays(this.statements.command.all(hashOfCommand(commandId)));
-    return positions.flatMap(([position]) => this.readAppendAt(position as number, commandId) ?? []);
+    const positions = this.statements.command.all(hashOfCommand(commandId));
+    return positions.flatMap(([position]) => this.readAppendAt(position, commandId) ?? []);
   }
 
   /**
@@ -92,7 +90,7 @@ export class LogRows {
   findAppendContinuedBy(
     row: Pick<NewRow, 'stream' | 'revision' | 'commandId' | 'attempt' | 'index'>,
   ): { void: boolean } | undefined {
-    const last = asArrays(this.statements.row.all(this.end.position))[0];
+    const last = this.statements.row.all(this.end.position)[0];
     if (!last) return undefined;
     const [stream, revision, commandId, attempt, index, isVoid] = last;
     const goesOn =
@@ -138,7 +136,7 @@ export class LogRows {
   }
 
   readSetting(key: CopySetting): string | undefined {
-    return asArrays(this.statements.setting.all(key))[0]?.[0] as string | undefined;
+    return this.statements.setting.all(key)[0]?.[0];
   }
 
   writeSetting(key: CopySetting | 'written-again', value: string): void {
@@ -146,25 +144,25 @@ export class LogRows {
   }
 
   private readAppendAt(first: number, commandId: string): FoundAppend | undefined {
-    const [row] = asArrays(this.statements.row.all(first));
+    const [row] = this.statements.row.all(first);
     if (!row || row[2] !== commandId) return undefined;
     let last = row;
     let position = first;
     for (;;) {
-      const [next] = asArrays(this.statements.row.all(position + 1));
-      if (!next || next[2] !== commandId || next[3] !== row[3] || next[4] !== (last[4] as number) + 1) break;
+      const [next] = this.statements.row.all(position + 1);
+      if (!next || next[2] !== commandId || next[3] !== row[3] || next[4] !== last[4] + 1) break;
       last = next;
       position += 1;
     }
     return {
-      stream: row[0] as string,
-      attempt: row[3] as number,
+      stream: row[0],
+      attempt: row[3],
       void: row[5] !== 0,
       firstPosition: first,
-      firstRevision: row[1] as number,
+      firstRevision: row[1],
       lastPosition: position,
-      revision: last[1] as number,
-      time: last[6] as number,
+      revision: last[1],
+      time: last[6],
     };
   }
 
@@ -180,37 +178,39 @@ export class LogRows {
   }
 
   private findOrAddTypeId(name: string): number {
-    let id = this.types.get(name) ?? (asArrays(this.statements.typeId.all(name))[0]?.[0] as number | undefined);
+    let id = this.types.get(name) ?? this.statements.typeId.all(name)[0]?.[0];
     id ??= Number(this.statements.addType.run(name).lastInsertRowid);
     this.types.set(name, id);
     return id;
   }
 
   private readEnd(): LogEnd {
-    const row = asArrays(this.statements.end.all())[0];
+    const row = this.statements.end.all()[0];
     if (!row) return { position: 0, time: 0, chain: this.genesis };
-    return { position: row[0] as number, time: row[1] as number, chain: row[2] as Uint8Array };
+    return { position: row[0], time: row[1], chain: row[2] };
   }
 }
 
 function prepareWrites(db: DatabaseSync) {
-  const prepareRead = (sql: string): StatementSync => {
-    const statement = db.prepare(sql);
-    statement.setReturnArrays(true);
-    return statement;
-  };
+  const prepare = <Cells extends readonly unknown[]>(sql: string) => prepareArrays<Cells>(db, sql);
   return {
-    end: prepareRead('SELECT position, time, chain FROM event ORDER BY position DESC LIMIT 1'),
-    row: prepareRead(`SELECT s.name, e.revision, e.command, e.attempt, e.idx, e.void, e.time
+    end: prepare<[number, number, Uint8Array]>(
+      'SELECT position, time, chain FROM event ORDER BY position DESC LIMIT 1',
+    ),
+    row: prepare<
+      [string, number, string, number, number, number, number]
+    >(`SELECT s.name, e.revision, e.command, e.attempt, e.idx, e.void, e.time
       FROM event e JOIN stream s ON s.id = e.stream WHERE e.position = ?`),
-    streamId: prepareRead('SELECT id FROM stream WHERE hash = ? AND name = ?'),
-    streamHead: prepareRead('SELECT revision, void FROM event WHERE stream = ? ORDER BY revision DESC LIMIT 1'),
-    streamInEffect: prepareRead(
+    streamId: prepare<[number]>('SELECT id FROM stream WHERE hash = ? AND name = ?'),
+    streamHead: prepare<[number, number]>(
+      'SELECT revision, void FROM event WHERE stream = ? ORDER BY revision DESC LIMIT 1',
+    ),
+    streamInEffect: prepare<[number]>(
       'SELECT revision FROM event WHERE stream = ? AND void = 0 ORDER BY revision DESC LIMIT 1',
     ),
-    typeId: prepareRead('SELECT id FROM type WHERE name = ?'),
-    command: prepareRead('SELECT position FROM command WHERE hash = ? ORDER BY position'),
-    setting: prepareRead('SELECT value FROM log WHERE key = ?'),
+    typeId: prepare<[number]>('SELECT id FROM type WHERE name = ?'),
+    command: prepare<[number]>('SELECT position FROM command WHERE hash = ? ORDER BY position'),
+    setting: prepare<[string]>('SELECT value FROM log WHERE key = ?'),
     addEvent: db.prepare('INSERT INTO event VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)'),
     addStream: db.prepare('INSERT INTO stream (hash, name) VALUES (?, ?)'),
     addType: db.prepare('INSERT INTO type (name) VALUES (?)'),
@@ -218,6 +218,3 @@ function prepareWrites(db: DatabaseSync) {
     set: db.prepare('INSERT INTO log VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value'),
   };
 }
-
-// node:sqlite types rows as objects; with setReturnArrays they are arrays of cells.
-const asArrays = (result: unknown): Cells[] => result as Cells[];

@@ -8,8 +8,8 @@ const GROUP_BOUND = 4096;
 const FIRST_RETRY_MS = 50;
 const LAST_RETRY_MS = 2_000;
 
+if (!parentPort) throw new Error('the writer runs in a thread of its own');
 const port = parentPort;
-if (!port) throw new Error('the writer runs in a thread of its own');
 const { file, namespace } = workerData as { file: string; namespace: string };
 const writer = new LogFileWriter(file, namespace);
 const postToParent = (message: FromWriter): void => port.postMessage(message);
@@ -28,7 +28,7 @@ function scheduleRecovery(delay: number): void {
 function collectBatch(first: readonly unknown[]): { operations: Operation[]; closing: boolean } {
   const operations = readOperations(first);
   while (operations.length < GROUP_BOUND) {
-    const next = receiveMessageOnPort(port as NonNullable<typeof port>) as { message: ToWriter } | undefined;
+    const next = receiveMessageOnPort(port) as { message: ToWriter } | undefined;
     if (!next) break;
     if (next.message === 'close') return { operations, closing: true };
     operations.push(...readOperations(next.message));

@@ -37,14 +37,13 @@ export interface PresentedKey {
 export function suitsKind(request: FastifyRequest, kind: AccessKeyKind): boolean {
   if (request.method !== 'GET' && request.method !== 'HEAD') return false;
   if (kind === 'read') return !asksForPage(request);
-  const query = request.query as object;
+  const { query } = request;
   // Past walls would give away how each ballot changed a running count.
   return 'wall' in query && !('asOf' in query) && !('at' in query);
 }
 
 /** The secret in the `key` parameter, if there is one. Of several, the first counts. */
-export function presentedScreenLink({ query }: FastifyRequest): PresentedKey | undefined {
-  const { key } = query as { readonly key?: string | readonly string[] };
+export function presentedScreenLink({ query: { key } }: FastifyRequest): PresentedKey | undefined {
   return key === undefined ? undefined : { secret: String([key].flat()[0]), as: 'screen' };
 }
 

@@ -58,22 +58,26 @@ export class Caller {
   }
 
   hasAnyRole(roles: readonly string[]): boolean {
-    return roles.some((role) => this.viewer.roles.includes(role as never));
+    return this.viewer.roles.some((role) => roles.includes(role));
   }
 }
 
 /** The request property that holds the caller. It is declared to Fastify at startup. */
 export const CALLER = 'biolithicCaller';
 
-type Known = FastifyRequest & { [CALLER]?: Caller | undefined };
+declare module 'fastify' {
+  interface FastifyRequest {
+    [CALLER]?: Caller | undefined;
+  }
+}
 
 export const setCaller = (request: FastifyRequest, caller: Caller): void => {
-  (request as Known)[CALLER] = caller;
+  request[CALLER] = caller;
 };
 
 /** @throws Error if the request has not passed the access guard, which is a bug */
 export function callerOf(request: FastifyRequest): Caller {
-  const caller = (request as Known)[CALLER];
+  const caller = request[CALLER];
   if (!caller) throw new Error('the request has not passed the guard');
   return caller;
 }

@@ -42,7 +42,7 @@ function presentedKeyOf(request: FastifyRequest): PresentedKey | undefined {
  * @throws NoDryRun
  */
 function assertSupportsDryRun(context: ExecutionContext): void {
-  const { acting, takesFile, triesFile } = routeMetadata(context.getHandler() as never);
+  const { acting, takesFile, triesFile } = routeMetadata(context.getHandler());
   if (!acting || (takesFile && !triesFile)) throw edgeRejections.NoDryRun();
 }
 
@@ -98,7 +98,7 @@ export class AccessGuard implements CanActivate {
     hideScreenLink(request);
     const { accessKey, kind } = this.keys?.find(secret) ?? (await this.findKeyAfterCatchUp(request, secret));
     this.enforceRateLimit(accessKey);
-    const { accessKeys } = routeMetadata(context.getHandler() as never);
+    const { accessKeys } = routeMetadata(context.getHandler());
     if (accessKeys !== kind || as !== kind || !suitsKind(request, kind))
       throw edgeRejections.AccessKeyNotAllowed({ kind });
     setCaller(request, new Caller(undefined, this.standing, request.headers['biolithic-on-behalf-of'], kind));
@@ -219,6 +219,6 @@ export class AccessGuard implements CanActivate {
 
 /** Refuses commands, files and streams before they run. For other reads, the response shows whether they have rows. */
 function assertMayBeSheet(context: ExecutionContext): void {
-  const { reading, answers } = routeMetadata(context.getHandler() as never);
+  const { reading, answers } = routeMetadata(context.getHandler());
   if (!reading || answers?.mediaType !== undefined) throw edgeRejections.NoSpreadsheet();
 }

@@ -1,6 +1,6 @@
 // Signs people in through an OpenID Connect provider, using the authorization code flow with PKCE.
 import * as openid from 'openid-client';
-import { defineRejections, personIdOf, Rejection } from '#kernel';
+import { defineRejections, errorCodeOf, personIdOf, Rejection } from '#kernel';
 import type { Challenge } from './pending-sign-ins.ts';
 import type { PublicUrl } from '../ports.ts';
 import { edgeRejections } from '../problems/rejections.ts';
@@ -199,11 +199,7 @@ function throwAsRejection(error: unknown): never {
 function isIssuerUnreachable(error: unknown): boolean {
   if (error instanceof openid.AuthorizationResponseError)
     return ['temporarily_unavailable', 'server_error'].includes(error.error);
-  const { message, code, cause } = error as {
-    readonly message?: string;
-    readonly code?: string;
-    readonly cause?: unknown;
-  };
+  const { message, code, cause } = error as NodeJS.ErrnoException;
   return message === 'fetch failed' || code === 'OAUTH_TIMEOUT' || (cause instanceof Response && cause.status >= 500);
 }
 
@@ -215,7 +211,7 @@ function describeIssuerError(error: unknown): string {
     cause instanceof Response
       ? String(cause.status)
       : cause instanceof Error
-        ? ((cause as NodeJS.ErrnoException).code ?? cause.message)
+        ? (errorCodeOf(cause) ?? cause.message)
         : undefined;
   return [message, name, description, under].filter((part) => part !== undefined && part !== '').join(': ');
 }

@@ -49,8 +49,8 @@ const STRUCTURED = /^"((?:[\x20\x21\x23-\x5b\x5d-\x7e]|\\["\\])*)"$/;
 function parseIdempotencyKey(header: string | readonly string[] | undefined): string {
   if (header === undefined || header === '') throw edgeRejections.IdempotencyKeyRequired();
   if (typeof header !== 'string') throw edgeRejections.InvalidIdempotencyKey();
-  const quoted = STRUCTURED.exec(header);
-  const key = quoted ? (quoted[1] as string).replace(/\\(["\\])/g, '$1') : header;
+  const quoted = STRUCTURED.exec(header)?.[1];
+  const key = quoted?.replace(/\\(["\\])/g, '$1') ?? header;
   if (!KEY.test(key)) throw edgeRejections.InvalidIdempotencyKey();
   return key;
 }
@@ -86,12 +86,9 @@ const actingParameter = createParamDecorator((_: unknown, context: ExecutionCont
 });
 
 export const Acting = (): ParameterDecorator => (target, name, index) => {
-  describeRoute(target, name as string, { acting: true });
+  describeRoute(target, name, { acting: true });
   // A command responds with 200, whether it is new or resent. @HttpCode on the route overrides this.
-  HttpCode(HttpStatus.OK)(
-    target,
-    name as string,
-    Object.getOwnPropertyDescriptor(target, name as string) as PropertyDescriptor,
-  );
+  const method = name && Object.getOwnPropertyDescriptor(target, name);
+  if (method) HttpCode(HttpStatus.OK)(target, name, method);
   actingParameter()(target, name, index);
 };

@@ -6,10 +6,7 @@ import { edgeRejections } from '../problems/rejections.ts';
 import { createValidationPipe } from '../requests/validation.ts';
 
 const bodyAndPathParameter = createParamDecorator((_: unknown, context: ExecutionContext): object => {
-  const { body, params } = context.switchToHttp().getRequest<FastifyRequest>() as {
-    body: unknown;
-    params: Record<string, string>;
-  };
+  const { body, params } = context.switchToHttp().getRequest<FastifyRequest>();
   if (body !== undefined && (typeof body !== 'object' || body === null || Array.isArray(body))) {
     throw edgeRejections.MalformedRequest({ problems: [{ property: '', problem: 'the body must be a JSON object' }] });
   }
@@ -27,6 +24,6 @@ const bodyAndPathParameter = createParamDecorator((_: unknown, context: Executio
 export const Command =
   <C extends object>(of: new () => C): ParameterDecorator =>
   (target, name, index) => {
-    describeRoute(target, name as string, { command: of });
+    describeRoute(target, name, { command: of });
     bodyAndPathParameter(createValidationPipe(of))(target, name, index);
   };

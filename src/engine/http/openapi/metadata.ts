@@ -40,11 +40,10 @@ export interface ResponseShape {
 
 const KEY = 'biolithic:route';
 
-type Handler = (...args: never[]) => unknown;
-
 /** Merges metadata into a route's. `prototype[name]` is the controller's method. */
-export function describeRoute(prototype: object, name: string | symbol, more: RouteMetadata): void {
-  const handler = (prototype as Record<string | symbol, Handler>)[name] as Handler;
+export function describeRoute(prototype: object, name: string | symbol | undefined, more: RouteMetadata): void {
+  if (name === undefined) throw new TypeError('a constructor cannot be a route');
+  const handler: object = Reflect.get(prototype, name);
   const before = routeMetadata(handler);
   Reflect.defineMetadata(
     KEY,
@@ -58,5 +57,5 @@ export function describeRoute(prototype: object, name: string | symbol, more: Ro
   );
 }
 
-export const routeMetadata = (handler: Handler): RouteMetadata =>
+export const routeMetadata = (handler: object): RouteMetadata =>
   (Reflect.getMetadata(KEY, handler) as RouteMetadata | undefined) ?? {};

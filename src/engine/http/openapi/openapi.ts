@@ -106,7 +106,7 @@ function describeOperation(
   details: readonly RefusalDetails[],
 ): Operation {
   const { method, path, metadata, access } = route;
-  const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name as string);
+  const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].flatMap(([, name]) => name ?? []);
   const forPeople = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
   const takesReadKey = metadata.accessKeys === 'read';
   const words = takesReadKey ? `${forPeople} ${READ_KEY_WORDS}` : forPeople;

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
 import type { Server } from 'node:https';
 import { createSecureContext } from 'node:tls';
-import { instantOf } from '#kernel';
+import { errorCodeOf, errorMessageOf, instantOf } from '#kernel';
 import type { Logger } from './logger.ts';
 
 export interface CertificateFiles {
@@ -22,9 +22,8 @@ const POLL_MS = 5_000;
 
 class CertificateUnusable extends Error {
   constructor({ cert, key }: CertificateFiles, cause: unknown) {
-    const { code, message } = cause as NodeJS.ErrnoException;
     super(
-      `--tls-cert ${cert} and --tls-key ${key} cannot be used (${code ?? message}): both must be PEM files that belong together, and that the service may read`,
+      `--tls-cert ${cert} and --tls-key ${key} cannot be used (${errorCodeOf(cause) ?? errorMessageOf(cause)}): both must be PEM files that belong together, and that the service may read`,
       { cause },
     );
     this.name = 'CertificateUnusable';
@@ -61,7 +60,7 @@ export function watchCertificate(
       logger.info({ until: certificateExpiryOf(pair) }, 'a new certificate is in use');
     } catch (error) {
       // The files may be half updated, or really broken. Either way, keep the current certificate.
-      logger.warn({ reason: (error as Error).message }, 'a new certificate cannot be used yet');
+      logger.warn({ reason: errorMessageOf(error) }, 'a new certificate cannot be used yet');
     }
   };
   for (const file of [files.cert, files.key])

@@ -36,7 +36,7 @@ export class ProblemFilter implements ExceptionFilter {
   /** Turns a 404 into a 405 if the path exists with another method. */
   private detectWrongMethod(error: unknown, request: FastifyRequest, reply: FastifyReply): unknown {
     if (rejectionOf(error)?.name !== 'NoSuchRoute') return error;
-    const path = request.url.split('?', 1)[0] as string;
+    const path = request.url.replace(/\?.*/s, '');
     const methods = this.routes.filter(({ pattern }) => pattern.test(path)).map(({ method }) => method);
     if (methods.length === 0) return error;
     void reply.header('allow', [...new Set(methods)].join(', '));

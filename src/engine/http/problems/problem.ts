@@ -83,7 +83,7 @@ export function rejectionOf(error: unknown): Rejection | undefined {
 }
 
 function statusOf(error: unknown): number | undefined {
-  const status = error instanceof Error ? (error as { statusCode?: unknown }).statusCode : undefined;
+  const status = error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
   return typeof status === 'number' && status >= 400 ? status : undefined;
 }
 

@@ -57,8 +57,7 @@ export function parseJsonBody(bytes: Buffer): unknown {
   return value;
 }
 
-export const takesFile = (request: FastifyRequest): boolean =>
-  (request.routeOptions.config as unknown as Record<string, unknown>)[FILE] === true;
+export const takesFile = (request: FastifyRequest): boolean => FILE in request.routeOptions.config;
 
 /** Replaces Fastify's body parsers with ours. */
 export function installBodyParsers(server: FastifyInstance): void {

@@ -48,6 +48,6 @@ export const TriesFile = (): MethodDecorator => (target, name) => describeRoute(
 
 export const FileContent = createParamDecorator((_: unknown, context: ExecutionContext): FileContent => {
   const request = context.switchToHttp().getRequest<FastifyRequest>();
-  const mediaType = (request.headers['content-type'] ?? 'application/octet-stream').split(';', 1)[0] as string;
+  const [mediaType = 'application/octet-stream'] = request.headers['content-type']?.split(';', 1) ?? [];
   return fileIn((request.body as Readable | undefined) ?? request.raw, mediaType.trim().toLowerCase());
 });

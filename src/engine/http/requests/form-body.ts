@@ -76,21 +76,27 @@ export function formToBody(entries: Iterable<readonly [string, string]>): Fields
   return body;
 }
 
-const acceptedFormKind = (request: FastifyRequest): FormKind | undefined =>
-  (request.routeOptions.config as unknown as Readonly<Record<string, FormKind | undefined>>)[FORM];
+const acceptedFormKind = (request: FastifyRequest): FormKind | undefined => request.routeOptions.config[FORM];
 
 const TYPED = Symbol('typed');
-type Typed = FastifyRequest & { [TYPED]?: readonly (readonly [string, string])[] };
+
+declare module 'fastify' {
+  interface FastifyRequest {
+    [TYPED]?: readonly (readonly [string, string])[];
+  }
+  interface FastifyContextConfig {
+    readonly [FORM]?: FormKind;
+  }
+}
 
 /** The fields exactly as they were submitted, for showing the form again. */
 export const submittedFieldsOf = (request: FastifyRequest): readonly (readonly [string, string])[] =>
-  (request as Typed)[TYPED] ?? [];
+  request[TYPED] ?? [];
 
 /** Saves the submitted fields, copies the header fields to the headers, and returns the command's body. */
 export function applyFormToRequest(request: FastifyRequest, entries: readonly (readonly [string, string])[]): Fields {
-  (request as Typed)[TYPED] = entries;
-  for (const [name, value] of entries)
-    if (name in HEADERS && value !== '') request.headers[HEADERS[name] as string] = value;
+  request[TYPED] = entries;
+  for (const [name, value] of entries) if (HEADERS[name] && value !== '') request.headers[HEADERS[name]] = value;
   return formToBody(entries);
 }
 

@@ -82,7 +82,7 @@ const unknownPropertyError = (name: string): Error =>
 
 /** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
 export function parseReading(request: FastifyRequest): Reading {
-  const query = request.query as Record<string, unknown>;
+  const { query } = request;
   const reading: { asOf?: number; waitFor?: number } = {};
   if (query['asOf'] !== undefined) reading.asOf = parseAsOf(query['asOf'], timelines.get(request.server) as Timeline);
   if (query['waitFor'] !== undefined) {
@@ -95,25 +95,24 @@ export function parseReading(request: FastifyRequest): Reading {
 
 const readingParameter = createParamDecorator((_: unknown, context: ExecutionContext): Reading => {
   const request = context.switchToHttp().getRequest<FastifyRequest>();
-  if (!routeMetadata(context.getHandler() as never).listing) {
-    for (const name in request.query as object)
-      if (name !== 'asOf' && name !== 'waitFor') throw unknownPropertyError(name);
+  if (!routeMetadata(context.getHandler()).listing) {
+    for (const name in request.query) if (name !== 'asOf' && name !== 'waitFor') throw unknownPropertyError(name);
   }
   return parseReading(request);
 });
 
 export const Reading = (): ParameterDecorator => (target, name, index) => {
-  describeRoute(target, name as string, { reading: true });
+  describeRoute(target, name, { reading: true });
   readingParameter()(target, name, index);
 };
 
 const listingParameter = createParamDecorator((_: unknown, context: ExecutionContext): object => {
-  const query = context.switchToHttp().getRequest<FastifyRequest>().query as Record<string, unknown>;
+  const { query } = context.switchToHttp().getRequest<FastifyRequest>();
   // Refuse names such as `constructor` here. Nest's validation pipe would silently drop some of them, and accept others
   // as known properties.
   const forbidden = Object.keys(query).find(isForbiddenName);
   if (forbidden !== undefined) throw unknownPropertyError(forbidden);
-  if (!routeMetadata(context.getHandler() as never).reading) return query;
+  if (!routeMetadata(context.getHandler()).reading) return query;
   const { asOf: _asOf, waitFor: _waitFor, ...rest } = query;
   return rest;
 });
@@ -122,14 +121,14 @@ const listingParameter = createParamDecorator((_: unknown, context: ExecutionCon
 export const Listing =
   (of: new () => object = Paging): ParameterDecorator =>
   (target, name, index) => {
-    describeRoute(target, name as string, { listing: of });
+    describeRoute(target, name, { listing: of });
     listingParameter(createValidationPipe(of))(target, name, index);
   };
 
 const ID = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/;
 
 const pathIdParameter = createParamDecorator((name: string, context: ExecutionContext): string => {
-  const id = (context.switchToHttp().getRequest<FastifyRequest>().params as Record<string, string>)[name];
+  const id = context.switchToHttp().getRequest<FastifyRequest>().params[name];
   if (id === undefined || !ID.test(id)) {
     throw edgeRejections.MalformedRequest({
       problems: [
@@ -150,6 +149,6 @@ const pathIdParameter = createParamDecorator((name: string, context: ExecutionCo
 export const PathId =
   (parameter: string, description?: string): ParameterDecorator =>
   (target, name, index) => {
-    describeRoute(target, name as string, { pathIds: { [parameter]: description } });
+    describeRoute(target, name, { pathIds: { [parameter]: description } });
     pathIdParameter(parameter)(target, name, index);
   };

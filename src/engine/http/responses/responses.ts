@@ -33,7 +33,7 @@ function unwrapAnswer(request: FastifyRequest, reply: FastifyReply, answer: Answ
     .header('vary', NEGOTIATED_BY);
   // A read of the past also depends on the viewer's current roles, which its ETag does not cover, so it never gets a
   // 304.
-  const isPast = (request.query as Record<string, unknown>)['asOf'] !== undefined;
+  const isPast = request.query['asOf'] !== undefined;
   if (matchesIfNoneMatch(request, tag) && !isPast && !(answer instanceof TimeDependentAnswer)) {
     reply.code(304);
     return undefined;

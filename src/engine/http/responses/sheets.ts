@@ -63,7 +63,7 @@ async function fetchRemainingPages(
   position: number,
 ): Promise<readonly Row[]> {
   const rows = [...first.rows];
-  const path = url.split('?', 1)[0] as string;
+  const path = url.replace(/\?.*/s, '');
   for (let { next } = first; next !== undefined;) {
     const asked = new URLSearchParams({
       asOf: String(position),
@@ -95,7 +95,7 @@ export function prepareSheetDownload(
   format: SheetFormat,
   file: SheetFile,
 ): SheetFile['content'] {
-  const name = (request.url.split('?', 1)[0] as string).split('/').filter(Boolean).at(-1) ?? 'list';
+  const name = request.url.replace(/\?.*/s, '').split('/').filter(Boolean).at(-1) ?? 'list';
   const forPeople = file.name === undefined ? '' : `; filename*=UTF-8''${encodeFileName(file.name)}.${format}`;
   void reply
     .headers({

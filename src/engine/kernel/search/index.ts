@@ -34,7 +34,7 @@ export function wordsOf(text: string): string[] {
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
     .toLowerCase()
-    .replace(FOLDABLE, (letter) => FOLDED[letter] as string);
+    .replace(FOLDABLE, (letter) => FOLDED[letter] ?? letter);
   const words = folded.replace(UNSPACED, ' $& ').match(WORD) ?? [];
   return words.map((word) =>
     word.length > MAX_LENGTH ? word.slice(0, MAX_LENGTH).replace(HALF_A_LETTER, '\ufffd') : word,

@@ -58,9 +58,9 @@ export function startBuild(
   const progressByThread: (BuildProgress | 'nothing yet' | 'done')[] = shares.map(() => 'nothing yet');
   const reportProgress = (): void => {
     const unfinished = progressByThread.filter((progress) => progress !== 'done');
-    if (unfinished.length === 0 || unfinished.includes('nothing yet')) return;
+    if (unfinished.length === 0 || !unfinished.every((progress) => progress !== 'nothing yet')) return;
     // Report the slowest thread's progress, since it determines when the build ends.
-    const hindmost = (unfinished as BuildProgress[]).reduce((a, b) => (b.position < a.position ? b : a));
+    const hindmost = unfinished.reduce((a, b) => (b.position < a.position ? b : a));
     onProgress({ ...hindmost, views: requests.map(({ view }) => view) });
   };
   const threads = shares.map((share, n) => {

@@ -1,5 +1,6 @@
 // Reads a fact table as of any position. Ids increase with positions, so any past state is a range of ids.
-import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
+import { prepareArrays, type ArrayStatement } from '#event-log';
 import type { Columns, ListOptions, Page, Read, Seek } from '../view.ts';
 import type { ListSource } from './cursor.ts';
 import { decodeRow, type SqlValue } from './columns.ts';
@@ -9,22 +10,22 @@ import { withRowDamageDetection } from './rows-damaged.ts';
 import type { Scanned } from './temporal-reader.ts';
 
 type ReadRow = Read<Columns>;
-type Cells = SqlValue[];
+type Cells = [id: number, ...SqlValue[]];
 
 const SCAN_PAGE = 500;
 const KEY = /^(0|[1-9][0-9]{0,14})\.(0|[1-9][0-9]{0,4})$/;
 
 interface ListStatements {
-  readonly oldest: StatementSync;
-  readonly newest: StatementSync;
-  readonly count: StatementSync;
+  readonly oldest: ArrayStatement<Cells>;
+  readonly newest: ArrayStatement<Cells>;
+  readonly count: ArrayStatement<[number]>;
 }
 
 export class FactReader {
   private readonly source: ListSource;
   private readonly layout: TableLayout;
   private readonly valueNumber: (text: string) => number | undefined;
-  private readonly byId: StatementSync;
+  private readonly byId: ArrayStatement<Cells>;
   private readonly lists: ReadonlyMap<string, ListStatements>;
 
   constructor(
@@ -38,22 +39,18 @@ export class FactReader {
     this.valueNumber = valueNumber;
     const table = quoteIdentifier(layout.name);
     const cells = ['_id', ...layout.forms.map(({ name }) => quoteIdentifier(name))].join(', ');
-    const prepare = (sql: string): StatementSync => {
-      const statement = db.prepare(sql);
-      statement.setReturnArrays(true);
-      return statement;
-    };
-    this.byId = prepare(`SELECT ${cells} FROM ${table} WHERE _id = ?`);
+    this.byId = prepareArrays(db, `SELECT ${cells} FROM ${table} WHERE _id = ?`);
     this.lists = new Map(
       layout.lists.map(({ at, columns }) => {
         const range = `FROM ${table} WHERE ${columns.length === 0 ? '? = 0' : `${quoteIdentifier(at)} = ?`} AND _id BETWEEN ? AND ?`;
-        const preparePageQuery = (order: string) => prepare(`SELECT ${cells} ${range} ORDER BY _id ${order} LIMIT +?`);
+        const preparePageQuery = (order: string) =>
+          prepareArrays<Cells>(db, `SELECT ${cells} ${range} ORDER BY _id ${order} LIMIT +?`);
         return [
           at,
           {
             oldest: preparePageQuery('ASC'),
             newest: preparePageQuery('DESC'),
-            count: prepare(`SELECT count(*) ${range}`),
+            count: prepareArrays<[number]>(db, `SELECT count(*) ${range}`),
           },
         ];
       }),
@@ -63,7 +60,7 @@ export class FactReader {
   get(position: number, key: string): ReadRow | undefined {
     const [, at, n] = KEY.exec(key) ?? [];
     if (at === undefined || Number(at) > position || Number(n) >= FACTS_PER_EVENT) return undefined;
-    const cells = this.byId.get(Number(at) * FACTS_PER_EVENT + Number(n)) as unknown as Cells | undefined;
+    const cells = this.byId.get(Number(at) * FACTS_PER_EVENT + Number(n));
     return cells && this.decode(cells);
   }
 
@@ -74,24 +71,22 @@ export class FactReader {
     const high = after === undefined || !descending ? lastIdAt(position) : Math.min(after - 1, lastIdAt(position));
     const found = this.readPage(request, low, high, limit + 1, descending);
     const rows = found.slice(0, limit).map((cells) => this.decode(cells));
-    return found.length > limit ? { rows, next: request.cursorAt(found[limit - 1]?.[0] as number) } : { rows };
+    const last = found[limit - 1];
+    return last && found.length > limit ? { rows, next: request.cursorAt(last[0]) } : { rows };
   }
 
   count(position: number, where: object | undefined): number {
     const filter = resolveFilter(this.layout, where);
     const list = this.findListNumber(filter);
     if (list === undefined) return 0;
-    const found = this.lists.get(filter.list.at)?.count.get(list, 0, lastIdAt(position)) as unknown as
-      | [number]
-      | undefined;
-    const [count] = found ?? [0];
-    return count;
+    return this.lists.get(filter.list.at)?.count.get(list, 0, lastIdAt(position))?.[0] ?? 0;
   }
 
   scan(position: number, where: object | undefined, from: number): Scanned {
     const page = this.readPage(resolveFilter(this.layout, where), from, lastIdAt(position), SCAN_PAGE, false);
     const rows = page.map((cells) => this.decode(cells));
-    return page.length < SCAN_PAGE ? { rows } : { rows, next: (page.at(-1)?.[0] as number) + 1 };
+    const last = page[SCAN_PAGE - 1];
+    return last ? { rows, next: last[0] + 1 } : { rows };
   }
 
   seeker(position: number, where: object, order: 'oldest' | 'newest'): Seek {
@@ -101,8 +96,8 @@ export class FactReader {
     if (list === undefined || !statement) return () => undefined;
     return (from) => {
       const [low, high] = order === 'newest' ? [0, Math.min(from, position)] : [from, position];
-      const cells = statement.get(list, low * FACTS_PER_EVENT, lastIdAt(high), 1) as unknown as Cells | undefined;
-      return cells && Math.floor((cells[0] as number) / FACTS_PER_EVENT);
+      const cells = statement.get(list, low * FACTS_PER_EVENT, lastIdAt(high), 1);
+      return cells && Math.floor(cells[0] / FACTS_PER_EVENT);
     };
   }
 
@@ -124,12 +119,12 @@ export class FactReader {
     const list = this.findListNumber(filter);
     const statements = this.lists.get(filter.list.at);
     if (list === undefined || !statements) return [];
-    return (descending ? statements.newest : statements.oldest).all(list, low, high, limit) as unknown as Cells[];
+    return (descending ? statements.newest : statements.oldest).all(list, low, high, limit);
   }
 
   private decode(cells: Cells): ReadRow {
     const row = withRowDamageDetection(() => decodeRow(this.layout.forms, cells, 1));
-    const id = cells[0] as number;
+    const id = cells[0];
     const position = Math.floor(id / FACTS_PER_EVENT);
     row['key'] = `${position}.${id % FACTS_PER_EVENT}`;
     row['since'] = position;

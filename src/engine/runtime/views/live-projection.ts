@@ -1,7 +1,7 @@
 // Keeps view files up to date with the log. The files furthest ahead go first, so a lagging or broken one does not
 // delay the others.
 import { LogError, type LogReader } from '#event-log';
-import type { Event, EventCatalogue, Recorded } from '#kernel';
+import { errorMessageOf, type Event, type EventCatalogue, type Recorded } from '#kernel';
 import { toRecordedEvent } from '../recorded.ts';
 import type { View } from '../view.ts';
 import { layoutOf } from './layout.ts';
@@ -276,5 +276,3 @@ export class LiveProjection {
     projected.file = undefined;
   }
 }
-
-const errorMessageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

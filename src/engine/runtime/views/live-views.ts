@@ -10,6 +10,7 @@ import { ViewSupervisor, type ViewSupervisorParts } from './view-supervisor.ts';
 import { ViewDirectory } from './view-directory.ts';
 import { isDamage } from './view-file.ts';
 import { tablesAt } from './view-reader.ts';
+import type { OpenObligation } from '../to-do-list.ts';
 
 export interface ViewsParts extends ViewSupervisorParts {
   /** Files are in `<directory>/views`. */
@@ -22,7 +23,7 @@ export interface ViewsParts extends ViewSupervisorParts {
 
 export interface OpenObligationsAt {
   readonly position: number;
-  readonly owed: ReturnType<typeof listOpenObligations>;
+  readonly owed: Iterable<OpenObligation>;
 }
 
 /** How often to check again while waiting for a view that is being built, in ms. */
@@ -85,8 +86,7 @@ export class LiveViews implements Views {
   /** The open obligations of all processes, as of position `atLeast` or later. */
   async readOpenObligations(atLeast: number): Promise<OpenObligationsAt> {
     const { processes } = this.parts.registry;
-    if (processes.length === 0)
-      return { position: atLeast, owed: [][Symbol.iterator]() as unknown as OpenObligationsAt['owed'] };
+    if (processes.length === 0) return { position: atLeast, owed: [] };
     const view = obligationsView(processes);
     const serving = this.supervisor.getServingView(view.name);
     // The view may need building first, which is slow on a long log, so there is no timeout here.

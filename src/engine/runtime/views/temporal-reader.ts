@@ -1,8 +1,9 @@
 // Reads a temporal table as of any position that the file has reached.
 // Rows keep their history, so a read as of a position is stable even while the file advances. It therefore needs no
 // transaction and leaves no statement open.
-import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
 import { msOf } from '#kernel';
+import { prepareArrays, type ArrayStatement } from '#event-log';
 import type { Columns, FindOptions, ListOptions, Page, Read } from '../view.ts';
 import type { ListSource } from './cursor.ts';
 import { decodeRow, hash53, type SqlValue } from './columns.ts';
@@ -21,7 +22,8 @@ import { withRowDamageDetection } from './rows-damaged.ts';
 import { TextReader } from './text-reader.ts';
 
 type ReadRow = Read<Columns>;
-type Cells = SqlValue[];
+/** A past version that is found by its key has null for the key. */
+type Cells = [id: number, key: string | null, from: number, to: number | null, ...SqlValue[]];
 
 const SCAN_PAGE = 500;
 /** A filtered search with `anyOf` gives up after checking this many rows for each one that it was asked for. */
@@ -41,8 +43,8 @@ export class TemporalReader {
    * `byKey` and `byId` find a row's version at a position. They try the latest version first, and look in the table of
    * past versions only if the latest is too new.
    */
-  private readonly byKey: StatementSync;
-  private readonly byId: StatementSync;
+  private readonly byKey: ArrayStatement<Cells>;
+  private readonly byId: ArrayStatement<Cells>;
   private readonly trees: ReadonlyMap<string, HistorySource>;
   private readonly text: TextReader | undefined;
   private readonly latest: LatestMatches | undefined;
@@ -57,14 +59,10 @@ export class TemporalReader {
     this.layout = layout;
     this.valueNumber = valueNumber;
     const columns = layout.forms.map(({ name }) => quoteIdentifier(name));
-    const prepare = (sql: string): StatementSync => {
-      const statement = db.prepare(sql);
-      statement.setReturnArrays(true);
-      return statement;
-    };
     const [own, past] = [quoteIdentifier(layout.name), quoteIdentifier(`${layout.name}~past`)];
     const prepareVersionQuery = (by: string, id: string, key: string) =>
-      prepare(
+      prepareArrays<Cells>(
+        db,
         `SELECT ${['_id', '_key', '_from', '_to', ...columns].join(', ')} FROM ${own} WHERE ${by} AND _from <= ? UNION ALL SELECT * FROM ` +
           `(SELECT ${['_id', key, '_from', '_to', ...columns].join(', ')} FROM ${past} p WHERE _id = ${id} AND _from <= ? ORDER BY _from DESC LIMIT 1)`,
       );
@@ -82,8 +80,8 @@ export class TemporalReader {
   get(position: number, key: string): ReadRow | undefined {
     const wellFormed = key.toWellFormed();
     const hash = hash53(wellFormed);
-    const cells = this.byKey.get(hash, wellFormed, position, hash, wellFormed, position) as Cells | undefined;
-    const closedAt = cells?.[3] as number | null | undefined;
+    const cells = this.byKey.get(hash, wellFormed, position, hash, wellFormed, position);
+    const closedAt = cells?.[3];
     if (!cells || (typeof closedAt === 'number' && closedAt <= position)) return undefined;
     return withRowDamageDetection(() => this.decode(cells, wellFormed));
   }
@@ -94,14 +92,11 @@ export class TemporalReader {
     if (list === undefined) return { rows: [] };
     const { descending, limit } = request;
     const [low, high] = remainingIdRange(request);
-    const members = readMembersInRange(
-      this.historyTreeOf(request.list.at),
-      { position, low: { list, id: low }, high: { list, id: high } },
-      limit + 1,
-      descending,
-    );
+    const range = rangeOf(position, list, low, high);
+    const members = readMembersInRange(this.historyTreeOf(request.list.at), range, limit + 1, descending);
     const rows = this.readRows(position, members.slice(0, limit));
-    return members.length > limit ? { rows, next: request.cursorAt((members[limit - 1] as Member).id) } : { rows };
+    const last = members[limit - 1];
+    return last && members.length > limit ? { rows, next: request.cursorAt(last.id) } : { rows };
   }
 
   find(position: number, options: FindOptions<Columns>): Page<ReadRow> {
@@ -110,7 +105,8 @@ export class TemporalReader {
     if (options.anyOf) return { rows: this.findLatest(position, options.anyOf, request) };
     const found = this.sift(position, this.candidateIds(position, request), request, limit + 1);
     const rows = withRowDamageDetection(() => found.slice(0, limit).map((cells) => this.decode(cells)));
-    return found.length > limit ? { rows, next: request.cursorAt(found[limit - 1]?.[0] as number) } : { rows };
+    const last = found[limit - 1];
+    return last && found.length > limit ? { rows, next: request.cursorAt(last[0]) } : { rows };
   }
 
   private findLatest(position: number, words: readonly (readonly string[])[], request: FindRequest): ReadRow[] {
@@ -145,12 +141,8 @@ export class TemporalReader {
     }
     const list = this.findListNumber(request);
     while (list !== undefined) {
-      const members = readMembersInRange(
-        this.historyTreeOf(request.list.at),
-        { position, low: { list, id: low }, high: { list, id: high } },
-        SCAN_PAGE,
-        descending,
-      );
+      const range = rangeOf(position, list, low, high);
+      const members = readMembersInRange(this.historyTreeOf(request.list.at), range, SCAN_PAGE, descending);
       for (const { id } of members) yield id;
       const last = members.at(-1)?.id;
       if (last === undefined || members.length < SCAN_PAGE) return;
@@ -163,32 +155,25 @@ export class TemporalReader {
     const filter = resolveFilter(this.layout, where);
     const list = this.findListNumber(filter);
     if (list === undefined) return 0;
-    return countMembersAt(this.historyTreeOf(filter.list.at), {
-      position,
-      low: { list, id: 0 },
-      high: { list, id: LAST_ID },
-    });
+    return countMembersAt(this.historyTreeOf(filter.list.at), rangeOf(position, list));
   }
 
   /** The id at which a scan resumes after this key. @throws Error if there is no such row */
   idAfter(position: number, key: string): number {
     const hash = hash53(key);
-    const cells = this.byKey.get(hash, key, position, hash, key, position) as Cells | undefined;
+    const cells = this.byKey.get(hash, key, position, hash, key, position);
     if (!cells) throw new Error(`${this.layout.name} has no row ${key} as of ${position}`);
-    return (cells[0] as number) + 1;
+    return cells[0] + 1;
   }
 
   scan(position: number, where: object | undefined, from: number): Scanned {
     const filter = resolveFilter(this.layout, where);
     const list = this.findListNumber(filter);
     if (list === undefined) return { rows: [] };
-    const members = readMembersInRange(
-      this.historyTreeOf(filter.list.at),
-      { position, low: { list, id: from }, high: { list, id: LAST_ID } },
-      SCAN_PAGE,
-    );
+    const members = readMembersInRange(this.historyTreeOf(filter.list.at), rangeOf(position, list, from), SCAN_PAGE);
     const rows = this.readRows(position, members);
-    return members.length < SCAN_PAGE ? { rows } : { rows, next: (members.at(-1) as Member).id + 1 };
+    const last = members[SCAN_PAGE - 1];
+    return last ? { rows, next: last.id + 1 } : { rows };
   }
 
   first(position: number, column: string, upTo: string | undefined, limit: number): ReadRow[] {
@@ -205,13 +190,7 @@ export class TemporalReader {
     if (members.length > limit && cut) {
       // The tree orders only by whole seconds, so load every row of the last second to find the earliest ones.
       while (members.at(-1)?.list === cut.list || members.length > limit) members.pop();
-      members.push(
-        ...readMembersInRange(
-          tree,
-          { position, low: { list: cut.list, id: 0 }, high: { list: cut.list, id: LAST_ID } },
-          Infinity,
-        ),
-      );
+      members.push(...readMembersInRange(tree, rangeOf(position, cut.list), Infinity));
     }
     return withRowDamageDetection(() => {
       const dated = members
@@ -224,14 +203,14 @@ export class TemporalReader {
   }
 
   private cellsAt(position: number, id: number): Cells {
-    return this.byId.get(id, position, id, position) as unknown as Cells;
+    return this.byId.get(id, position, id, position) as Cells;
   }
 
   private readRows(position: number, members: readonly Member[]): ReadRow[] {
     return withRowDamageDetection(() => members.map(({ id }) => this.decode(this.cellsAt(position, id))));
   }
 
-  private decode(cells: Cells, key = cells[1] as string): ReadRow {
+  private decode(cells: Cells, key = cells[1]): ReadRow {
     const row = decodeRow(this.layout.forms, cells, 4);
     row['key'] = key;
     row['since'] = cells[2];
@@ -246,6 +225,13 @@ export class TemporalReader {
     return this.trees.get(at) as HistorySource;
   }
 }
+
+/** The members of one list at a position, between two ids. */
+const rangeOf = (position: number, list: number, low = 0, high = LAST_ID) => ({
+  position,
+  low: { list, id: low },
+  high: { list, id: high },
+});
 
 /** The range of ids that remains after the cursor. */
 const remainingIdRange = ({ after, descending }: PageRequest): [low: number, high: number] =>

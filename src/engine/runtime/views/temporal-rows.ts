@@ -3,6 +3,7 @@
 // version is written at each flush. In a rebuild it is written only when it leaves the cache, so nearly every version
 // is written just once.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import { prepareArrays, type ArrayStatement } from '#event-log';
 import { decodeRow, encodeRow, hash53, type ColumnCodec, type SqlValue } from './columns.ts';
 import { FileNodes } from './file-nodes.ts';
 import { Generations } from './generations.ts';
@@ -12,6 +13,8 @@ import { Inserter } from './inserter.ts';
 import { quoteIdentifier, toTreeSecond, type TableLayout } from './layout.ts';
 import type { ListValues, NumberOf } from './list-values.ts';
 import { TextRowsWriter } from './text-rows.ts';
+
+type StoredRow = [id: number, key: string, hash: number, from: number, to: number | null, ...SqlValue[]];
 
 interface CachedRow {
   readonly id: number;
@@ -74,8 +77,8 @@ export class TemporalRowsWriter {
   private readonly latest: Inserter;
   private readonly past: Inserter;
   private readonly update: StatementSync;
-  private readonly byHash: StatementSync;
-  private readonly byId: StatementSync;
+  private readonly byHash: ArrayStatement<StoredRow>;
+  private readonly byId: ArrayStatement<StoredRow>;
   private readonly greatestId: StatementSync;
   private readonly db: DatabaseSync;
 
@@ -93,10 +96,8 @@ export class TemporalRowsWriter {
     this.update = db.prepare(
       `UPDATE ${table} SET ${['_from', '_to', ...columns].map((column) => `${column} = ?`).join(', ')} WHERE _id = ?`,
     );
-    this.byHash = db.prepare(`SELECT ${latest.join(', ')} FROM ${table} WHERE _hash = ? AND _key = ?`);
-    this.byId = db.prepare(`SELECT ${latest.join(', ')} FROM ${table} WHERE _id = ?`);
-    this.byHash.setReturnArrays(true);
-    this.byId.setReturnArrays(true);
+    this.byHash = prepareArrays(db, `SELECT ${latest.join(', ')} FROM ${table} WHERE _hash = ? AND _key = ?`);
+    this.byId = prepareArrays(db, `SELECT ${latest.join(', ')} FROM ${table} WHERE _id = ?`);
     this.greatestId = db.prepare(`SELECT max(_id) AS id FROM ${table}`);
     this.lists = [];
     this.text = layout.text && new TextRowsWriter(db, layout.text);
@@ -286,17 +287,17 @@ export class TemporalRowsWriter {
     if (this.index?.isEmpty) return undefined;
     const row = this.readStoredRow(key, hash53(key));
     if (!row) return undefined;
-    const [id, , hash, from, to, ...values] = row as [number, string, number, number, number | null, ...SqlValue[]];
+    const [id, , hash, from, to, ...values] = row;
     const found = { id, key, hash, from, to, values, row: undefined, stored: true, changed: false };
     this.held.set(key, found);
     return found;
   }
 
-  private readStoredRow(key: string, hash: number): SqlValue[] | undefined {
-    if (!this.index) return this.byHash.get(hash, key) as unknown as SqlValue[] | undefined;
-    let row: SqlValue[] | undefined;
+  private readStoredRow(key: string, hash: number): StoredRow | undefined {
+    if (!this.index) return this.byHash.get(hash, key);
+    let row: StoredRow | undefined;
     this.index.find(hash, (id) => {
-      const candidate = this.byId.get(id) as unknown as SqlValue[] | undefined;
+      const candidate = this.byId.get(id);
       if (candidate?.[1] !== key) return false;
       row = candidate;
       return true;

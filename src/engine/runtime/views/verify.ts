@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
-import { openLogReader, type LogReader } from '#event-log';
+import { openLogReader, prepareArrays, type ArrayStatement, type LogReader } from '#event-log';
 import type { View } from '../view.ts';
 import type { BuildProgress } from './build.ts';
 import { startBuild } from './build-thread.ts';
@@ -117,9 +117,7 @@ function compareWithBuild({ view, path, db: kept, position }: Opened, built: str
     ...(problem === undefined ? {} : { problem }),
   });
   try {
-    const { integrity_check: soundness } = kept.prepare('PRAGMA integrity_check(1)').get() as {
-      integrity_check: string;
-    };
+    const soundness = kept.prepare('PRAGMA integrity_check(1)').get()?.['integrity_check'];
     if (soundness !== 'ok') return toResult(`${path} is damaged: ${soundness}`);
     for (const table of layoutOf(view)) {
       const different = findFirstDifference(
@@ -134,7 +132,7 @@ function compareWithBuild({ view, path, db: kept, position }: Opened, built: str
           readTreeMembers(kept, at, position),
           readTreeMembers(fresh, at, position),
           ([list]) => {
-            if (isOfValues) lastValue = Math.max(lastValue, list as number);
+            if (isOfValues) lastValue = Math.max(lastValue, list);
           },
         );
         if (listed) return toResult(`${at}: list and id ${listed}`);
@@ -161,10 +159,10 @@ function compareWithBuild({ view, path, db: kept, position }: Opened, built: str
 }
 
 /** Describes the first difference between two sequences of rows. */
-function findFirstDifference(
-  a: Iterator<Cells, void>,
-  b: Iterator<Cells, void>,
-  onSame: (cells: Cells) => void = () => {},
+function findFirstDifference<C extends Cells>(
+  a: Iterator<C, void>,
+  b: Iterator<C, void>,
+  onSame: (cells: C) => void = () => {},
 ): string | undefined {
   for (;;) {
     const [one, other] = [a.next(), b.next()];
@@ -176,6 +174,8 @@ function findFirstDifference(
 }
 
 type Cells = readonly SqlValue[];
+type Numbered = readonly [number, ...SqlValue[]];
+type Version<Key = SqlValue> = readonly [id: number, key: Key, from: number, to: number | null, ...SqlValue[]];
 
 const isSameRow = (a: Cells, b: Cells): boolean => a.length === b.length && a.every((cell, i) => cell === b[i]);
 
@@ -187,25 +187,28 @@ const formatRow = (row: Cells | void): string => {
 const readAllRows = (db: DatabaseSync, table: TableLayout, position: number): Generator<Cells, void> =>
   table.kind === 'facts' ? readFacts(db, table, position) : readRowVersions(db, table, position);
 
+/** Runs a statement page by page. Its parameters are the number to start after, and `bound`. */
+function* readInPages<C extends Numbered>(page: ArrayStatement<C>, start: number, bound: number): Generator<C, void> {
+  for (let after: number | undefined = start; after !== undefined;) {
+    const found: C[] = page.all(after, bound);
+    yield* found;
+    after = found[PAGE - 1]?.[0];
+  }
+}
+
 function* readFacts(db: DatabaseSync, { name, forms, lists }: TableLayout, position: number): Generator<Cells, void> {
   const cells = ['_id', ...forms.map((form) => form.name), ...lists.slice(1).map(({ at }) => at)]
     .map(quoteIdentifier)
     .join(', ');
-  const page = prepareArrayQuery(
+  const page = prepareArrays<Numbered>(
     db,
     `SELECT ${cells} FROM ${quoteIdentifier(name)} WHERE _id > ? AND _id < ? ORDER BY _id LIMIT ${PAGE}`,
   );
-  const end = (position + 1) * FACTS_PER_EVENT;
-  for (let after = -1; ;) {
-    const found = page(after, end);
-    yield* found;
-    if (found.length < PAGE) return;
-    after = found.at(-1)?.[0] as number;
-  }
+  yield* readInPages(page, -1, (position + 1) * FACTS_PER_EVENT);
 }
 
 /** Every list and id in a tree at the position. */
-function* readTreeMembers(db: DatabaseSync, tree: string, position: number): Generator<Cells, void> {
+function* readTreeMembers(db: DatabaseSync, tree: string, position: number): Generator<Numbered, void> {
   const source = openHistorySource(db, tree);
   const high = { list: FOREVER, id: LAST_ID };
   for (let low = { list: 0, id: 0 }; ;) {
@@ -219,17 +222,12 @@ function* readTreeMembers(db: DatabaseSync, tree: string, position: number): Gen
 
 /** Each full-text document, with its row and the positions between which it was current. */
 function* readTextVersions(db: DatabaseSync, at: string, position: number): Generator<Cells, void> {
-  const page = prepareArrayQuery(
+  const page = prepareArrays<Version>(
     db,
     `SELECT doc, _id, _from, _to FROM ${quoteIdentifier(`${at}~versions`)} WHERE doc > ? AND _from <= ? ORDER BY doc LIMIT ${PAGE}`,
   );
-  for (let after = 0; ;) {
-    const found = page(after, position);
-    for (const [doc = null, id = null, from = null, to = null] of found)
-      yield [doc, id, from, to !== null && (to as number) > position ? null : to];
-    if (found.length < PAGE) return;
-    after = found.at(-1)?.[0] as number;
-  }
+  for (const [doc, id, from, to] of readInPages(page, 0, position))
+    yield [doc, id, from, to !== null && to > position ? null : to];
 }
 
 /** Every word in the index with each document that contains it, in order. */
@@ -237,12 +235,12 @@ function* readIndexedWords(db: DatabaseSync, at: string, position: number): Gene
   const name = quoteIdentifier(`${at}~words`);
   db.exec(`CREATE VIRTUAL TABLE IF NOT EXISTS temp.${name} USING fts5vocab (main, ${quoteIdentifier(at)}, instance)`);
   // fts5vocab returns words and their documents in order, and can start at a given word.
-  const page = db.prepare(
+  const page = prepareArrays<[string, number, number]>(
+    db,
     `SELECT term, doc, _from FROM temp.${name} JOIN ${quoteIdentifier(`${at}~versions`)} USING (doc) WHERE term >= ? AND (term > ? OR doc > ?) LIMIT ${PAGE}`,
   );
-  page.setReturnArrays(true);
   for (let [word, doc] = ['', 0]; ;) {
-    const found = page.all(word, word, doc) as unknown as [string, number, number][];
+    const found = page.all(word, word, doc);
     for (const [term, document, from] of found) if (from <= position) yield [term, document];
     const last = found.at(-1);
     if (!last || found.length < PAGE) return;
@@ -252,55 +250,42 @@ function* readIndexedWords(db: DatabaseSync, at: string, position: number): Gene
 
 /** Reads the `~values` table, which numbers the filter values, up to number `last`. */
 function* readListValues(db: DatabaseSync, last: number): Generator<Cells, void> {
-  const page = prepareArrayQuery(db, `SELECT n, value FROM "~values" WHERE n > ? AND n <= ? ORDER BY n LIMIT ${PAGE}`);
-  for (let after = 0; after < last;) {
-    const found = page(after, last);
-    yield* found;
-    if (found.length < PAGE) return;
-    after = found.at(-1)?.[0] as number;
-  }
+  const page = prepareArrays<Numbered>(
+    db,
+    `SELECT n, value FROM "~values" WHERE n > ? AND n <= ? ORDER BY n LIMIT ${PAGE}`,
+  );
+  yield* readInPages(page, 0, last);
 }
 
 /** Every row version up to the position, as `[id, key, from, to, …]`, in id order. */
 function* readRowVersions(db: DatabaseSync, { name, forms }: TableLayout, position: number): Generator<Cells, void> {
   const columns = forms.map((form) => `, ${quoteIdentifier(form.name)}`).join('');
-  const latest = prepareArrayQuery(
+  const latest = prepareArrays<Version<string>>(
     db,
     `SELECT _id, _key, _from, _to${columns} FROM ${quoteIdentifier(name)} WHERE _id > ? ORDER BY _id LIMIT ${PAGE}`,
   );
-  const past = prepareArrayQuery(
+  const past = prepareArrays<Version>(
     db,
     `SELECT _id, NULL, _from, _to${columns} FROM ${quoteIdentifier(`${name}~past`)} WHERE _id BETWEEN ? AND ? ORDER BY _id, _from`,
   );
   for (let after = -1; ;) {
     // Read both tables in one transaction, so that a version being moved to the past table is seen exactly once.
     db.exec('BEGIN');
-    const page = latest(after);
-    const [first, last] = [page[0]?.[0], page.at(-1)?.[0]] as [number | undefined, number | undefined];
-    const earlier = first === undefined || last === undefined ? [] : past(first, last);
+    const page = latest.all(after);
+    const [first, last] = [page[0]?.[0], page.at(-1)?.[0]];
+    const earlier = first === undefined || last === undefined ? [] : past.all(first, last);
     db.exec('COMMIT');
     let at = 0;
     for (const row of page) {
       for (; at < earlier.length && earlier[at]?.[0] === row[0]; at++)
-        yield* clipToPosition(earlier[at] as Cells, row[1] as string, position);
-      yield* clipToPosition(row, row[1] as string, position);
+        yield* clipToPosition(earlier[at] as Version, row[1], position);
+      yield* clipToPosition(row, row[1], position);
     }
-    if (page.length < PAGE) return;
-    after = last as number;
+    if (last === undefined || page.length < PAGE) return;
+    after = last;
   }
 }
 
-function* clipToPosition(
-  [id = null, , from = null, to = null, ...cells]: Cells,
-  key: string,
-  position: number,
-): Generator<Cells, void> {
-  if ((from as number) <= position)
-    yield [id, key, from, to !== null && (to as number) > position ? null : to, ...cells];
-}
-
-function prepareArrayQuery(db: DatabaseSync, sql: string): (...of: number[]) => SqlValue[][] {
-  const statement = db.prepare(sql);
-  statement.setReturnArrays(true);
-  return (...of) => statement.all(...of) as unknown as SqlValue[][];
+function* clipToPosition([id, , from, to, ...cells]: Version, key: string, position: number): Generator<Cells, void> {
+  if (from <= position) yield [id, key, from, to !== null && to > position ? null : to, ...cells];
 }

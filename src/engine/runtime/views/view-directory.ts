@@ -1,9 +1,10 @@
 // The directory of view files, and the lock that lets only one process write to them.
 // Files are named `<view>-v<version>.<build>.sqlite`. Each build gets a new number, so the old file stays readable
 // while the new one is swapped in, and a write-ahead log is never paired with the wrong file.
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
+import { syncToDisk } from '#event-log';
 
 export interface ViewFileName {
   readonly path: string;
@@ -86,13 +87,4 @@ export function renameFinishedBuild(path: string): void {
   syncToDisk(buildingPath(path));
   renameSync(buildingPath(path), path);
   syncToDisk(join(path, '..'));
-}
-
-function syncToDisk(path: string): void {
-  const descriptor = openSync(path, 'r');
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
 }

@@ -102,8 +102,8 @@ export function openViewFile(
   const db = new DatabaseSync(path, { readOnly: mode === 'read' });
   try {
     // Check the header before setting any pragma, so that a foreign file is not modified.
-    const { application_id: application } = db.prepare('PRAGMA application_id').get() as { application_id: number };
-    const { user_version: format } = db.prepare('PRAGMA user_version').get() as { user_version: number };
+    const application = db.prepare('PRAGMA application_id').get()?.['application_id'];
+    const format = db.prepare('PRAGMA user_version').get()?.['user_version'];
     if (application !== APPLICATION || format !== FORMAT)
       throw new ViewFileUnusable(path, 'is no view file of this format');
     applyPragmas(db, mode === 'read' ? READING : LIVE);
@@ -139,9 +139,7 @@ export const isDamage = (error: unknown): error is Error => isSqliteError(error)
 
 /** @throws ViewFileUnusable if the file has no checkpoint */
 export function readCheckpoint(path: string, db: DatabaseSync): Checkpoint {
-  const row = db.prepare('SELECT position, chain FROM "~checkpoint"').get() as
-    | { position: number; chain: string }
-    | undefined;
+  const row = db.prepare('SELECT position, chain FROM "~checkpoint"').get() as Checkpoint | undefined;
   if (!row) throw new ViewFileUnusable(path, 'does not say how far it is');
   return { position: row.position, chain: row.chain };
 }

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { followWithRetry, type EventLog, type Following } from '#event-log';
+import { errorMessageOf } from '#kernel';
 import type { BuildProgress } from './build.ts';
 import { startBuild, type FailedBuild, type RunningBuild } from './build-thread.ts';
 import { Pace } from './pace.ts';
@@ -351,7 +352,7 @@ export class ViewSupervisor {
       if (before !== undefined && before !== slot) this.freeSlots.push(before);
       this.given.get(path)?.settle('serving');
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessageOf(error);
       this.markViewFailed(view, reason, false);
       this.given.get(path)?.settle({ paused: reason });
     }

@@ -1,6 +1,6 @@
 // Projects events into one view file. Live views and rebuilds share it, and differ only in when rows are written.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Event, EventCatalogue, Recorded } from '#kernel';
+import { errorMessageOf, type Event, type EventCatalogue, type Recorded } from '#kernel';
 import type { View } from '../view.ts';
 import { FactRowsWriter } from './fact-rows.ts';
 import { FOREVER } from './history-tree.ts';
@@ -16,10 +16,7 @@ export class ProjectionFailed extends Error {
   readonly position: number;
 
   constructor(view: View, event: Recorded<Event>, cause: unknown) {
-    super(
-      `view ${view.name} cannot project ${event.type} at ${event.position}: ${cause instanceof Error ? cause.message : String(cause)}`,
-      { cause },
-    );
+    super(`view ${view.name} cannot project ${event.type} at ${event.position}: ${errorMessageOf(cause)}`, { cause });
     this.name = 'ProjectionFailed';
     this.view = view.name;
     this.position = event.position;

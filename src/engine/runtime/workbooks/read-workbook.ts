@@ -1,4 +1,5 @@
 // Reads one sheet of an .xlsx file as CSV, in a worker thread.
+import { errorCodeOf } from '#kernel';
 import { runWorkbookThread } from './thread.ts';
 
 export interface SheetRequest {
@@ -36,7 +37,7 @@ export async function readWorkbook(request: SheetRequest): Promise<ReadSheet> {
   try {
     return await runWorkbookThread<ReadSheet>('read', { workerData: { ...request, bytes }, resourceLimits: LIMITS });
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ERR_WORKER_OUT_OF_MEMORY') return { fault: 'too-large' };
+    if (errorCodeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY') return { fault: 'too-large' };
     throw error;
   }
 }
