@@ -2,6 +2,7 @@
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { errorMessageOf } from '#kernel';
 import { isLoopback, isTamperProofUrl } from './option-parsers.ts';
 import { OPTIONS, type Option } from './options.ts';
 
@@ -62,7 +63,7 @@ export class ConfigError extends Error {
   }
 }
 
-const entries = Object.entries(OPTIONS) as [keyof Table, Option<unknown>][];
+const entries: [string, Option<unknown>][] = Object.entries(OPTIONS);
 
 const isSwitch = (o: Option<unknown>): boolean => o.takes === '';
 
@@ -99,7 +100,7 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
       problems.push(`unknown variable ${name}`);
   }
   const values: Record<string, unknown> = {};
-  const given = new Map<keyof Table, string>();
+  const given = new Map<string, string>();
   for (const [name, o] of entries) {
     const [source, text] = flags.has(o.flag) ? [`--${o.flag}`, flags.get(o.flag)] : [o.env, env[o.env]];
     if (text !== undefined) given.set(name, source);
@@ -108,21 +109,19 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
     try {
       values[name] = o.parse(value);
     } catch (error) {
-      problems.push(`${source}: ${(error as Error).message}${o.secret ? '' : `, not "${value}"`}`);
+      problems.push(`${source}: ${errorMessageOf(error)}${o.secret ? '' : `, not "${value}"`}`);
     }
   }
-  if (problems.length === 0 && values['example'])
-    problems.push(...checkExampleOptions(values as unknown as Values, given));
   if (problems.length > 0) throw new ConfigError(problems);
-  return finaliseConfig(values as unknown as Values, given);
+  return finaliseConfig(values as Values, given);
 }
 
 /** Maps each option that the user set to the flag or environment variable that set it. */
-type OptionSources = ReadonlyMap<keyof Table, string>;
+type OptionSources = ReadonlyMap<string, string>;
 
 function checkExampleOptions({ host }: Values, given: OptionSources): string[] {
   const problems = Object.entries(FIXED_BY_EXAMPLE).flatMap(([name, why]) => {
-    const source = given.get(name as keyof Table);
+    const source = given.get(name);
     return source === undefined ? [] : [`${source} does not go with --example, since ${why}: leave one of them out`];
   });
   if (isLoopback(host)) return problems;
@@ -162,7 +161,8 @@ function checkIssuerOptions({
 }
 
 function finaliseConfig(values: Values, given: OptionSources): Config {
-  const problems: string[] = [];
+  const problems = values.example ? checkExampleOptions(values, given) : [];
+  if (problems.length > 0) throw new ConfigError(problems);
   const loopback = isLoopback(values.host);
   const onServer = values.eventLog !== 'sqlite';
   const external = values.issuer !== undefined || values.jwks !== undefined;

@@ -2,7 +2,7 @@
 import type { Config } from './config.ts';
 import type { Post, PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
-import type { Instant } from '#kernel';
+import { errorMessageOf, type Instant } from '#kernel';
 import { NoticeMailer, noticesProcess } from '#personal/notices';
 import { catalogue } from '#registry.ts';
 import {
@@ -88,7 +88,7 @@ export function createMailRunner({
       try {
         return await mail.send(letter);
       } catch (error) {
-        logger.warn({ reason: (error as Error).message }, 'a letter could not be sent');
+        logger.warn({ reason: errorMessageOf(error) }, 'a letter could not be sent');
         throw error;
       }
     },

@@ -35,13 +35,13 @@ export const patternParser =
     return text;
   };
 
-const SIZES: Record<string, number> = { '': 1, KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3 };
+const SIZE_UNITS = ['', 'KiB', 'MiB', 'GiB'];
 
 export const sizeParser =
   (least: number, most: number) =>
   (text: string): number => {
-    const [, amount, unit] = /^([1-9][0-9]{0,11})(|KiB|MiB|GiB)$/.exec(text) ?? [];
-    const value = amount === undefined ? Number.NaN : Number(amount) * (SIZES[unit as string] as number);
+    const [, amount, unit = ''] = /^([1-9][0-9]{0,11})(|KiB|MiB|GiB)$/.exec(text) ?? [];
+    const value = Number(amount) * 1024 ** SIZE_UNITS.indexOf(unit);
     if (!(value >= least && value <= most))
       throw new Error('must be a size like 262144, 256KiB or 25MiB within bounds');
     return value;

@@ -138,7 +138,8 @@ async function assembleService(
     },
   };
   const runtime = createRuntime(config, logger, metrics, stores, site);
-  const { clock, log, executor, obligations, alerts, post, issuer } = runtime;
+  const { clock, log, executor, obligations, alerts, post } = runtime;
+  const issuer = runtime.issuer instanceof SigningIssuer ? runtime.issuer : undefined;
   const parts = createEdgeParts(runtime, () => edge, example);
   registerGauges(runtime, parts.readers);
   const edge: Edge = await openServiceEdge(runtime, parts);
@@ -211,7 +212,7 @@ function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores:
     alerts,
     erasureRunner: new ErasureRunner(sending),
     outages: new OutageWatch(log, logger),
-    issuer: config.issuer === undefined ? new SigningIssuer(secrets, config.namespace, config.audience) : undefined,
+    issuer: config.issuer ?? new SigningIssuer(secrets, config.namespace, config.audience),
     readiness: new ServiceReadiness({ log, views, obligations, clockWatch, maxLag: config.maxLag }),
     moveClock:
       clock instanceof SimulatedClock
@@ -332,16 +333,16 @@ function readCommunityTimeZone({ folds }: CommandExecutor): string {
   return state.status === 'absent' ? 'UTC' : state.timeZone;
 }
 
-/** Sets up token verification and sign-in, with either the local issuer or an external one. */
+/** Sets up token verification and sign-in, with either the local issuer or the URL of an external one. */
 function createIssuers(
   config: Config,
   clock: Clock,
   site: PublicUrl,
-  local: SigningIssuer | undefined,
+  issuer: SigningIssuer | string,
 ): Pick<EdgeParts, 'tokens' | 'localIssuer' | 'openIdIssuer'> {
-  if (local) return { tokens: TokenVerifier.local(local, config.audience, clock), localIssuer: local };
+  if (issuer instanceof SigningIssuer)
+    return { tokens: TokenVerifier.local(issuer, config.audience, clock), localIssuer: issuer };
   const { jwks, audience, operator, clientId, clientSecret, issuerName } = config;
-  const issuer = config.issuer as string;
   const openIdIssuer =
     clientId === undefined
       ? undefined

@@ -4,7 +4,7 @@ import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConfigError, type Config } from './config.ts';
 import { logFileIn, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
-import { SimulatedClock, systemClock, type Clock } from '#kernel';
+import { errorCodeOf, SimulatedClock, systemClock, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
 import {
   Inquiries,
@@ -49,7 +49,7 @@ const SIMULATED_START = '2000-01-01T00:00:00.000Z';
 /** One of the service's directories cannot be created or written. */
 class DirectoryUnwritable extends Error {
   constructor(directory: string, flag: string, cause: unknown) {
-    const why = (cause as NodeJS.ErrnoException).code ?? String(cause);
+    const why = errorCodeOf(cause) ?? String(cause);
     super(
       `${directory} cannot be written (${why}): let the user that runs the service write it, or name another with ${flag}`,
       { cause },

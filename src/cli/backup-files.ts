@@ -5,6 +5,7 @@ import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { toDiskError } from '#event-log';
 import { INSTANT, type Instant } from '#kernel';
+import { syncDirectory } from '#runtime';
 import { Failure, EXIT } from './failure.ts';
 
 const MANIFEST = 'manifest.txt';
@@ -27,13 +28,8 @@ export async function hasOriginalName(backup: string): Promise<boolean> {
 
 export async function hashFile(file: string): Promise<string> {
   const hash = createHash('sha256');
-  for await (const chunk of createReadStream(file)) hash.update(chunk as Buffer);
+  for await (const chunk of createReadStream(file)) hash.update(chunk);
   return hash.digest('hex');
-}
-
-export async function syncDirectory(directory: string): Promise<void> {
-  const handle = await open(directory, 'r');
-  await handle.sync().finally(() => handle.close());
 }
 
 /**

@@ -1,7 +1,7 @@
 // Restoring an older backup must not bring back the people who were erased since.
 import { readFileSync } from 'node:fs';
 import type { Config } from '#app/config.ts';
-import { isUuid } from '#kernel';
+import { errorMessageOf, isUuid } from '#kernel';
 import { isPackAfterErasures, isTombstone, openSecretsDirectory, listErasedPeople } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import { printNote } from './terminal.ts';
@@ -15,7 +15,7 @@ export function readErasureList(file: string | undefined): string[] {
       .split('\n')
       .map((line) => line.trim());
   } catch (error) {
-    throw new Failure('FileNotRead', (error as Error).message, EXIT.usage);
+    throw new Failure('FileNotRead', errorMessageOf(error), EXIT.usage);
   }
   const wrong = lines.findIndex((line) => line !== '' && !isUuid(line));
   if (wrong >= 0)

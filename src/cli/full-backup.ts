@@ -15,15 +15,16 @@ import {
 import { instantOf, systemClock, type Instant } from '#kernel';
 import { recordBackup } from '#app/last-backup.ts';
 import { mediaEvents } from '#chronicle/media';
-import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, removalMarkerPathOf, SealBroken } from '#runtime';
 import {
-  backupNameOf,
-  readAndVerifyManifest,
-  copyDurably,
-  hashFile,
+  KeyFileDamaged,
+  KeyMissing,
+  openSecretsDirectory,
+  PUBLISHED,
+  removalMarkerPathOf,
+  SealBroken,
   syncDirectory,
-  writeManifest,
-} from './backup-files.ts';
+} from '#runtime';
+import { backupNameOf, readAndVerifyManifest, copyDurably, hashFile, writeManifest } from './backup-files.ts';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
 import { EXIT, Failure } from './failure.ts';
 import { openConfiguredLog } from './log.ts';

@@ -5,7 +5,7 @@ import { MAX_APPEND_BYTES } from '#event-log';
 import { NotProven, verifyProof, type ProvenEntry, type VerifierKey } from '#history/proofs';
 import { Failure } from './failure.ts';
 import { formatNumber, printLine } from './terminal.ts';
-import { parsePublicKeyArgument } from './witness.command.ts';
+import { KEY_HELP, parsePublicKeyArgument } from './witness.command.ts';
 
 /**
  * The largest proof file to accept, in bytes: the largest possible entry in base64, plus room for its Merkle path and
@@ -18,11 +18,7 @@ export function addProofCommand(verify: Command): void {
     .command('proof')
     .argument('<file>', 'a .tlog-proof, downloaded from the record')
     .description('Check offline that an entry is in a community’s signed history')
-    .requiredOption(
-      '--key <key>',
-      'the community’s public key, from its minutes or from /record/key',
-      parsePublicKeyArgument,
-    )
+    .requiredOption('--key <key>', KEY_HELP, parsePublicKeyArgument)
     .action((file: string, { key }: { readonly key: VerifierKey }) => {
       const { position, size, event } = verifyProofFile(file, key);
       printLine(`Entry ${formatNumber(position)} is among the ${formatNumber(size)} entries that this key signed for.`);

@@ -124,7 +124,7 @@ const interruptedFailure = (): Failure => new Failure('Interrupted', 'stopped', 
 
 /** Converts an error response to a `Failure` that carries the rejection's name and explanation. */
 export function replyToFailure({ status, body }: Reply, request: string): Failure {
-  const problem = (typeof body === 'object' && body !== null ? body : {}) as Readonly<Record<string, unknown>>;
+  const problem: Readonly<Record<string, unknown>> = typeof body === 'object' ? { ...body } : {};
   const name = typeof problem['name'] === 'string' ? problem['name'] : `Status${status}`;
   return new Failure(name, `${request} was answered ${status}${formatProblem(problem)}`);
 }

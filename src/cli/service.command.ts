@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Config } from '#app/config.ts';
 import { findServiceAddress, type ServiceAddress } from '#app/service-address.ts';
-import { isUuid } from '#kernel';
+import { errorMessageOf, isUuid } from '#kernel';
 import { EXIT, Failure } from './failure.ts';
 import { getInterruptSignal } from './interruption.ts';
 import { findPerson, readPersonNames } from './names.ts';
@@ -63,7 +63,7 @@ export function createServiceClient(
   names = SERVICE_OPTIONS,
 ): { readonly config: Config; readonly service: ServiceClient; readonly publicUrl: string | undefined } {
   const config = readCommandConfig(command, [...new Set([...names, ...URL_OPTIONS])]);
-  const url = (command.getOptionValue('url') as string | undefined) ?? process.env[URL_VARIABLE];
+  const url = command.opts<{ url?: string }>().url ?? process.env[URL_VARIABLE];
   if (url !== undefined && !/^https?:\/\/[^/]/.test(url))
     throw new Failure('ConfigError', `--url: must be an http or https URL, not "${url}"`, EXIT.usage);
   const address = locateService(command, config);
@@ -159,7 +159,7 @@ function readFileOrStdin(file: string): string {
   try {
     return readFileSync(file === '-' ? 0 : file, 'utf8');
   } catch (error) {
-    throw new Failure('FileNotRead', (error as Error).message, EXIT.usage);
+    throw new Failure('FileNotRead', errorMessageOf(error), EXIT.usage);
   }
 }
 

@@ -30,6 +30,8 @@ const VERDICT_MESSAGES: Readonly<Record<Verdict, (now: string, before: string) =
   rewritten: (now, before) => `the log (${now} entries) is not the history that was signed before (${before} entries)`,
 };
 
+export const KEY_HELP = 'the community’s public key, from its minutes or from /record/key';
+
 /** Parses a community's public key from the command line. @throws InvalidArgumentError */
 export function parsePublicKeyArgument(text: string): VerifierKey {
   try {
@@ -52,11 +54,7 @@ export function addWitnessCommand(program: Command): void {
     .command('witness')
     .argument('<url>', 'the community’s address', parseCommunityUrl)
     .description('Check that a community’s history has only grown since the last run; run it daily, on another machine')
-    .requiredOption(
-      '--key <key>',
-      'the community’s public key, from its minutes or from /record/key',
-      parsePublicKeyArgument,
-    )
+    .requiredOption('--key <key>', KEY_HELP, parsePublicKeyArgument)
     .requiredOption('--keep <file>', 'file that stores the latest checkpoint; the first run creates it')
     .action(async (url: string, { key, keep }: { readonly key: VerifierKey; readonly keep: string }) => {
       const kept = readSavedCheckpoint(keep, key);

@@ -158,12 +158,8 @@ export class Formats {
   /** The number of calendar days from now: 0 for today, 1 for tomorrow, −1 for yesterday. */
   daysFromNow(at: Instant | number): number {
     const localDateAsUtcMs = (ms: number): number => {
-      const [day, month, year] = dateFormatOf('en-GB', this.timeZone, 'key').format(ms).split('/').map(Number) as [
-        number,
-        number,
-        number,
-      ];
-      return Date.UTC(year, month - 1, day);
+      const [day, month, year] = dateFormatOf('en-GB', this.timeZone, 'key').format(ms).split('/');
+      return Date.UTC(Number(year), Number(month) - 1, Number(day));
     };
     return Math.round((localDateAsUtcMs(toEpochMs(at)) - localDateAsUtcMs(this.now)) / DAY);
   }

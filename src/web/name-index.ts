@@ -115,7 +115,8 @@ export class NameIndex {
 
   private *indexNewNames({ position, tables }: Community): Generator<void, void> {
     if (position <= this.position) return;
-    let [batch, last] = [[] as Entry[], this.last];
+    let batch: Entry[] = [];
+    let { last } = this;
     const mergeBatchIntoIndex = (): void => {
       if (batch.length > 0) this.entries = mergeSorted(dropErasedPeople(this.entries, batch), batch);
       [batch, this.last] = [[], last];

@@ -77,7 +77,7 @@ class RejectedFormInterceptor implements NestInterceptor {
    */
   private asPageRequest(context: ExecutionContext, page: PageMethod): FastifyRequest {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
-    const params = request.params as Readonly<Record<string, string>>;
+    const { params } = request;
     const pattern = [context.getClass(), page]
       .map((of) => this.reflector.get<string | undefined>('path', of) ?? '')
       .join('/');

@@ -68,7 +68,7 @@ export class Visit {
   readonly words: Words;
   readonly say: Formats;
   readonly path: string;
-  readonly query: Readonly<Record<string, string | undefined>>;
+  readonly query: Readonly<Record<string, string>>;
   readonly params: Readonly<Record<string, string>>;
   readonly refused: RefusedForm | undefined;
   private readonly facts: VisitFacts;
@@ -91,15 +91,12 @@ export class Visit {
     const spoken = pickNoticeLanguage(language, ...accepted, this.community?.language ?? null);
     this.words = wordsIn(spoken);
     this.say = new Formats(spoken, this.community?.timeZone ?? 'UTC', now);
-    this.path = request.url.split('?', 1)[0] as string;
+    this.path = request.url.replace(/\?.*/s, '');
     // If a query parameter is repeated, use its first value.
     this.query = Object.fromEntries(
-      Object.entries(request.query as Record<string, string | string[]>).map(([name, value]) => [
-        name,
-        Array.isArray(value) ? value[0] : value,
-      ]),
+      Object.entries(request.query).map(([name, value]) => [name, Array.isArray(value) ? value[0] : value]),
     );
-    this.params = request.params as Record<string, string>;
+    this.params = request.params;
     this.refused = refused;
   }
 

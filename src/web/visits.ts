@@ -102,12 +102,13 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     facts: Omit<VisitFacts, 'viewer' | 'language' | 'evidenceLimit' | 'open' | 'names' | 'read'>,
   ): Promise<Visit> {
     const { viewer, signIn } = viewerOfRequest(facts.request);
-    const notices = viewer.person === undefined ? undefined : await this.views.read(noticesView);
+    const contact =
+      viewer.person === undefined ? undefined : (await this.views.read(noticesView)).tables.contact.get(viewer.person);
     return new Visit({
       ...facts,
       viewer,
       signIn,
-      language: notices?.tables.contact.get(viewer.person as string)?.language ?? null,
+      language: contact?.language ?? null,
       evidenceLimit: this.evidenceLimit.bytes,
       open: (sealed) => this.secrets.open(sealed),
       names: this.names,

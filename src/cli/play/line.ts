@@ -1,5 +1,6 @@
 // Parses play files. Each line says who sends which request, what response to expect, and which parts of it to save.
 import { hash } from 'node:crypto';
+import { errorMessageOf } from '#kernel';
 import { EXIT, Failure } from '../failure.ts';
 
 /**
@@ -55,7 +56,8 @@ const KEYS: Readonly<Record<keyof PlayLine, (value: unknown) => boolean>> = {
   sealed: (value) => value === true,
   at: (value) =>
     isText(value) && /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,3})?Z$/.test(value) && !Number.isNaN(Date.parse(value)),
-  expect: (value) => isText(value) || (Number.isInteger(value) && (value as number) >= 200 && (value as number) <= 599),
+  expect: (value) =>
+    isText(value) || (typeof value === 'number' && Number.isInteger(value) && value >= 200 && value <= 599),
   answer: () => true,
   within: (value) => typeof value === 'number' && value > 0 && value <= 3600,
   save: (value) => isObject(value) && Object.entries(value).every(([name, path]) => NAME.test(name) && isText(path)),
@@ -63,6 +65,8 @@ const KEYS: Readonly<Record<keyof PlayLine, (value: unknown) => boolean>> = {
   founder: (value) => isText(value) && NAME.test(value),
   tell: isText,
 };
+
+const isLineKey = (key: string): key is keyof PlayLine => Object.hasOwn(KEYS, key);
 
 const SHAPES: Partial<Record<keyof PlayLine, string>> = {
   send: 'a method and a path, as in "POST /lots"',
@@ -117,14 +121,13 @@ function parseLine(source: string, place: string): PlayLine {
   try {
     line = JSON.parse(source);
   } catch (error) {
-    throw invalidLineFailure(`not JSON (${(error as Error).message})`);
+    throw invalidLineFailure(`not JSON (${errorMessageOf(error)})`);
   }
   if (!isObject(line)) throw invalidLineFailure('a line is a JSON object');
   for (const [key, value] of Object.entries(line)) {
-    if (!Object.hasOwn(KEYS, key))
+    if (!isLineKey(key))
       throw invalidLineFailure(`unknown property "${key}"; there are ${Object.keys(KEYS).join(', ')}`);
-    if (!KEYS[key as keyof PlayLine](value))
-      throw invalidLineFailure(`"${key}" must be ${SHAPES[key as keyof PlayLine] ?? 'a text'}`);
+    if (!KEYS[key](value)) throw invalidLineFailure(`"${key}" must be ${SHAPES[key] ?? 'a text'}`);
   }
   const played = line as PlayLine;
   if (played.send === undefined) {

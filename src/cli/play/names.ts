@@ -44,7 +44,8 @@ export class Names {
     return template.replace(REFERENCE, (_, name?: string, amount?: string, unit?: string) => {
       if (name === undefined) return '{';
       const value = String(this.get(name));
-      return encode(unit === undefined ? value : after(value, { [UNITS[unit] as string]: Number(amount) }));
+      const added = unit && UNITS[unit];
+      return encode(added ? after(value, { [added]: Number(amount) }) : value);
     });
   }
 
@@ -59,7 +60,7 @@ export function getAtPath(answer: unknown, path: string): unknown {
   let at: unknown = answer;
   for (const step of path.split('.')) {
     if (typeof at !== 'object' || at === null || !Object.hasOwn(at, step)) return undefined;
-    at = (at as Record<string, unknown>)[step];
+    at = Reflect.get(at, step);
   }
   return at;
 }
@@ -99,14 +100,14 @@ function findSimilarName(name: string, known: Iterable<string>): string | undefi
 
 function editDistance(a: string, b: string): number {
   if (Math.abs(a.length - b.length) > 2) return 3;
-  let row = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const swap = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(swap, (row[j] as number) + 1, (next[j - 1] as number) + 1));
-    }
-    row = next;
+  let row = Array.from({ length: b.length }, (_, j) => j + 1);
+  for (let i = 0; i < a.length; i++) {
+    let [diagonal, left] = [i, i + 1];
+    row = row.map((above, j) => {
+      left = Math.min(diagonal + (a[i] === b[j] ? 0 : 1), above + 1, left + 1);
+      diagonal = above;
+      return left;
+    });
   }
-  return row[b.length] as number;
+  return row.at(-1) ?? a.length;
 }

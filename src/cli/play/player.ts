@@ -97,7 +97,7 @@ export class Player {
     if (line.send === undefined) return undefined;
     const until = systemClock.monotonic() + (line.within ?? 0) * 1000;
     for (;;) {
-      const reply = await this.send(line);
+      const reply = await this.send(line, line.send);
       const unexpected = this.checkReply(line, reply);
       if (unexpected === undefined) {
         this.saveFromReply(line, reply);
@@ -130,8 +130,9 @@ export class Player {
     this.clock = to;
   }
 
-  private async send(line: PlacedLine): Promise<Reply> {
-    const [method, template] = (line.send as string).split(' ') as [string, string];
+  private async send(line: PlacedLine, target: string): Promise<Reply> {
+    const space = target.indexOf(' ');
+    const [method, template] = [target.slice(0, space), target.slice(space + 1)];
     const reads = method === 'GET';
     const named = this.names.interpolate(template, encodeURIComponent);
     const path = reads ? this.addWaitFor(named) : named;
@@ -141,7 +142,7 @@ export class Player {
       path,
       onBehalfOf: line.for === undefined ? undefined : this.names.interpolate(line.for),
       key: reads ? undefined : line.key,
-      body: line.sealed ? await this.sealChoice(line.as as string, path, body as { readonly choice: string }) : body,
+      body: line.sealed && line.as ? await this.sealChoice(line.as, path, body as { readonly choice: string }) : body,
       file: line.file && {
         type: line.file.type,
         content:
@@ -152,8 +153,8 @@ export class Player {
     };
     const token = line.as === undefined ? undefined : await this.tokenOf(line.as);
     let reply = await this.parts.service.send({ ...request, token });
-    if (line.as !== undefined && reply.status === 401 && this.parts.operator) {
-      reply = await this.parts.service.send({ ...request, token: await this.renewToken(line.as, token as string) });
+    if (line.as !== undefined && token !== undefined && reply.status === 401 && this.parts.operator) {
+      reply = await this.parts.service.send({ ...request, token: await this.renewToken(line.as, token) });
     }
     if (reply.position !== undefined && !reads) this.position = Math.max(this.position, reply.position);
     return reply;

@@ -32,51 +32,52 @@ function startUpload(to: string, file: File, type: string, progress: HTMLProgres
 
 function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void {
   const { to, limit, types, refusals = {}, words } = JSON.parse(place.dataset['attachment'] ?? '') as Settings;
-  const field = place.querySelector('[type=file]') as HTMLInputElement;
-  const hash = place.querySelector('[type=hidden]') as HTMLInputElement;
-  const progress = place.querySelector('progress') as HTMLProgressElement;
-  const status = place.querySelector('p') as HTMLElement;
-  const remove = place.querySelector('button') as HTMLButtonElement;
+  const field = place.querySelector<HTMLInputElement>('[type=file]');
+  const hash = place.querySelector<HTMLInputElement>('[type=hidden]');
+  const progress = place.querySelector('progress');
+  const status = place.querySelector('p');
+  const remove = place.querySelector('button');
+  if (!field || !hash || !progress || !status || !remove) return;
   let running: XMLHttpRequest | undefined;
   /** The button whose press is postponed until the upload finishes. */
   let held: HTMLButtonElement | undefined;
   const lastPressed = watchButtons(form);
   let hasFailed = false;
 
-  function showStatus(text: string, isFailure = false): void {
+  const showStatus = (text: string, isFailure = false): void => {
     hasFailed = isFailure;
     status.textContent = text;
     status.classList.toggle('err', isFailure);
     progress.hidden = !running;
     remove.hidden = !running && hash.value === '';
-  }
+  };
 
-  function cancelAttachment(): void {
+  const cancelAttachment = (): void => {
     running?.abort();
     running = held = undefined;
     hash.value = '';
-  }
+  };
 
   /**
    * Drops the attachment and shows `text` as an error, if there is one. The file input is emptied so that the same file
    * can be chosen again.
    */
-  function resetField(text: string): void {
+  const resetField = (text: string): void => {
     cancelAttachment();
     field.value = '';
     showStatus(text, text !== '');
-  }
+  };
 
-  function onUploadFinished({ status: code, response }: XMLHttpRequest): void {
+  const onUploadFinished = ({ status: code, response }: XMLHttpRequest): void => {
+    const answer = response as { readonly name?: string; readonly hash: string } | null;
     if (code === 413) return resetField(words.tooLarge);
-    if (code !== 200)
-      return resetField(refusals[(response as { readonly name?: string } | null)?.name ?? ''] ?? words.failed);
+    if (code !== 200 || !answer) return resetField(refusals[answer?.name ?? ''] ?? words.failed);
     const pressed = held;
     running = held = undefined;
-    hash.value = (response as { readonly hash: string }).hash;
+    hash.value = answer.hash;
     showStatus(words.added);
     pressed?.click();
-  }
+  };
 
   field.addEventListener('change', () => {
     const file = field.files?.[0];

@@ -15,7 +15,7 @@ const code = location.hash.slice(1);
 const isRefused = document.getElementById('mend') !== null;
 if (form && field) {
   if (field.value === '' && isCode(code)) field.value = code;
-  if (isCode(field.value)) (field.closest('.field') as HTMLElement).hidden = true;
+  if (isCode(field.value)) field.closest('.field')?.setAttribute('hidden', '');
   if (isCode(field.value) && !isRefused && form.dataset['code'] === 'send') sendForm(form);
 }
 document.querySelector('[data-leaves]')?.addEventListener('click', () => sessionStorage.setItem(pathname, code));

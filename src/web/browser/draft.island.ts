@@ -47,7 +47,8 @@ function enableDraftBackup(form: HTMLFormElement): void {
     });
   }
 
-  const text = form.querySelector('textarea') as HTMLTextAreaElement;
+  const text = form.querySelector('textarea');
+  if (!text) return;
   text.setSelectionRange(text.value.length, text.value.length);
   for (const button of form.querySelectorAll<HTMLButtonElement>('[data-insert]')) {
     button.hidden = false;

@@ -26,7 +26,7 @@ declare const self: {
   ): void;
   addEventListener(
     type: 'notificationclick',
-    listener: (event: ExtendableEvent & { readonly notification: Notification }) => void,
+    listener: (event: ExtendableEvent & { readonly notification: { readonly data: string; close(): void } }) => void,
   ): void;
   addEventListener(type: 'pushsubscriptionchange', listener: (event: ExtendableEvent) => void): void;
 };
@@ -45,7 +45,7 @@ self.addEventListener('push', (event) => event.waitUntil(showAlert(event.data.js
 
 self.addEventListener('notificationclick', (event) => {
   event.notification.close();
-  event.waitUntil(self.clients.openWindow(event.notification.data as string));
+  event.waitUntil(self.clients.openWindow(event.notification.data));
 });
 
 self.addEventListener('pushsubscriptionchange', (event) =>

@@ -1,10 +1,9 @@
 // Shares a link, or a text that contains it, through the device's share sheet, or else copies it. Without scripts, the link starts an email.
 for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-share]')) {
   link.addEventListener('click', (event) => {
-    const url = link.dataset['share'] as string;
-    const text = link.dataset['text'];
-    const { share, clipboard } = navigator as { readonly share?: Navigator['share']; readonly clipboard?: Clipboard };
-    if (!share && !clipboard) return;
+    const { share: url, text } = link.dataset;
+    const { share, clipboard }: Partial<Navigator> = navigator;
+    if (url === undefined || (!share && !clipboard)) return;
     event.preventDefault();
     // `share` rejects when the user closes the share sheet, which is not an error.
     if (share) void share.call(navigator, text ? { text } : { title: document.title, url }).catch(() => undefined);

@@ -3,11 +3,11 @@ interface Policy {
   createScriptURL(url: string): string;
 }
 
-const shared = window as {
+const shared: Window & {
   readonly trustedTypes?: { createPolicy(name: string, rules: Policy): Policy };
   /** Kept on `window`: the policy can be created only once, and each script bundles its own copy of this file. */
   workerPolicy?: Policy | undefined;
-};
+} = window;
 
 /** @param from the URL that the worker's file name is resolved against; defaults to this script's URL */
 export function workerAddress(name: string, from: string = import.meta.url): string {

@@ -5,7 +5,7 @@ const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 if (field && document.getElementById('mend') === null) {
   if (![...field.options].some(({ value }) => value === zone)) field.add(new Option(zone, zone));
   field.value = zone;
-  if (said) said.textContent = (zone.split('/').pop() as string).replaceAll('_', ' ');
+  if (said) said.textContent = zone.replace(/.*\//, '').replaceAll('_', ' ');
 }
 
 export {};

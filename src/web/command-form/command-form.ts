@@ -85,11 +85,11 @@ interface FormSpec<C, P extends string, S, H> {
 }
 
 async function loadPickerOptions<S>(
-  pickers: object,
+  pickers: Readonly<Record<string, Picker<S>>>,
   visit: Visit,
   subject: S,
 ): Promise<Record<string, readonly Named[]>> {
-  const lists = Object.entries(pickers as Record<string, Picker<S>>).map(
+  const lists = Object.entries(pickers).map(
     async ([name, picker]) => [name, await picker(visit, searchTermOf(visit, name), subject)] as const,
   );
   return Object.fromEntries(await Promise.all(lists));

@@ -93,7 +93,7 @@ const localTimeKind: FieldKind = {
     const ms = parseLocalTime(typed, say.timeZone);
     return ms === undefined ? undefined : instantOf(ms);
   }),
-  inWords: (value, { say }) => say.moment(value as string),
+  inWords: (value, { say }) => say.moment(String(value)),
 };
 
 const readAmount = createTextReader((typed, { say }) => parseAmount(typed, say.language));
@@ -190,7 +190,7 @@ const multipleChoiceKind: FieldKind = {
   Input(props) {
     const { field, initial } = props;
     const { visit } = field;
-    const chosen = visit.refused ? readTickedIds(visit.refused.typed, field.name) : ((initial ?? []) as string[]);
+    const chosen = visit.refused ? readTickedIds(visit.refused.typed, field.name) : [initial ?? []].flat().map(String);
     return (
       <FieldGroup {...field}>
         <OptionSearch {...props} />

@@ -1,5 +1,5 @@
 // A form field for a list of objects, with one group of inputs per row. CSS alone reveals the next empty row.
-import { Checkbox, FieldGroup } from '../kit/form.tsx';
+import { Checkbox, FieldGroup, validationProblemsOf } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
 import {
   deriveFormFields,
@@ -41,9 +41,8 @@ function withoutEmptyRows(visit: Visit, name: string, filled: readonly string[])
 }
 
 /** Labels for the validation errors in a list's rows, each with its row number. */
-export function rowErrorLabels({ refused }: Visit, name: string, columns: FieldText['columns'] = {}): string[][] {
-  const problems = (refused?.rejection.details['problems'] ?? []) as readonly { readonly property: string }[];
-  return problems.flatMap(({ property }) => {
+export function rowErrorLabels(visit: Visit, name: string, columns: FieldText['columns'] = {}): string[][] {
+  return validationProblemsOf(visit).flatMap(({ property }) => {
     const [list, index, column = ''] = property.split('.');
     const label = list === name ? columns[column]?.label : undefined;
     return label === undefined ? [] : [[property, `${label} (${Number(index) + 1})`]];

@@ -26,8 +26,7 @@ export class ExamplePages {
   /** Signs in as any person without credentials. This is safe because the example listens on loopback only. */
   @Form('', 'be')
   @Public()
-  async be(@Req() request: FastifyRequest): Promise<SeeOther> {
-    const { as } = request.body as { readonly as?: string };
+  async be(@Req() request: FastifyRequest, @Body('as') as?: string): Promise<SeeOther> {
     if (as === VISITOR && this.example) return new SeeOther('/', this.browsers.signOutCookieHeader(request));
     const { person } = this.example?.cast.find(({ key }) => key === as) ?? notFound('part', as ?? '');
     const command = Object.assign(new SignIn(), { person });

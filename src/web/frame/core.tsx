@@ -23,18 +23,18 @@ const MAX_LENGTH = 19;
 function depths({ spans, head }: Strata): (position: number) => number {
   const weights = spans.map(({ from, to }) => Math.sqrt(to - from) + 1);
   const unit = HEIGHT / weights.reduce((sum, one) => sum + one, 0);
-  const tops: number[] = [];
   let depth = HEIGHT;
-  for (const weight of weights) tops.push((depth -= weight * unit));
+  const layers = weights.map((weight) => ({ weight, top: (depth -= weight * unit) }));
   return (position) => {
     const i = Math.max(
       0,
       spans.findIndex(({ to }) => position <= to),
     );
     const span = spans[position > head ? spans.length - 1 : i];
-    if (!span) return HEIGHT;
+    const layer = layers[i];
+    if (!span || !layer) return HEIGHT;
     const part = (position - span.from) / (span.to - span.from);
-    return (tops[i] as number) + (1 - part) * (weights[i] as number) * unit;
+    return layer.top + (1 - part) * layer.weight * unit;
   };
 }
 

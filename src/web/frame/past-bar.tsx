@@ -15,8 +15,8 @@ export interface Replay {
 
 /** The parameters that say what a page is about. They stay when the reader goes to another moment. */
 export const keptQuery = ({ query }: Visit): [string, string][] =>
-  ['about', 'show', 'q'].flatMap((name) =>
-    query[name] === undefined ? [] : [[name, query[name]] as [string, string]],
+  ['about', 'show', 'q'].flatMap((name): [string, string][] =>
+    query[name] === undefined ? [] : [[name, query[name]]],
   );
 
 /** The page as of a log position, or as it is now. */

@@ -151,14 +151,10 @@ export function Readable({ visit, body }: { readonly visit: Visit; readonly body
     path,
     query,
   } = visit;
-  const page =
-    isFields(body) && Array.isArray(body['rows'])
-      ? (body as { readonly rows: readonly unknown[]; readonly next?: string })
-      : undefined;
+  const { rows, next: cursor } = isFields(body) ? body : {};
+  const isPage = Array.isArray(rows);
   const next =
-    page?.next === undefined
-      ? undefined
-      : `${path}?${new URLSearchParams({ ...(query as Record<string, string>), cursor: page.next }).toString()}`;
+    isPage && typeof cursor === 'string' && `${path}?${new URLSearchParams({ ...query, cursor }).toString()}`;
   const filters = Object.keys(query).filter((name) => !['cursor', 'asOf', 'at'].includes(name));
   return (
     <>
@@ -166,13 +162,13 @@ export function Readable({ visit, body }: { readonly visit: Visit; readonly body
         <b>{titleOf(path)}</b>
       </h1>
       <section>
-        {page ? <Rows visit={visit} rows={page.rows} depth={0} /> : <Value visit={visit} value={body} depth={0} />}
-        {next !== undefined && (
+        {isPage ? <Rows visit={visit} rows={rows} depth={0} /> : <Value visit={visit} value={body} depth={0} />}
+        {next && (
           <p>
             <a href={next}>{readable.next}</a>
           </p>
         )}
-        {page && page.rows.length > 0 && <SpreadsheetLink visit={visit} list={path} filters={filters} />}
+        {isPage && rows.length > 0 && <SpreadsheetLink visit={visit} list={path} filters={filters} />}
       </section>
       <p class="soft">
         {readable.from({ entry: say.number(visit.position) })} <a href="/docs">{readable.api}</a>

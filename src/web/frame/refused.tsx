@@ -1,7 +1,7 @@
 // A refusal as a page: what happened, why, and the way on. What was typed is never lost.
 import type { FastifyRequest } from 'fastify';
 import { submittedFieldsOf } from '#http';
-import type { Instant, Rejection } from '#kernel';
+import type { Rejection } from '#kernel';
 import { describeShortfall } from '#custody/movements/pages/shortfall.ts';
 import { describeHoldRefusal } from '#defence/response/pages/hold-words.ts';
 import type { Visit } from '../visit.ts';
@@ -121,8 +121,8 @@ export function refusalText(visit: Visit, { name, details }: Rejection): string 
   if (name === 'LotOnHold') return describeHoldRefusal(visit, details);
   if (name === 'NotInLotThen') return describeShortfall(visit, details);
   // With `until`, the end has simply passed, and no vote was being called.
-  if (name === 'SunsetTooEarly' && 'earliest' in details && !('until' in details))
-    return `${words.refusals(name)} ${words.refused.earliestLastDay({ day: visit.say.date(details['earliest'] as Instant) })}`;
+  if (name === 'SunsetTooEarly' && typeof details['earliest'] === 'string' && !('until' in details))
+    return `${words.refusals(name)} ${words.refused.earliestLastDay({ day: visit.say.date(details['earliest']) })}`;
   // Someone who mistyped an address has no use for a pointer to the API's routes.
   return name === 'NoSuchRoute' ? words.refused.nothingHere : (words.refusals(name) ?? words.refused.failed);
 }

@@ -7,12 +7,12 @@ import { OvertakenNote, refusalText } from '../frame/refused.tsx';
 import type { Visit } from '../visit.ts';
 import { publicNoteFor } from './public-note.tsx';
 
-const validationProblemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
+export const validationProblemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
   (refused?.rejection.details['problems'] as readonly PropertyProblem[] | undefined) ?? [];
 
 /** Turns a field name into an element id: `quantity.amount` → `quantity-amount`. */
 const elementIdOf = (name: string): string => name.replace(/[^A-Za-z0-9]+/g, '-').replace(/-$/, '');
-const propertyOfFieldName = (name: string): string => (name.split(':', 1)[0] as string).replace(/\[\]$/, '');
+const propertyOfFieldName = (name: string): string => name.replace(/:.*/s, '').replace(/\[\]$/, '');
 
 /** The error message for overlong text. It states the limit and how many characters to remove. */
 function describeTooLong({ words: { form }, say, refused }: Visit, property: string, limit: number): string {
@@ -37,8 +37,8 @@ function describeProblem(
   const { words, say } = visit;
   const { faults, form } = words;
   if (NOT_A_NUMBER.includes(code) && isTypedNegative(visit, property)) return form.negative;
-  if (!constraint) return faults[code] ?? (faults['other'] as string);
-  if (constraint.kind === 'notBlank') return faults['missing'] as string;
+  if (!constraint) return faults[code] ?? faults.other;
+  if (constraint.kind === 'notBlank') return faults.missing;
   if (constraint.kind === 'maxLength') return describeTooLong(visit, property, constraint.limit);
   return form[constraint.kind]({ limit: say.decimal(constraint.limit) });
 }

@@ -52,7 +52,7 @@ export const languageOptions = (): Choice[] =>
   LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const).toSorted(([, a], [, b]) => a.localeCompare(b));
 
 /** The city of a time zone: `America/Port_of_Spain` → `Port of Spain`. */
-export const cityOfTimeZone = (timeZone: string): string => (timeZone.split('/').at(-1) as string).replaceAll('_', ' ');
+export const cityOfTimeZone = (timeZone: string): string => timeZone.replace(/.*\//, '').replaceAll('_', ' ');
 
 /**
  * Lists all time zones. `here` is the server's own zone. It is added explicitly, because it may have an old name that

@@ -46,7 +46,8 @@ export function filterByName<T extends Named>(some: readonly T[], search: string
 export async function findPageOfPeople(visit: Visit, asked: PeopleQuery): Promise<Page<string>> {
   const found = await visit.listNamedPeople({ ...asked, limit: asked.limit + 1 });
   const rows = found.slice(0, asked.limit).map(({ person }) => person);
-  return found.length > asked.limit ? { rows, next: rows.at(-1) as string } : { rows };
+  const next = rows.at(-1);
+  return next !== undefined && found.length > asked.limit ? { rows, next } : { rows };
 }
 
 /** The number of rows to read between yields: about a millisecond of work. */

@@ -27,7 +27,7 @@ export const contains = (text: Searchable, word: Word): boolean => word.some((sp
 /** Splits a text into words, with both spellings of an umlaut. */
 function splitIntoWords(typed: string): Word[] {
   const [plain = [], other = []] = parseSearchQuery(typed.replaceAll(/['’]/g, ' '));
-  return plain.map((word, n) => [...new Set([word, other.length === plain.length ? (other[n] as string) : word])]);
+  return plain.map((word, n) => [...new Set([word, (other.length === plain.length && other[n]) || word])]);
 }
 
 /** @param vocabularies those of the languages that the question may be in */

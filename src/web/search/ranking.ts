@@ -56,7 +56,7 @@ function rankGroup(visit: Visit, query: Query, group: Group, candidates: readonl
   const [matched, isWholeTitle, atWordStart, , inTitle] = ranked[0].score;
   const shareOfTitle = inTitle / (wordsOf(ranked[0].hit.title).length || 1);
   const best = ranked.flatMap(({ hit, score }) => (score[0] === matched ? [hit] : []));
-  const hits = [...Map.groupBy(best, ({ id, href }) => id ?? href).values()].map(([first]) => first as Candidate);
+  const hits = [...Map.groupBy(best, ({ id, href }) => id ?? href).values()].flatMap((same) => same.slice(0, 1));
   const isAskedFor = countAtWordStart(query.hints, toSearchable(visit.words.search.vocabulary.kinds[group])) > 0;
   const score: Score = [matched, isWholeTitle, Number(isAskedFor), atWordStart, shareOfTitle];
   return [{ group, hits, isFullMatch: matched === query.words.length, score }];

@@ -38,8 +38,8 @@ export function propertyToHeading(property: string): string {
 }
 
 export function isQuantity(value: unknown): value is Quantity {
-  const { amount, unit } = (value ?? {}) as Row;
-  return typeof amount === 'string' && UNITS.some((known) => known === unit);
+  if (typeof value !== 'object' || value === null || !('amount' in value && 'unit' in value)) return false;
+  return typeof value.amount === 'string' && UNITS.some((known) => known === value.unit);
 }
 
 const toCellText = (value: unknown): string =>
@@ -71,8 +71,8 @@ export class Columns {
 
   /** Builds a column. If the property has no translated heading, the heading is made from its name in the API. */
   column(kind: Column['kind'], name: string, value: Value = (row) => row[name]): Column {
-    const { headings } = this.words.spreadsheets;
-    const heading = Object.hasOwn(headings, name) ? headings[name as Heading] : propertyToHeading(name);
+    const headings: Readonly<Record<string, string>> = this.words.spreadsheets.headings;
+    const heading = (Object.hasOwn(headings, name) && headings[name]) || propertyToHeading(name);
     return { heading, kind, of: (row) => toCellText(value(row)) };
   }
 

@@ -18,9 +18,7 @@ const voteColumns = ({ number }: Columns): Column[] =>
 
 const proposalColumns = (make: Columns): Column[] => [
   make.text('title'),
-  make.text('state', (row) =>
-    describeProposalState(make.visit, row as unknown as ProposalRow, make.lookups.governance),
-  ),
+  make.text('state', (row) => describeProposalState(make.visit, row as ProposalRow, make.lookups.governance)),
   make.name('proposer'),
   make.date('draftedAt'),
   make.date('closesAt'),
@@ -29,10 +27,12 @@ const proposalColumns = (make: Columns): Column[] => [
   make.choice('outcome', make.visit.words.decisions.outcome),
 ];
 
+const decidedVoteOf = (row: Row) => row['decidedVote'] as DecidedVote;
+
 /** In the list of a period, a row stands for one vote, which need not be its proposal's latest. */
 function decidedVoteColumns({ visit: { query }, date, number }: Columns): Column[] {
   if (!query['from'] && !query['to']) return [];
-  const ofVote = (property: keyof DecidedVote) => (row: Row) => (row['decidedVote'] as DecidedVote)[property];
+  const ofVote = (property: keyof DecidedVote) => (row: Row) => decidedVoteOf(row)[property];
   return [
     date('decidedAt', ofVote('decidedAt')),
     number('rollSize', ofVote('eligible')),
@@ -44,11 +44,7 @@ function proposalOrVoteColumns(make: Columns): Column[] {
   const ofVote = decidedVoteColumns(make);
   if (ofVote.length === 0) return proposalColumns(make);
   const outcome: Readonly<Record<string, string>> = make.visit.words.decisions.outcome;
-  return [
-    make.text('title'),
-    ...ofVote,
-    make.text('outcome', (row) => outcome[(row['decidedVote'] as DecidedVote).outcome]),
-  ];
+  return [make.text('title'), ...ofVote, make.text('outcome', (row) => outcome[decidedVoteOf(row).outcome])];
 }
 
 function sessionColumns(make: Columns): Column[] {

@@ -131,7 +131,7 @@ export const refused = {
 };
 
 /** Validation messages for form fields, by error code. */
-export const faults: Readonly<Record<string, string>> = {
+export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
   missing: 'Fill this in.',
   isLength: 'This is too short or too long.',

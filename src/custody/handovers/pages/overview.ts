@@ -91,7 +91,7 @@ function listOpenOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> 
     return { ...page, rows, count: tables.onOffer.count() };
   }
   const all = listOwnTransfers(visit, tables, ['offered']);
-  return { ...paginate({ query: { cursor: after } }, all, OPEN_PER_PAGE), count: all.length };
+  return { ...paginate({ query: after ? { cursor: after } : {} }, all, OPEN_PER_PAGE), count: all.length };
 }
 
 export async function loadHandoversOverview(visit: Visit) {

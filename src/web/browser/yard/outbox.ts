@@ -27,7 +27,7 @@ const isOnRecord = ({ status }: Entry): boolean => status.state === 'recorded' |
  * missing: over plain HTTP, and in some builds of WebKit.
  */
 async function askStorage(question: 'persist' | 'persisted'): Promise<boolean> {
-  const { storage } = navigator as { readonly storage?: Partial<StorageManager> };
+  const { storage }: { readonly storage?: Partial<StorageManager> } = navigator;
   return (await storage?.[question]?.().catch(() => false)) ?? false;
 }
 

@@ -12,7 +12,8 @@ export function useRoute(): readonly [url: URL, go: (href: string, how?: 'pushSt
   useLayoutEffect(() => {
     addEventListener('popstate', syncUrlFromLocation);
     addEventListener('click', (event) => {
-      const link = (event.target as Element).closest<HTMLAnchorElement>('.yard a[href^="/yard"]:not([target])');
+      if (!(event.target instanceof Element)) return;
+      const link = event.target.closest<HTMLAnchorElement>('.yard a[href^="/yard"]:not([target])');
       if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
       navigate(link.href);

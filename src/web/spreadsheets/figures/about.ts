@@ -20,7 +20,7 @@ export const nameFile = ({ words }: Visit, name: string, { from, to }: Period): 
 
 /** Fixes the period and the position, so that the address gives the same figures after any later entry. */
 function addressOf({ origin, path, query }: Visit, { from, to }: Period, position: number): string {
-  const { waitFor: _waitFor, ...asked } = query as Readonly<Record<string, string>>;
+  const { waitFor: _waitFor, ...asked } = query;
   return `${origin}${path}.xlsx?${new URLSearchParams({ ...asked, from, to, asOf: String(position) }).toString()}`;
 }
 
