@@ -13,7 +13,7 @@ export function describeFounding(visit: Visit): Sentence | undefined {
   const invited = invitation.find({ where: { purpose: 'founder' } }).rows.length;
   return visit.words.today.forming({
     link: linkTo(visit.to('/founding')),
-    accepted: (self.founders as readonly string[]).length,
+    accepted: self.founders.length,
     founders: 1 + seat.count() + invited,
   });
 }

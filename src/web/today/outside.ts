@@ -1,13 +1,7 @@
 // What a party from outside finds: its offers, its requests, and why something was refused.
-import {
-  listRequests,
-  type CustodyTables,
-  type DecidingBarrier,
-  type DecidingClause,
-  type RequestState,
-} from '#custody';
+import { listRequests, type CustodyTables, type RequestState } from '#custody';
 import { listRefusedRequests, type DefenceTables } from '#defence/defence-log';
-import type { Instant, Quantity, Unit } from '#kernel';
+import type { Instant, Quantity } from '#kernel';
 import { hasLoads } from '#custody/lots/pages/requests.ts';
 import type { Visit } from '../visit.ts';
 
@@ -50,13 +44,8 @@ const refusedShown =
     attempt: key,
     at,
     material: materials(material),
-    quantity: { amount, unit: unit as Unit },
-    because: rules(
-      [
-        ...(clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
-        ...(barriers as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
-      ][0] ?? '',
-    ),
+    quantity: { amount, unit },
+    because: rules([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)][0] ?? ''),
   });
 
 export function outsidePage(
@@ -77,7 +66,7 @@ export function outsidePage(
         material: materials(row.material),
         holder: row.holder,
         at: row.requestedAt,
-        state: row.state === 'declined' && hasLoads(row) ? 'ended' : (row.state as RequestState),
+        state: row.state === 'declined' && hasLoads(row) ? 'ended' : row.state,
       })),
     ),
     refused: newestFirst(refused.map(refusedShown(materials, rules))),
