@@ -139,12 +139,14 @@ test('a difference that can no longer be booked is recorded, and the count’s o
 });
 
 test('an outside party cannot gain material by counting, or read the counts of others', async () => {
-  const lot = await town.lot(glass, 100, { custodian: town.meridian });
-  const own = await town.makes(town.rana, 'POST /counts', sheet({ [lot]: 150 }));
+  const party = await town.party('external', 'Ferrum');
+  const agent = await town.representative(party, 'Finn');
+  const lot = await town.lot(glass, 100, { custodian: party });
+  const own = await town.makes(agent, 'POST /counts', sheet({ [lot]: 150 }));
   const ours = await counts({ [await town.lot(glass, 1)]: 1 });
   expect([await outcomes(own), await amount(lot)]).toEqual([['50 forbidden'], 100]);
-  expect(await town.reads(town.rana, '/counts')).toMatchObject({ rows: [{ key: own }] });
-  expect((await town.tries(town.rana, `GET /counts/${ours}`)).status).toBe(404);
+  expect(await town.reads(agent, '/counts')).toMatchObject({ rows: [{ key: own }] });
+  expect((await town.tries(agent, `GET /counts/${ours}`)).status).toBe(404);
 });
 
 test('an invalid count is refused as a whole', async () => {

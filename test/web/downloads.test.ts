@@ -3,9 +3,12 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import readWorkbook, { readSheet } from 'read-excel-file/node';
 import type { JsonSchema } from '#http';
+import { journey } from '../support/journey.ts';
 import type { Somebody } from '../support/person.ts';
 import { positionOf } from '../support/requests.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+journey();
 
 let town: TownWithYard;
 let compost: string;

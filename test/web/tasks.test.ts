@@ -1,8 +1,11 @@
 // Today: what waits for a member, what is new, and what is coming.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Task } from '#personal/my-page';
+import { journey } from '../support/journey.ts';
 import { Browser, browserOf } from '../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+journey();
 
 let town: TownWithYard;
 beforeAll(async () => {

@@ -1,7 +1,10 @@
 // The dashboard's page, in a town that is founded in March, takes in glass and oil, and votes to keep the glass in April.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../support/journey.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
+
+journey();
 
 const MARCH = '/dashboard?from=2147-03-01&to=2147-03-31';
 const APRIL = '/dashboard?from=2147-04-01&to=2147-04-30';

@@ -2,8 +2,11 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Dashboard } from '#chronicle/dashboards';
 import type { SeriesRow } from '#chronicle/dashboards/series.queries.ts';
+import { journey } from '../../support/journey.ts';
 import type { Somebody } from '../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
+
+journey();
 
 const ANYBODY = { id: '', token: undefined };
 const SPRING = 'from=2147-03-01&to=2147-05-31';

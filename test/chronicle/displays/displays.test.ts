@@ -1,7 +1,10 @@
 // What the wall and the embedded charts show, and to whom.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../support/journey.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { MANY, openBusyTown, type BusyTown } from './busy-town.ts';
+
+journey();
 
 const EMBEDS = ['/embed/protocols', '/embed/custody'];
 

@@ -13,11 +13,14 @@ import {
   type Receipt,
 } from '#history/proofs';
 import { biolithic } from '../../cli/biolithic.ts';
+import { journey } from '../../support/journey.ts';
 import { Browser } from '../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { call, done, positionOf } from '../../support/requests.ts';
 import { TestTown } from '../../support/town.ts';
+
+journey();
 
 const place = temporaryDirectory();
 const [data, backup, kept] = ['data', 'backup', 'kept.txt'].map((name) => join(place.path, name)) as [

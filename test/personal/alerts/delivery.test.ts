@@ -11,12 +11,15 @@ import { createLogger } from '#engine/http/opening';
 import { SYSTEM_ACTOR } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';
 import type { Submission } from '#runtime';
+import { journey } from '../../support/journey.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { startTestService } from '../../support/service.ts';
 import { until } from '../../support/until.ts';
 import type { Somebody } from '../../support/person.ts';
 import { openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 import { insteadOfConnecting, openReceivers, type Receivers } from './receivers.ts';
+
+journey();
 
 let town: TownWithYard;
 let receivers: Receivers;

@@ -1,8 +1,11 @@
 // My page over HTTP: who I am here, what waits for me, and every act done in my name; now and as of any past moment, and nothing of others.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { MyPage } from '#personal/my-page';
+import { journey } from '../../support/journey.ts';
 import { call } from '../../support/requests.ts';
 import { FULL_NAMES, openTownWithCast, type TownWithCast } from '../../support/town-with-cast.ts';
+
+journey();
 
 let town: TownWithCast;
 beforeAll(async () => {

@@ -1,6 +1,7 @@
 // Letters on their way: a mailbox that is gone, one that is full, a server that is away for hours, a service that starts again.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { letterIdOf } from '#personal/notices';
+import { journey } from '../../support/journey.ts';
 import { browserOf } from '../../support/plain-browser.ts';
 import { startTestService } from '../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
@@ -9,6 +10,8 @@ import { Person, told } from '../../support/person.ts';
 import { TestTown } from '../../support/town.ts';
 import { openTown } from '../../support/town-builders.ts';
 import { until } from '../../support/until.ts';
+
+journey();
 
 let server: SmtpServer;
 beforeAll(async () => {

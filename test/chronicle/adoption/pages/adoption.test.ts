@@ -4,10 +4,13 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { SharedProtocol } from '#chronicle/adoption';
 import { Contract } from '../../../support/contract.ts';
+import { journey } from '../../../support/journey.ts';
 import type { ApiDescription } from '../../../support/openapi.ts';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
 import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let town: TownWithYard;
 let [zara, mara, visitor] = [] as unknown as [Browser, Browser, Browser];

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
@@ -9,6 +10,8 @@ import { addPicture, box, EVERYTHING_PUBLIC, newFilm, newPicture, upload } from 
 import { POSITION } from '../../../support/photo.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let town: TestTown;
 let url: string;

@@ -8,10 +8,13 @@ import { toRecordedEvent } from '#runtime';
 import type { QuotedTotal, Totals } from '#chronicle/stories';
 import { foldInto, randomActs } from '../../../custody/random-acts.ts';
 import { addPicture, EVERYTHING_PUBLIC } from '../../media/pictures.ts';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { SEED } from '../../../support/seed.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 const ANYBODY = { id: '', token: undefined };
 let town: TownWithYard;

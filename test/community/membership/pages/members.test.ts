@@ -1,10 +1,13 @@
 // What members read about one of them, and what they and stewards can do there: by pages alone.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import type { Townsperson } from '../../../support/person.ts';
 import { TestTown } from '../../../support/town.ts';
+
+journey();
 
 let here: ServiceHere;
 let town: TestTown;

@@ -2,11 +2,14 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { noticeKey, noticeStream } from '#personal/notices';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { until } from '../../../support/until.ts';
+
+journey();
 
 let town: TestTown;
 let mara: Person;

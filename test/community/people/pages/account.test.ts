@@ -5,11 +5,14 @@ import { OpenIdIssuer } from '#http';
 import { after } from '#kernel';
 import { acceptsUnknownAccount, safeRedirectPath } from '#community/people/pages/account.ts';
 import { NOON } from '../../../support/given.ts';
+import { journey } from '../../../support/journey.ts';
 import { CLIENT, SECRET, testIssuer, type TestIssuer } from '../../../support/openid-issuer.ts';
 import { Browser, fieldsOfLink, type PageSeen } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import { call } from '../../../support/requests.ts';
 import { reader } from '../../../web/reader.ts';
+
+journey();
 
 let issuer: TestIssuer;
 let here: ServiceHere;

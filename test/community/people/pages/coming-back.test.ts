@@ -2,12 +2,15 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf, fieldsOfLink } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
 import { TestTown } from '../../../support/town.ts';
 import { until } from '../../../support/until.ts';
+
+journey();
 
 const PUBLIC = 'https://commons.example';
 const PHONE = { 'user-agent': 'Mozilla/5.0 (Android 15; Mobile; rv:140.0) Gecko/140.0 Firefox/140.0' };

@@ -1,8 +1,11 @@
 // How people come into a community that is there: by a link for one, or by a poster for anybody.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import { TestTown } from '../../../support/town.ts';
+
+journey();
 
 let here: ServiceHere;
 let town: TestTown;

@@ -1,7 +1,10 @@
 // A keeper's first day, using only pages, without JavaScript.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+
+journey();
 
 let town: TownWithYard;
 let kim: Browser;

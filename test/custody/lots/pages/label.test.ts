@@ -1,9 +1,12 @@
 // The URL on a lot's label: what members, parties and strangers see and can do there.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import type { Townsperson } from '../../../support/person.ts';
 import { call, dataOf, done, showing } from '../../../support/requests.ts';
 import { TestTown } from '../../../support/town.ts';
+
+journey();
 
 let service: ServiceHere;
 let town: TestTown;

@@ -1,12 +1,15 @@
 // The defence pages and the front page: what each kind of reader sees.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { entryLinks } from '#chronicle/dashboards/pages/links.ts';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { LASTING_EMERGENCY } from '../../../support/town-with-cast.ts';
 import { differingViews } from '../../../support/rebuilt.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
+
+journey();
 
 let town: TestTown;
 let meridian: string;

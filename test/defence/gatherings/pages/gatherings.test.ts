@@ -2,8 +2,11 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { PLEDGES_AN_HOUR } from '#defence/calls-for-help';
 import type { Duration } from '#kernel';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+
+journey();
 
 const NOBODY = { id: '', token: undefined };
 let town: TownWithYard;

@@ -1,10 +1,13 @@
 // Alarms over HTTP, without JavaScript: from scanning a label to closing the incident.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { jpegSegment, POSITION, withPosition } from '../../../support/photo.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let town: TownWithYard;
 let kim: Browser, mara: Browser, rana: Browser;

@@ -2,10 +2,13 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { ANY_OUTSIDER } from '#custody';
 import type { GateCheck } from '#defence/network';
+import { journey } from '../../../support/journey.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let town: TownWithYard;
 let kim: Browser, mara: Browser, lee: Browser;

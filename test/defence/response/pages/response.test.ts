@@ -4,10 +4,13 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { PRESETS } from '#community/founding/pages/presets.ts';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let town: TownWithYard;
 let kim: Browser, mara: Browser, zara: Browser;

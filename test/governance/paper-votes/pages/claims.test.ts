@@ -1,9 +1,12 @@
 // Late is not on the roll and has voted all the same: stewards read why, and decide whether it counts, by pages alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
+
+journey();
 
 let town: TestTown;
 let late: Person;

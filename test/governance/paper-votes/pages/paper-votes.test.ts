@@ -1,10 +1,13 @@
 // A paper vote by pages alone: two stewards open a station, and two officers mark voters and count.
 import { createHash, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
+
+journey();
 
 let town: TestTown;
 let people: Record<'asta' | 'bela' | 'joao' | 'late', Person>;

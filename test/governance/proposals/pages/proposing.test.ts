@@ -1,10 +1,13 @@
 // Proposing every kind of measure and clause through forms, without JavaScript, starting from an empty catalogue.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser, type PageSeen } from '../../../support/plain-browser.ts';
 import { editOn, fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 type Fields = Readonly<Record<string, string>>;
 

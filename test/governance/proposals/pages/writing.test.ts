@@ -1,11 +1,14 @@
 // Editing a proposal's text through forms, without JavaScript: several rules, an end date, amendments and outdated
 // texts.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { editOn, fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 let town: TestTown;
 let nils: Person;

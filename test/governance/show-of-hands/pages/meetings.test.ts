@@ -1,9 +1,12 @@
 // A small group decides without waiting: by closing a vote early, and by a show of hands.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { journey } from '../../../support/journey.ts';
 import { told, type Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
+
+journey();
 
 const SMALL_GROUP = {
   reading: { seconds: 0 },

@@ -5,12 +5,15 @@ import { derivedId, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { keyShownTo } from '../../../support/case-file.ts';
+import { journey } from '../../../support/journey.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { until } from '../../../support/until.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
+
+journey();
 
 const SOLD = 'ownership-and-custody';
 let town: TownWithYard;

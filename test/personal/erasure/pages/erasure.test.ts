@@ -8,12 +8,15 @@ import { personIdForNumber, REGISTER_KEY } from '#community';
 import { wordsIn } from '#web/words';
 import { biolithic } from '../../../cli/biolithic.ts';
 import { roundsChecked } from '../../../support/case-file.ts';
+import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf, fieldsOfLink, signInUrl } from '../../../support/plain-browser.ts';
 import { told, type Person } from '../../../support/person.ts';
 import { charterNow, done } from '../../../support/requests.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { until } from '../../../support/until.ts';
+
+journey();
 
 const ADDRESS = 'marisol@quay.example';
 const COMMENT = 'My back is too bad for night shifts.';
