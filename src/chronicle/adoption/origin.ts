@@ -16,7 +16,7 @@ function findProposedOrigin({ revision }: TextTables, proposal: string): Protoco
   return [...revision.scan({ proposal })]
     .filter(({ shown }) => shown === 'public')
     .toSorted((a, b) => b.revision - a.revision)
-    .map(({ measure }) => originOfMeasure(measure as Measure))
+    .map(({ measure }) => originOfMeasure(measure))
     .find((origin) => origin !== undefined);
 }
 
@@ -27,7 +27,7 @@ function findProposedOrigin({ revision }: TextTables, proposal: string): Protoco
 export function findProtocolOrigin(texts: TextTables, protocol: string): ProtocolOrigin | undefined {
   let text = latestProtocolText(texts, protocol);
   while (text) {
-    const origin = (text.origin as ProtocolOrigin | null) ?? findProposedOrigin(texts, text.proposal);
+    const origin = text.origin ?? findProposedOrigin(texts, text.proposal);
     if (origin) return origin;
     const before = texts.protocolText.get(protocolTextKey(protocol, text.revision - 1));
     text = before?.ending === 'repealed' ? undefined : before;

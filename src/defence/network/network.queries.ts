@@ -1,5 +1,5 @@
 // Queries on the network: a place's routes, the materials stored there, and how many lots the barriers protect.
-import { barrierCoversMaterial, type BarrierScope } from '#community';
+import { barrierCoversMaterial } from '#community';
 import type { mandatesView } from '#governance';
 import type { Instant } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
@@ -38,8 +38,7 @@ function materialsStoredAt(
   place: NetworkPlaceRow,
   barriers: readonly BarrierRow[],
 ): StoredMaterial[] {
-  const isUnderBarrier = (material: string) =>
-    barriers.some(({ scope }) => barrierCoversMaterial({ scope: scope as BarrierScope }, material));
+  const isUnderBarrier = (material: string) => barriers.some((barrier) => barrierCoversMaterial(barrier, material));
   const sums = new Map<string, StoredMaterial>();
   for (const { material, madeOf, lots } of [place.key, place.name].flatMap((spot) => [...stored.scan({ spot })])) {
     const sum = sums.get(material) ?? { lots: 0, covered: 0 };

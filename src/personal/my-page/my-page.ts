@@ -224,7 +224,7 @@ export function listRepresentedParties(
     const registered = community.party.get(party);
     const appointed = person === undefined ? undefined : community.representative.get(representativeKey(party, person));
     if (!registered || !appointed) return [];
-    return [{ party, name: registered.name, scope: appointed.scope as readonly Scope[], until: appointed.until }];
+    return [{ party, name: registered.name, scope: appointed.scope, until: appointed.until }];
   });
 }
 
@@ -233,7 +233,7 @@ function charterAwaitingAcceptance(
   person: string,
 ): MyPage['waiting']['charter'] {
   const self = community.community.get(SELF);
-  if (self?.status !== 'forming' || (self.founders as readonly string[]).includes(person)) return null;
+  if (self?.status !== 'forming' || self.founders.includes(person)) return null;
   // If this founder's invitation was replaced, they no longer have a seat and cannot accept the charter.
   if (community.seat.count({ person }) === 0) return null;
   return { name: self.name, charterText: self.charterText };

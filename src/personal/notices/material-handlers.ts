@@ -10,6 +10,6 @@ export function materialHandlersOf(party: string, community: CommunityTables, no
     return [...community.role.scan({ role: 'keeper' })].map(({ person }) => person);
   if (!community.party.get(party)) return [party];
   return [...community.representative.scan({ party })]
-    .filter(({ scope, until }) => (scope as readonly string[]).includes('transfers') && until > now)
+    .filter(({ scope, until }) => scope.includes('transfers') && until > now)
     .map(({ person }) => person);
 }

@@ -76,7 +76,7 @@ export function DisclosuresPage({
                 title={visit.name(reader)}
                 detail={
                   <>
-                    {words.matters[read as DisclosedMatter]}
+                    {words.matters[read]}
                     {person !== null && person !== visit.viewer.person && ` (${visit.name(person)})`},{' '}
                     {visit.formatDayAndTime(at)}
                   </>
