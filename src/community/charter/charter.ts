@@ -168,6 +168,10 @@ const recordEnactmentResult = (state: FoundedCharter, proposal: string, settled:
   settled: { ...state.settled, [proposal]: settled },
 });
 
+/** Records the result of a proposal that creates no new revision. */
+const settleProposal = (state: FoundedCharter, proposal: string, result?: Partial<EnactmentResult>): FoundedCharter =>
+  recordEnactmentResult(state, proposal, { charterRevision: state.revision, ...result });
+
 const recordChangeByProposal = (
   state: FoundedCharter,
   proposal: string,
@@ -233,7 +237,7 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
   if (event.type === 'HoldOrdered' || event.type === 'HoldRepeated' || event.type === 'HoldLifted') {
     const held = { ...state, holds: applyHoldEvent(state.holds ?? [], event) };
     if (event.type !== 'HoldRepeated') return held;
-    return recordEnactmentResult(held, event.data.proposal, { charterRevision: state.revision });
+    return settleProposal(held, event.data.proposal);
   }
   const decided = emergencyDecisionOf(event, state);
   const changed = applyCharterEvent(
@@ -256,10 +260,7 @@ const isTemporaryEmergencyChange = ({ emergencies }: FoundedCharter, event: Char
   event.type === 'BarrierRestored' ||
   (event.type === 'ProtocolEnded' && emergencies.some(({ proposal }) => proposal === event.data.proposal));
 
-function applyCharterEvent(
-  state: FoundedCharter,
-  event: Recorded<Exclude<CharterEvent, { type: 'CommunityFounded' }>>,
-): FoundedCharter {
+function applyCharterEvent(state: FoundedCharter, event: Recorded<CharterEvent>): FoundedCharter {
   switch (event.type) {
     case 'FounderInvitationReplaced': {
       const { replaces, ...seat } = event.data;
@@ -275,6 +276,52 @@ function applyCharterEvent(
     }
     case 'CommunityInForce':
       return { ...state, status: 'in-force' };
+    case 'RulesChanged':
+      return changeRules(state, event.data);
+    case 'CharterTextChanged': {
+      const { proposal, charterText, charterRevision } = event.data;
+      return { ...recordChangeByProposal(state, proposal, 'text', charterRevision), charterText };
+    }
+    case 'BarrierRaised':
+    case 'BarrierLifted':
+    case 'BarrierRestored':
+    case 'BarrierEnded': {
+      const { charterRevision } = event.data;
+      const mover = 'proposal' in event.data ? event.data.proposal : undefined;
+      const moved = markPartChanged(
+        { ...state, barriers: applyBarrierEvent(state.barriers, event) },
+        `barrier ${barrierIdOf(event)}`,
+        charterRevision,
+        mover,
+      );
+      return mover === undefined ? moved : recordEnactmentResult(moved, mover, { charterRevision });
+    }
+    case 'EmergencyRatified': {
+      const { proposal, decision, stands } = event.data;
+      const kept = settleProposal({ ...state, ...applyRatification(state, decision, stands) }, proposal);
+      const text = kept.protocols.find((one) => one.proposal === decision);
+      // Once ratified, the protocol counts as an ordinary change, made at the revision that enacted it.
+      return text
+        ? {
+            ...markPartChanged(kept, `protocol ${text.protocol}`, text.charterRevision, decision),
+            revision: state.revision,
+          }
+        : kept;
+    }
+    case 'EmergencyAnnulled':
+      return {
+        ...state,
+        emergencies: state.emergencies.filter((one) => one.proposal !== event.data.proposal),
+        suspensions: applyClauseSuspensionEvent(state.suspensions, event),
+      };
+    default:
+      return applyProtocolEvent(state, event);
+  }
+}
+
+/** Applies the events that enact or end a protocol, or suspend one of its clauses. */
+function applyProtocolEvent(state: FoundedCharter, event: Recorded<CharterEvent>): FoundedCharter {
+  switch (event.type) {
     case 'ProtocolEnacted': {
       const { protocol, title, prose, clauses, proposal, charterRevision, until } = event.data;
       const enacted = {
@@ -308,65 +355,27 @@ function applyCharterEvent(
       return { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) };
     case 'SuspensionRatified': {
       const extended = { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) };
-      return recordEnactmentResult(extended, event.data.proposal, { charterRevision: state.revision });
+      return settleProposal(extended, event.data.proposal);
     }
     case 'SuspensionEnded':
       return findProtocolInForce(state, event.data.protocol)?.charterRevision === event.data.charterRevision
         ? { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) }
         : state;
-    case 'RulesChanged':
-      return changeRules(state, event.data);
-    case 'CharterTextChanged': {
-      const { proposal, charterText, charterRevision } = event.data;
-      return { ...recordChangeByProposal(state, proposal, 'text', charterRevision), charterText };
-    }
-    case 'BarrierRaised':
-    case 'BarrierLifted':
-    case 'BarrierRestored':
-    case 'BarrierEnded': {
-      const { charterRevision } = event.data;
-      const mover = 'proposal' in event.data ? event.data.proposal : undefined;
-      const moved = markPartChanged(
-        { ...state, barriers: applyBarrierEvent(state.barriers, event) },
-        `barrier ${barrierIdOf(event)}`,
-        charterRevision,
-        mover,
-      );
-      return mover === undefined ? moved : recordEnactmentResult(moved, mover, { charterRevision });
-    }
-    case 'EmergencyRatified': {
-      const { proposal, decision, stands } = event.data;
-      const kept = recordEnactmentResult({ ...state, ...applyRatification(state, decision, stands) }, proposal, {
-        charterRevision: state.revision,
-      });
-      const text = kept.protocols.find((one) => one.proposal === decision);
-      // Once ratified, the protocol counts as an ordinary change, made at the revision that enacted it.
-      return text
-        ? {
-            ...markPartChanged(kept, `protocol ${text.protocol}`, text.charterRevision, decision),
-            revision: state.revision,
-          }
-        : kept;
-    }
-    case 'EmergencyAnnulled':
-      return {
-        ...state,
-        emergencies: state.emergencies.filter((one) => one.proposal !== event.data.proposal),
-        suspensions: applyClauseSuspensionEvent(state.suspensions, event),
-      };
+    default:
+      return applyResultEvent(state, event);
+  }
+}
+
+/** Applies the events that settle a proposal without changing the charter. */
+function applyResultEvent(state: FoundedCharter, event: Recorded<CharterEvent>): FoundedCharter {
+  switch (event.type) {
     case 'MeasureRefused':
-      return recordEnactmentResult(state, event.data.proposal, {
-        charterRevision: state.revision,
-        cause: event.data.cause,
-      });
+      return settleProposal(state, event.data.proposal, { cause: event.data.cause });
     case 'RallyMandated':
     case 'ResolutionAdopted':
-      return recordEnactmentResult(state, event.data.proposal, { charterRevision: state.revision });
+      return settleProposal(state, event.data.proposal);
     case 'MeasureOrdered':
-      return recordEnactmentResult(state, event.data.proposal, {
-        charterRevision: state.revision,
-        ordered: event.data.order,
-      });
+      return settleProposal(state, event.data.proposal, { ordered: event.data.order });
     case 'EnactmentRefused': {
       const { proposal, touched, frozenAt, movedTo, reason, clauses, by } = event.data;
       const why = {
