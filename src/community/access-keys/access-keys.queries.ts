@@ -1,16 +1,9 @@
 // Lists the community's screen links and read keys.
-import type { AccessKeyKind, Instant } from '#kernel';
-import type { ReaderOf } from '#runtime';
+import type { Instant } from '#kernel';
+import type { ReaderOf, Row } from '#runtime';
 import type { accessKeysView } from './access-keys.view.ts';
 
-export interface ListedAccessKey {
-  readonly accessKey: string;
-  readonly kind: AccessKeyKind;
-  readonly name: string;
-  readonly createdBy: string;
-  readonly createdAt: Instant;
-  readonly lastUsedAt: Instant | null;
-}
+export type ListedAccessKey = Row<typeof accessKeysView.tables.credential.columns> & { readonly accessKey: string };
 
 /**
  * Oldest first.

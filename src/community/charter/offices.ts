@@ -14,3 +14,6 @@ export const OFFICES = [
   'arbiter',
 ] as const satisfies readonly Role[];
 export type Office = (typeof OFFICES)[number];
+
+export const officesAmongRoles = ({ roles }: { readonly roles: readonly Role[] }): Office[] =>
+  OFFICES.filter((role) => roles.includes(role));

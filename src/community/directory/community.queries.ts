@@ -1,113 +1,59 @@
-// Queries on the community's view. Each returns only what the viewer may see.
-import { maySee, type Duration, type Instant, type Role, type Viewer } from '#kernel';
-import type { ListOptions, Page, ReaderOf, View } from '#runtime';
+// Queries on the community's view. Those that take a viewer return only what the viewer may see.
+import { maySee, type Duration, type Instant, type Viewer } from '#kernel';
+import type { ListOptions, Page, Read, ReaderOf, Row } from '#runtime';
 import type { actsView } from '../people/acts.view.ts';
-import { SELF, type communityView } from './community.view.ts';
-import type { DepartureReason } from './member-suspension.ts';
+import type { communityTables } from './community.rows.ts';
+import { SELF } from './community.view.ts';
 import { qualifiesForRoll, type Admission, type FreezePoint, type MembershipState } from './membership.ts';
-import { type Office } from '../charter/offices.ts';
-import type { FormerAffiliate, PartyKind, PartyStanding, Scope } from './party.ts';
+import type { Office } from '../charter/offices.ts';
+import type { FormerAffiliate, PartyKind, PartyStanding } from './party.ts';
 import type { Purpose } from './person.ts';
 import type { ProposedName } from './renaming.ts';
-import type { Rules } from '../charter/rules.ts';
 import { mapPage } from './visible-page.ts';
 
-type TablesOf<V> = V extends View<infer T> ? ReaderOf<T> : never;
-export type CommunityTables = TablesOf<typeof communityView>;
-export type ActsTables = TablesOf<typeof actsView>;
-type Row<T extends keyof CommunityTables> = NonNullable<ReturnType<CommunityTables[T]['get']>>;
+export type CommunityTables = ReaderOf<typeof communityTables>;
+export type ActsTables = ReaderOf<typeof actsView.tables>;
+type Table = keyof CommunityTables;
+/** A table's row, without the `key` and `since` that a read adds. */
+type Cells<T extends Table> = Row<(typeof communityTables)[T]['columns']>;
+export type CommunityRow<T extends Table> = Read<(typeof communityTables)[T]['columns']>;
 
 /** Decrypts a text. Returns undefined if the person's key was destroyed. */
 export type DecryptText = (sealed: string) => string | undefined;
 export type Paging = Pick<ListOptions<never>, 'after' | 'limit' | 'order'>;
 
-export interface CommunityShown {
-  readonly community: string;
-  readonly name: string;
-  readonly timeZone: string;
-  readonly language: string;
-  readonly charterText: string;
-  readonly status: 'forming' | 'in-force';
-  /** Ids of the people who have accepted the charter. */
-  readonly founders: readonly string[];
-  readonly rules: Rules;
-  readonly charterRevision: number;
-  readonly foundedAt: Instant;
-  readonly inForceSince: Instant | null;
-}
+export type CommunityShown = Cells<'community'>;
 
 export interface Term {
   readonly role: Office;
   readonly until: Instant;
 }
 
-/** A person who holds a role. */
-export interface HolderShown {
-  readonly role: Office;
-  readonly person: string;
+interface Named {
   /** Null if the name was erased. */
   readonly name: string | null;
-  readonly grantedAt: Instant;
-  /** Null if the role has no fixed term. */
-  readonly until: Instant | null;
-  /** Id of the proposal that granted the role. Null if the role was granted at the founding or on admission. */
-  readonly proposal: string | null;
-  /** True while the holder is suspended. */
-  readonly resting: boolean;
 }
 
-export interface MemberShown {
+/** A person who holds a role. */
+export type HolderShown = Cells<'role'> & Named;
+
+export interface MemberShown extends Omit<Cells<'member'>, 'admissions' | 'onPaper'>, Named {
   readonly person: string;
-  /** Null if the name was erased. */
-  readonly name: string | null;
-  readonly status: MembershipState;
-  /** A suspended member keeps these roles but cannot use them. */
-  readonly roles: readonly Role[];
   /** The end dates of roles held for a fixed term. */
   readonly terms: readonly Term[];
-  readonly as: 'founder' | 'admitted' | null;
-  readonly appliedAt: Instant | null;
-  readonly admittedAt: Instant | null;
-  readonly admittedBy: string | null;
-  readonly endedAt: Instant | null;
-  /** Why the member is being struck off (died or moved away). Null unless two stewards have agreed to it. */
-  readonly gone: DepartureReason | null;
-  readonly endsAt: Instant | null;
 }
 
-export interface RepresentativeShown {
-  readonly person: string;
-  readonly name: string | null;
-  readonly scope: readonly Scope[];
-  readonly until: Instant;
-}
+export type RepresentativeShown = Omit<Cells<'representative'>, 'party'> & Named;
 
-export interface PartyShown {
+export interface PartyShown extends Omit<Cells<'party'>, 'formerly'> {
   readonly party: string;
-  readonly kind: PartyKind;
-  readonly name: string;
-  /** Oldest first. */
-  readonly formerNames: readonly string[];
   /** A new name that is waiting for a second steward. Shown only to members. */
   readonly proposedName?: ProposedName;
-  readonly registeredAt: Instant;
-  readonly standing: PartyStanding;
-  /** Ids of the parties that share this party's quotas. */
-  readonly affiliates: readonly string[];
   /** Shown only to members and to the party itself. */
   readonly representatives?: readonly RepresentativeShown[];
 }
 
-export interface InvitationShown {
-  readonly invitation: string;
-  readonly purpose: Purpose;
-  readonly party: string | null;
-  readonly issuedBy: string;
-  readonly issuedAt: Instant;
-  readonly expiresAt: Instant;
-  /** True for an invitation printed on a poster. It stays open however many people accept it. */
-  readonly several: boolean;
-}
+export type InvitationShown = Cells<'invitation'> & { readonly invitation: string };
 
 export interface ActShown {
   readonly position: number;
@@ -183,7 +129,7 @@ function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
 
 const createMemberMapper =
   (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
-  (row: Row<'member'>): MemberShown => {
+  (row: CommunityRow<'member'>): MemberShown => {
     const { key: person, status, roles, as, appliedAt, admittedAt, admittedBy, endedAt, gone, endsAt } = row;
     const name = readPersonName(tables, person, viewer, open);
     return {
@@ -227,6 +173,10 @@ export function readMember(
   return row && createMemberMapper(tables, viewer, open)(row);
 }
 
+/** The people who hold a role and are not suspended. */
+export const listActiveHolders = (tables: Pick<CommunityTables, 'role'>, role: Office): string[] =>
+  [...tables.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
+
 /** Members and auditors see every role holder. Anyone else sees only their own roles. */
 export function listRoleHolders(
   tables: CommunityTables,
@@ -257,7 +207,7 @@ export function listRoleHolders(
 
 const createPartyMapper =
   (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
-  (row: Row<'party'>): PartyShown => {
+  (row: CommunityRow<'party'>): PartyShown => {
     const { key: party, kind, name, registeredAt, standing, affiliates, formerNames } = row;
     const proposed = maySee(viewer, ['community']) ? tables.proposedName.get(party) : undefined;
     const shown = {
@@ -333,22 +283,9 @@ export function readParty(
   return row && createPartyMapper(tables, viewer, open)(row);
 }
 
-const toInvitationShown = ({
-  key: invitation,
-  purpose,
-  party,
-  issuedBy,
-  issuedAt,
-  expiresAt,
-  several,
-}: Row<'invitation'>): InvitationShown => ({
-  invitation,
-  purpose,
-  party,
-  issuedBy,
-  issuedAt,
-  expiresAt,
-  several,
+const toInvitationShown = ({ key, since: _, ...row }: CommunityRow<'invitation'>): InvitationShown => ({
+  invitation: key,
+  ...row,
 });
 
 /** Stewards and guardians see all open invitations. Anyone else sees only those they issued. */

@@ -59,6 +59,7 @@ export const communityTables = {
   member: temporal(
     {
       status: oneOf<MembershipState>(),
+      /** A suspended member keeps these roles but cannot use them. */
       roles: json<readonly Role[]>(),
       /** How the person became a member. */
       as: nullable(oneOf<Admission['as']>()),

@@ -1,12 +1,12 @@
-// The community's view: its details, members, parties, representatives and invitations.
-import { instantOf, type Instant, type Recorded, type Role } from '#kernel';
+// The community's view: its details, people, members, roles, imports, relinkings, parties and invitations.
+import { instantOf, type Instant, type Recorded } from '#kernel';
 import { view, type RowsOf } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
-import { communityTables, type SuspensionMotionRow } from './community.rows.ts';
+import { communityTables } from './community.rows.ts';
 import type { PersonErased } from './erasure.events.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
 import { applyEventToAdmissions, type Admission, type MembershipEvent } from './membership.ts';
-import { OFFICES, type Office } from '../charter/offices.ts';
+import { officesAmongRoles, type Office } from '../charter/offices.ts';
 import { officeKey } from './office.ts';
 import { partyProjection } from './party.projection.ts';
 import type { PartyEvent } from './party.ts';
@@ -26,14 +26,11 @@ function removeRole(rows: Rows, { person, role }: { readonly person: string; rea
   rows.role.close(officeKey(role, person));
 }
 
-const officesAmongRoles = ({ roles }: { readonly roles: readonly Role[] }): Office[] =>
-  OFFICES.filter((role) => roles.includes(role));
-
 /** The person's admissions after an event that puts them on the roll or takes them off. */
 const admissionsAfterEvent = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
   applyEventToAdmissions(rows.member.current(event.data.person)?.admissions ?? [], event);
 
-function closeIfOpen<K extends string>(table: { current(key: K): unknown; close(key: K): void }, key: K): void {
+function closeIfOpen(table: { current(key: string): unknown; close(key: string): void }, key: string): void {
   if (table.current(key)) table.close(key);
 }
 
@@ -168,19 +165,15 @@ export const communityView = view<
     ApplicationRefused: ({ data }, rows) => rows.member.change(data.person, { status: 'refused' }),
     RefusalAppealed: ({ data }, rows) => rows.member.change(data.person, { status: 'applied' }),
     MemberAdmitted(event, rows) {
-      const {
-        data: { person, roles, as, entered },
-        time: now,
-        actor,
-      } = event;
-      const [admittedBy, time] = [as === 'founder' || entered ? null : actor, entered?.time ?? now];
+      const { person, roles, as, entered } = event.data;
+      const time = entered?.time ?? event.time;
       const admitted = {
         status: 'member',
         roles,
         as,
         admittedAt: instantOf(time),
         admissions: admissionsAfterEvent(rows, event),
-        admittedBy,
+        admittedBy: as === 'founder' || entered ? null : event.actor,
         endedAt: null,
         gone: null,
         endsAt: null,
@@ -278,13 +271,12 @@ export const communityView = view<
     MemberSuspended({ data, time }, rows) {
       const { person, by, ground, until, appealUntil } = data;
       rows.member.change(person, { status: 'suspended' });
-      const { reasons } = rows.suspension
-        .require(person)
-        .motions.find((one) => one.by === by[0]) as SuspensionMotionRow;
+      const motion = rows.suspension.require(person).motions.find((one) => one.by === by[0]);
+      if (!motion) throw new Error(`nobody proposed the suspension of ${person}`);
       rows.suspension.change(person, {
         state: 'suspended',
         ground,
-        reasons,
+        reasons: motion.reasons,
         by,
         begunAt: instantOf(time),
         until,

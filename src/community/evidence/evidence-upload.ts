@@ -47,7 +47,7 @@ export async function receiveEvidence(
     return await blobs.put(passThrough, limit);
   } catch (error) {
     if (isTruncated) throw evidenceRejections.EvidenceIncomplete();
-    if (DISK_ERROR_CODES.has((error as NodeJS.ErrnoException).code ?? ''))
+    if (typeof error === 'object' && error !== null && 'code' in error && DISK_ERROR_CODES.has(String(error.code)))
       throw evidenceRejections.EvidenceStoreUnavailable({ retryAfter: 5 });
     throw error;
   }

@@ -48,7 +48,7 @@ export const founding = {
     ['You invite the others', 'They open a link, or scan a code.'],
     ['All founders agree to the charter', 'With that, the community begins.'],
     ['You invite everybody else', 'From then on, only a vote can change the charter.'],
-  ] as Steps,
+  ] satisfies Steps,
   needs: pair<{ name: string; missing: number }>(
     '{name} needs',
     '<spelled>{missing}</spelled> more {missing, plural, =1 {founder} other {founders}}.',

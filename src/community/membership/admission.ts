@@ -20,7 +20,7 @@ export interface AdmissionContext {
   readonly invitation: Invitation;
 }
 
-const isGivenAtAdmission = (role: Role): boolean => (ROLES_AT_ADMISSION as readonly Role[]).includes(role);
+const isGivenAtAdmission = (role: Role): boolean => ROLES_AT_ADMISSION.some((one) => one === role);
 
 export const admissionDecider = decider<MembershipEvent, Membership>()({
   name: membership.name,

@@ -1,7 +1,7 @@
 // Processes that keep each role's list of holders up to date, and end terms when they expire.
 import { commandToRun, process, type Process } from '#runtime';
-import { type MembershipEvent } from '../directory/membership.ts';
-import { OFFICES, type Office } from '../charter/offices.ts';
+import type { MembershipEvent } from '../directory/membership.ts';
+import { officesAmongRoles, type Office } from '../charter/offices.ts';
 import type { Role } from '#kernel';
 import type { EndRole, KeepOffice } from './office.commands.ts';
 import { officeKey, type OfficeEvent } from '../directory/office.ts';
@@ -14,16 +14,16 @@ const toOfficeUpdate = (event: OfRole) => ({
 });
 
 type WithRoles = { readonly data: { readonly person: string; readonly roles: readonly Role[] } };
-const officesIn = ({ data: { roles } }: WithRoles): Office[] => OFFICES.filter((role) => roles.includes(role));
 const officeUpdatesForAllRoles = (event: WithRoles) =>
-  officesIn(event).map((role) => toOfficeUpdate({ data: { person: event.data.person, role } }));
-const officeKeysOf = (event: WithRoles): string[] => officesIn(event).map((role) => officeKey(role, event.data.person));
+  officesAmongRoles(event.data).map((role) => toOfficeUpdate({ data: { person: event.data.person, role } }));
+const officeKeysOf = (event: WithRoles): string[] =>
+  officesAmongRoles(event.data).map((role) => officeKey(role, event.data.person));
 
 /**
  * Updates a role's list of holders whenever somebody gains or loses the role. It also runs on admissions, so that the
  * lists include roles that were granted before the lists existed.
  */
-export const officeKeepingProcess = process<MembershipEvent | OfficeEvent>()({
+export const officeKeepingProcess = process<MembershipEvent | OfficeEvent, KeepOffice>()({
   name: 'office-keeping',
   version: 2,
   opens: {
@@ -38,10 +38,10 @@ export const officeKeepingProcess = process<MembershipEvent | OfficeEvent>()({
     MemberExpelled: officeUpdatesForAllRoles,
   },
   discharges: { OfficeEntered: officeKeyOf, OfficeVacated: officeKeyOf },
-  run: ({ data }) => commandToRun<KeepOffice>('KeepOffice', data as KeepOffice),
+  run: ({ data }) => commandToRun('KeepOffice', data),
 });
 
-export const termEndingProcess = process<MembershipEvent>()({
+export const termEndingProcess = process<MembershipEvent, EndRole>()({
   name: 'term-ending',
   version: 2,
   opens: {
@@ -56,7 +56,7 @@ export const termEndingProcess = process<MembershipEvent>()({
     MemberLeft: officeKeysOf,
     MemberExpelled: officeKeysOf,
   },
-  run: ({ data }) => commandToRun<EndRole>('EndRole', data as EndRole),
+  run: ({ data }) => commandToRun('EndRole', data),
 });
 
 export const officeProcesses: readonly Process[] = [officeKeepingProcess, termEndingProcess];

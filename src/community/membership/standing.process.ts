@@ -23,7 +23,7 @@ const DEADLINES = ['term', 'appeal', 'ruling'] as const;
 const deadlineKey = (time: (typeof DEADLINES)[number], event: AboutPerson): string => `${time} ${personIdOf(event)}`;
 const allDeadlineKeys = (event: AboutPerson): string[] => DEADLINES.map((time) => deadlineKey(time, event));
 
-export const suspensionDeadlinesProcess = process<MembershipEvent>()({
+export const suspensionDeadlinesProcess = process<MembershipEvent, SettleSuspension>()({
   name: 'suspension-times',
   version: 1,
   opens: {
@@ -44,7 +44,7 @@ export const suspensionDeadlinesProcess = process<MembershipEvent>()({
     MemberLeft: allDeadlineKeys,
     MemberExpelled: allDeadlineKeys,
   },
-  run: ({ data }) => commandToRun<SettleSuspension>('SettleSuspension', data as SettleSuspension),
+  run: ({ data }) => commandToRun('SettleSuspension', data),
 });
 
 export const standingProcesses: readonly Process[] = [

@@ -13,7 +13,7 @@ export const standing = {
       suspended: 'is suspended.',
       left: 'has left.',
       expelled: 'was expelled by vote.',
-    } as Readonly<Record<Exclude<MembershipState, 'member'>, string>>,
+    } satisfies Record<Exclude<MembershipState, 'member'>, string>,
     you: 'This is what other members see about you.',
     yourPage: 'Go to your own page',
     decide: 'Decide on the application',
@@ -146,7 +146,7 @@ export const standing = {
       subject: message<{ name: string }>('Come back to {name}'),
       how: 'Make sure that it is really them. Let them scan this with their new device, or send the link.',
       next: 'What happens next',
-      opens: ['They open the link', 'Their new device then shows a number.'] as readonly [string, string],
+      opens: ['They open the link', 'Their new device then shows a number.'] satisfies [string, string],
       recognises: pair<{ isAnyMember: boolean }>(
         'Another {isAnyMember, select, true {member} other {steward}} recognises them',
         'By meeting or calling them, and comparing that number.',
@@ -157,7 +157,7 @@ export const standing = {
       ),
       fixesBallots:
         'The new device cannot change ballots cast before then, so that nobody can undo votes by taking over an account.',
-      signsInAtOnce: ['They can sign in at once', 'They have no old devices that could object.'] as readonly [
+      signsInAtOnce: ['They can sign in at once', 'They have no old devices that could object.'] satisfies [
         string,
         string,
       ],
@@ -170,15 +170,15 @@ export const standing = {
       again: 'Did you open the link here before, and is the wait over? Then leave this empty.',
       accountFirst: 'Sign in first, with the account that you use from now on.',
       act: 'This is me',
-      waits: ['Now another steward', 'has to recognise you.'] as readonly [string, string],
-      waitsForMember: ['Now another member', 'has to recognise you.'] as readonly [string, string],
+      waits: ['Now another steward', 'has to recognise you.'] satisfies [string, string],
+      waitsForMember: ['Now another member', 'has to recognise you.'] satisfies [string, string],
       noSecond:
         'There is no second steward at the moment. Ask whoever runs the service for a sign-in link, or wait until one is elected.',
       tell: 'Meet or call one, and tell them this number:',
       later: message<{ time: string }>('Then wait {time}, and open this page again to sign in.'),
       recognised: pair<{ when: string }>('You have been recognised.', 'You can sign in from {when}.'),
       come: 'Open this page again then, on this device.',
-      over: ['This request was stopped,', 'or has expired.'] as readonly [string, string],
+      over: ['This request was stopped,', 'or has expired.'] satisfies [string, string],
       ask: 'Ask a steward for a new link.',
       another: 'This link is for somebody who has lost every device. Let them open it on their new one.',
     },
@@ -197,7 +197,7 @@ export const standing = {
       'taking-of-material': 'took material',
       impersonation: 'impersonated somebody else',
       disruption: 'kept others from their work',
-    } as Readonly<Record<Misconduct, string>>,
+    } satisfies Record<Misconduct, string>,
     /** The grounds for a suspension, worded as options in a form. */
     done: {
       'threat-or-violence': 'Threatened or hurt somebody',
@@ -205,7 +205,7 @@ export const standing = {
       'taking-of-material': 'Took material',
       impersonation: 'Impersonated somebody else',
       disruption: 'Kept others from their work',
-    } as Readonly<Record<Misconduct, string>>,
+    } satisfies Record<Misconduct, string>,
     says: message<{ who: string; count: number; name: string; what: string }>(
       '{who} {count, plural, =1 {says} other {say}} that {name} {what}.',
     ),
@@ -232,8 +232,9 @@ export const standing = {
       '{name}: {finding, select, upheld {uphold the suspension} other {overturn the suspension}}',
     ),
     judge: 'You are one of the judges',
-    findings: { upheld: 'Uphold the suspension', overturned: 'Overturn the suspension' } as Readonly<
-      Record<AppealFinding, string>
+    findings: { upheld: 'Uphold the suspension', overturned: 'Overturn the suspension' } satisfies Record<
+      AppealFinding,
+      string
     >,
     reasons: 'Your reasons',
     decide: 'Decide',
@@ -277,7 +278,7 @@ export const standing = {
       upheld: 'The vote counts.',
       rejected: 'The vote does not count.',
       undecided: 'Nobody decided in time, so the vote does not count.',
-    } as Readonly<Record<ClaimState, string>>,
+    } satisfies Record<ClaimState, string>,
   },
   ...standingEvents,
 };

@@ -26,7 +26,7 @@ export const parties = {
     external: 'A buyer or other outsider',
     carrier: 'A carrier',
     facility: 'One of our own facilities',
-  } as Readonly<Record<PartyKind, string>>,
+  } satisfies Record<PartyKind, string>,
   enter: 'Add the party',
   addFacility: {
     title: 'Add a facility',
@@ -35,15 +35,17 @@ export const parties = {
     submit: 'Add the facility',
   },
 
-  is: { external: 'is an outside party.', carrier: 'is a carrier.', facility: 'is one of our facilities.' } as Readonly<
-    Record<PartyKind, string>
-  >,
+  is: {
+    external: 'is an outside party.',
+    carrier: 'is a carrier.',
+    facility: 'is one of our facilities.',
+  } satisfies Record<PartyKind, string>,
   since: message<{ day: string }>('On our books since {day}.'),
   standing: {
     retired: 'It was entered by mistake, and has been retired.',
     allied: 'We have voted to make it an ally.',
     expelled: 'We have voted to expel it. It cannot get any more material, but can hand over what it has.',
-  } as Readonly<Record<Exclude<PartyStanding, 'registered'>, string>>,
+  } satisfies Record<Exclude<PartyStanding, 'registered'>, string>,
   formerly: message<{ names: string }>('Formerly called {names}'),
   retired: 'Entered by mistake',
   affiliates: 'Affiliates',
@@ -92,9 +94,7 @@ export const parties = {
   nobodyAsks:
     'It has no representative, so it cannot ask for material. A keeper can still record a sale or gift to it.',
   may: message<{ name: string }>('What may they do for {name}?'),
-  scopes: { requests: 'Ask for material', transfers: 'Receive and hand over material' } as Readonly<
-    Record<Scope, string>
-  >,
+  scopes: { requests: 'Ask for material', transfers: 'Receive and hand over material' } satisfies Record<Scope, string>,
   howLong: 'For how long?',
   terms: [
     message<{ day: string }>('Three months, until {day}'),

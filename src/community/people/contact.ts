@@ -175,7 +175,8 @@ function evolve(state: Contact, event: Recorded<ContactEvent>): Contact {
   }
 }
 
-export const contact = { name: 'contact', initial: { off: [], entered: [] } as Contact, evolve };
+const initial: Contact = { off: [], entered: [] };
+export const contact = { name: 'contact', initial, evolve };
 
 /** True if the person has a confirmed address and has not turned this notice off. */
 export const wantsNotice = ({ inUse, off }: Contact, notice: OptionalNotice): boolean =>

@@ -15,7 +15,7 @@ const FIRST_FOUNDER = 'first-founder';
  * Links a person's identity to the community once they accept an invitation. The first founder is linked when they
  * found the community.
  */
-export const personLinkingProcess = process<InvitationEvent | CharterEvent | PersonEvent>()({
+export const personLinkingProcess = process<InvitationEvent | CharterEvent | PersonEvent, LinkPerson>()({
   name: 'linking-persons',
   version: 1,
   opens: {
@@ -23,19 +23,21 @@ export const personLinkingProcess = process<InvitationEvent | CharterEvent | Per
     InvitationAccepted: ({ data: { invitation, person } }) => ({ key: invitation, data: { person, invitation } }),
   },
   discharges: { PersonLinked: ({ data }) => data.invitation ?? FIRST_FOUNDER },
-  run: ({ data }) => commandToRun<LinkPerson>('LinkPerson', data as LinkPerson),
+  run: ({ data }) => commandToRun('LinkPerson', data),
 });
 
 /** Files an application for an invited member once they are linked. */
-export const applicationProcess = process<PersonEvent | MembershipEvent>()({
+export const applicationProcess = process<PersonEvent | MembershipEvent, ApplyForMembership>()({
   name: 'applications',
   version: 1,
   opens: {
     PersonLinked: ({ data: { person, purpose, invitation, again } }) =>
-      purpose === 'member' && !again ? { key: person, data: { person, invitation } } : undefined,
+      purpose === 'member' && invitation !== undefined && !again
+        ? { key: person, data: { person, invitation } }
+        : undefined,
   },
   discharges: { MembershipApplied: ({ data }) => data.person },
-  run: ({ data }) => commandToRun<ApplyForMembership>('ApplyForMembership', data as ApplyForMembership),
+  run: ({ data }) => commandToRun('ApplyForMembership', data),
 });
 
 /** Admits the founders as members and stewards once the community is in force. */
@@ -48,15 +50,15 @@ export const founderAdmissionProcess = process<CharterEvent | MembershipEvent>()
 });
 
 /** Appoints an invited representative once they are linked. */
-export const appointmentProcess = process<PersonEvent | PartyEvent>()({
+export const appointmentProcess = process<PersonEvent | PartyEvent, AppointRepresentative>()({
   name: 'appointments',
   version: 1,
   opens: {
     PersonLinked: ({ data: { person, purpose, invitation, party } }) =>
-      purpose === 'representative' && invitation !== undefined
+      purpose === 'representative' && invitation !== undefined && party !== undefined
         ? { key: invitation, data: { party, person, invitation } }
         : undefined,
   },
   discharges: { RepresentativeAppointed: ({ data }) => data.invitation },
-  run: ({ data }) => commandToRun<AppointRepresentative>('AppointRepresentative', data as AppointRepresentative),
+  run: ({ data }) => commandToRun('AppointRepresentative', data),
 });

@@ -10,7 +10,7 @@ const LENGTH = 16;
 export function deriveLetterCode(key: Uint8Array, relinking: string): string {
   const bytes = createHmac('sha256', key).update(`letter ${relinking}`).digest().subarray(0, LENGTH);
   const signs = [...bytes].map((byte) => ALPHABET[byte % ALPHABET.length]).join('');
-  return (signs.match(/.{4}/g) as string[]).join('-');
+  return signs.replace(/.{4}(?=.)/g, '$&-');
 }
 
 /** Normalises a code that somebody has typed in, so that case, separators and lookalike letters do not matter. */

@@ -1,13 +1,18 @@
-// Works out who can confirm a relinking, and what members may know of one. The deciders still check every command.
+// Queries on relinkings: who may see one, and who can confirm or stop it. The deciders still check every command.
 import { maySee, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
-import { readCommunity, type CommunityTables, type Paging } from '../directory/community.queries.ts';
+import {
+  listActiveHolders,
+  readCommunity,
+  type CommunityRow,
+  type CommunityTables,
+  type Paging,
+} from '../directory/community.queries.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { mapPage, takeMatching } from '../directory/visible-page.ts';
 import { confirmersOf, type Confirmers } from './relinking.ts';
 
-export const listActiveStewards = ({ role }: CommunityTables): string[] =>
-  [...role.scan({ role: 'steward' })].filter(({ resting }) => !resting).map(({ person }) => person);
+export const listActiveStewards = (tables: CommunityTables): string[] => listActiveHolders(tables, 'steward');
 
 /** Whether the person came by a register and has never signed in. */
 export const awaitsFirstIdentity = ({ member }: CommunityTables, person: string): boolean =>
@@ -104,41 +109,16 @@ export const ballotsFixedAtOf = ({ ballotsFixed }: CommunityTables, voter: strin
 export const isBallotFixed = (castAt: Instant | null | undefined, fixedAt: Instant | undefined): boolean =>
   typeof castAt === 'string' && fixedAt !== undefined && castAt < fixedAt;
 
-export interface RelinkingShown {
+type RelinkingRow = CommunityRow<'relinking'>;
+
+export type RelinkingShown = Omit<RelinkingRow, 'key' | 'since' | 'letterHash' | 'letter'> & {
   readonly person: string;
-  readonly movedBy: string;
-  readonly movedAt: Instant;
-  /** The deadline for claiming and confirming the relinking. */
-  readonly expiresAt: Instant;
-  /** Identities that claim to be the person. */
-  readonly claimedBy: readonly string[];
-  readonly identity: string | null;
-  readonly confirmedBy: string | null;
-  /** When the new identity takes effect, unless somebody stops it. Null until it is confirmed. */
-  readonly effectiveAt: Instant | null;
+};
+
+export function toRelinkingShown(row: RelinkingRow): RelinkingShown {
+  const { key: person, movedBy, movedAt, expiresAt, claimedBy, identity, confirmedBy, effectiveAt } = row;
+  return { person, movedBy, movedAt, expiresAt, claimedBy, identity, confirmedBy, effectiveAt };
 }
-
-type RelinkingRow = NonNullable<ReturnType<CommunityTables['relinking']['get']>>;
-
-export const toRelinkingShown = ({
-  key: person,
-  movedBy,
-  movedAt,
-  expiresAt,
-  claimedBy,
-  identity,
-  confirmedBy,
-  effectiveAt,
-}: RelinkingRow): RelinkingShown => ({
-  person,
-  movedBy,
-  movedAt,
-  expiresAt,
-  claimedBy,
-  identity,
-  confirmedBy,
-  effectiveAt,
-});
 
 export function relinkingOf({ relinking }: CommunityTables, person: string): RelinkingShown | null {
   const row = relinking.get(person);

@@ -172,7 +172,7 @@ export const identityReplacementProcess = process<PersonEvent | PersonErased>()(
 });
 
 /** Admits an imported member once they have an identity. Their membership dates from the import. */
-export const importedMemberAdmissionProcess = process<PersonEvent | MembershipEvent>()({
+export const importedMemberAdmissionProcess = process<PersonEvent | MembershipEvent, AdmitRegistered>()({
   name: 'registered-admission',
   version: 1,
   opens: {
@@ -180,5 +180,5 @@ export const importedMemberAdmissionProcess = process<PersonEvent | MembershipEv
       entered ? { key: of, data: { person: of, entered } } : undefined,
   },
   discharges: { MemberAdmitted: personIdOf },
-  run: ({ data }) => commandToRun<AdmitRegistered>('AdmitRegistered', data as AdmitRegistered),
+  run: ({ data }) => commandToRun('AdmitRegistered', data),
 });

@@ -51,7 +51,7 @@ export const signIn = {
     ways: [
       'Are you signed in on another device? Open My page there to get a code that you can scan with this one.',
       'Not a member yet? Then you need an invitation.',
-    ] as readonly string[],
+    ],
     notHere: pair<{ community: string }>('You are not in', '{community} yet.'),
     withInvitation: message<{ issuer: string }>('Open the invitation, and sign in with {issuer} there.'),
     isIn: 'Are you a member already?',
@@ -137,7 +137,7 @@ export const joining = {
     foundingSteps: [
       ['You agree to the charter', 'So does every founder.'],
       ['The community begins', 'You become a member and a steward. Stewards let other people in.'],
-    ] as Steps,
+    ] satisfies Steps,
     notYours: message<{ day: string }>(
       'Not for you? Close this page. Nothing is on record yet. The invitation is valid until {day}.',
     ),
@@ -204,7 +204,7 @@ export const joining = {
       chronicler: ['Chroniclers', 'Write and publish our stories.'],
       auditor: ['Auditors', 'Can read and check everything.'],
       arbiter: ['Arbiters', 'Serve as judges in disputes.'],
-    } as Readonly<Record<Office, readonly [string, string]>>,
+    } satisfies Record<Office, [string, string]>,
   },
   invitations: {
     title: 'Invitations',
@@ -227,7 +227,7 @@ export const joining = {
     back: 'Back to the invitations',
   },
   invitation: {
-    one: ['Invite', 'one person.'] as readonly [string, string],
+    one: ['Invite', 'one person.'] satisfies [string, string],
     subject: message<{ name: string }>('Join {name}'),
     oneUse: message<{ day: string }>('One person can use it to apply, until {day}. Then a steward lets them in.'),
     revoke: 'Cancel this invitation',
@@ -250,14 +250,14 @@ export const joining = {
       chronicler: 'a chronicler',
       auditor: 'an auditor',
       arbiter: 'an arbiter',
-    } as Readonly<Record<Role, string>>,
+    } satisfies Record<Role, string>,
     standing: {
       applied: 'a steward still has to let you in.',
       refused: 'your application was refused.',
       suspended: 'your membership is suspended.',
       left: 'you have left.',
       expelled: 'you are no longer a member.',
-    } as Readonly<Record<Exclude<MembershipState, 'member'>, string>>,
+    } satisfies Record<Exclude<MembershipState, 'member'>, string>,
     actsFor: message<{ parties: string }>(
       '{hasParties, select, true {you act for {parties}.} other {you do not represent anybody at the moment.}}',
     ),
@@ -268,7 +268,7 @@ export const joining = {
       'taking-of-material': 'Two stewards say that you took material.',
       impersonation: 'Two stewards say that you impersonated somebody else.',
       disruption: 'Two stewards say that you kept others from their work.',
-    } as Readonly<Record<Misconduct, string>>,
+    } satisfies Record<Misconduct, string>,
     reasons: 'Read what they say',
     appeal: 'Appeal',
     statement: 'What is your response?',
@@ -306,7 +306,7 @@ export const joining = {
     scanHow: message<{ time: string }>('It signs you in on that device. It works once, until {time}.'),
     onlyYou: 'Do not show it to anybody: whoever scans it can act and vote as you.',
     parties: 'You act for',
-    scopes: { requests: 'ask for material', transfers: 'accept or hand over lots' } as Readonly<Record<Scope, string>>,
+    scopes: { requests: 'ask for material', transfers: 'accept or hand over lots' } satisfies Record<Scope, string>,
     until: message<{ day: string }>('until {day}'),
     delegations: 'Who votes for you',
     givenOn: message<{ day: string }>('Since {day}'),
@@ -348,7 +348,7 @@ export const joining = {
       ['Your own proposals', ['freeze', 'inadmissible', 'veto', 'rebase', 'ruling']],
       ['About you', ['appointment', 'term-ends', 'offer-lapses', 'loan-due', 'correction', 'refusal', 'token']],
       ['Defence', ['alarm', 'call-for-help']],
-    ] as readonly (readonly [string, readonly OptionalNotice[]])[],
+    ] satisfies [string, OptionalNotice[]][],
     of: {
       'vote-opens': 'A vote opens',
       'vote-closes': 'A vote closes soon, and you have not voted',
@@ -371,7 +371,7 @@ export const joining = {
       'loan-due': 'Something you borrowed is due back',
       refusal: 'Your application is refused',
       token: 'An API token is created in your name',
-    } as Readonly<Record<OptionalNotice, string>>,
+    } satisfies Record<OptionalNotice, string>,
     save: 'Save',
     another: 'To use another address, enter it here. Until you confirm it, emails still go to the current one.',
     sendCode: 'Send me a code',

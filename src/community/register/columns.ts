@@ -130,12 +130,11 @@ export const findMissingColumns = (has: (column: Column) => boolean): ('number' 
 export function matchColumns(heads: readonly string[]): Columns {
   const at = new Map<Column, number>();
   const unclear: string[] = [];
-  for (const column of Object.keys(HEADINGS) as Column[]) {
-    const found = heads.flatMap((head, place) => (columnForHeading(head) === column ? [place] : []));
-    const [only = found.find((place) => normaliseHeading(heads[place] as string) === column.toLowerCase())] =
-      found.length === 1 ? found : [];
-    if (only !== undefined) at.set(column, only);
-    else unclear.push(...found.map((place) => heads[place] as string));
+  for (const column of new Set(KNOWN.values())) {
+    const found = heads.filter((head) => columnForHeading(head) === column);
+    const only = found.length === 1 ? found[0] : found.find((head) => normaliseHeading(head) === column.toLowerCase());
+    if (only !== undefined) at.set(column, heads.indexOf(only));
+    else unclear.push(...found);
   }
   return { at, unclear, missing: findMissingColumns((column) => at.has(column)) };
 }

@@ -131,7 +131,7 @@ function guessColumns(columns: readonly SurveyedColumn[]): Guess<Column>[] {
     else for (const column of unknownNames.slice(0, 2)) setGuess(column, { doubt: 'name' });
   } else if (
     !hasWholeNames &&
-    ['name', 'firstName', 'lastName'].filter((part) => findColumnWithMeaning(part as Column)).length === 1
+    (['name', 'firstName', 'lastName'] as const).filter((part) => findColumnWithMeaning(part)).length === 1
   ) {
     // Only half of the name was found, so ask whether another column holds the rest.
     setGuess(

@@ -2,7 +2,7 @@
 import type { Instant } from '#kernel';
 import { ballotsNeededForQuorum } from '../charter/decision-rule.ts';
 import { SELF } from '../directory/community.view.ts';
-import type { CommunityTables } from '../directory/community.queries.ts';
+import { listActiveHolders, type CommunityTables } from '../directory/community.queries.ts';
 import { stewardsNeededForImport } from './register.ts';
 
 /** How many people on a register are new, renamed or missing. */
@@ -59,12 +59,10 @@ export function findPendingImport(tables: CommunityTables): ImportShown | undefi
 
 /** How many more stewards must confirm the import. Undefined if the community has too few stewards. */
 export function countMissingConfirmations(
-  { role }: CommunityTables,
+  tables: CommunityTables,
   { by }: Pick<ImportShown, 'by'>,
 ): number | undefined {
-  const stewards = new Set(
-    [...role.scan({ role: 'steward' })].flatMap(({ person, resting }) => (resting ? [] : [person])),
-  );
+  const stewards = new Set(listActiveHolders(tables, 'steward'));
   const needed = stewardsNeededForImport(stewards.size);
   return needed > stewards.size ? undefined : needed - by.filter((one) => stewards.has(one)).length;
 }

@@ -3,7 +3,7 @@
 // This is asked when a register is imported and when an applicant is admitted.
 import { hmacOf, isUuid } from '#kernel';
 import { runInSteps, type Snapshot } from '#runtime';
-import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
+import type { CommunityRow, CommunityTables, DecryptText } from '../directory/community.queries.ts';
 import type { communityView } from '../directory/community.view.ts';
 import type { MembershipState } from '../directory/membership.ts';
 import { buildNameForms } from './names.ts';
@@ -28,7 +28,7 @@ const MAX_NAMESAKES_REPORTED = 10;
  */
 const MAX_SINGLE_NAME_MATCHES = 5;
 
-type MemberRow = NonNullable<ReturnType<CommunityTables['member']['get']>>;
+type MemberRow = CommunityRow<'member'>;
 
 /** Whether the member came from a register, not from an invitation. */
 export const isImportedMember = ({ as, appliedAt }: Pick<MemberRow, 'as' | 'appliedAt'>): boolean =>

@@ -198,7 +198,8 @@ function evolveStaged(state: Staged, event: Recorded<ImportEvent>): Staged {
   return event.type === 'ImportBegun' ? { rows: [], begun: { by: event.data.by, digest: event.data.digest } } : state;
 }
 
-export const importStagingFold = { name: 'import', initial: { rows: [] } as Staged, evolve: evolveStaged };
+const NOTHING_STAGED: Staged = { rows: [] };
+export const importStagingFold = { name: 'import', initial: NOTHING_STAGED, evolve: evolveStaged };
 
 /** Returns a rejection if another import is still in progress. */
 const rejectIfImportPending = ({ last }: Register): Rejection | undefined =>
@@ -292,7 +293,8 @@ function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
   }
 }
 
-export const registerFold = { name: 'register', initial: {} as Register, evolve };
+const NO_IMPORTS: Register = {};
+export const registerFold = { name: 'register', initial: NO_IMPORTS, evolve };
 
 /**
  * Whether an import is taking effect right now. Once its first part has been applied, `entersAt` is no longer checked,

@@ -19,10 +19,7 @@ export const stagedPersonsInquiry: Inquiry<PartAsked, StagedPart | undefined> = 
   name: 'staged-persons',
   answer(log, { import: id, part }) {
     if (!log.fold(importStagingFold, importStream(id)).begun) return undefined;
-    const [here, following] = [part, part + 1].map((one) => log.fold(importStagingFold, partStream(id, one)).rows) as [
-      readonly StagedRow[],
-      readonly StagedRow[],
-    ];
-    return { rows: here, next: following.length > 0 ? part + 1 : null };
+    const rowsOf = (one: number) => log.fold(importStagingFold, partStream(id, one)).rows;
+    return { rows: rowsOf(part), next: rowsOf(part + 1).length > 0 ? part + 1 : null };
   },
 };

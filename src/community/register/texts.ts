@@ -12,7 +12,7 @@ type FaultTexts = Readonly<Record<ToldFault, (of: { readonly sameAs: string; rea
 
 export const register = {
   title: 'The town’s register',
-  start: ['Import', 'the town’s register.'] as readonly [string, string],
+  start: ['Import', 'the town’s register.'] satisfies [string, string],
   what: 'Everybody on it becomes a member and has a vote. You can review the changes first. Then other stewards confirm it.',
   stewardsOnly: 'Only stewards can import a register.',
   file: 'The register as a file',
@@ -39,7 +39,7 @@ export const register = {
       ['Number', 'Last name', 'First name'],
       ['04711', 'Lind', 'Pia'],
       ['04712', 'Berg', 'Nils'],
-    ] as readonly (readonly string[])[],
+    ],
   },
 
   mend: message<{ formatted: string; count: number }>(
@@ -73,17 +73,17 @@ export const register = {
     ),
     namesake: message('Somebody with this name is a member already.'),
     'no-such-member': message('The column “member” names somebody who is not a member. Leave it empty.'),
-  } satisfies FaultTexts as FaultTexts,
+  } satisfies FaultTexts,
   empty: 'The file has nobody in it. Below the header there must be a line for each person.',
 
-  whoIsWho: ['Are these', 'the same people?'] as readonly [string, string],
+  whoIsWho: ['Are these', 'the same people?'] satisfies [string, string],
   whoHow: 'They have the same name as an existing member. Nobody should have two votes.',
   onRegister: message<{ name: string; line: string }>('{name}, on line {line}'),
   same: message<{ name: string }>('This is {name}, who is a member already'),
   another: 'This is somebody else',
   goOn: 'Continue',
 
-  nobodyNew: ['This register', 'changes nothing.'] as readonly [string, string],
+  nobodyNew: ['This register', 'changes nothing.'] satisfies [string, string],
   nobodyNewWhy: 'Everybody in the file is a member already, under the same name.',
   says: pair<{ formatted: string; count: number }>(
     '{count, plural, =0 {Nobody new} =1 {{formatted} person} other {{formatted} people}}',
@@ -121,19 +121,19 @@ export const register = {
   askHow: 'Nothing changes until they have confirmed it.',
   otherFile: 'Choose another file',
 
-  waits: ['This register', 'is waiting to be confirmed.'] as readonly [string, string],
+  waits: ['This register', 'is waiting to be confirmed.'] satisfies [string, string],
   bringer: message<{ name: string; count: number }>(
     '{name} uploaded it. <capital><spelled>{count}</spelled></capital> more {count, plural, =1 {steward has} other {stewards have}} to confirm it.',
   ),
   tooFewStewards: 'An import needs three stewards, and there are not that many. Propose somebody for the role first.',
-  confirmed: ['This register', 'is confirmed.'] as readonly [string, string],
+  confirmed: ['This register', 'is confirmed.'] satisfies [string, string],
   entersAt: message<{ when: string }>('It takes effect {when}. Until then any steward can reject it.'),
   confirm: 'Confirm this register',
   done: 'You have confirmed it.',
   reject: 'Reject it',
   rejectReason: 'Why? All members can read this.',
   takeBack: 'Withdraw it',
-  over: ['This register', 'has been dealt with.'] as readonly [string, string],
+  over: ['This register', 'has been dealt with.'] satisfies [string, string],
   overWhy: 'It has taken effect, or was rejected.',
 
   fromPeople: 'Import the town’s register',

@@ -138,10 +138,10 @@ function parseColumnAnswers<M extends string>(
   const unmatched: string[] = [];
   const findColumnIndex = (name: string): number => {
     if (/^[1-9]\d*$/.test(name) && Number(name) <= columns.length) return Number(name) - 1;
-    const named = columns.flatMap(({ heading }, index) =>
+    const [only = -1, ...others] = columns.flatMap(({ heading }, index) =>
       normaliseText(heading) === normaliseText(name) ? [index] : [],
     );
-    return named.length === 1 ? (named[0] as number) : -1;
+    return others.length === 0 ? only : -1;
   };
   for (const answer of answers.column ?? []) {
     const [, name = '', said] = /^(.*)=(.*)$/s.exec(answer) ?? [];

@@ -117,9 +117,7 @@ export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
   const lines = beginning.slice(0, MAX_HEAD_LENGTH).split(LINE);
   const { line, delimiter, hasHeadings } = findHeaderRow(lines.slice(0, LINES_ABOVE), columnOf);
   let from = 0;
-  for (let above = 0; above < line; above += 1)
-    from +=
-      (lines[above] as string).length + (beginning.startsWith('\r\n', from + (lines[above] as string).length) ? 2 : 1);
+  for (const { length } of lines.slice(0, line)) from += length + (beginning.startsWith('\r\n', from + length) ? 2 : 1);
   const titles = lines.slice(0, line).map((text) => splitCellsRoughly(text, delimiter).filter(Boolean));
   return {
     delimiter,

@@ -58,10 +58,8 @@ function ScreenSection({ visit }: Pick<Props, 'visit'>) {
 }
 
 function WebsiteSection({ visit, origin }: Omit<Props, 'keys'>) {
-  const {
-    accessKeys: { website },
-    dashboards,
-  } = visit.words;
+  const { dashboards } = visit.words;
+  const { website } = visit.words.accessKeys;
   const settings = [
     ['publicity', website.totals({ arePublic: publicityOf(visit.community).totals })],
     ['privateDecisions', website.decisions({ arePublic: !visit.community?.rules.privateDecisions })],

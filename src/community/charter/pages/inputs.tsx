@@ -153,8 +153,8 @@ export const thresholdInput: Input<Threshold> = {
     );
   },
   read(typed, language, present) {
-    const fraction = atLeastHalfInput.read(typed, language, present) as Fraction | InputError;
-    if (fraction instanceof InputError) return fraction;
+    const fraction = atLeastHalfInput.read(typed, language, present);
+    if (fraction === undefined || fraction instanceof InputError) return fraction;
     const strict = typed('how') === 'more';
     if (strict && !isBelow(fraction, ALL)) return new InputError('moreThanAll');
     const mayTie = !strict && !isBelow(HALF, fraction);

@@ -114,6 +114,8 @@ export const SETTINGS = {
 
 export type Setting = keyof typeof SETTINGS;
 
+const inputFor = (setting: Setting): input.Input<unknown> => SETTINGS[setting];
+
 const ruleOfSetting = (setting: Setting) => setting.split('.', 1)[0] as keyof Rules;
 
 export const settingsOfRule = (rule: keyof Rules): Setting[] =>
@@ -154,7 +156,7 @@ export function SettingFields({ visit, form }: { readonly visit: Visit; readonly
   return (
     <>
       {form.settings.map((setting) =>
-        (SETTINGS[setting] as input.Input<unknown>).show({
+        inputFor(setting).show({
           visit,
           name: fieldName(form, setting),
           label: labels[setting],
@@ -192,11 +194,7 @@ export function readSettings(
   for (const setting of form.settings) {
     const property = fieldName(form, setting);
     const getSubmittedText = (part?: string) => typed.get(input.subfieldName(property, part));
-    const value = (SETTINGS[setting] as input.Input<unknown>).read(
-      getSubmittedText,
-      language,
-      getSettingValue(form.rules, setting),
-    );
+    const value = inputFor(setting).read(getSubmittedText, language, getSettingValue(form.rules, setting));
     if (value instanceof input.InputError)
       problems.push({
         property,
@@ -206,8 +204,10 @@ export function readSettings(
       });
     else change = setValueAtPath(change, setting.split('.'), value);
   }
-  const clash = problems.length === 0 && findRuleClash(applyRulesChange(before, change as RulesChange), before);
-  if (clash) problems.push({ property: fieldName(form, form.settings[0] as Setting), problem: clash, code: clash });
+  const read = change as RulesChange;
+  const [first] = form.settings;
+  const clash = problems.length === 0 && findRuleClash(applyRulesChange(before, read), before);
+  if (clash && first) problems.push({ property: fieldName(form, first), problem: clash, code: clash });
   if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
-  return change as RulesChange;
+  return read;
 }

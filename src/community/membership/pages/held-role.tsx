@@ -20,13 +20,9 @@ interface Props {
 }
 
 export function HeldRoleItem({ visit, role: { role, grantedAt, until, proposal, resting }, note, children }: Props) {
-  const {
-    words: {
-      standing: { member: words },
-      decisions: { proposing },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { member: words } = visit.words.standing;
+  const { proposing } = visit.words.decisions;
   const term = [
     words.since({ day: say.day(grantedAt) }),
     ...(until === null ? [] : [words.until({ day: say.end.day(until) })]),

@@ -37,12 +37,8 @@ interface MemberPageProps {
 
 /** Shows a steward's proposal to strike off a member who has died or moved away, with buttons to confirm or stop it. */
 function StrikingSection({ visit, member: { person }, striking, possible }: MemberPageProps) {
-  const {
-    words: {
-      standing: { striking: words },
-    },
-    isPast,
-  } = visit;
+  const { isPast } = visit;
+  const { striking: words } = visit.words.standing;
   if (!striking) return null;
   const name = visit.name(person);
   const { by, because, endsAt } = striking;

@@ -76,10 +76,8 @@ interface Props {
 const actsAsSteward = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('steward') && !isPast;
 
 function MembersHeadline({ visit, shown: { total, applicants, hasLeft } }: Props) {
-  const {
-    joining: { members },
-    membership,
-  } = visit.words;
+  const { membership } = visit.words;
+  const { members } = visit.words.joining;
   const [who, decide] = members.total({ formatted: visit.say.number(total), count: total });
   const mayInvite = actsAsSteward(visit);
   const detail = [

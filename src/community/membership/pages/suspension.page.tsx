@@ -33,13 +33,9 @@ function SuspensionAccusation({
   ground,
   reasons,
 }: { readonly visit: Visit; readonly person: string } & Pick<SuspensionShown, 'by' | 'ground' | 'reasons'>) {
-  const {
-    words: {
-      standing: { suspension: words },
-      people,
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { people } = visit.words;
+  const { suspension: words } = visit.words.standing;
   return (
     <>
       <p>
@@ -68,15 +64,8 @@ function ProposedSuspensionSection({
   readonly shown: SuspensionShown;
   readonly motion: MotionShown;
 }) {
-  const {
-    words: {
-      standing: { suspension: words },
-    },
-    say,
-    viewer,
-    isPast,
-    now,
-  } = visit;
+  const { say, viewer, isPast, now } = visit;
+  const { suspension: words } = visit.words.standing;
   const isAsked = !isPast && mayConfirmSuspension(viewer, shown, motion, now);
   return (
     <section class={isAsked ? 'yours' : undefined}>
@@ -134,13 +123,9 @@ function AppealSections({
   readonly visit: Visit;
   readonly shown: SuspensionShown;
 }) {
-  const {
-    words: {
-      standing: { suspension: words },
-      people,
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { people } = visit.words;
+  const { suspension: words } = visit.words.standing;
   return (
     <>
       {statement !== null && (
@@ -215,13 +200,8 @@ export function SuspensionPage({
   readonly shown: SuspensionShown;
   readonly possible: AvailableSuspensionActions;
 }) {
-  const {
-    words: {
-      standing: { suspension: words },
-    },
-    say,
-    isPast,
-  } = visit;
+  const { say, isPast } = visit;
+  const { suspension: words } = visit.words.standing;
   const { person, state, until, motions } = shown;
   const name = visit.name(person);
   const [who, what] =
@@ -266,15 +246,8 @@ export function NotSuspendedPage({
   readonly member: MemberShown;
   readonly possible: AvailableMemberActions;
 }) {
-  const {
-    words: {
-      standing: { suspension: words },
-    },
-    say,
-    viewer,
-    isPast,
-    now,
-  } = visit;
+  const { say, viewer, isPast, now } = visit;
+  const { suspension: words } = visit.words.standing;
   const name = visit.name(person);
   if (!possible.suspend || isPast) {
     const isOfficer = viewer.roles.includes('steward') && roles.length > 1;

@@ -86,12 +86,8 @@ export function PartiesPage({
   readonly rows: readonly PartyShown[];
   readonly next: string | undefined;
 }) {
-  const {
-    words: { parties: words, polling },
-    people,
-    viewer,
-    isPast,
-  } = visit;
+  const { people, viewer, isPast } = visit;
+  const { parties: words, polling } = visit.words;
   const mayAdd = registrablePartyKinds(viewer.roles).length > 0 && !isPast;
   const search = searchQueryOf(visit);
   const countUnretiredParties = (kind: PartyKind): number =>

@@ -45,11 +45,8 @@ interface PartyPageProps {
 }
 
 export function InviteRepresentativePage({ visit, party: { party, name } }: Pick<PartyPageProps, 'visit' | 'party'>) {
-  const {
-    words: { parties: words },
-    say,
-    now,
-  } = visit;
+  const { say, now } = visit;
+  const { parties: words } = visit.words;
   const terms = appointmentEndOptions(now);
   const [invite, forParty] = words.link.title({ party: name });
   return (

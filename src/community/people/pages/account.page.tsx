@@ -50,13 +50,9 @@ export function AccountSignInPage({
 
 /** Shown to somebody who has an account with the issuer but is unknown to the community. */
 export function UnknownAccountPage({ visit, issuer }: AccountProps) {
-  const {
-    words: {
-      signIn: { account },
-      joining: { members },
-    },
-    community,
-  } = visit;
+  const { community } = visit;
+  const { account } = visit.words.signIn;
+  const { members } = visit.words.joining;
   const [not, here] = account.notHere({ community: community?.name ?? '' });
   return (
     <div class="slim">

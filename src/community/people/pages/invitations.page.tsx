@@ -56,10 +56,8 @@ function OpenInvitationsSection({ visit, invitations }: Props) {
 }
 
 function InviteManySection({ visit }: Pick<Props, 'visit'>) {
-  const {
-    joining: { invitations: words },
-    register,
-  } = visit.words;
+  const { register } = visit.words;
+  const { invitations: words } = visit.words.joining;
   const onPaper = visit.people.member.count({ status: 'member', onPaper: true });
   return (
     <Section title={words.many}>

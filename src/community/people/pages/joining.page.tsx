@@ -87,12 +87,8 @@ interface FormProps extends Pick<InvitedProps, 'visit' | 'as' | 'isPosted'> {
 }
 
 function AcceptInvitationForm({ visit, offer: { invitation, purpose }, as, isPosted, class: look }: FormProps) {
-  const {
-    words: {
-      joining: { join },
-      signIn,
-    },
-  } = visit;
+  const { signIn } = visit.words;
+  const { join } = visit.words.joining;
   return (
     <PostForm action={`/join/${invitation}`} class={look} data-code="">
       {as === undefined ? (

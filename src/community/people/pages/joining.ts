@@ -22,7 +22,7 @@ export interface PublicFigures {
 
 export function readPublicFigures({ proposal }: GovernanceTables): PublicFigures | undefined {
   const [last] = proposal.list({ where: { state: 'enacted' }, order: 'newest', limit: 1 }).rows;
-  const roll = (last?.certificate as { readonly roll?: number } | null | undefined)?.roll;
+  const roll = last?.certificate?.roll;
   return roll === undefined ? undefined : { people: roll, decisions: proposal.count({ state: 'enacted' }) };
 }
 

@@ -136,7 +136,7 @@ export class RelinkingPages {
     const relinking = relinkingOf(people, person);
     const isOpen = relinking !== null && availableRelinkingActions(people, viewer, relinking, now).show;
     const path = isOpen
-      ? recoveryLinkPath(this.log, this.secrets.key(INVITATION_KEY), person, viewer.person as string)
+      ? recoveryLinkPath(this.log, this.secrets.key(INVITATION_KEY), person, relinking.movedBy)
       : undefined;
     if (path === undefined && !visit.isPast && availableMemberActions(people, viewer, person, undefined).relink)
       return this.pages.show(visit, {

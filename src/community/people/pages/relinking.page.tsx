@@ -39,15 +39,8 @@ function ConfirmIdentityForm({
 }
 
 function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row: RelinkingShown }) {
-  const {
-    words: {
-      standing: { relinking: words },
-    },
-    viewer,
-    say,
-    now,
-    isPast,
-  } = visit;
+  const { viewer, say, now, isPast } = visit;
+  const { relinking: words } = visit.words.standing;
   const { person, movedBy, confirmedBy, effectiveAt, claimedBy, expiresAt } = row;
   const possible = availableRelinkingActions(visit.people, viewer, row, now);
   const name = visit.name(person);
@@ -132,10 +125,8 @@ function NextSteps({ visit, person, done }: { readonly visit: Visit; readonly pe
 }
 
 export function StartRelinkingPage({ visit, person }: { readonly visit: Visit; readonly person: string }) {
-  const {
-    relinking: { link: words },
-    suspension,
-  } = visit.words.standing;
+  const { suspension } = visit.words.standing;
+  const { link: words } = visit.words.standing.relinking;
   const name = visit.name(person);
   const [give, back] = words.title({ name });
   return (
@@ -163,13 +154,9 @@ export function RelinkingLinkPage({
   readonly person: string;
   readonly url: string;
 }) {
-  const {
-    standing: {
-      relinking: { link: words },
-      suspension,
-    },
-    joining: { link },
-  } = visit.words;
+  const { suspension } = visit.words.standing;
+  const { link: words } = visit.words.standing.relinking;
+  const { link } = visit.words.joining;
   const name = visit.name(person);
   const [give, back] = words.title({ name });
   return (
@@ -249,17 +236,10 @@ interface RecoverAccessProps {
 }
 
 export function RecoverAccessPage({ visit, person, claimed, account }: RecoverAccessProps) {
-  const {
-    words: {
-      standing: {
-        relinking: { back: words },
-      },
-      signIn,
-      joining: { join },
-    },
-    viewer,
-    community,
-  } = visit;
+  const { viewer, community } = visit;
+  const { signIn } = visit.words;
+  const { back: words } = visit.words.standing.relinking;
+  const { join } = visit.words.joining;
   if (claimed) return <PendingClaimNotice visit={visit} claimed={claimed} />;
   if (viewer.person !== undefined && viewer.linked)
     return (

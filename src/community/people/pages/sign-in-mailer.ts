@@ -84,8 +84,9 @@ export class SignInMailer {
   }
 
   private async deliver(letter: Letter | undefined): Promise<void> {
-    for (const wait of letter ? [...RETRY_DELAYS_MS, 0] : []) {
-      const { outcome } = await this.post.send(letter as Letter).catch(deferIfMailUnavailable);
+    if (!letter) return;
+    for (const wait of [...RETRY_DELAYS_MS, 0]) {
+      const { outcome } = await this.post.send(letter).catch(deferIfMailUnavailable);
       if (outcome !== 'deferred' || wait === 0) return;
       await sleep(wait, undefined, { ref: false });
     }

@@ -66,10 +66,8 @@ function ChangedNamesSections({
   readonly names: NamedChanges;
   readonly counts: Counts;
 }) {
-  const {
-    words: { register },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { register } = visit.words;
   const { numbers = [] } = names;
   return (
     <>
@@ -121,11 +119,8 @@ function QuorumEffect({
   readonly visit: Visit;
   readonly effect: ImportEffect;
 }) {
-  const {
-    words: { register },
-    say,
-    people,
-  } = visit;
+  const { say, people } = visit;
+  const { register } = visit.words;
   const online = people.member.count({ status: 'member', onPaper: false });
   return (
     <Section title={register.votes}>
@@ -168,10 +163,8 @@ function SkippedLinesNote({ visit, lines = 0 }: { readonly visit: Visit; readonl
 }
 
 function FormerMembersOnRegister({ visit, former }: { readonly visit: Visit } & Pick<ImportResult, 'former'>) {
-  const {
-    words: { register },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { register } = visit.words;
   if (former.length === 0) return null;
   return (
     <Section title={register.former({ count: say.number(former.length) })}>
@@ -204,10 +197,8 @@ export function NoChangesPage(upload: UploadState, { former = [] }: Partial<Pick
 /** The dry run's result, shown before the import is proposed to the other stewards. */
 export function ImportPreview(upload: UploadState, result: ImportResult) {
   const { visit } = upload;
-  const {
-    words: { register },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { register } = visit.words;
   const [who, become] = register.says({ formatted: say.number(result.persons), count: result.persons });
   return (
     <PostForm action="/register" enctype="multipart/form-data">
@@ -304,11 +295,8 @@ function ImportDecisionForms({
 }
 
 export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ImportPageData }) {
-  const {
-    words: { register },
-    isPast,
-    say,
-  } = visit;
+  const { isPast, say } = visit;
+  const { register } = visit.words;
   const { shown, rows, next } = seen;
   const [it, waits] = shown.entersAt === null ? register.waits : register.confirmed;
   const [who, become] = register.says({ formatted: say.number(shown.persons), count: shown.persons });

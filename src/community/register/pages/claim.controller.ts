@@ -53,34 +53,20 @@ export class ClaimPages {
 
   @Page('')
   async letter(@Visiting() visit: Visit): Promise<Html> {
-    const {
-      viewer: { person, linked },
-      people,
-      now,
-      open,
-      words: {
-        register: { claim },
-      },
-    } = visit;
+    const { people, now, open } = visit;
+    const { person, linked } = visit.viewer;
+    const { claim } = visit.words.register;
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: claim.title, alone: true, scripts: ['code'], main });
     if (person !== undefined && linked)
       return renderPage(AccessGrantedPage({ visit, isPosted: this.post.means !== 'file' }));
     const of = person === undefined ? undefined : this.standing.claimOf(person);
     const relinking = of === undefined ? undefined : people.relinking.get(of);
-    const isOpen =
-      relinking !== undefined &&
-      relinking.expiresAt > now &&
-      (relinking.claimedBy as readonly string[]).includes(person as string);
-    return renderPage(
-      isOpen
-        ? AwaitingRecognitionPage({
-            visit,
-            identity: person as string,
-            name: open(people.person.get(of as string)?.name ?? '') ?? '',
-          })
-        : EnterCodePage({ visit, account: person === undefined ? this.account?.name : undefined }),
-    );
+    if (person !== undefined && relinking && relinking.expiresAt > now && relinking.claimedBy.includes(person)) {
+      const name = open(people.person.get(relinking.key)?.name ?? '') ?? '';
+      return renderPage(AwaitingRecognitionPage({ visit, identity: person, name }));
+    }
+    return renderPage(EnterCodePage({ visit, account: person === undefined ? this.account?.name : undefined }));
   }
 
   /**

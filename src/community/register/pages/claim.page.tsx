@@ -42,10 +42,8 @@ export function EnterCodePage({ visit, account }: { readonly visit: Visit; reado
 }
 
 function WrongPersonNote({ visit }: { readonly visit: Visit }) {
-  const {
-    register: { claim },
-    joining: { mine },
-  } = visit.words;
+  const { claim } = visit.words.register;
+  const { mine } = visit.words.joining;
   return (
     <details class="lead">
       <summary>{claim.notYours}</summary>
@@ -89,10 +87,8 @@ export function AwaitingRecognitionPage({
 }
 
 export function AccessGrantedPage({ visit, isPosted }: { readonly visit: Visit; readonly isPosted: boolean }) {
-  const {
-    register: { claim },
-    refused,
-  } = visit.words;
+  const { refused } = visit.words;
+  const { claim } = visit.words.register;
   const [you, name] = claim.isIn({ name: visit.name(visit.viewer.person ?? '') });
   return (
     <div class="slim">

@@ -1,6 +1,6 @@
 // Pages that create letters with access codes for imported members who cannot vote online yet.
 import { Controller } from '@nestjs/common';
-import { communityRejections, INVITATION_KEY, type Somebody } from '#community';
+import { communityRejections, INVITATION_KEY } from '#community';
 import { MoveRelinking } from '../../people/relinking.commands.ts';
 import {
   Acting,
@@ -49,12 +49,8 @@ export class LetterPages {
    */
   @Page('')
   async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const {
-      viewer,
-      query: { since, contact },
-      isPast,
-      words,
-    } = visit;
+    const { viewer, isPast, words } = visit;
+    const { since, contact } = visit.query;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
     // Never show this page as of a past time. Old codes would be either useless or a security risk.
     if (isPast) return new SeeOther('/register/letters');
@@ -96,6 +92,6 @@ export class LetterPages {
   }
 
   private loadLetterStatus({ people, viewer, now }: Visit): Promise<Letters> {
-    return runInSteps(collectLetterStatus(people, (viewer as Somebody).person, now, this.secrets.key(INVITATION_KEY)));
+    return runInSteps(collectLetterStatus(people, viewer.person, now, this.secrets.key(INVITATION_KEY)));
   }
 }

@@ -19,12 +19,8 @@ export function LettersPage({
   readonly letters: Letters;
   readonly contact: string | undefined;
 }) {
-  const {
-    words: {
-      register: { letters: words },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { letters: words } = visit.words.register;
   const [who, cannot] = words.waiting({ formatted: say.number(letters.waiting), count: letters.waiting });
   const next = letters.without.length;
   const asked = contact ?? '';
@@ -130,12 +126,8 @@ export function PrintableLettersPage({
   readonly contact: string;
   readonly site: string;
 }) {
-  const {
-    words: {
-      register: { letters: words },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { letters: words } = visit.words.register;
   const [n, ready] = words.ready({ formatted: say.number(letters.length), count: letters.length });
   const inOrder = letters.toSorted((a, b) => visit.name(a.person).localeCompare(visit.name(b.person), say.language));
   return (

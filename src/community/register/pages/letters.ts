@@ -34,7 +34,7 @@ const STEP = 500;
  */
 export function* collectLetterStatus(
   { member, relinking }: CommunityTables,
-  by: string,
+  by: string | undefined,
   now: Instant,
   key: Uint8Array,
 ): Generator<undefined, Letters> {

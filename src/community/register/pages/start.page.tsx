@@ -122,10 +122,8 @@ export function RegisterUploadPage({ visit }: { readonly visit: Visit }) {
 
 export function RegisterErrorsPage(upload: UploadState, faults: readonly RowFault[], total: number) {
   const { visit } = upload;
-  const {
-    words: { register },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { register } = visit.words;
   return (
     <div class="slim">
       <Headline detail={register.mendHow}>
