@@ -61,7 +61,7 @@ export const yieldRevisionDecider = decider<YieldsRevised, null>()({
   },
 });
 
-export const yieldRevisionProcess = process<QuantityBooked | YieldsRevised>()({
+export const yieldRevisionProcess = process<QuantityBooked | YieldsRevised, ReviseYields>()({
   name: 'revising-yields',
   version: 1,
   opens: {
@@ -73,5 +73,5 @@ export const yieldRevisionProcess = process<QuantityBooked | YieldsRevised>()({
     },
   },
   discharges: { YieldsRevised: ({ data }) => String(data.booking) },
-  run: ({ data }) => commandToRun<ReviseYields>('ReviseYields', data as ReviseYields),
+  run: ({ data }) => commandToRun<ReviseYields>('ReviseYields', data),
 });

@@ -1,6 +1,6 @@
 // Queries for thefts, places and lots that could be merged.
 import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
-import { dimensionOf, maySee, type Quantity, type Unit, type Viewer } from '#kernel';
+import { dimensionOf, maySee, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
@@ -8,7 +8,7 @@ import { theftKey, type heapsView } from './heaps.view.ts';
 
 type Tables = typeof heapsView.tables;
 export type HeapTables = ReaderOf<Tables>;
-export type TheftRow = Read<Tables['theft']['columns']> & { readonly taken: Quantity; readonly missing: Quantity };
+export type TheftRow = Read<Tables['theft']['columns']>;
 export type PlaceRow = NonNullable<ReturnType<CustodyTables['place']['get']>>;
 
 /** A theft is visible to members, and to the parties that owned or held the lot at the time. */
@@ -21,18 +21,14 @@ const whoMaySeeTheft = ({ owner, custodian }: TheftRow) => membersAnd(owner, cus
 export const isMixed = ({ mixed }: HeapTables, lot: string): boolean => mixed.get(lot) !== undefined;
 
 export const listThefts = ({ theft }: HeapTables, viewer: Viewer, page: RequestedPage): Page<TheftRow> =>
-  readVisiblePage<TheftRow>(
-    viewer,
-    whoMaySeeTheft,
-    (later) => theft.list({ order: 'newest', ...toPageOptions(page, later) }) as Page<TheftRow>,
-  );
+  readVisiblePage(viewer, whoMaySeeTheft, (later) => theft.list({ order: 'newest', ...toPageOptions(page, later) }));
 
 export function findTheftFromLot(
   { theft }: HeapTables,
   viewer: Viewer,
   { key, owner }: Pick<LotRow, 'key' | 'owner'>,
 ): TheftRow | undefined {
-  const row = theft.get(theftKey(key, owner)) as TheftRow | undefined;
+  const row = theft.get(theftKey(key, owner));
   return row && maySee(viewer, whoMaySeeTheft(row)) ? row : undefined;
 }
 
@@ -45,7 +41,7 @@ export function findMergeableLots({ lot }: CustodyTables, heap: LotRow, limit: n
   const isOtherAvailableLot = (row: LotRow): boolean =>
     row.key !== heap.key && row.transfer === null && row.container === null;
   const canMixWithHeap = (row: LotRow): boolean =>
-    row.inTrustFor === heap.inTrustFor && dimensionOf(row.unit as Unit) === dimensionOf(heap.unit as Unit);
+    row.inTrustFor === heap.inTrustFor && dimensionOf(row.unit) === dimensionOf(heap.unit);
   return lot
     .find({ where: { material, owner, custodian, model }, order: 'newest', limit })
     .rows.filter(isOtherAvailableLot)

@@ -25,8 +25,7 @@ export const recentHolds = ({ hold }: HoldTables, now: Instant): HoldRow[] =>
 export const activeHolds = (tables: HoldTables, now: Instant): HoldRow[] =>
   recentHolds(tables, now).filter((row) => isHoldActive(row, now));
 
-const holdsLotWasMovedUnder = ({ moved }: HoldTables, lot: string) =>
-  (moved.get(lot)?.holds ?? []) as readonly string[];
+const holdsLotWasMovedUnder = ({ moved }: HoldTables, lot: string) => moved.get(lot)?.holds ?? [];
 
 /** The lot's active hold that ends last, or undefined if it has none. */
 export function findActiveHoldOnLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRow | undefined {

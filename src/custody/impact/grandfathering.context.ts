@@ -24,7 +24,7 @@ export async function loadEnactmentFindings(
     ({ party }) => new Map([...party.scan()].map((row) => [row.key, row])),
   );
   const isExternal = (id: string): boolean => (parties.get(id)?.kind ?? 'facility') !== 'facility';
-  const affiliatesOf = (id: string) => (parties.get(id)?.affiliates ?? []) as readonly string[];
+  const affiliatesOf = (id: string) => parties.get(id)?.affiliates ?? [];
   return load.closedSet(materialCustodyView, enactedAt, (tables) =>
     runInSteps(reviewStock({ tables, isExternal, affiliatesOf }, state, protocol, now, after)),
   );

@@ -7,15 +7,10 @@ import { needsStockReview, type GrandfatheringEvent } from './grandfathering.ts'
 import type { LotEvent, LapseReason } from '../lot-state/lot.events.ts';
 import type { RequestEvent } from '../lot-state/request.events.ts';
 
-const reviewKey = ({
-  protocol,
-  charterRevision,
-}: {
-  readonly protocol: string;
-  readonly charterRevision: number;
-}): string => `${charterRevision} ${protocol}`;
+const reviewKey = ({ protocol, charterRevision }: Pick<ReviewEnactment, 'protocol' | 'charterRevision'>): string =>
+  `${charterRevision} ${protocol}`;
 
-export const enactmentReviewProcess = process<CharterEvent | GrandfatheringEvent>()({
+export const enactmentReviewProcess = process<CharterEvent | GrandfatheringEvent, ReviewEnactment>()({
   name: 'reviewing-enactments',
   version: 2,
   opens: {
@@ -32,8 +27,10 @@ export const enactmentReviewProcess = process<CharterEvent | GrandfatheringEvent
     },
   },
   discharges: { Grandfathered: ({ data }) => reviewKey(data) },
-  run: ({ data }) => commandToRun<ReviewEnactment>('ReviewEnactment', data as ReviewEnactment),
+  run: ({ data }) => commandToRun<ReviewEnactment>('ReviewEnactment', data),
 });
+
+type Lapse = LapseForbiddenOffer | LapseForbiddenRequest;
 
 const offerKey = (transfer: string): string => `offer ${transfer}`;
 const requestKey = (request: string): string => `request ${request}`;
@@ -44,7 +41,7 @@ const endedOfferKey = ({ data }: OfferEndedEvent): string => offerKey(data.trans
  * Lapses the offers and requests that a new protocol forbids. Offers go first, because a request cannot lapse while an
  * offer for it is open.
  */
-export const lapseForbiddenProcess = process<GrandfatheringEvent | LotEvent | RequestEvent>()({
+export const lapseForbiddenProcess = process<GrandfatheringEvent | LotEvent | RequestEvent, Lapse>()({
   name: 'lapsing-forbidden',
   version: 1,
   opens: {
@@ -74,8 +71,8 @@ export const lapseForbiddenProcess = process<GrandfatheringEvent | LotEvent | Re
     RequestWithdrawn: ({ data }) => requestKey(data.request),
     RequestLapsed: ({ data }) => requestKey(data.request),
   },
-  run: ({ key, data }) =>
-    key.startsWith('offer ')
-      ? commandToRun<LapseForbiddenOffer>('LapseForbiddenOffer', data as LapseForbiddenOffer)
-      : commandToRun<LapseForbiddenRequest>('LapseForbiddenRequest', data as LapseForbiddenRequest),
+  run: ({ data }) =>
+    'transfer' in data
+      ? commandToRun<LapseForbiddenOffer>('LapseForbiddenOffer', data)
+      : commandToRun<LapseForbiddenRequest>('LapseForbiddenRequest', data),
 });

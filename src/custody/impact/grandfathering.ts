@@ -29,11 +29,10 @@ import {
   type Instant,
   type Quantity,
   type Recorded,
-  type Unit,
 } from '#kernel';
 import { collectQuotaTakings } from '../limits/account.ts';
 import type { ReviewEnactment } from './grandfathering.commands.ts';
-import type { LotId, Passes, RequestId, TransferId, LapseReason } from '../lot-state/lot.events.ts';
+import type { LotId, RequestId, TransferId, LapseReason } from '../lot-state/lot.events.ts';
 import { dayOf, allocationClausesFor } from '../limits/yield.ts';
 import { listRequiredReports } from '../limits/report.ts';
 import type { CustodyTables, LotRow, RequestRow } from '../material-custody/material-custody.queries.ts';
@@ -167,7 +166,7 @@ const REVIEWED_CLAUSE_KINDS = [
 type ReviewedClause = Extract<Clause, { kind: (typeof REVIEWED_CLAUSE_KINDS)[number] }>;
 
 export const needsStockReview = (clause: Clause): clause is ReviewedClause =>
-  (REVIEWED_CLAUSE_KINDS as readonly ClauseKind[]).includes(clause.kind);
+  REVIEWED_CLAUSE_KINDS.some((kind) => kind === clause.kind);
 
 const reviewedClausesOf = (state: CharterInForce, protocol: string): readonly ReviewedClause[] =>
   (findProtocolInForce(state, protocol)?.clauses ?? []).filter(needsStockReview);
@@ -204,9 +203,9 @@ function createClauseCheck(
     party: string,
     gets: Acquired,
   ): string[] => {
-    const mass = massOf({ amount, unit: unit as Unit });
+    const mass = massOf({ amount, unit });
     const takings = collectQuotaTakings(quotasIn(reviewed, material), party, affiliatesOf, () => []);
-    const composition = { material, madeOf: (madeOf ?? []) as readonly string[] };
+    const composition = { material, madeOf: madeOf ?? [] };
     const input = {
       act,
       ...composition,
@@ -238,7 +237,7 @@ function clausesForbiddingRequest(
 ): string[] {
   const offer = request.transfer === null ? undefined : transfer.get(request.transfer);
   const offered = offer && lot.get(offer.lot);
-  if (offered && forbiddingClauses('offer', offered, offer.to, offer.passes as Passes).length === 0) return [];
+  if (offered && forbiddingClauses('offer', offered, offer.to, offer.passes).length === 0) return [];
   return forbiddingClauses('request', goods, request.party, 'custody');
 }
 
@@ -323,10 +322,10 @@ export function* reviewStock(
     }
     const offer = transfer === null ? undefined : tables.transfer.get(transfer);
     if (offer) {
-      const clauses = forbiddingClauses('offer', row, offer.to, offer.passes as Passes);
+      const clauses = forbiddingClauses('offer', row, offer.to, offer.passes);
       if (clauses.length > 0) offers.push({ lot, transfer: offer.key, clauses });
     }
-    for (const id of row.requests as readonly string[]) {
+    for (const id of row.requests) {
       const request = tables.request.get(id);
       const clauses = request ? clausesForbiddingRequest(tables, forbiddingClauses, request, row) : [];
       if (clauses.length > 0) requests.push({ lot, request: id, clauses });
@@ -341,7 +340,7 @@ export function* reviewStock(
       if (asked.protocol === protocol)
         reporters.set(`${asked.clause} ${custodian}`, { party: custodian, clause: asked.clause });
     }
-    const mass = owner === state.community ? massOf({ amount: row.amount, unit: row.unit as Unit }) : undefined;
+    const mass = owner === state.community ? massOf({ amount: row.amount, unit: row.unit }) : undefined;
     for (const one of mass ? allocationClausesFor(state, material) : []) {
       const { id } = one.clause;
       const before = stock.get(id)?.mass ?? { amount: '0', unit: 'KGM' };

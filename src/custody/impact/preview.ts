@@ -10,7 +10,7 @@ import {
 } from '#community';
 import { isElection, proposalFold, proposalRejections, proposalStream, type ProposedText } from '#governance';
 import { defineRejections, instantOf, msOf, type Instant } from '#kernel';
-import type { Inquiry } from '#runtime';
+import type { Inquiry, WholeLog } from '#runtime';
 import { toClauseInput, type TransferCheck } from '../enforcement/check-transfer.ts';
 import { ReplayState, isEventOfType, REPLAYED_EVENT_TYPES, type ReplayedEvent } from './preview.replay.ts';
 import { PreviewedShares } from './preview.shares.ts';
@@ -93,96 +93,90 @@ function proposedProtocolOf(text: ProposedText, option: string | undefined): Bin
   return { protocol: measure.protocol, title, clauses: measure.clauses };
 }
 
+/** Counts the acts that were checked and refused, and keeps the first refused cases. */
+class Tally {
+  readonly judged = zeroCounts();
+  readonly refused = zeroCounts();
+  readonly byClause = new Map<string, number>();
+  readonly cases: PreviewCase[] = [];
+
+  /** An act was allowed if it names no clauses. */
+  add(checked: PreviewCase): void {
+    this.judged[checked.act] += 1;
+    if (checked.clauses.length === 0) return;
+    this.refused[checked.act] += 1;
+    for (const clause of checked.clauses) this.byClause.set(clause, (this.byClause.get(clause) ?? 0) + 1);
+    if (this.cases.length < MAX_CASES) this.cases.push(checked);
+  }
+}
+
+/** Returns a function that checks a stay as if the proposed clauses had been in force since the period began. */
+function createStayCheck(proposed: Binding, since: Instant, tally: Tally) {
+  const from = msOf(since);
+  const backdated = { ...proposed, since: Object.fromEntries(proposed.clauses.map(({ id }) => [id, since])) };
+  return (lot: string, held: HeldMaterial | undefined, position: number, time: number): void => {
+    if (!held || time < from) return;
+    const at = instantOf(time);
+    const verdict = evaluateClauses([backdated], { act: 'stay', ...held, at });
+    const clauses = verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
+    tally.add({ position, at, act: 'stay', lot, material: held.material, parties: [held.party], clauses });
+  };
+}
+
+/** Replays the log, and checks each movement and stay of the period against the proposed protocol. */
+function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: PreviewQuery) {
+  const from = msOf(since);
+  const [replay, shares, tally] = [new ReplayState(), new PreviewedShares(proposed, since), new Tally()];
+  const checkStay = createStayCheck(proposed, since, tally);
+  let last = { position: 0, time: from };
+  for (const event of log.events<ReplayedEvent>(REPLAYED_EVENT_TYPES, 0, Infinity)) {
+    last = event;
+    shares.addOpeningStockOnce(event.time);
+    if (event.type === 'LotRegistered' || isEventOfType<QuantityEvent>(QUANTITY_EVENTS, event))
+      shares.recordStockChange(event, replay.community);
+    const allotted =
+      event.type === 'CustodyOffered' || event.type === 'OfferAccepted'
+        ? shares.shareUsedBy(event, replay.community)
+        : undefined;
+    if (event.type === 'OfferAccepted' || event.type === 'CustodyEntrusted' || event.type === 'CustodyReturned')
+      checkStay(event.data.lot, replay.stays.get(event.data.lot), event.position, event.time);
+    const moved = replay.apply(event);
+    if (!moved || event.time < from) {
+      if (event.type === 'OfferAccepted') shares.recordGivenAway(event, false);
+      continue;
+    }
+    const { act, moves, asked } = moved;
+    const at = instantOf(event.time);
+    const bindings = replay.bindingsWithProposal(proposed);
+    const checks = asked.map((one) => ({ ...replay.withPartyHistory(one, proposed), allotted }));
+    const violations = checkAgainstProposal(bindings, proposed.clauses, checks, at);
+    const isAllowed = violations.clauses.length === 0;
+    if (event.type === 'OfferAccepted') shares.recordGivenAway(event, isAllowed);
+    if (isAllowed && act === 'acceptance')
+      for (const one of asked)
+        if (!evaluateClauses(bindings, toClauseInput(one, at)).allowed) replay.recordTaking(one, at);
+    const { lot = null, material } = moves.data;
+    tally.add({ position: event.position, at, act, lot, material, ...violations });
+  }
+  for (const [lot, held] of replay.stays)
+    checkStay(lot, held, last.position, until === undefined ? last.time : msOf(until));
+  return { tally, conflicts: replay.findConflictsWith(proposed, instantOf(last.time)) };
+}
+
 export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
   name: 'preview',
-  answer(log, { proposal, option, since, until }) {
+  answer(log, query) {
+    const { proposal, option, since } = query;
     const state = log.fold(proposalFold, proposalStream(proposal));
     if (state.status === 'absent') throw proposalRejections.NoSuchProposal();
     const proposed = proposedProtocolOf(state.text, option);
-    const { title, protocol, clauses } = proposed;
-    const from = msOf(since);
-    const replay = new ReplayState();
-    const judged = zeroCounts();
-    const refused = zeroCounts();
-    const byClause = new Map(clauses.map(({ id }) => [id, 0]));
-    const cases: PreviewCase[] = [];
-    const recordRefusedCase = (found: PreviewCase): void => {
-      refused[found.act] += 1;
-      for (const clause of found.clauses) byClause.set(clause, (byClause.get(clause) ?? 0) + 1);
-      if (cases.length < MAX_CASES) cases.push(found);
-    };
-    /** The proposed protocol, as if its clauses had come into force at the start of the previewed period. */
-    const backdated = { ...proposed, since: Object.fromEntries(clauses.map(({ id }) => [id, since])) };
-    const checkStayLength = (lot: string, held: HeldMaterial | undefined, position: number, time: number): void => {
-      if (!held || time < from) return;
-      const at = instantOf(time);
-      judged.stay += 1;
-      const verdict = evaluateClauses([backdated], { act: 'stay', ...held, at });
-      if (!verdict.allowed)
-        recordRefusedCase({
-          position,
-          at,
-          act: 'stay',
-          lot,
-          material: held.material,
-          parties: [held.party],
-          clauses: verdict.denied.map(({ clause }) => clause),
-        });
-    };
-    const shares = new PreviewedShares(proposed, since);
-    let last = { position: 0, time: from };
-    for (const event of log.events<ReplayedEvent>(REPLAYED_EVENT_TYPES, 0, Infinity)) {
-      last = event;
-      shares.addOpeningStockOnce(event.time);
-      if (event.type === 'LotRegistered' || isEventOfType<QuantityEvent>(QUANTITY_EVENTS, event))
-        shares.recordStockChange(event, replay.community);
-      const allotted =
-        event.type === 'CustodyOffered' || event.type === 'OfferAccepted'
-          ? shares.shareUsedBy(event, replay.community)
-          : undefined;
-      if (event.type === 'OfferAccepted' || event.type === 'CustodyEntrusted' || event.type === 'CustodyReturned')
-        checkStayLength(event.data.lot, replay.stays.get(event.data.lot), event.position, event.time);
-      const moved = replay.apply(event);
-      if (!moved || event.time < from) {
-        if (event.type === 'OfferAccepted') shares.recordGivenAway(event, false);
-        continue;
-      }
-      const { act, moves, asked } = moved;
-      const at = instantOf(event.time);
-      judged[act] += 1;
-      const bindings = replay.bindingsWithProposal(proposed);
-      const violations = checkAgainstProposal(
-        bindings,
-        clauses,
-        asked.map((one) => ({ ...replay.withPartyHistory(one, proposed), allotted })),
-        at,
-      );
-      if (event.type === 'OfferAccepted') shares.recordGivenAway(event, violations.clauses.length === 0);
-      if (violations.clauses.length === 0) {
-        if (act === 'acceptance')
-          for (const one of asked)
-            if (!evaluateClauses(bindings, toClauseInput(one, at)).allowed) replay.recordTaking(one, at);
-        continue;
-      }
-      const { lot = null, material } = moves.data;
-      recordRefusedCase({ position: event.position, at, act, lot, material, ...violations });
-    }
-    for (const [lot, held] of replay.stays)
-      checkStayLength(lot, held, last.position, until === undefined ? last.time : msOf(until));
-    const found = clauses.map((clause) => ({
+    const { tally, conflicts } = replayWithProposal(log, proposed, query);
+    const { judged, refused, byClause, cases } = tally;
+    const clauses = proposed.clauses.map((clause) => ({
       clause: clause.id,
-      words: describeClause(clause, title),
+      words: describeClause(clause, proposed.title),
       refused: byClause.get(clause.id) ?? 0,
     }));
-    return {
-      proposal,
-      protocol,
-      since,
-      judged,
-      refused,
-      clauses: found,
-      cases,
-      conflicts: replay.findConflictsWith(proposed, instantOf(last.time)),
-    };
+    return { proposal, protocol: proposed.protocol, since, judged, refused, clauses, cases, conflicts };
   },
 };

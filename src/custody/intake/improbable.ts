@@ -20,7 +20,7 @@ export function medianRecentLoad(
   material: string,
   unit: Unit,
 ): Quantity | undefined {
-  const amounts = (loads.get(loadsKey(material, unit))?.amounts ?? []) as readonly string[];
+  const amounts = loads.get(loadsKey(material, unit))?.amounts ?? [];
   if (amounts.length < MIN_LOADS) return undefined;
   const base = inBaseUnit({ amount: '0', unit }).unit;
   return amounts.map((amount) => convert({ amount, unit: base }, unit)).toSorted(compare)[

@@ -54,7 +54,7 @@ const unsignedAmountOf = ({ amount, balance }: LedgerEntryRow): string =>
 const FINAL_DISPOSAL = /^D([1-9]|1[0-2])$/;
 
 function businessStep(row: LedgerEntryRow): { readonly bizStep: string; readonly disposition?: string } {
-  const kind = row.kind as EntryKind;
+  const { kind } = row;
   // A correction only changes a figure, so it must not repeat the business step of the corrected entry.
   if (row.corrects !== null) return { bizStep: 'other' };
   if (row.run !== null) return { bizStep: BUSINESS_STEPS.made };

@@ -8,7 +8,7 @@ import type { LotEvent } from '../lot-state/lot.events.ts';
 
 const settlementTask = (data: SettleTaking) => ({ key: `${data.party} ${data.transfer}`, data });
 
-export const takingSettlementProcess = process<AccountEvent | LotEvent>()({
+export const takingSettlementProcess = process<AccountEvent | LotEvent, SettleTaking>()({
   name: 'settling-takings',
   version: 1,
   opens: {
@@ -20,11 +20,11 @@ export const takingSettlementProcess = process<AccountEvent | LotEvent>()({
       reserved.map((party) => settlementTask({ party, lot, transfer })),
   },
   discharges: { TakingSettled: ({ data: { party, transfer } }) => `${party} ${transfer}` },
-  run: ({ data }) => commandToRun<SettleTaking>('SettleTaking', data as SettleTaking),
+  run: ({ data }) => commandToRun<SettleTaking>('SettleTaking', data),
 });
 
 /** Notes a siphon attempt on the party's account, if a clause counts attempts. */
-export const attemptCountingProcess = process<AttemptEvent | AccountEvent>()({
+export const attemptCountingProcess = process<AttemptEvent | AccountEvent, NoteAttempt>()({
   name: 'noting-attempts',
   version: 1,
   opens: {
@@ -32,5 +32,5 @@ export const attemptCountingProcess = process<AttemptEvent | AccountEvent>()({
       counts ? { key: attempt, data: { party, attempt, at: instantOf(time) } } : undefined,
   },
   discharges: { AttemptNoted: ({ data }) => data.attempt },
-  run: ({ data }) => commandToRun<NoteAttempt>('NoteAttempt', data as NoteAttempt),
+  run: ({ data }) => commandToRun<NoteAttempt>('NoteAttempt', data),
 });

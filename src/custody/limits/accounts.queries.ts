@@ -27,7 +27,7 @@ import type { Page, Read, ReaderOf } from '#runtime';
 import type { accountsView } from './accounts.view.ts';
 import { takenWhileAffiliated } from './account.ts';
 import type { Duty } from './report.ts';
-import { computeShareUsage, type TakenAmount, type Yields } from './yield.ts';
+import { computeShareUsage, type TakenAmount } from './yield.ts';
 
 type T = typeof accountsView.tables;
 export type AccountTables = ReaderOf<T>;
@@ -136,12 +136,7 @@ export function listVisibleShares(
         .filter(({ to }) => maySee(viewer, ['community', { party: to }]))
         .map(({ to, share }): ShareShown => {
           const takings = listTakingsSince(tables, to, msOf(at) - msOfDuration({ days: clause.days }));
-          const { yielded, taken } = computeShareUsage(
-            { protocol, clause, since, from },
-            { since, days: days as Yields['days'] },
-            takings,
-            at,
-          );
+          const { yielded, taken } = computeShareUsage({ protocol, clause, since, from }, { since, days }, takings, at);
           const whole = fractionOfQuantity(yielded, share);
           return {
             protocol,

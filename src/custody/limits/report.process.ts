@@ -22,7 +22,7 @@ const COMMANDS = {
   judge: (duty: Duty) => commandToRun<JudgeReport>('JudgeReport', duty),
 } as const satisfies Record<Step, unknown>;
 
-export const reportDeadlineProcess = process<LotEvent | GrandfatheringEvent | ReportEvent>()({
+export const reportDeadlineProcess = process<LotEvent | GrandfatheringEvent | ReportEvent, Duty>()({
   name: 'asking-reports',
   version: 1,
   opens: {
@@ -40,5 +40,5 @@ export const reportDeadlineProcess = process<LotEvent | GrandfatheringEvent | Re
     ReportFellDue: ({ data }) => reportTaskKey('due', data),
     ReportMissed: ({ data }) => (['ask', 'judge'] as const).map((step) => reportTaskKey(step, data)),
   },
-  run: ({ key, data }) => COMMANDS[key.split(' ', 1)[0] as Step](data as Duty),
+  run: ({ key, data }) => COMMANDS[key.split(' ', 1)[0] as Step](data),
 });

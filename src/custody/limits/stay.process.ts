@@ -35,7 +35,7 @@ export const stayDeadlineProcess = process<AnyLotEvent | GrandfatheringEvent>()(
 
 const overdueNoteTask = (party: string, lot: string) => ({ key: `${party} ${lot}`, data: { party, lot } });
 
-export const overdueNotingProcess = process<AnyLotEvent | AccountEvent>()({
+export const overdueNotingProcess = process<AnyLotEvent | AccountEvent, NoteOverdue>()({
   name: 'noting-overdue',
   version: 3,
   opens: {
@@ -49,5 +49,5 @@ export const overdueNotingProcess = process<AnyLotEvent | AccountEvent>()({
     CustodyReturned: ({ data: { community, lot, overdue } }) => (overdue ? overdueNoteTask(community, lot) : undefined),
   },
   discharges: { OverdueNoted: ({ data: { party, lot } }) => `${party} ${lot}` },
-  run: ({ data }) => commandToRun<NoteOverdue>('NoteOverdue', data as NoteOverdue),
+  run: ({ data }) => commandToRun<NoteOverdue>('NoteOverdue', data),
 });

@@ -9,7 +9,7 @@ import { dayOf, type YieldEvent, type YieldsRevised } from './yield.ts';
 
 const yieldEntryTask = (data: EnterYield) => ({ key: `${data.protocol} ${data.clause} ${data.source}`, data });
 
-export const yieldEntryProcess = process<LotEvent | GrandfatheringEvent | YieldEvent | YieldsRevised>()({
+export const yieldEntryProcess = process<LotEvent | GrandfatheringEvent | YieldEvent | YieldsRevised, EnterYield>()({
   name: 'entering-yields',
   version: 2,
   opens: {
@@ -24,5 +24,5 @@ export const yieldEntryProcess = process<LotEvent | GrandfatheringEvent | YieldE
       stock.map((one) => yieldEntryTask({ protocol, ...one, source: `stock ${position}` })),
   },
   discharges: { YieldEntered: ({ data: { protocol, clause, source } }) => `${protocol} ${clause} ${source}` },
-  run: ({ data }) => commandToRun<EnterYield>('EnterYield', data as EnterYield),
+  run: ({ data }) => commandToRun<EnterYield>('EnterYield', data),
 });

@@ -1,4 +1,4 @@
-// Rejections shared by the custody commands.
+// Rejections for lots, offers and requests, and those that several of custody's features share.
 import { defineRejections } from '#kernel';
 
 export const custodyRejections = defineRejections({

@@ -3,7 +3,7 @@ import { commandToRun, process } from '#runtime';
 import type { LapseOffer } from './lot.commands.ts';
 import type { LotEvent } from '../lot-state/lot.events.ts';
 
-export const offerExpiryProcess = process<LotEvent>()({
+export const offerExpiryProcess = process<LotEvent, Pick<LapseOffer, 'lot'>>()({
   name: 'lapsing-offers',
   version: 1,
   opens: {
@@ -16,5 +16,5 @@ export const offerExpiryProcess = process<LotEvent>()({
     OfferWithdrawn: ({ data }) => data.transfer,
     OfferLapsed: ({ data }) => data.transfer,
   },
-  run: ({ key, data }) => commandToRun<LapseOffer>('LapseOffer', { lot: (data as { lot: string }).lot, transfer: key }),
+  run: ({ key, data }) => commandToRun<LapseOffer>('LapseOffer', { lot: data.lot, transfer: key }),
 });

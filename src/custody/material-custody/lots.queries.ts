@@ -5,10 +5,11 @@ import {
   dimensionOf,
   inBaseUnit,
   maySee,
+  defined,
+  quantityOf,
   type Audience,
   type Instant,
   type Quantity,
-  type Unit,
   type Viewer,
 } from '#kernel';
 import type { Page } from '#runtime';
@@ -78,18 +79,14 @@ const normaliseLotNumber = (search: string): string =>
  */
 function toTextSearch({ material }: Lots, search: string) {
   const names = [...material.scan()].map(
-    ({ key, name, formerNames, wasteCode }) =>
-      [key, [name, ...(formerNames as readonly string[]), wasteCode].join(', ')] as const,
+    ({ key, name, formerNames, wasteCode }) => [key, [name, ...formerNames, wasteCode].join(', ')] as const,
   );
   return { text: normaliseLotNumber(search), names: new Map(names) };
 }
 
 /** Converts a search into options for the lot table's `find`. */
 function toFindOptions(tables: Lots, { search, ...filter }: LotSearch) {
-  const where = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined)) as {
-    readonly [K in keyof LotFilter]?: string;
-  };
-  return { where, ...(search === undefined ? {} : toTextSearch(tables, search)) };
+  return { where: defined(filter), ...(search === undefined ? {} : toTextSearch(tables, search)) };
 }
 
 /** How many lots to read per batch. */
@@ -267,13 +264,7 @@ function readStoredBalances(
   const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter(
     (row) => row.lots > 0 && (material ?? row.material) === row.material,
   );
-  return toBalances(
-    rows.map(({ material: of, amount, unit, lots: n }) => ({
-      material: of,
-      quantity: { amount, unit: unit as Unit },
-      lots: n,
-    })),
-  );
+  return toBalances(rows.map((row) => ({ material: row.material, quantity: quantityOf(row), lots: row.lots })));
 }
 
 /** How many lots match a filter. Undefined if finding out would mean reading them all. */
@@ -316,7 +307,7 @@ function* addUpLots(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): G
     read += 1;
     if (read % LOTS_PER_TURN === 0) yield;
     if (!isAsked) continue;
-    const quantity = inBaseUnit({ amount, unit: unit as Unit });
+    const quantity = inBaseUnit({ amount, unit });
     const key = `${material}/${quantity.unit}`;
     const before = sums.get(key);
     sums.set(key, {

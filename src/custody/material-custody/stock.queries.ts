@@ -1,16 +1,6 @@
 // Queries for where the stock came from and who holds it. They read running totals, so the cost does not grow with the
 // number of lots.
-import {
-  add,
-  compare,
-  dimensionOf,
-  scaleInProportion,
-  isPositive,
-  quantityOf,
-  subtract,
-  type Quantity,
-  type Unit,
-} from '#kernel';
+import { add, compare, dimensionOf, scaleInProportion, isPositive, quantityOf, subtract, type Quantity } from '#kernel';
 import type { CustodyTables } from './material-custody.queries.ts';
 
 /** An amount of a material. `end` is its source or holder, or null for all the rest combined. */
@@ -33,9 +23,11 @@ interface Flows {
 const MAX_SOURCES = 500;
 
 type StockTables = Pick<CustodyTables, 'stock' | 'holding' | 'source'>;
-type StockRow = NonNullable<ReturnType<StockTables['stock']['get']>>;
+type StockRow = Quantity & { readonly material: string };
 
-const isMass = ({ unit }: { readonly unit: string }): boolean => dimensionOf(unit as Unit) === 'mass';
+const isMass = ({ unit }: Quantity): boolean => dimensionOf(unit) === 'mass';
+
+const toFlow = (row: StockRow, end: string): Flow => ({ material: row.material, end, quantity: quantityOf(row) });
 
 /** The remainder of each material that the listed flows do not cover. */
 function remainderFlows(stock: readonly StockRow[], listed: readonly Flow[]): Flow[] {
@@ -75,22 +67,15 @@ function scaleSourcesToStock(stock: readonly StockRow[], sources: readonly Flow[
 export function stockFlows({ stock, holding, source }: StockTables, holders: readonly string[]): Flows {
   const all = [...stock.scan()].filter(({ lots }) => lots > 0);
   const weighed = all.filter(isMass);
-  const toFlowFor =
-    (end: string) =>
-    (row: StockRow | { readonly material: string; readonly amount: string; readonly unit: string }): Flow => ({
-      material: row.material,
-      end,
-      quantity: quantityOf(row),
-    });
   const sources = scaleSourcesToStock(
     weighed,
     source
       .list({ limit: MAX_SOURCES })
       .rows.filter(isMass)
-      .map((row) => toFlowFor(row.provenance)(row)),
+      .map((row) => toFlow(row, row.provenance)),
   );
   const held = holders.flatMap((holder) =>
-    [...holding.scan({ custodian: holder })].filter(isMass).map(toFlowFor(holder)),
+    [...holding.scan({ custodian: holder })].filter(isMass).map((row) => toFlow(row, holder)),
   );
   return {
     sources: [...sources, ...remainderFlows(weighed, sources)],
@@ -101,4 +86,4 @@ export function stockFlows({ stock, holding, source }: StockTables, holders: rea
 
 /** The exact sum of the flows, in kilograms. */
 export const totalMassOfFlows = (some: readonly Pick<Flow, 'quantity'>[]): Quantity =>
-  some.reduce((sum, { quantity }) => add(sum, quantity), { amount: '0', unit: 'KGM' } as Quantity);
+  some.map(({ quantity }) => quantity).reduce((sum, one) => add(sum, one), { amount: '0', unit: 'KGM' });

@@ -1,4 +1,4 @@
-// Rejections shared by all commands that split, merge, move or book a lot.
+// Rejections for places, and for all commands that split, merge, move or book a lot.
 import { defineRejections } from '#kernel';
 
 export const movementRejections = defineRejections({

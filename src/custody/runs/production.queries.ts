@@ -24,7 +24,7 @@ export function facilityById(
   return {
     facility,
     name: party.name,
-    ...((tables.facility.get(facility)?.folded as Facility | undefined) ?? facilityFold.initial),
+    ...(tables.facility.get(facility)?.folded ?? facilityFold.initial),
   };
 }
 
@@ -49,7 +49,7 @@ type RunRow = NonNullable<ReturnType<ProductionTables['run']['get']>>;
 
 function toRunShown(row: RunRow): RunShown {
   const { key: run, facility, owner, at, by, state, inputs, outputs, losses, recipe, waiting } = row;
-  const figures = { state, inputs, outputs, losses } as Figures;
+  const figures = { state, inputs, outputs, losses };
   return {
     run,
     facility,
@@ -58,8 +58,8 @@ function toRunShown(row: RunRow): RunShown {
     by,
     ...figures,
     unexplained: unexplainedMassOf(figures),
-    ...(recipe ? { recipe: recipe as Recipe } : {}),
-    ...(waiting ? { waiting: waiting as RunCorrection } : {}),
+    ...(recipe ? { recipe } : {}),
+    ...(waiting ? { waiting } : {}),
   };
 }
 

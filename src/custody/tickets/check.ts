@@ -1,5 +1,5 @@
 // Checks a ticket file against the books: which tickets are new, and what the keeper must answer or correct first.
-import { NO_MEMORY, type ColumnLayout, type OpenedTable } from '#community';
+import { NO_MEMORY, type OpenedTable } from '#community';
 import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
 import { findExceededLoadLimit, medianRecentLoad } from '../intake/improbable.ts';
@@ -168,7 +168,7 @@ function* readTicketsFromTable(
   for (const line of table.skippedRows) findings.skipLines('hidden', line);
   const knowledge: Knowledge = {
     // Remembered column layouts are looked up without a secret key, because ticket files hold nothing secret.
-    layouts: { ...NO_MEMORY, recall: (key) => files.layout.get(key)?.layout as ColumnLayout | undefined },
+    layouts: { ...NO_MEMORY, recall: (key) => files.layout.get(key)?.layout },
     isMaterial: (name) => matching.isKnownMaterial(name),
     supplied: (['material', 'source'] as const).filter((kind) => matching.hasDefault(kind)),
   };

@@ -1,6 +1,6 @@
 // Chooses the heaps that a ticket file's loads go into.
 import { communityRejections } from '#community';
-import { compare, dimensionOf, quantityOf, type Unit } from '#kernel';
+import { compare, dimensionOf, quantityOf } from '#kernel';
 import { findLotUnchecked } from '../material-custody/lots.queries.ts';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
@@ -31,7 +31,7 @@ export function candidateHeapsFor(
   const isAvailable = (row: LotRow): boolean =>
     row.transfer === null && row.container === null && row.inTrustFor === null;
   const canMixWithLoad = (row: LotRow): boolean =>
-    row.model !== 'identity-preserved' && dimensionOf(row.unit as Unit) === dimensionOf(quantity.unit);
+    row.model !== 'identity-preserved' && dimensionOf(row.unit) === dimensionOf(quantity.unit);
   return [...rows.values()]
     .filter(isAvailable)
     .filter(canMixWithLoad)

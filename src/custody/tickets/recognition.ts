@@ -165,9 +165,7 @@ export class Recognition {
   private findHandEnteredLoad(ticket: Ticket): RecordedLoad | undefined {
     const { files, matching, clock } = this.books;
     const material = ticket.ticket && matching.matchMaterial(ticket);
-    const load = material
-      ? (files.typed.get(handEnteredTicketKey({ ...ticket, material }))?.load as RecordedLoad | undefined)
-      : undefined;
+    const load = material ? files.typed.get(handEnteredTicketKey({ ...ticket, material }))?.load : undefined;
     if (!load || this.claimed.has(load.lot)) return undefined;
     return Math.abs(msOf(load.occurredAt) - clock(ticket.day, ticket.time)) <= TYPED_WITHIN_MS ? load : undefined;
   }

@@ -1,5 +1,4 @@
-// Commands for lots whose holder leaves, is suspended or returns. The service sends the first two itself, so they have
-// no routes.
+// Commands for lots whose holder leaves, is suspended or returns. The service sends them itself, so they have no routes.
 
 export class ListHoldings {
   readonly person!: string;

@@ -14,7 +14,7 @@ const listingTask = ({ position, data: { person } }: MembershipChange) => ({
   data: { person, changedAt: position },
 });
 
-const holdingsListingProcess = process<MembershipEvent | HoldingsEvent>()({
+const holdingsListingProcess = process<MembershipEvent | HoldingsEvent, ListHoldings>()({
   name: 'holdings-listing',
   version: 1,
   opens: {
@@ -27,12 +27,12 @@ const holdingsListingProcess = process<MembershipEvent | HoldingsEvent>()({
       next === undefined ? undefined : { key: listingKey(person, changedAt), data: { person, changedAt, after: next } },
   },
   discharges: { HoldingsListed: ({ data }) => listingKey(data.person, data.changedAt) },
-  run: ({ data }) => commandToRun<ListHoldings>('ListHoldings', data as ListHoldings),
+  run: ({ data }) => commandToRun<ListHoldings>('ListHoldings', data),
 });
 
 const trustKey = (lot: string, person: string): string => `${lot} ${person}`;
 
-const trustKeepingProcess = process<HoldingsEvent | LotEvent>()({
+const trustKeepingProcess = process<HoldingsEvent | LotEvent, KeepTrust>()({
   name: 'trust-keeping',
   version: 1,
   opens: {
@@ -40,7 +40,7 @@ const trustKeepingProcess = process<HoldingsEvent | LotEvent>()({
       lots.map((lot) => ({ key: trustKey(lot, person), data: { lot, person } })),
   },
   discharges: { TrustSettled: ({ data }) => trustKey(data.lot, data.person) },
-  run: ({ data }) => commandToRun<KeepTrust>('KeepTrust', data as KeepTrust),
+  run: ({ data }) => commandToRun<KeepTrust>('KeepTrust', data),
 });
 
 export const trustProcesses: readonly Process[] = [holdingsListingProcess, trustKeepingProcess];

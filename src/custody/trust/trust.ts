@@ -63,7 +63,8 @@ export function listAffectedLots(
   for (const offer of transfer.scan({ to: person, state: 'offered' })) lots.add(offer.lot);
   const left = [...lots].toSorted().filter((one) => after === undefined || one > after);
   const listed = left.slice(0, MAX_LOTS_PER_EVENT);
-  return listed.length < left.length ? { lots: listed, next: listed.at(-1) as LotId } : { lots: listed };
+  const last = listed.at(-1);
+  return last !== undefined && listed.length < left.length ? { lots: listed, next: last } : { lots: listed };
 }
 
 /**

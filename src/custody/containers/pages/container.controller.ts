@@ -131,7 +131,7 @@ export class ContainerPages {
       ? await this.adding.resolvePlace(visit, acting, filled, ownerOfNewPlace(visit, first))
       : filled.place;
     const command = Object.assign(new RegisterContainer(), { name, lots, place });
-    return this.forms.carryOut(command, acting, ({ id }) => `/containers/${id as string}`);
+    return this.forms.carryOut(command, acting, ({ id }) => `/containers/${id}`);
   }
 
   @Form(':container/packings', 'more')

@@ -50,10 +50,8 @@ export function PackedInContainerNotice({
   readonly visit: Visit;
   readonly row: ContainerRow;
 }) {
-  const {
-    custody: { containers: words },
-    materials,
-  } = visit.words;
+  const { materials } = visit.words;
+  const words = visit.words.custody.containers;
   const href = visit.to(`/containers/${key}`);
   return !visit.isPast && offeredTo !== null && viewerActsFor(visit, offeredTo, 'transfers') ? (
     <WaitingList waiting={[{ title: words.offeredIn({ name }), href, action: materials.waits.answer }]} />

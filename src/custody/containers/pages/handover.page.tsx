@@ -25,10 +25,8 @@ export interface Handover {
 
 export function OpenContainerOffer({ visit, tables, row, holds, offer }: Handover) {
   if (!offer || row.offer === null) return null;
-  const {
-    materials: { answer, offered },
-    custody: { containers: words },
-  } = visit.words;
+  const { answer, offered } = visit.words.materials;
+  const words = visit.words.custody.containers;
   const path = `/containers/${row.key}/offers/${row.offer}`;
   const answers = !visit.isPast && viewerActsFor(visit, offer.to, 'transfers');
   const places = answers ? placeOptions(visit, tables, offer.to) : [];
@@ -81,10 +79,8 @@ export function OpenContainerOffer({ visit, tables, row, holds, offer }: Handove
 
 export function OfferContainerForm({ visit, row, lots, recipients }: Handover) {
   if (!recipients) return null;
-  const {
-    materials: { offer: words },
-    custody: { containers },
-  } = visit.words;
+  const words = visit.words.materials.offer;
+  const { containers } = visit.words.custody;
   const chosen = visit.refused?.typed.get('to');
   const passes = [
     ['custody', containers.custody],

@@ -13,12 +13,8 @@ export const offersOfUnpackedLots = (custody: CustodyTables, offers: readonly Tr
   offers.filter(({ lot }) => !custody.lot.get(lot)?.container);
 
 export async function containerOfferTasks(visit: Visit): Promise<Task[]> {
-  const {
-    viewer,
-    words: {
-      materials: { waits },
-    },
-  } = visit;
+  const { viewer } = visit;
+  const { waits } = visit.words.materials;
   const [custody, containers] = await Promise.all([visit.read(materialCustodyView), visit.read(containersView)]);
   return partiesForReaderTasks(visit).flatMap((party) => {
     const offers = Map.groupBy(

@@ -44,12 +44,8 @@ function NewContainerFields({
   tables,
   lot,
 }: Omit<PackPageProps, 'container'> & { readonly lot: LotRow | undefined }) {
-  const {
-    custody: {
-      containers: { pack: words },
-    },
-    materials,
-  } = visit.words;
+  const { materials } = visit.words;
+  const words = visit.words.custody.containers.pack;
   const places = placeOptions(visit, tables, lot?.custodian);
   const place = lot?.place ?? places.find(([, name]) => name === lot?.location)?.[0];
   return (

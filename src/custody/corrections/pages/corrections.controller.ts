@@ -23,7 +23,7 @@ import { toCorrectEntryCommand, FilledCorrection, FilledStrikingOut } from './en
 import { EntryPage } from './entry.page.tsx';
 import { EntriesPage } from './lists.page.tsx';
 
-const correctionPathOf = ({ id }: Acknowledgement): string => `/corrections/${id as string}`;
+const correctionPathOf = ({ id }: Acknowledgement): string => `/corrections/${id}`;
 
 @Controller()
 export class CorrectionPages {

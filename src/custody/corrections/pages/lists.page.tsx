@@ -61,9 +61,7 @@ export function EntriesPage({
   lot,
   page: { rows, next },
 }: CorrectionPageProps & WithLedger & { readonly lot: string; readonly page: Page<EntryRow> }) {
-  const {
-    custody: { corrections: words },
-  } = visit.words;
+  const words = visit.words.custody.corrections;
   return (
     <div class="slim corrections">
       <BackToLot visit={visit} lot={lot} />

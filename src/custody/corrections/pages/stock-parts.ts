@@ -16,12 +16,8 @@ function wasMergedInto(custody: CustodyTables, load: string, heap: string): bool
 
 export const correctionsParts: StockParts = {
   async tasks(visit) {
-    const {
-      viewer,
-      words: {
-        custody: { corrections: words },
-      },
-    } = visit;
+    const { viewer } = visit;
+    const words = visit.words.custody.corrections;
     const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustodyView)]);
     const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
     const toConfirm = isOfficer

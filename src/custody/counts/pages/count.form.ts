@@ -6,7 +6,7 @@ import { edgeRejections } from '#http';
 import { IsInstant, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { defined, quantityOf } from '#kernel';
+import { defined } from '#kernel';
 
 export const LOTS_PER_SHEET = 100;
 
@@ -57,12 +57,7 @@ export function toCountPlaceCommand(
     if (!row) throw custodyRejections.NoSuchLot();
     return {
       lot,
-      quantity: parseTypedQuantity(
-        visit,
-        `amounts.${lot}`,
-        typeof typed === 'string' ? typed : '',
-        quantityOf(row).unit,
-      ),
+      quantity: parseTypedQuantity(visit, `amounts.${lot}`, typeof typed === 'string' ? typed : '', row.unit),
     };
   });
   return Object.assign(new CountPlace(), { place, occurredAt, lots });

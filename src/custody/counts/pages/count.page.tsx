@@ -1,6 +1,5 @@
 // Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
 import type { Count, CountLine } from '../index.ts';
-import type { CountOutcome } from '../count.events.ts';
 import type { CustodyTables } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -10,7 +9,6 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
-import { quantityOf } from '#kernel';
 import { mayConfirmCount } from './may-confirm.ts';
 
 interface CountPageProps {
@@ -26,7 +24,7 @@ interface CountPageProps {
 type CountLineProps = CountPageProps & { readonly line: CountLine };
 
 const formatLineAmount = (visit: Visit, { unit }: CountLine, amount: string): string =>
-  formatExactQuantity(visit, quantityOf({ amount, unit }));
+  formatExactQuantity(visit, { amount, unit });
 
 const LotLink = ({ visit, tables, line }: CountLineProps) => (
   <a href={visit.to(`/lots/${line.lot}`)}>
@@ -74,7 +72,7 @@ function CountDifferenceSection(props: CountLineProps) {
   const confirms = isOpen && mayConfirmCount(visit, count);
   const path = `/counts/${line.count}/lots/${line.lot}`;
   const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
-  const state = confirms ? words.check : outcomes[line.outcome as CountOutcome];
+  const state = confirms ? words.check : outcomes[line.outcome];
   const revised = describeRevisedDifference(props);
   return (
     <section class={confirms ? 'yours' : undefined}>

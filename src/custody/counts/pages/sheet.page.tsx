@@ -7,7 +7,6 @@ import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
-import { quantityOf } from '#kernel';
 import { RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
 import { LOTS_PER_SHEET } from './count.form.ts';
 
@@ -70,7 +69,7 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
                   name={`amounts.${lot.key}`}
                   label={formatLotLabel(lot)}
                   hint={describeLotOrigin(lot)}
-                  unit={quantityOf(lot).unit}
+                  unit={lot.unit}
                 />
               </li>
             ))}

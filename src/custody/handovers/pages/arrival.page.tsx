@@ -103,7 +103,7 @@ function RefusedPartFields(seen: ArrivalPageProps) {
   return (
     <details open={['refused', 'note', 'evidence[]'].some((name) => visit.refused?.typed.get(name))}>
       <summary>{words.refuse}</summary>
-      <AmountField visit={visit} name="refused" label={words.refused} unit={quantityOf(transfer).unit} />
+      <AmountField visit={visit} name="refused" label={words.refused} unit={transfer.unit} />
       <div class="load-reasons" role="radiogroup" aria-label={words.why}>
         {reasons.map(([value, label]) => (
           <label>
@@ -123,12 +123,8 @@ function RefusedPartFields(seen: ArrivalPageProps) {
  */
 function ArrivalPlaceAndTimeFields({ visit, tables, transfer }: ArrivalPageProps) {
   const { to, lot } = transfer;
-  const {
-    materials: { answer },
-    custody: {
-      handovers: { arrival: words },
-    },
-  } = visit.words;
+  const { answer } = visit.words.materials;
+  const words = visit.words.custody.handovers.arrival;
   const places = tables.place
     .list({ where: { party: to }, limit: MAX_PLACES })
     .rows.map(({ key, name }) => [key, name] as const);
@@ -161,16 +157,12 @@ function ArrivalPlaceAndTimeFields({ visit, tables, transfer }: ArrivalPageProps
 
 export function ArrivalPage(seen: ArrivalPageProps) {
   const { visit, tables, transfer, refusal } = seen;
-  const {
-    materials: { answer },
-    custody: {
-      handovers: { arrival: words, back },
-    },
-  } = visit.words;
+  const { answer } = visit.words.materials;
+  const { arrival: words, back } = visit.words.custody.handovers;
   const { load, headline, effects } = previewArrival(seen);
   const loan = loanOfLot(seen.loans, visit.viewer, transfer.lot);
   const labels = {
-    arrived: words.amount[dimensionOf(quantityOf(transfer).unit)],
+    arrived: words.amount[dimensionOf(transfer.unit)],
     refused: words.refused,
     note: words.note,
     when: words.when,

@@ -32,12 +32,8 @@ export function RequestMaterialPage({
   tables,
   refusal,
 }: RequestPageProps & { readonly refusal: RefusalExplained | undefined }) {
-  const {
-    materials: { intake },
-    custody: {
-      handovers: { asking: words },
-    },
-  } = visit.words;
+  const { intake } = visit.words.materials;
+  const words = visit.words.custody.handovers.asking;
   const parties = visit.isPast ? [] : partiesViewerRequestsFor(visit);
   const catalogue = sortByName(catalogueOf(tables, { limit: MAX_MATERIALS }).rows);
   const options = catalogue.map(({ key, name }) => [key, name] as const);
@@ -69,12 +65,8 @@ export function RequestMaterialPage({
 /** Lists the newest available lots of the requested material that a keeper can hand over. */
 export function ChooseLotForRequest({ visit, tables, request }: RequestPageProps & { readonly request: RequestRow }) {
   const { key, material, holder } = request;
-  const {
-    materials,
-    custody: {
-      handovers: { asking: words, loads },
-    },
-  } = visit.words;
+  const { materials } = visit.words;
+  const { asking: words, loads } = visit.words.custody.handovers;
   if (visit.isPast || !viewerActsFor(visit, holder, 'transfers')) return null;
   const free = partiesReaderActsFor(visit)
     .flatMap((custodian) => searchLots(tables, visit.viewer, { material, custodian, limit: MAX_LOTS }).rows)

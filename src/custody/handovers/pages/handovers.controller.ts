@@ -136,9 +136,7 @@ export class HandoverPages {
     }
     if (transfer.state !== 'accepted' && !refused) return new SeeOther(visit.to(`/lots/${transfer.lot}`));
     const defence = await visit.read(defenceLogView);
-    const photos = ((transfer.evidence ?? []) as readonly string[]).flatMap(
-      (hash) => findEvidence(defence, viewer, hash) ?? [],
-    );
+    const photos = (transfer.evidence ?? []).flatMap((hash) => findEvidence(defence, viewer, hash) ?? []);
     const cases = await renderHandoverCases(visit, transfer);
     return this.pages.show(visit, { ...page, main: RecordPage({ ...seen, photos, cases }) });
   }
@@ -185,10 +183,6 @@ export class HandoverPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    return this.forms.carryOut(
-      toRequestMaterialCommand(visit, filled),
-      acting,
-      ({ id }) => `/requests/${id as string}`,
-    );
+    return this.forms.carryOut(toRequestMaterialCommand(visit, filled), acting, ({ id }) => `/requests/${id}`);
   }
 }

@@ -5,7 +5,7 @@ import { AcceptOffer, OfferCustody } from '../../lots/lot.commands.ts';
 import { RequestMaterial } from '../../lots/request.commands.ts';
 import { MATERIAL_CODE } from '../../lot-state/material-code.commands.ts';
 import type { TransferRow } from '#custody';
-import { AMOUNT, compare, defined, isPositive, quantityOf, UNITS, type Unit } from '#kernel';
+import { AMOUNT, compare, defined, isPositive, UNITS, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { formatExactNumber, parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
@@ -94,7 +94,7 @@ export function parseArrivalAmounts(
   arrived: string | undefined,
   refused: string | undefined,
 ) {
-  const { amount, unit } = quantityOf(offer);
+  const { amount, unit } = offer;
   const part = refused ? parseTypedQuantity(visit, 'refused', refused, unit) : undefined;
   return defined({
     arrived:

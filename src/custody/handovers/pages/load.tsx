@@ -48,12 +48,10 @@ export function offerInWords(
   transfer: TransferRow,
   loan?: LoanHandoverRow,
 ): string {
-  const {
-    materials,
-    custody: { handovers },
-  } = visit.words;
+  const { materials } = visit.words;
+  const { handovers } = visit.words.custody;
   const what = materials.of({
-    amount: formatNonBreaking(visit, quantityOf(transfer)),
+    amount: formatNonBreaking(visit, transfer),
     material: materialInSentence(visit, tables, transfer.material),
   });
   return isRecordedReturn(transfer) || (loan?.step === 'returned' && transfer.state === 'accepted')

@@ -1,7 +1,7 @@
 // The page for offering all or part of a lot, also in answer to a request.
 import type { ComponentChildren } from 'preact';
 import { transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
-import { commandIdOfRequest, derivedId, quantityOf } from '#kernel';
+import { commandIdOfRequest, derivedId } from '#kernel';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from '../../lots/pages/acts.ts';
@@ -34,19 +34,15 @@ function describeEarlierOffer(visit: Visit, tables: CustodyTables): string | und
   return (
     offer &&
     words.custody.handovers.offer.another({
-      amount: visit.formatQuantity(quantityOf(offer)),
+      amount: visit.formatQuantity(offer),
       receiver: visit.name(offer.to),
     })
   );
 }
 
 export function OfferPage({ visit, tables, row, acts, request, refusal, foreseen }: OfferPageProps) {
-  const {
-    materials,
-    custody: {
-      handovers: { offer },
-    },
-  } = visit.words;
+  const { materials } = visit.words;
+  const { offer } = visit.words.custody.handovers;
   const question = describeEarlierOffer(visit, tables);
   return (
     <div class="handover">

@@ -15,7 +15,6 @@ import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
-import { quantityOf } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
@@ -32,7 +31,7 @@ interface RecordPageProps extends ArrivalPageProps {
 function DifferenceResponse({ visit, transfer }: RecordPageProps) {
   const { record: words, load } = visit.words.custody.handovers;
   const { key, lot, from, difference } = transfer;
-  if (difference === 'tolerated') return <p>{load.tolerated({ percent: tolerancePercent(quantityOf(transfer)) })}</p>;
+  if (difference === 'tolerated') return <p>{load.tolerated({ percent: tolerancePercent(transfer) })}</p>;
   if (difference !== 'open') return null;
   if (visit.isPast || !viewerActsFor(visit, from, 'transfers')) return <p>{load.open({ giver: visit.name(from) })}</p>;
   return (
@@ -56,12 +55,8 @@ function DifferenceResponse({ visit, transfer }: RecordPageProps) {
 }
 
 function ReceiverRemarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPageProps) {
-  const {
-    materials,
-    custody: {
-      handovers: { record: words },
-    },
-  } = visit.words;
+  const { materials } = visit.words;
+  const words = visit.words.custody.handovers.record;
   return reason === null && photos.length === 0 ? null : (
     <Section title={words.wrong}>
       {reason !== null && <UserText class="big">{materials.quoted({ text: reason })}</UserText>}
@@ -94,12 +89,8 @@ function AddPhotoForm({ visit, transfer: { key, lot, to } }: RecordPageProps) {
 }
 
 function buildHandoverTimeline(visit: Visit, transfer: TransferRow) {
-  const {
-    materials,
-    custody: {
-      handovers: { record: words },
-    },
-  } = visit.words;
+  const { materials } = visit.words;
+  const words = visit.words.custody.handovers.record;
   const { from, to, sentAt, offeredAt, arrivedAt, settledAt, explainedAt, explainedBy, explanation, difference } =
     transfer;
   const answered = difference === 'agreed' ? words.agreed : words.disputed;

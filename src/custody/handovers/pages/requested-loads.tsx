@@ -13,12 +13,11 @@ interface RequestedLoadsProps {
 }
 
 const offeredOrAcceptedLoads = ({ visit, tables, request }: RequestedLoadsProps): TransferRow[] =>
-  (request.loads as readonly string[])
+  request.loads
     .flatMap((id) => transferById(tables, visit.viewer, id) ?? [])
     .filter(({ state }) => state === 'offered' || state === 'accepted');
 
-const loadQuantityOf = ({ accepted, amount, unit }: TransferRow): Quantity =>
-  quantityOf({ amount: accepted ?? amount, unit });
+const loadQuantityOf = ({ accepted, amount, unit }: TransferRow): Quantity => ({ amount: accepted ?? amount, unit });
 
 /** The amounts of the loads that were accepted or are still on offer. */
 export const amountsSent = (seen: RequestedLoadsProps): Quantity[] => offeredOrAcceptedLoads(seen).map(loadQuantityOf);
@@ -32,7 +31,7 @@ const haveSameDimension = (a: Quantity, b: Quantity): boolean => dimensionOf(a.u
 function outstandingQuantity(seen: RequestedLoadsProps): Quantity | undefined {
   const { amount, unit } = seen.request;
   if (amount === null || unit === null) return undefined;
-  const [wanted, sent] = [quantityOf({ amount, unit }), amountsSent(seen)];
+  const [wanted, sent] = [{ amount, unit }, amountsSent(seen)];
   const rest = sent.every((load) => haveSameDimension(load, wanted)) ? sent.reduce(subtract, wanted) : undefined;
   return rest && isPositive(rest) ? rest : undefined;
 }

@@ -13,14 +13,8 @@ import { differenceInWords, breakDownLoad } from './load.tsx';
 const MAX_TASKS = 20;
 
 async function offerConfirmationTasks(visit: Visit): Promise<Task[]> {
-  const {
-    viewer,
-    people,
-    now,
-    words: {
-      materials: { waits },
-    },
-  } = visit;
+  const { viewer, people, now } = visit;
+  const { waits } = visit.words.materials;
   if (!viewer.member) return [];
   const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
   return offersAwaitingConfirmation(tables, { viewer, people, now, governance }, MAX_TASKS).map((offer) => ({

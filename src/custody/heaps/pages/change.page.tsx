@@ -10,7 +10,6 @@ import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
-import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { changePath, GROUPS, MAX_CHOICES, type ChangeForm } from './change.form.ts';
@@ -64,7 +63,7 @@ function MergeForm(seen: ChangePageProps) {
               checked={visit.refused?.typed.has(`lots[]:${row.key}`)}
             />
             <span>
-              {formatExactQuantity(visit, quantityOf(row))}{' '}
+              {formatExactQuantity(visit, row)}{' '}
               <span class="hint">
                 {formatLotName(visit, row.key)} · {row.location}
               </span>
@@ -90,7 +89,7 @@ function MoveForm(seen: ChangePageProps) {
 function AmountForm(seen: ChangePageProps) {
   const { visit, lot, change, theft } = seen;
   const { fields, operations, choose, optionalNote, earlier } = visit.words.custody.heaps;
-  const { unit } = quantityOf(lot);
+  const { unit } = lot;
   const missing = change === 'recovered' && theft?.missing.unit === unit ? theft.missing.amount : undefined;
   const needsReason = change === 'lost' || change === 'taken' || change === 'found';
   const codes = OPERATIONS.map((code) => [code, `${code} ${operations[code]}`] as const);
@@ -116,10 +115,8 @@ function AmountForm(seen: ChangePageProps) {
 
 export function ChangePage(seen: ChangePageProps) {
   const { visit, tables, lot, change, theft, refusal } = seen;
-  const {
-    custody: { heaps },
-    materials,
-  } = visit.words;
+  const { materials } = visit.words;
+  const { heaps } = visit.words.custody;
   const possible = possibleChanges(visit, lot, theft, seen.isOnLoan);
   const group: readonly ChangeForm[] = GROUPS.find((forms) => forms.some((one) => one === change)) ?? [];
   const related = possible.filter((one) => group.includes(one));
@@ -134,7 +131,7 @@ export function ChangePage(seen: ChangePageProps) {
       </h1>
       <p class="quote">
         {materials.of({
-          amount: formatExactQuantity(visit, quantityOf(lot)),
+          amount: formatExactQuantity(visit, lot),
           material: materialInSentence(visit, tables, lot.material),
         })}{' '}
         · {lot.location}

@@ -8,7 +8,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { defined, quantityOf } from '#kernel';
+import { defined } from '#kernel';
 import { InlineRegistration, ownerOfNewPlace } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { CHANGES, toChangeCommand, FilledChange } from './change.form.ts';
@@ -55,7 +55,7 @@ export class HeapPages {
     const place =
       chosen &&
       (await this.adding.resolvePlace(visit, acting, { ...filled, place: chosen }, ownerOfNewPlace(visit, lot)));
-    const command = toChangeCommand(visit, { ...filled, ...defined({ place }) }, quantityOf(lot).unit);
+    const command = toChangeCommand(visit, { ...filled, ...defined({ place }) }, lot.unit);
     return this.forms.carryOut(command, acting, ({ id }) => `/lots/${id ?? filled.lot}`);
   }
 

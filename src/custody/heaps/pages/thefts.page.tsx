@@ -32,13 +32,9 @@ export function TheftNotice({ visit, theft }: { readonly visit: Visit; readonly 
 }
 
 function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
-  const {
-    words: {
-      custody: { heaps },
-      materials,
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { materials } = visit.words;
+  const { heaps } = visit.words.custody;
   return (
     <section>
       <ul class="news">

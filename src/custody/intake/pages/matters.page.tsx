@@ -1,6 +1,5 @@
 // Open matters: material that moved although its entry was refused.
 import { findLotUnchecked, type CustodyTables } from '#custody';
-import type { EntryKind } from '../intake.events.ts';
 import type { MatterRow, YardTables } from '../yard.view.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -8,7 +7,6 @@ import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
-import { quantityOf } from '#kernel';
 import { MAX_LISTED, mayManageYard } from './yard.queries.ts';
 import { Headline } from '#web/kit/headline.tsx';
 
@@ -20,13 +18,12 @@ interface MatterPageProps {
 function MatterSummary({ visit, tables, matter }: MatterPageProps & { readonly matter: MatterRow }) {
   const { of, did, somebody } = visit.words.custody.intake;
   const what = of({
-    amount: formatExactQuantity(visit, quantityOf(matter)),
+    amount: formatExactQuantity(visit, matter),
     material: materialInSentence(visit, tables, matter.material),
   });
   return (
     <>
-      <b>{what}</b>{' '}
-      {did[matter.kind as EntryKind]({ party: matter.party === null ? somebody : visit.name(matter.party) })}
+      <b>{what}</b> {did[matter.kind]({ party: matter.party === null ? somebody : visit.name(matter.party) })}
     </>
   );
 }
@@ -66,12 +63,8 @@ export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard
 
 export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow }) {
   const { visit, tables, matter } = props;
-  const {
-    custody: {
-      intake: { matters: words },
-    },
-    refusals,
-  } = visit.words;
+  const { refusals } = visit.words;
+  const words = visit.words.custody.intake.matters;
   const lot = matter.lot === null ? undefined : findLotUnchecked(tables, matter.lot);
   return (
     <div class="yard">

@@ -97,13 +97,9 @@ export function YardPage(props: Props) {
 }
 
 export function YardMembersOnlyNotice({ visit, title }: { readonly visit: Visit; readonly title: string }) {
-  const {
-    words: {
-      custody: { intake },
-      frame,
-    },
-    viewer,
-  } = visit;
+  const { viewer } = visit;
+  const { frame } = visit.words;
+  const { intake } = visit.words.custody;
   return (
     <>
       <h1>

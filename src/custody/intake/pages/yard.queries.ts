@@ -122,7 +122,7 @@ function listOpenRequests(visit: Visit, tables: CustodyTables, parties: readonly
   );
   return open.map((request) => {
     const { key: id, party, material, lot, amount, unit } = request;
-    const quantity = amount === null || unit === null ? null : quantityOf({ amount, unit });
+    const quantity = amount === null || unit === null ? null : { amount, unit };
     return { id, party, material, lot, quantity, sent: amountsSent({ visit, tables, request }) };
   });
 }
@@ -184,7 +184,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     { id: person, name: me },
   ];
   const habit = yard.habit.get(person);
-  const heaps = (habit?.heaps ?? []) as readonly string[];
+  const heaps = habit?.heaps ?? [];
   const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], heaps).map(addHoldReason);
   const places = tables.place
     .list({ limit: MAX_LISTED })
@@ -220,7 +220,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     mayAdd: mayManageYard(visit),
     protectedHint: await loadProtectedMaterialsHint(visit),
     places: [...places, ...unplaced].toSorted((a, b) => Number(b.id === habit?.place) - Number(a.id === habit?.place)),
-    sources: (habit?.sources ?? []) as readonly string[],
+    sources: habit?.sources ?? [],
     tares: yard.tare
       .list({ limit: MAX_LISTED })
       .rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),

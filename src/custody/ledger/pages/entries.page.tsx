@@ -1,7 +1,7 @@
 // Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
 import { isMixed, findTheftFromLot, type HeapTables } from '../../heaps/index.ts';
-import { findLotUnchecked, chainOfCustody, lotById, type LinkRow, type LoanTables } from '#custody';
-import { quantityInUnit, type EntryKind, type LedgerEntryRow, type LedgerTables } from '../index.ts';
+import { chainOfCustody, lotById, type LinkRow, type LoanTables } from '#custody';
+import { quantityInUnit, type LedgerEntryRow, type LedgerTables } from '../index.ts';
 import { timingOfEntry } from '../ledger.queries.ts';
 import type { MovementFilter, MovementRow } from '../movements.queries.ts';
 import { formatPeriod } from '#chronicle/dashboards/pages/time-axis.tsx';
@@ -13,7 +13,7 @@ import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
-import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
+import { describeCustodyLink } from '../../lots/pages/lot.ts';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { buildHref, materialName, type LedgerProps } from './links.tsx';
 
@@ -29,7 +29,7 @@ interface WithHeaps {
 
 function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
   const { kinds, steps, movements } = visit.words.custody.ledger;
-  const kind = row.kind as EntryKind;
+  const { kind } = row;
   const side = row.amount.startsWith('-') ? 'down' : 'up';
   if (kind === 'split' || kind === 'merged') {
     const other = row.otherLot ?? '';
@@ -66,7 +66,8 @@ function SignatureLine({
   const transfer = link.transfer === null ? undefined : custody.transfer.get(link.transfer);
   const loan = transfer && loans.handover.get(transfer.key);
   const entered = describeRecordedOnBehalf(visit, transfer);
-  const signed = describeCustodyLink(visit, link, findLotUnchecked(custody, link.lot)?.method as Method, entered);
+  const { method } = custody.lot.get(link.lot) ?? custody.emptied.require(link.lot);
+  const signed = describeCustodyLink(visit, link, method, entered);
   const text = loan ? `${signed} ${describeLoanHandover(visit, loan, transfer)}` : signed;
   return link.transfer === null ? <>{text}</> : <a href={visit.to(`/transfers/${link.transfer}/arrival`)}>{text}</a>;
 }
@@ -102,13 +103,9 @@ function describeEntryDetails(
   isDated: boolean,
 ): string {
   const { visit, row } = entry;
-  const {
-    words: {
-      custody: { ledger },
-      materials,
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { materials } = visit.words;
+  const { ledger } = visit.words.custody;
   const people = [
     visit.nameOf(row.by),
     row.formerCustodian && ledger.heldBy({ name: visit.name(row.custodian) }),

@@ -2,7 +2,6 @@ import type { LotRow } from '#custody';
 import type { Page } from '#runtime';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
-import { quantityOf } from '#kernel';
 import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
 import { materialName, LedgerPager, type LedgerProps } from './links.tsx';
 import { formatLotName, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
@@ -36,7 +35,7 @@ export function LabelsPage({
             <p>
               <b>{formatNonBreakingLotNumber(row.key)}</b>
               <span>{materialName(custody, row.material)}</span>
-              <span>{visit.formatQuantity(quantityOf(row))}</span>
+              <span>{visit.formatQuantity(row)}</span>
               <small>{visit.community?.name}</small>
             </p>
           </li>

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { communityView, readAnyName } from '#community';
 import { findRetroactiveEntries, timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
-import { ledgerView, type EntryKind, type LedgerEntryRow } from '../index.ts';
+import { ledgerView, type LedgerEntryRow } from '../index.ts';
 import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
@@ -27,7 +27,7 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
   const { tables: people } = await views.read(communityView);
   const { kinds, steps, heldBy, movements } = words.custody.ledger;
   const describeLaterEntry = (row: LedgerEntryRow): string => {
-    const [what, side] = [row.kind as EntryKind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
+    const [what, side] = [row.kind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
     const kind =
       what === 'split' || what === 'merged'
         ? steps[side][what]({ lot: formatNonBreakingLotNumber(row.otherLot ?? '') })

@@ -10,7 +10,7 @@ import {
   type TransferRow,
 } from '#custody';
 import { protocolStatusView } from '#governance';
-import { dimensionOf, quantityOf } from '#kernel';
+import { dimensionOf } from '#kernel';
 import type { LotParts, StockParts } from '../../lots/pages/custody-pages.ts';
 import { isKeeper, isLotAvailable } from '../../sales/pages/sale-options.ts';
 import {
@@ -90,7 +90,7 @@ export const loansParts: StockParts = {
     );
     if (!isLotAvailable(visit, row) || !viewerActsFor(visit, row.custodian, 'transfers')) return { notice };
     // People lend tools and crates every week, but seldom a heap.
-    const isBeside = dimensionOf(quantityOf(row).unit) === 'count';
+    const isBeside = dimensionOf(row.unit) === 'count';
     return { notice, acts: [{ href: `/lots/${row.key}/loan`, text: visit.words.custody.loans.lend.title, isBeside }] };
   },
 };

@@ -18,15 +18,11 @@ import type { Recipients } from './recipients.ts';
 
 /** Shows an open offer that someone other than the reader has to answer. */
 function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
-  const {
-    words: {
-      materials: { offered: words, answer },
-      clauses,
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { clauses } = visit.words;
+  const { offered: words, answer } = visit.words.materials;
   if (!offer || may.answer.may) return null;
-  const seconds = (offer.confirmedBy as readonly string[]).map((person) => visit.name(person));
+  const seconds = offer.confirmedBy.map((person) => visit.name(person));
   return (
     <Section title={words.title}>
       <p>
@@ -286,12 +282,8 @@ function CollapsedRequestForm({ visit, row, acts: { may } }: Props) {
 
 /** Lists the other parties' requests for this lot. */
 function OtherRequests({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'acts'>) {
-  const {
-    words: {
-      materials: { requested },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { requested } = visit.words.materials;
   if (may.reply.may || requests.length === 0) return null;
   return (
     <Section title={requested.others}>

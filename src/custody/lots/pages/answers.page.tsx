@@ -26,13 +26,9 @@ export const ActionPanel = ({ title, children }: { readonly title: string; reado
 );
 
 function AnswerOfferForm({ visit, row, acts: { may, offer } }: Props) {
-  const {
-    words: {
-      materials: { answer: words },
-      clauses,
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { clauses } = visit.words;
+  const words = visit.words.materials.answer;
   if (!may.answer.may || !offer) return null;
   const { as, missing } = may.answer;
   const to = offersPathOf(row, offer.key);

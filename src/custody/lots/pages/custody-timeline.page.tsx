@@ -76,13 +76,13 @@ const StaysBar = ({
 const LINE_HEIGHT = 26;
 
 function StayLabelsBelow({ visit, placed }: { readonly visit: Visit; readonly placed: readonly LabelledStay[] }) {
-  const below = placed.filter(({ label }) => label !== 'above');
+  const below = placed.flatMap((stay) => (stay.label === 'above' ? [] : { stay, row: stay.label }));
   if (below.length === 0) return null;
-  const height = (Math.max(...below.map(({ label }) => label as number)) + 1) * LINE_HEIGHT + 4;
+  const height = (Math.max(...below.map(({ row }) => row)) + 1) * LINE_HEIGHT + 4;
   return (
     <svg class="names" width="100%" height={height} aria-hidden="true">
-      {below.map((one) => {
-        const [x, y] = [formatPercent(one.at + one.part / 2), (one.label as number) * LINE_HEIGHT + 20];
+      {below.map(({ stay: one, row }) => {
+        const [x, y] = [formatPercent(one.at + one.part / 2), row * LINE_HEIGHT + 20];
         const side = one.at < 0.5 ? { dx: 9 } : { dx: -9, 'text-anchor': 'end' as const };
         return (
           <>
@@ -162,12 +162,8 @@ function ProtocolBands({
   readonly from: number;
   readonly to: number;
 }) {
-  const {
-    words: {
-      materials: { hands },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { hands } = visit.words.materials;
   return (
     <>
       {bindings.map(({ protocol, title, enactedAt }) => {
@@ -209,12 +205,8 @@ export function CustodyTimeline({
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly BindingProtocol[];
 }) {
-  const {
-    words: {
-      materials: { hands },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { hands } = visit.words.materials;
   const first = chain[0];
   if (!first) return null;
   const nameOf = (party: string): string => visit.words.materials.who(partyRelativeToReader(visit, party));

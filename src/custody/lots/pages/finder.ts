@@ -38,8 +38,7 @@ function describeStock(visit: Visit, tables: CustodyTables, material: string): s
 
 async function findMaterials(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   const tables = await visit.read(materialCustodyView);
-  return tables.material.find(wanted).rows.map(({ key, name, wasteCode, formerNames }) => {
-    const former = formerNames as readonly string[];
+  return tables.material.find(wanted).rows.map(({ key, name, wasteCode, formerNames: former }) => {
     return {
       href: `/materials/${key}`,
       title: name,
@@ -95,7 +94,7 @@ function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, r
     href: `/lots/${key}`,
     title: isEmpty ? name : describeMaterialAmount(visit, tables, row),
     texts: [provenance],
-    keywords: [key, formatLotNumber(number), location, material, wasteCode, ...(formerNames as string[])].join(', '),
+    keywords: [key, formatLotNumber(number), location, material, wasteCode, ...formerNames].join(', '),
     at: heldFrom,
     describe: () => [
       ...(isEmpty ? [search.emptyLot] : describeWhereabouts(visit, row, loan)),

@@ -4,11 +4,7 @@ import { safeRedirectPath } from '#community/people/pages/account.ts';
 import type { Visit } from '#web/visit.ts';
 
 export function NewMaterialPage({ visit, hint }: { readonly visit: Visit; readonly hint: string | undefined }) {
-  const {
-    words: {
-      materials: { intake: words, title },
-    },
-  } = visit;
+  const { intake: words, title } = visit.words.materials;
   const to = safeRedirectPath(visit.refused?.typed.get('to') ?? visit.query['to'] ?? '/materials');
   return (
     <>

@@ -23,7 +23,6 @@ import {
   type PresentLotState,
 } from './lot.ts';
 import { inputsOf, formatLotName } from './naming.ts';
-import { quantityOf } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
@@ -49,12 +48,8 @@ export interface LotPageProps {
 }
 
 function LotRules({ seen: { visit, row, bindings, barriers, votes, parts } }: { readonly seen: LotPageProps }) {
-  const {
-    words: {
-      materials: { rules },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { rules } = visit.words.materials;
   const isOnHold = parts.some((part) => part.isOnHold);
   if (!isOnHold && bindings.length + barriers.length + votes.length === 0) return null;
   return (
@@ -102,17 +97,15 @@ function LotRules({ seen: { visit, row, bindings, barriers, votes, parts } }: { 
 }
 
 function LotLabel({ seen: { visit, tables, row, address } }: { readonly seen: LotPageProps }) {
-  const {
-    words: { materials },
-    community,
-  } = visit;
+  const { community } = visit;
+  const { materials } = visit.words;
   return (
     <Section class="print" title={materials.label.title}>
       <div class="label">
         <QrCode text={address} label={materials.label.code} isLasting />
         <p>
           <b>{tables.material.get(row.material)?.name ?? row.material}</b>
-          <b>{visit.formatQuantity(quantityOf(row))}</b>
+          <b>{visit.formatQuantity(row)}</b>
           {formatLotName(visit, row.key)}
           <br />
           {community?.name}

@@ -1,10 +1,11 @@
 // The texts for a lot's page: its heading and origin, who signed for it, and what has changed since a past moment.
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol } from '#governance';
-import { quantityOf, type Instant } from '#kernel';
+import type { Instant } from '#kernel';
 import type { Sentence } from '#messages';
 import type { Mark } from '#web/frame/core.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { Method } from '../../lot-state/lot.events.ts';
 import {
   isReader,
   formatNonBreakingLotNumber,
@@ -13,8 +14,6 @@ import {
   partyAsObject,
 } from './naming.ts';
 import type { LedgerTables } from '../../ledger/index.ts';
-
-export type Method = 'weighed' | 'counted' | 'estimated';
 
 /** Keeps a short name on one line, using non-breaking spaces. */
 const keepOnOneLine = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
@@ -52,17 +51,11 @@ export function describeOrigin(
   isMixed = false,
 ): readonly string[] {
   const { provenance, method, model, location, custodian, amount } = row;
-  const {
-    words: {
-      materials: { lot, severalLoads },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { lot, severalLoads } = visit.words.materials;
   return [
     lot.from({ source: isMixed ? severalLoads : provenance }),
-    ...(intake?.how === 'taken-in' && !isMixed
-      ? [lot.found[model as keyof typeof lot.found]({ method: method as Method, day: say.day(intake.at) })]
-      : []),
+    ...(intake?.how === 'taken-in' && !isMixed ? [lot.found[model]({ method, day: say.day(intake.at) })] : []),
     ...(intake && isNonIntakeOrigin(intake.how) ? [lot.began[intake.how]({ day: say.day(intake.at) })] : []),
     // Omit the place if it has the same name as the facility that holds the lot.
     ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place({ place: location })]),
@@ -109,7 +102,7 @@ export function describeCustodyLink(
     default: {
       const [to, party] = nameSigner(visit, by, custodian);
       const [giver] = offeredBy === null || from === null ? [undefined] : nameSigner(visit, offeredBy, from);
-      const seconds = (confirmedBy as readonly string[]).flatMap((person) => visit.nameOf(person) ?? []);
+      const seconds = confirmedBy.flatMap((person) => visit.nameOf(person) ?? []);
       const inPerson =
         giver === undefined
           ? signed.tookOver({ receiver: to, party })
@@ -188,7 +181,7 @@ export function describeDifferencesFromToday(
   if (row.mergedInto !== null && then.mergedInto === null)
     return [changed.merged({ number: formatNonBreakingLotNumber(row.mergedInto) })];
   return [
-    ...(row.amount === then.amount ? [] : [changed.amount({ amount: visit.formatQuantity(quantityOf(row)) })]),
+    ...(row.amount === then.amount ? [] : [changed.amount({ amount: visit.formatQuantity(row) })]),
     ...(row.location === then.location ? [] : [changed.place({ place: row.location })]),
   ];
 }

@@ -1,6 +1,5 @@
 // Display names for parties, materials and lots on the material pages.
 import { lotNumberOf, type LotRow, type MaterialRow } from '#custody';
-import { quantityOf } from '#kernel';
 import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -40,7 +39,7 @@ export function materialInSentence(
 }
 
 /** Codes of the materials that went into a lot. */
-export const inputsOf = ({ madeOf }: LotRow): readonly string[] => (madeOf ?? []) as readonly string[];
+export const inputsOf = ({ madeOf }: LotRow): readonly string[] => madeOf ?? [];
 
 /** For example, `4,300 kg of glass cullet`. */
 export const describeMaterialAmount = (
@@ -49,7 +48,7 @@ export const describeMaterialAmount = (
   row: Pick<LotRow, 'amount' | 'unit' | 'material'>,
 ): string =>
   visit.words.materials.of({
-    amount: visit.formatQuantity(quantityOf(row)),
+    amount: visit.formatQuantity(row),
     material: materialInSentence(visit, tables, row.material),
   });
 

@@ -18,10 +18,8 @@ export interface PublicLotPageProps {
 }
 
 export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPageProps) {
-  const {
-    words: { materials },
-    community,
-  } = visit;
+  const { community } = visit;
+  const { materials } = visit.words;
   const name = community?.name ?? '';
   const holder = visit.nameOf(told.custodian);
   return (

@@ -28,14 +28,8 @@ export async function listRecipients(
   closed: ReadonlyMap<string, string>,
   search: string | undefined,
 ): Promise<Recipients> {
-  const {
-    people,
-    community,
-    viewer,
-    words: {
-      materials: { offer },
-    },
-  } = visit;
+  const { people, community, viewer } = visit;
+  const { offer } = visit.words.materials;
   const sortedWithoutCustodian = (some: readonly Recipient[]): Recipient[] =>
     sortByName(some.filter(({ id }) => id !== custodian));
   const isRefusedBuyer = await loadRefusedBuyerTest(visit);

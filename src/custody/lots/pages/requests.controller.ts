@@ -46,14 +46,8 @@ export class RequestPages {
 
   @Page('requests')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    const {
-      viewer,
-      query,
-      words: {
-        materials: { requests: words },
-      },
-      isPast,
-    } = visit;
+    const { viewer, query, isPast } = visit;
+    const words = visit.words.materials.requests;
     const [tables, governance, defence] = [
       await visit.read(materialCustodyView),
       await visit.read(protocolStatusView),

@@ -63,18 +63,14 @@ function RequestList({ visit, tables, governance, party, waiting, rows, next }: 
 }
 
 function RefusedRequestList({ visit, tables, governance, party, barred, nextBarred }: RequestsPageProps) {
-  const {
-    words: { materials },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { materials } = visit.words;
   const { requests: words } = materials;
   if (barred.length === 0) return null;
   const listRefusingRuleTitles = ({ clauses, barriers }: RefusedRequest): string => {
-    const codes = [...new Set((clauses as readonly { readonly protocol: string }[]).map(({ protocol }) => protocol))];
+    const codes = [...new Set(clauses.map(({ protocol }) => protocol))];
     const titles = codes.map((code) => materials.quoted({ text: governance.protocol.get(code)?.title ?? code }));
-    return say.list(
-      titles.length > 0 ? titles : (barriers as readonly { readonly words: string }[]).map((one) => one.words),
-    );
+    return say.list(titles.length > 0 ? titles : barriers.map((one) => one.words));
   };
   return (
     <Section id="barred" title={visit.viewer.member ? words.attempts : words.barred}>

@@ -1,5 +1,5 @@
 // Describes material requests and their outcomes.
-import { lotById, type LapseReason, type CustodyTables, type RequestRow, type RequestState } from '#custody';
+import { lotById, type LapseReason, type CustodyTables, type RequestRow } from '#custody';
 import type { GovernanceTables } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import { isReader, materialInSentence, describeMaterialAmount, partyRelativeToReader } from './naming.ts';
@@ -18,28 +18,27 @@ export function describeRequestedMaterial(
 }
 
 /** The title of the protocol that ended a request. Falls back to its code if the protocol is no longer in force. */
-function endingProtocolTitle({ protocol }: Pick<GovernanceTables, 'protocol'>, because: unknown): string | undefined {
-  const code = (because as LapseReason | null)?.protocol;
+function endingProtocolTitle(
+  { protocol }: Pick<GovernanceTables, 'protocol'>,
+  because: LapseReason | null,
+): string | undefined {
+  const code = because?.protocol;
   return code === undefined ? undefined : (protocol.get(code)?.title ?? code);
 }
 
 /** Whether any load has been offered for the request. If so, declining the request only ends further deliveries. */
-export const hasLoads = ({ loads }: RequestRow): boolean => (loads as readonly string[]).length > 0;
+export const hasLoads = ({ loads }: RequestRow): boolean => loads.length > 0;
 
 export function describeRequestOutcome(
   visit: Visit,
   governance: Pick<GovernanceTables, 'protocol'>,
   request: RequestRow,
 ): string {
-  const {
-    materials: { request: words },
-    custody: {
-      handovers: { loads },
-    },
-  } = visit.words;
+  const words = visit.words.materials.request;
+  const { loads } = visit.words.custody.handovers;
   const { state, holder, because } = request;
   if (state === 'declined' && hasLoads(request)) return loads.ended;
-  return words.state[state as RequestState]({
+  return words.state[state]({
     holder: words.holder(partyRelativeToReader(visit, holder)),
     holderIsYou: isReader(visit, holder),
     rule: endingProtocolTitle(governance, because),

@@ -57,10 +57,8 @@ function stockHeadingOf(
   asked: LotSearch,
   { balanced, unbalanced }: Balances,
 ): Sentence {
-  const {
-    words: { materials },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { materials } = visit.words;
   const { custodian, owner, material } = asked;
   const relation = custodian === undefined ? 'owns' : 'holds';
   const party = custodian ?? owner;

@@ -36,7 +36,7 @@ function ProposedName({ visit, tables, row }: Props) {
 export function MaterialNames(props: Props) {
   const { visit, row } = props;
   const { names } = visit.words.custody;
-  const former = (row.formerNames as readonly string[]).map((text) => visit.words.materials.quoted({ text }));
+  const former = row.formerNames.map((text) => visit.words.materials.quoted({ text }));
   return (
     <>
       {former.length > 0 && <p class="soft">{names.formerly({ former: visit.say.list(former) })}</p>}

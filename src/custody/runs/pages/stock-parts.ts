@@ -6,14 +6,8 @@ import { MadeInRunLink } from './recording/run.page.tsx';
 
 export const runsParts: StockParts = {
   async tasks(visit) {
-    const {
-      viewer,
-      words: {
-        custody: {
-          runs: { waiting },
-        },
-      },
-    } = visit;
+    const { viewer } = visit;
+    const { waiting } = visit.words.custody.runs;
     if (!viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
     const { rows } = listVisibleRuns(await visit.read(productionView), viewer, { needsSecond: true }, { limit: 20 });
     return rows

@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { ANY_OUTSIDER, type LotRow } from '#custody';
 import { mandatesView, protocolStatusView } from '#governance';
-import { defined, isUuid, quantity, quantityOf, UNITS } from '#kernel';
+import { defined, isUuid, quantity, UNITS } from '#kernel';
 import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
@@ -25,7 +25,7 @@ function readPlannedHandover(visit: Visit, row: LotRow) {
   const { query, now, say } = visit;
   const to = chosenRecipient(visit);
   const amount = parseAmount(query['amount'] ?? '', say.language);
-  const unit = UNITS.find((one) => one === query['unit']) ?? quantityOf(row).unit;
+  const unit = UNITS.find((one) => one === query['unit']) ?? row.unit;
   const passes = PASSES.find((one) => one === query['passes']) ?? 'custody';
   const part = amount === undefined ? undefined : quantity(amount, unit);
   return (

@@ -4,8 +4,8 @@ import type { Visit } from '#web/visit.ts';
 
 /** Returns undefined if both sides acted for themselves. */
 export function describeRecordedOnBehalf(visit: Visit, transfer: TransferRow | undefined): string | undefined {
-  if (!transfer?.enteredBy) return undefined;
-  const absent = (transfer.enteredFor as readonly string[]).map((party) => visit.name(party));
+  if (!transfer?.enteredBy || !transfer.enteredFor) return undefined;
+  const absent = transfer.enteredFor.map((party) => visit.name(party));
   return visit.words.custody.sales.entered({
     keeper: visit.nameOf(transfer.enteredBy),
     absent: visit.say.list(absent),
@@ -14,4 +14,4 @@ export function describeRecordedOnBehalf(visit: Visit, transfer: TransferRow | u
 
 /** Whether a keeper recorded that a lot went back to its owner, without the word of whoever had it. */
 export const isRecordedReturn = ({ state, from, to, owner, enteredFor }: TransferRow): boolean =>
-  state === 'accepted' && to === owner && Array.isArray(enteredFor) && enteredFor.includes(from);
+  state === 'accepted' && to === owner && enteredFor !== null && enteredFor.includes(from);

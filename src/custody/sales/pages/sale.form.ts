@@ -3,7 +3,7 @@ import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { IsIn } from 'class-validator';
 import type { LotRow } from '#custody';
 import { RecordHandover } from '../sale.commands.ts';
-import { defined, quantityOf } from '#kernel';
+import { defined } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
@@ -35,7 +35,7 @@ export const parseLoadFields = (visit: Visit, row: LotRow, { lot, purpose, amoun
   lot,
   ...defined({
     purpose,
-    quantity: amount === undefined ? undefined : parseTypedQuantity(visit, 'amount', amount, quantityOf(row).unit),
+    quantity: amount === undefined ? undefined : parseTypedQuantity(visit, 'amount', amount, row.unit),
     occurredAt: parseTypedTime(visit, when),
   }),
 });

@@ -1,6 +1,5 @@
 // The page of an imported ticket file: the lots it created, and the lines that were skipped.
 import { toPageOptions } from '#community';
-import type { SkippedGroup } from '../reading/findings.ts';
 import type { TicketTables } from '../ticket-files.view.ts';
 import { quantityOf } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';
@@ -14,12 +13,8 @@ interface FilePageProps extends TicketPageProps {
 
 export function FilePage({ files, file, ...seen }: FilePageProps) {
   const { visit, custody } = seen;
-  const {
-    words: {
-      custody: { tickets: words },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const words = visit.words.custody.tickets;
   const { rows, next } = files.ticket.list({
     ...toPageOptions({ after: visit.query['cursor'], limit: 50 }),
     where: { file: file.key },
@@ -59,7 +54,7 @@ export function FilePage({ files, file, ...seen }: FilePageProps) {
           </ul>
           <Pager visit={visit} next={next} label={words.next} />
         </Section>
-        <SkippedLines visit={visit} skipped={file.skipped as SkippedGroup[]} />
+        <SkippedLines visit={visit} skipped={file.skipped} />
       </div>
     </>
   );

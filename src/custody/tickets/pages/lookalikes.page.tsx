@@ -25,17 +25,9 @@ function LoadSummary({ step, title, load }: { readonly step: Step; readonly titl
 }
 
 export function LookalikesPage(step: Step) {
-  const {
-    visit: {
-      words: {
-        custody: { tickets: words },
-      },
-      say,
-    },
-    checked: {
-      findings: { questions },
-    },
-  } = step;
+  const { say } = step.visit;
+  const words = step.visit.words.custody.tickets;
+  const { questions } = step.checked.findings;
   const { lookalikes } = words;
   return (
     <div class="slim">

@@ -3,7 +3,7 @@ import { groupByReason, MAX_LISTED } from '../reading/findings.ts';
 import { candidateHeapsFor, NEW_HEAP, NO_HEAP } from '../heaps.ts';
 import { splitAnswer } from '../matching.ts';
 import type { TicketIntake } from '../ticket-file.events.ts';
-import { add, dimensionOf, quantityOf } from '#kernel';
+import { add, dimensionOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -104,10 +104,7 @@ function HeapChoice({ step, load }: { readonly step: Step; readonly load: Ticket
   } = step;
   const { tickets: words } = visit.words.custody;
   const heaps = candidateHeapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
-  const named = heaps.map((row) => [
-    row.key,
-    `${formatLotName(visit, row.key)}, ${visit.formatQuantity(quantityOf(row))}`,
-  ]);
+  const named = heaps.map((row) => [row.key, `${formatLotName(visit, row.key)}, ${visit.formatQuantity(row)}`]);
   const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
   return (
     <label class="field">
@@ -129,12 +126,8 @@ export function PreviewPage(step: Step) {
     custody,
     checked: { intakes, findings, matching, to },
   } = step;
-  const {
-    words: {
-      custody: { tickets: words },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const words = visit.words.custody.tickets;
   const loads = words.loads({ formatted: say.number(intakes.length), count: intakes.length });
   const sources = matching.matches.map(({ written }) => [sourceFieldName(written), written || words.noSource]);
   return (

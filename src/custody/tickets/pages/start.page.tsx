@@ -21,10 +21,8 @@ function ChooseFileForm({
   custody,
   options,
 }: TicketPageProps & { readonly options: Partial<TicketFileOptions> }) {
-  const {
-    custody: { tickets: words },
-    materials: { intake },
-  } = visit.words;
+  const words = visit.words.custody.tickets;
+  const { intake } = visit.words.materials;
   const places = sortByName(custody.place.scan()).map(({ key, name }) => [key, name] as const);
   const facilities = listActiveParties(visit, 'facility').map(({ id, name }) => [id, name] as const);
   const parties = [[visit.community?.community ?? '', intake.us] as const, ...facilities];
@@ -55,12 +53,8 @@ function ChooseFileForm({
 
 export function StartPage({ files, ...seen }: TicketPageProps & { readonly files: TicketTables }) {
   const { visit, custody } = seen;
-  const {
-    words: {
-      custody: { tickets: words },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const words = visit.words.custody.tickets;
   const latest = visit.viewer.member ? files.file.list({ order: 'newest', limit: 20 }).rows : [];
   const { line, material } = visit.refused?.rejection.details ?? {};
   return (
@@ -95,17 +89,9 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
 }
 
 export function FaultsPage(step: Step) {
-  const {
-    visit: {
-      words: {
-        custody: { tickets: words },
-      },
-      say,
-    },
-    checked: {
-      findings: { faults, columns },
-    },
-  } = step;
+  const { say } = step.visit;
+  const words = step.visit.words.custody.tickets;
+  const { faults, columns } = step.checked.findings;
   return (
     <div class="slim">
       <h1>

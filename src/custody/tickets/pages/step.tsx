@@ -139,12 +139,8 @@ export function TicketItem({
   readonly load: Load;
   readonly href?: string;
 }) {
-  const {
-    words: {
-      custody: { tickets: words },
-    },
-    say,
-  } = seen.visit;
+  const { say } = seen.visit;
+  const words = seen.visit.words.custody.tickets;
   const name = materialName(seen, load.material);
   const facts = [
     say.day(load.occurredAt),

@@ -203,7 +203,7 @@ function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: Lo
       <AmountAndMassFields visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
       <label class="tick-box">
         <input type="checkbox" name={all} checked={isTicked(visit, all)} />
-        {visit.words.custody.runs.form.all({ amount: formatExactQuantity(visit, quantityOf(lot)) })}
+        {visit.words.custody.runs.form.all({ amount: formatExactQuantity(visit, lot) })}
       </label>
     </fieldset>
   );

@@ -72,7 +72,7 @@ export class RunPages {
   ): Promise<SeeOther> {
     const command = toRecordRunCommand(visit, filled, await loadCatalogue(visit));
     for (const name of newProductNames(filled)) await this.adding.findOrAddMaterial(visit, acting, { name });
-    return this.forms.carryOut(command, acting, ({ id }) => `/runs/${id as string}`);
+    return this.forms.carryOut(command, acting, ({ id }) => `/runs/${id}`);
   }
 
   @Form('facilities/:facility/supplies', 'newRun')

@@ -9,7 +9,7 @@ import {
   type Loss,
 } from '../../balance.ts';
 import type { ProductionTables, RunShown } from '../../index.ts';
-import type { RunCorrection, RunEvent } from '../../recording/run.ts';
+import type { RunCorrection } from '../../recording/run.ts';
 import { isPositive, massOf } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -90,10 +90,8 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
 
 function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiting: RunCorrection }) {
   const { visit, run } = seen;
-  const {
-    correction: words,
-    run: { losses },
-  } = visit.words.custody.runs;
+  const words = visit.words.custody.runs.correction;
+  const { losses } = visit.words.custody.runs.run;
   const corrected = [...waiting.inputs, ...waiting.outputs];
   const formatLosses = (all: readonly Loss[]) =>
     all.map(({ name, mass }) => `${isolate(name)} ${formatExactQuantity(visit, mass)}`).join(', ') || '–';
@@ -181,7 +179,7 @@ function RunHistory({ visit, run: { run }, tables }: RunPageProps) {
       <ol class="steps">
         {[...tables.step.scan({ run })].map(({ type, by, at, note, since }) => (
           <li>
-            <b>{acts[type as RunEvent['type']]}</b>
+            <b>{acts[type]}</b>
             {visit.name(by)}, <a href={`/runs/${run}?asOf=${since}`}>{visit.say.dayAndTime(at)}</a>
             {note !== null && (
               <p>
