@@ -13,6 +13,7 @@ import {
   type Event,
   type Instant,
   type Recorded,
+  type Fold,
 } from '#kernel';
 import { commandToRun, process, type Process } from '#runtime';
 import { proposalReaders } from '#community';
@@ -70,11 +71,8 @@ export interface Availability {
 const MAX_GAPS = 1_000;
 
 function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent>): Availability {
-  const {
-    time,
-    position,
-    data: { next },
-  } = event;
+  const { time, position } = event;
+  const { next } = event.data;
   const watched = event.type === 'AvailabilityWatched' ? event.data : undefined;
   const last = watch?.last ?? (watched ? msOf(watched.since) : time);
   const everyMs = Math.min(watch?.everyMs ?? Infinity, watched?.everyMs ?? Infinity);
@@ -90,7 +88,11 @@ function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent
   return { watch: { until, everyMs, last: time, next }, gaps: found };
 }
 
-export const availability = { name: 'availability', initial: { gaps: [] } as Availability, evolve };
+export const availability: Fold<AvailabilityEvent, Availability> = {
+  name: 'availability',
+  initial: { gaps: [] },
+  evolve,
+};
 
 export const availabilityDecider = decider<AvailabilityEvent, Availability>()({
   ...availability,
@@ -145,12 +147,12 @@ type InTime = Event<string, { readonly proposal: string; readonly watched?: true
 const toWatchTask = ({ data: { proposal, watched: asked }, time }: Recorded<InTime>) =>
   asked ? { key: proposal, data: { proposal, since: instantOf(time) } } : undefined;
 
-export const availabilityWatchProcess = process<ProposalEvent | AvailabilityEvent>()({
+export const availabilityWatchProcess = process<ProposalEvent | AvailabilityEvent, WatchAvailability>()({
   name: 'availability-watching',
   version: 1,
   opens: { VotingOpened: toWatchTask, VotingExtended: toWatchTask, OverrideVotingOpened: toWatchTask },
   discharges: { AvailabilityWatched: ({ data }) => data.proposal },
-  run: ({ data }) => commandToRun<WatchAvailability>('WatchAvailability', data as WatchAvailability),
+  run: ({ data }) => commandToRun<WatchAvailability>('WatchAvailability', data),
 });
 
 const SELF = 'self';

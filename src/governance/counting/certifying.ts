@@ -12,22 +12,18 @@ import {
   currentElectionOf,
   proposalFold,
   VOTING_STATES,
+  closingPositionOf,
+  frozenTermsOf,
+  sealedRollOf,
   type ExistingProposal,
   type Proposal,
+  type RollSummary,
 } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
-import type { Certificate, FrozenTerms, MissedPeriod } from '../proposal-state/certificate.ts';
+import type { Certificate, MissedPeriod } from '../proposal-state/certificate.ts';
 import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from '../voting/result.ts';
 import { restartsAfterOutage, wasExtended, outageWatchFlag } from '../proposal-state/extensions.ts';
 import { hasHumanTrustees } from '../voting/sealing.ts';
-
-/** A sealed roll's size, and the Merkle root over its salted entries. */
-export interface RollSummary {
-  readonly size: number;
-  readonly root: string;
-  /** In an emergency vote, the number of people who could vote in an ordinary one. */
-  readonly eligible?: number;
-}
 
 /** The tallies at the start of the late-swing period and at the close. */
 export interface Swing {
@@ -47,9 +43,8 @@ export interface CloseVotingContext {
 }
 
 const outcomeTermsOf = (state: ExistingProposal): OutcomeTerms => {
-  const { frozen, roll } = state;
-  const { size, root } = roll as RollSummary;
-  const { rule, equalLinks } = frozen as FrozenTerms;
+  const { size, root } = sealedRollOf(state);
+  const { rule, equalLinks } = frozenTermsOf(state);
   return { election: currentElectionOf(state), rule, roll: size, rollRoot: root, equalLinks };
 };
 
@@ -73,7 +68,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     SealRoll(_: SealRoll, state, { roll }: { readonly roll: RollSummary | undefined } & Act): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'frozen', (present) => {
         if (present.roll || !roll) return refuse(proposalRejections.WrongPhase({ phase: 'roll sealed' }));
-        const { opensAt, meeting } = present.frozen as FrozenTerms;
+        const { opensAt, meeting } = frozenTermsOf(present);
         return accept({
           type: 'RollSealed',
           data: { proposal: present.proposal, ...roll, opensAt, ...(meeting === undefined ? {} : { byHands: true }) },
@@ -87,8 +82,8 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
       { charter, now }: { readonly charter?: Charter | undefined } & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'frozen', (present) => {
-        const { proposal: id, frozen, roll } = present;
-        const { opensAt, closesAt, emergency, meeting } = frozen as FrozenTerms;
+        const { proposal: id, roll } = present;
+        const { opensAt, closesAt, emergency, meeting } = frozenTermsOf(present);
         if (meeting !== undefined) return refuse(proposalRejections.WrongPhase({ phase: 'frozen', meeting }));
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (now < opensAt) return refuse(proposalRejections.NotYetDue({ due: opensAt }));
@@ -107,7 +102,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
         const { measure } = present.text;
         const overtaken =
           charter && isInForce(charter) && !isElection(measure)
-            ? findCharterConflict(charter, { ...present.text, measure }, frozen as NonNullable<typeof frozen>, now)
+            ? findCharterConflict(charter, { ...present.text, measure }, frozenTermsOf(present), now)
             : undefined;
         if (overtaken) {
           const { superseded, ...moved } = overtaken;
@@ -121,10 +116,10 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     },
 
     ClosePolls(_: ClosePolls, state, { now }: Act): Decision<ProposalEvent> {
-      return withProposalInPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
-        const { closesAt } = frozen as FrozenTerms;
+      return withProposalInPhase(state, VOTING_STATES, (present) => {
+        const { closesAt } = frozenTermsOf(present);
         if (now < closesAt) return refuse(proposalRejections.NotYetDue({ due: closesAt }));
-        return accept({ type: 'PollsClosed', data: { proposal: id } });
+        return accept({ type: 'PollsClosed', data: { proposal: present.proposal } });
       });
     },
 
@@ -134,9 +129,9 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
       { swing, missed = [], canvass: needed, now: currentTime }: CloseVotingContext & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'polls-closed', (closing) => {
-        const { proposal: id, pollsClosedAt, frozen, extended, closedEarly } = closing;
-        const { lateSwing, closesAt, canvass } = frozen as FrozenTerms;
-        const closed = { proposal: id, pollsClosedAt: pollsClosedAt as number };
+        const { proposal: id, extended, closedEarly } = closing;
+        const { lateSwing, closesAt, canvass } = frozenTermsOf(closing);
+        const closed = { proposal: id, pollsClosedAt: closingPositionOf(closing) };
         // Count the extension from now if the close is handled late, so that voters get all of it.
         const extendedDeadlineFields = (ms: number) => ({
           closesAt: instantOf(Math.max(msOf(closesAt), msOf(currentTime)) + ms),
@@ -190,9 +185,9 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           if (now < unsealingUntil) return refuse(proposalRejections.NotYetDue({ due: unsealingUntil }));
           if (restartsAfterOutage(present, unsealingUntil, now)) return accept(beginUnsealing(present, now, true));
         }
-        const { proposal: id, frozen, roll, rollRound, pollsClosedAt, canvassedAt, extended, closedEarly } = present;
-        const { rule, at, emergency } = frozen as NonNullable<typeof frozen>;
-        const { size, root, eligible = size } = roll as RollSummary;
+        const { proposal: id, rollRound, canvassedAt, extended, closedEarly } = present;
+        const { rule, at, emergency } = frozenTermsOf(present);
+        const { size, root, eligible = size } = sealedRollOf(present);
         const { stampedLater, delegation, paper, hands, provisional, spoiled } = tally;
         // Voters whose claims were upheld should have been on the roll, so add them to its size.
         const voters = size + (provisional?.upheld ?? 0);
@@ -203,7 +198,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           rollRoot: root,
           rule,
           frozenAt: at.position,
-          pollsClosedAt: pollsClosedAt as number,
+          pollsClosedAt: closingPositionOf(present),
           stampedLater,
           ...(extended === undefined ? {} : { extended }),
           ...(closedEarly ? { closedEarly } : {}),

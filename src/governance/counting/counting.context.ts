@@ -9,7 +9,12 @@ import { hasEnoughKeys } from '../privacy/privacy.context.ts';
 import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { isUnsealingComplete, unsealingDecider, unsealingStream } from '../privacy/unsealing.ts';
 import { toTally, voteKey } from '../voting/ballots.rows.ts';
-import { currentElectionOf, type ExistingProposal } from '../proposal-state/proposal.ts';
+import {
+  currentElectionOf,
+  closingPositionOf,
+  type ExistingProposal,
+  type RollSummary,
+} from '../proposal-state/proposal.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { Ballots } from './ballots.ts';
 import { ballotCountInquiry, tallyBallotBox } from './counting.ts';
@@ -17,7 +22,7 @@ import { wasExtended } from '../proposal-state/extensions.ts';
 import type { Tally } from '../voting/result.ts';
 import { LARGE_ROLL, rollSealInquiry } from '../voting/roll-seal.ts';
 import { computeRollSeal } from '../voting/roll.ts';
-import type { CloseVotingContext, RollSummary, Swing } from './certifying.ts';
+import type { CloseVotingContext, Swing } from './certifying.ts';
 import { loadVoters } from '../voting/voting.context.ts';
 
 /** Seals the roll: the members at the log position where the proposal was frozen. */
@@ -53,14 +58,11 @@ function runningTallyAt(position: number, state: ExistingProposal, load: Load): 
 }
 
 /** How many sealed ballots there were at the close. */
-export const countSealedBallots = (
-  { proposal: id, round, pollsClosedAt }: ExistingProposal,
-  load: Load,
-): Promise<number> =>
+export const countSealedBallots = (state: ExistingProposal, load: Load): Promise<number> =>
   load.closedSet(
     protocolStatusView,
-    pollsClosedAt as number,
-    ({ tally }) => tally.get(voteKey(id, round))?.marked ?? 0,
+    closingPositionOf(state),
+    ({ tally }) => tally.get(voteKey(state.proposal, state.round))?.marked ?? 0,
   );
 
 /**
@@ -87,10 +89,10 @@ export async function loadCanvassStatus(state: ExistingProposal, load: Load): Pr
 }
 
 export async function loadSwingTallies(state: ExistingProposal, load: Load): Promise<Swing | undefined> {
-  const { frozen, pollsClosedAt, extended, closedEarly } = state;
+  const { frozen, extended, closedEarly } = state;
   if (closedEarly || !frozen?.lateSwing || wasExtended(extended, 'LateSwing')) return undefined;
   const [before, now] = await Promise.all(
-    [load.positionAt(frozen.lateSwing.from), pollsClosedAt as number].map((position) =>
+    [load.positionAt(frozen.lateSwing.from), closingPositionOf(state)].map((position) =>
       runningTallyAt(position, state, load),
     ),
   );

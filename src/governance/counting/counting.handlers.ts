@@ -4,7 +4,7 @@ import { handles } from '#runtime';
 import { drawSecretOf } from './draw-secrets.ts';
 import { voteKey } from '../voting/ballots.rows.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
-import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { proposalFold, proposalStream, closingPositionOf } from '../proposal-state/proposal.ts';
 import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
 import {
@@ -48,11 +48,7 @@ export const serviceCommands = [
       if (state.status === 'voting-closed' && command instanceof CertifyProposal) {
         // Without ballots there is nothing to open, so the count does not wait for trustees.
         if (state.frozen?.sealing && (await countSealedBallots(state, load)) > 0) return none;
-        return {
-          ...none,
-          tally: await countFromLog(state.canvassedAt ?? (state.pollsClosedAt as number), state, load),
-          lot,
-        };
+        return { ...none, tally: await countFromLog(state.canvassedAt ?? closingPositionOf(state), state, load), lot };
       }
       return none;
     },

@@ -1,12 +1,12 @@
 // Samples a vote's tally from opening to close, by reading the view as of past positions.
 import { instantOf, msOf, type Instant } from '#kernel';
-import type { DecisionRule } from '#community';
-import type { ChooseOne } from '../proposal-state/measure.ts';
+import { isElection } from '../proposal-state/measure.ts';
 import {
   certifiedCountsOf,
   runningCountsOf,
   isElectionVote,
   currentVoteKey,
+  outcomeTermsIn,
   type BallotCounts,
   type GovernanceTables,
   type ProposalRow,
@@ -74,7 +74,7 @@ export async function sampleTallyOverTime(
     if (tally) points.push({ at: instantOf(time), position, counts: runningCountsOf(row, tally) });
   }
   const grown = isElectionVote(row) || row.delegation !== null ? await withCountsFromLog(row, points, moments) : points;
-  const certificate = row.certificate;
+  const { certificate } = row;
   return {
     proposal: row.key,
     round: row.round,
@@ -92,21 +92,19 @@ const finalPointOf = (at: Instant, certificate: Certificate): TallyPoint => ({
 });
 
 async function withCountsFromLog(
-  { measure, rule, rollSize, rollRoot, equalLinks }: ProposalRow,
+  row: ProposalRow,
   points: readonly TallyPoint[],
   { growth }: TallyHistorySource,
 ): Promise<TallyPoint[]> {
-  const judged = {
-    rule: rule as DecisionRule,
-    roll: rollSize as number,
-    rollRoot: rollRoot as string,
-    equalLinks: equalLinks ?? undefined,
-  };
+  const [{ measure }, terms] = [row, outcomeTermsIn(row)];
   const counts = await growth(points.map(({ position }) => position));
   return points.map((point, n) => {
     const count = counts[n];
     if (!count || 'unopened' in count) return point;
-    if ('method' in count) return { ...point, election: decideElection(measure as ChooseOne, count, judged).election };
+    if ('method' in count)
+      return terms && isElection(measure)
+        ? { ...point, election: decideElection(measure, count, terms).election }
+        : point;
     return { ...point, counts: { yes: count.yes, no: count.no, abstain: count.abstain } };
   });
 }

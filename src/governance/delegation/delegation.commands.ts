@@ -1,6 +1,7 @@
 // Commands with which members give and revoke their delegations.
 import { IsBoolean, IsUUID, Matches } from 'class-validator';
 import { Doc, Optional } from '#validation';
+import type { DelegationScope } from './delegation.ts';
 
 const SCOPE =
   /^(?:all|topic\.[a-z0-9][a-z0-9-]{0,63}|proposal\.[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$/;
@@ -11,7 +12,7 @@ export const IsScope = (): PropertyDecorator =>
 class OnScope {
   @Doc('What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.')
   @IsScope()
-  readonly scope!: string;
+  readonly scope!: DelegationScope;
 }
 
 export class GiveDelegation extends OnScope {

@@ -122,13 +122,13 @@ export const delegationDecider = decider<DelegationEvent, Delegations>()({
         return refuse(proposalRejections.NoSuchProposal());
       const before = state[scope];
       if (before?.to === to && before.named === named) return refuse(delegationRejections.SameDelegation({ scope }));
-      return accept({ type: 'DelegationGiven', data: { person: actor, to, scope: scope as DelegationScope, named } });
+      return accept({ type: 'DelegationGiven', data: { person: actor, to, scope, named } });
     },
 
     RevokeDelegation({ scope }: RevokeDelegation, state, { actor }: Context & Act): Decision<DelegationEvent> {
       const before = state[scope];
       if (!before) return refuse(delegationRejections.NoDelegation({ scope }));
-      return accept({ type: 'DelegationRevoked', data: { person: actor, ...before, scope: scope as DelegationScope } });
+      return accept({ type: 'DelegationRevoked', data: { person: actor, ...before, scope } });
     },
   },
   evolve(state: Delegations, { type, data: { scope, to, named } }: Recorded<DelegationEvent>): Delegations {

@@ -11,7 +11,8 @@ import { mayVoteOnline } from '../proposal-state/on-roll.ts';
 import { countCarriedVotes } from './chains.ts';
 import { scopesCoveringProposal } from './delegation.ts';
 import type { DelegationTables } from './delegation.queries.ts';
-import type { FrozenDelegation, PlainCounts } from '../proposal-state/certificate.ts';
+import type { PlainCounts } from '../proposal-state/certificate.ts';
+import { isChoice } from '../proposal-state/choice.ts';
 
 /**
  * With more delegations than this, an interim tally would be too slow, so delegated votes are counted only at the
@@ -52,7 +53,7 @@ function delegateByPerson(
   { given }: DelegationSnapshot,
   { key, delegation, frozenAt }: ProposalRow,
 ): ReadonlyMap<string, string> {
-  const scopes: readonly string[] = scopesCoveringProposal(key, (delegation as FrozenDelegation).topic);
+  const scopes: readonly string[] = scopesCoveringProposal(key, delegation?.topic);
   const held = given.filter(
     ({ scope, endedAt }) => scopes.includes(scope) && (endedAt === undefined || endedAt > (frozenAt ?? 0)),
   );
@@ -93,8 +94,8 @@ export function computeInterimTally(
   });
   const { cap = Infinity } = row.delegation;
   for (const [delegate, number] of carried) {
-    const choice = ballots.get(delegate)?.choice as keyof PlainCounts | null | undefined;
-    if (!choice) continue;
+    const choice = ballots.get(delegate)?.choice;
+    if (!isChoice(choice)) continue;
     const votes = Math.min(number, cap);
     counts[choice] += votes;
     counts.carried += votes;

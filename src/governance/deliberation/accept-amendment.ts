@@ -19,10 +19,8 @@ export const acceptAmendmentDecider = decider<ProposalEvent, Proposal>()({
     ): Decision<ProposalEvent> {
       const open = requireOpenAmendment(context.amendment, state, id);
       if ('refused' in open) return open.refused;
-      const {
-        found: { amendment, author, text },
-        present,
-      } = open;
+      const { present } = open;
+      const { amendment, author, text } = open.found;
       if (present.proposer !== context.actor) return refuse(proposalRejections.NotTheProposer());
       if (!isMember(context.membership)) return refuse(proposalRejections.MembersOnly());
       // The charter may have changed since the amendment was proposed.

@@ -11,6 +11,7 @@ import {
   type Decision,
   type Event,
   type Recorded,
+  type Fold,
 } from '#kernel';
 import { isMember, proposalReaders } from '#community';
 import type { Encrypted } from '#runtime';
@@ -76,7 +77,7 @@ function evolve(state: Amendment, event: Recorded<AmendmentEvent>): Amendment {
   return { ...state, status: event.type === 'AmendmentWithdrawn' ? 'withdrawn' : 'rejected' };
 }
 
-export const amendment = { name: 'amendment', initial: { status: 'absent' } as Amendment, evolve };
+export const amendment: Fold<AmendmentEvent, Amendment> = { name: 'amendment', initial: { status: 'absent' }, evolve };
 
 /** An amendment that can still be accepted, and the proposal that it would change. */
 type Open = { readonly found: Exclude<Amendment, { status: 'absent' }>; readonly present: ExistingProposal };

@@ -28,7 +28,7 @@ const isOpen = ({ proposal }: Proposals, row: AmendmentRow): boolean => {
 
 function toAmendmentShown(proposals: Proposals, secrets: Pick<Secrets, 'open'>, row: AmendmentRow): AmendmentShown {
   const reason = row.reason === null ? null : (secrets.open(row.reason) ?? null);
-  const state = row.state === 'open' && !isOpen(proposals, row) ? 'lapsed' : (row.state as AmendmentState);
+  const state = row.state === 'open' && !isOpen(proposals, row) ? 'lapsed' : row.state;
   return { ...row, state, reason };
 }
 
@@ -79,14 +79,7 @@ export function findAmendmentWithDiff(
     privacy,
     requires,
     measure,
-  }: typeof row | typeof before): Comparable => ({
-    title,
-    prose,
-    topic,
-    privacy,
-    requires: requires as readonly string[],
-    does: measure,
-  });
+  }: typeof row | typeof before): Comparable => ({ title, prose, topic, privacy, requires, does: measure });
   return {
     ...toAmendmentShown(proposals, secrets, row),
     ...diffTexts(toComparable(before), toComparable(row), [`revision ${row.against}`, 'amendment']),

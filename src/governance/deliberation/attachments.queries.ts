@@ -18,7 +18,7 @@ export const maySeeAttachments = (viewer: Viewer): boolean => maySee(viewer, ['c
 /** The ids that the proposal's current text lists. They tell nothing about the files. */
 export function currentAttachmentIds({ present, revision }: TextTables, proposal: string): readonly string[] {
   const current = revision.get(textKey(proposal, present.get(proposal)?.revision ?? 0));
-  return (current?.attachments ?? []) as readonly string[];
+  return current?.attachments ?? [];
 }
 
 /** Finds a file that any revision of the proposal has had. */

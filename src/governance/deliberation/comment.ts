@@ -11,6 +11,7 @@ import {
   type Event,
   type Recorded,
   type Rejection,
+  type Fold,
 } from '#kernel';
 import { communityRejections, holdsRole, isMember, proposalReaders, type Membership } from '#community';
 import type { Encrypted } from '#runtime';
@@ -123,7 +124,7 @@ function evolve(state: Comment, event: Recorded<CommentEvent>): Comment {
   return { ...state, status: NEXT[event.type] };
 }
 
-export const comment = { name: 'comment', initial: { status: 'absent' } as Comment, evolve };
+export const comment: Fold<CommentEvent, Comment> = { name: 'comment', initial: { status: 'absent' }, evolve };
 
 interface CommentContext {
   readonly membership: Membership;

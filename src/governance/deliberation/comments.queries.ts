@@ -31,7 +31,7 @@ export interface CommentsRead {
 /** How many comments a proposal's page shows at once. */
 export const COMMENTS_PER_PAGE = 100;
 
-const audienceOf = ({ shown }: CommentRow): readonly Audience[] => [shown as 'community' | 'public'];
+const audienceOf = ({ shown }: CommentRow): readonly Audience[] => [shown];
 
 /**
  * Who may read a hidden comment or an appeal: the author and stewards. Auditors are not listed because they can read
@@ -40,7 +40,7 @@ const audienceOf = ({ shown }: CommentRow): readonly Audience[] => [shown as 'co
 const restrictedAudienceOf = (row: CommentRow): readonly Audience[] => [{ role: 'steward' }, { person: row.author }];
 
 const currentCommentState = ({ now }: CommentsRead, row: Pick<CommentRow, 'key' | 'state'>): CommentState =>
-  (now.comment.get(row.key) ?? row).state as CommentState;
+  (now.comment.get(row.key) ?? row).state;
 
 function mayReadText(read: CommentsRead, row: CommentRow): boolean {
   const { viewer } = read;

@@ -14,6 +14,7 @@ import {
   type Event,
   type Recorded,
   type Rejection,
+  type Fold,
 } from '#kernel';
 import { commandToRun } from '#runtime';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -67,7 +68,7 @@ const evolve = (state: Contributions, { data: { kind, id, against } }: Recorded<
   { kind, id, ...(against === undefined ? {} : { against }) },
 ];
 
-export const contributions = { name: 'contributions', initial: [] as Contributions, evolve };
+export const contributions: Fold<ContributionEvent, Contributions> = { name: 'contributions', initial: [], evolve };
 
 /** Refuses a contribution if its author has reached the limit for that kind. */
 function checkContributionLimit(state: Contributions, { kind, against }: Contribution): Rejection | undefined {

@@ -10,6 +10,7 @@ import {
   type Decision,
   type Event,
   type Recorded,
+  type Fold,
 } from '#kernel';
 import { communityRejections, isInForce, isMember, requiredSponsors, type Charter, type Membership } from '#community';
 import type { SponsorProposal, WithdrawSponsorship } from '../proposals/proposal.commands.ts';
@@ -70,7 +71,11 @@ function evolve(state: Sponsors, event: Recorded<SponsorEvent>): Sponsors {
 export const sponsorsOfRevision = (state: Sponsors, textRevision: number): Sponsors =>
   state.textRevision === textRevision ? state : { textRevision, persons: [] };
 
-export const sponsors = { name: 'sponsors', initial: { textRevision: 0, persons: [] } as Sponsors, evolve };
+export const sponsors: Fold<SponsorEvent, Sponsors> = {
+  name: 'sponsors',
+  initial: { textRevision: 0, persons: [] },
+  evolve,
+};
 
 interface SponsoringContext {
   readonly proposal: Proposal;

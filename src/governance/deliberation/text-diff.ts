@@ -57,7 +57,7 @@ function wholeTextPatch(
 
 export function diffTexts(from: Comparable, to: Comparable, names: readonly [string, string]): Difference {
   const [before, after] = [toDiffLines(from), toDiffLines(to)];
-  const [a, b] = [before, after].map((lines) => `${lines.join('\n')}\n`) as [string, string];
+  const [a, b] = [`${before.join('\n')}\n`, `${after.join('\n')}\n`];
   const patch =
     structuredPatch(names[0], names[1], a, b, undefined, undefined, { context: 3, maxEditLength: MAX_LINE_EDITS }) ??
     wholeTextPatch(before, after, names);

@@ -10,7 +10,7 @@ export type TextTables = ReaderOf<T>;
 export type RevisionRow = Read<T['revision']['columns']>;
 export type ProtocolTextRow = Read<T['protocolText']['columns']>;
 
-const audienceOf = ({ shown }: RevisionRow): readonly Audience[] => [shown as 'community' | 'public'];
+const audienceOf = ({ shown }: RevisionRow): readonly Audience[] => [shown];
 
 /**
  * Lists the revisions that a viewer may read, oldest first. Only members may read a revision that was replaced before
@@ -54,9 +54,9 @@ const toComparableRevision = ({
   prose,
   does: measure,
   topic,
-  requires: requires as readonly string[],
+  requires,
   privacy,
-  attachments: attachments as readonly string[],
+  attachments,
   revision,
 });
 

@@ -3,10 +3,5 @@ import { featureModule } from '#http';
 import { departureRegistry } from './index.ts';
 import * as handlers from './undertakings.handlers.ts';
 
-@Module(
-  featureModule({
-    registry: departureRegistry,
-    handlers: [handlers],
-  }),
-)
+@Module(featureModule({ registry: departureRegistry, handlers: [handlers] }))
 export class DepartureModule {}

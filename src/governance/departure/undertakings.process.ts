@@ -20,7 +20,7 @@ const toListingTask = ({ position, data: { person } }: Ended, left: boolean) => 
   data: { person, endedAt: position, left },
 });
 
-export const listUndertakingsProcess = process<MembershipEvent | UndertakingsEvent>()({
+export const listUndertakingsProcess = process<MembershipEvent | UndertakingsEvent, ListUndertakings>()({
   name: 'undertakings-listing',
   version: 1,
   opens: {
@@ -32,17 +32,13 @@ export const listUndertakingsProcess = process<MembershipEvent | UndertakingsEve
         : { key: departureKey(person, endedAt), data: { person, endedAt, left, after: next } },
   },
   discharges: { UndertakingsListed: ({ data }) => departureKey(data.person, data.endedAt) },
-  run: ({ data }) => commandToRun<ListUndertakings>('ListUndertakings', data as ListUndertakings),
+  run: ({ data }) => commandToRun<ListUndertakings>('ListUndertakings', data),
 });
 
-const delegationTaskKeyOf = ({
-  data,
-}: {
-  readonly data: { readonly person: string; readonly scope: string };
-}): string => delegationTaskKey(data);
+const delegationTaskKeyOf = ({ data }: DelegationEvent): string => delegationTaskKey(data);
 
 /** Ends the delegations from and to a former member. A task is dropped if a new delegation has replaced the old one. */
-export const endDelegationsProcess = process<UndertakingsEvent | DelegationEvent | UndertakingEvent>()({
+export const endDelegationsProcess = process<UndertakingsEvent | DelegationEvent | UndertakingEvent, EndDelegation>()({
   name: 'delegations-ending',
   version: 1,
   opens: {
@@ -53,7 +49,7 @@ export const endDelegationsProcess = process<UndertakingsEvent | DelegationEvent
     DelegationRevoked: delegationTaskKeyOf,
     UndertakingSettled: undertakingKeyOf,
   },
-  run: ({ data }) => commandToRun<EndDelegation>('EndDelegation', data as EndDelegation),
+  run: ({ data }) => commandToRun<EndDelegation>('EndDelegation', data),
 });
 
 /** Withdraws a former member's proposals, except those that were admitted in the meantime. */
@@ -71,20 +67,20 @@ export const withdrawAbandonedProcess = process<UndertakingsEvent | ProposalEven
   run: ({ key }) => commandToRun<WithdrawAbandoned>('WithdrawAbandoned', { proposal: key }),
 });
 
-export const listHearingsProcess = process<OfficeEvent | UndertakingsEvent>()({
+export const listHearingsProcess = process<OfficeEvent | UndertakingsEvent, ListHearings>()({
   name: 'hearings-listing',
   version: 1,
   opens: {
     OfficeVacated: ({ position, data: { role, person } }) =>
-      (BENCHES as readonly string[]).includes(role)
+      BENCHES.some((bench) => bench === role)
         ? { key: departureKey(person, position), data: { person, vacatedAt: position } }
         : undefined,
   },
   discharges: { HearingsListed: ({ data }) => departureKey(data.person, data.vacatedAt) },
-  run: ({ data }) => commandToRun<ListHearings>('ListHearings', data as ListHearings),
+  run: ({ data }) => commandToRun<ListHearings>('ListHearings', data),
 });
 
-export const replaceArbitersProcess = process<UndertakingsEvent | DisputeEvent | UndertakingEvent>()({
+export const replaceArbitersProcess = process<UndertakingsEvent | DisputeEvent | UndertakingEvent, ReplaceArbiter>()({
   name: 'arbiters-replacing',
   version: 1,
   opens: {
@@ -95,7 +91,7 @@ export const replaceArbitersProcess = process<UndertakingsEvent | DisputeEvent |
     ArbiterReplaced: ({ data: { dispute, before } }) => arbiterReplacementKey({ dispute, arbiter: before }),
     UndertakingSettled: undertakingKeyOf,
   },
-  run: ({ data }) => commandToRun<ReplaceArbiter>('ReplaceArbiter', data as ReplaceArbiter),
+  run: ({ data }) => commandToRun<ReplaceArbiter>('ReplaceArbiter', data),
 });
 
 export const departureProcesses: readonly Process[] = [

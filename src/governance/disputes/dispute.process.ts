@@ -18,23 +18,23 @@ const toAnnulmentTask = ({ data: { proposal, dispute } }: OfDispute) => ({
   data: { proposal, dispute },
 });
 
-export const arbiterDrawProcess = process<DisputeEvent>()({
+export const arbiterDrawProcess = process<DisputeEvent, DrawArbiters>()({
   name: 'arbiters-drawing',
   version: 1,
   opens: { DisputeOpened: toDisputeTask },
   discharges: { ArbitersDrawn: disputeIdOf },
-  run: ({ data }) => commandToRun<DrawArbiters>('DrawArbiters', data as DrawArbiters),
+  run: ({ data }) => commandToRun<DrawArbiters>('DrawArbiters', data),
 });
 
-export const rulingDeadlineProcess = process<DisputeEvent>()({
+export const rulingDeadlineProcess = process<DisputeEvent, LapseDispute>()({
   name: 'ruling-deadline',
   version: 3,
   opens: { DisputeOpened: toDeadlineTask, DisputeJoined: toDeadlineTask, RulingExtended: toDeadlineTask },
   discharges: { DisputeRuled: disputeIdOf, DisputeLapsed: disputeIdOf },
-  run: ({ data }) => commandToRun<LapseDispute>('LapseDispute', data as LapseDispute),
+  run: ({ data }) => commandToRun<LapseDispute>('LapseDispute', data),
 });
 
-export const recountProcess = process<DisputeEvent>()({
+export const recountProcess = process<DisputeEvent, RecountVote>()({
   name: 'recounting',
   version: 1,
   opens: {
@@ -42,10 +42,10 @@ export const recountProcess = process<DisputeEvent>()({
       event.data.finding === 'upheld' && event.data.remedy === 'recount' ? toDisputeTask(event) : undefined,
   },
   discharges: { VoteRecounted: disputeIdOf },
-  run: ({ data }) => commandToRun<RecountVote>('RecountVote', data as RecountVote),
+  run: ({ data }) => commandToRun<RecountVote>('RecountVote', data),
 });
 
-export const annulmentProcess = process<DisputeEvent | ProposalEvent>()({
+export const annulmentProcess = process<DisputeEvent | ProposalEvent, AnnulVote>()({
   name: 'annulling',
   version: 1,
   opens: {
@@ -54,7 +54,7 @@ export const annulmentProcess = process<DisputeEvent | ProposalEvent>()({
     VoteRecounted: (event) => (event.data.annuls ? toAnnulmentTask(event) : undefined),
   },
   discharges: { ProposalAnnulled: ({ data }) => data.proposal },
-  run: ({ data }) => commandToRun<AnnulVote>('AnnulVote', data as AnnulVote),
+  run: ({ data }) => commandToRun<AnnulVote>('AnnulVote', data),
 });
 
 export const disputeProcesses: readonly Process[] = [

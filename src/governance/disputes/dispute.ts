@@ -10,6 +10,7 @@ import {
   type Instant,
   type Recorded,
   type Rejection,
+  type Fold,
 } from '#kernel';
 import type { Correctable, Membership } from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
@@ -173,7 +174,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
   }
 }
 
-export const disputes = { name: 'disputes', initial: [] as Disputes, evolve };
+export const disputes: Fold<DisputeEvent, Disputes> = { name: 'disputes', initial: [], evolve };
 
 /**
  * The disputes that delay enactment: those about the current round of voting that are waiting for a ruling or a remedy.

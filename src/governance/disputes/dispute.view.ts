@@ -40,7 +40,7 @@ export interface Panel extends DrawPool {
 }
 
 /** The side of somebody whom the complaint names. The statement is encrypted in the view. */
-export interface DisputeAnswer<Statement = string> {
+interface DisputeAnswer<Statement = string> {
   readonly by: string;
   readonly statement: Statement;
   readonly at: string;

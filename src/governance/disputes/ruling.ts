@@ -2,7 +2,7 @@
 // deadline.
 import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
 import { holdsRole, drawCandidates, type Membership } from '#community';
-import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import { sealedRollOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 import type {
@@ -107,7 +107,7 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
       const { proposal, secret } = context;
       return withOpenDispute(state, proposal, id, (dispute, present) => {
         if (dispute.arbiters) return refuse(disputeRejections.DisputeSettled());
-        const seed = computeDrawSeed((present.roll as NonNullable<typeof present.roll>).root, secret, id);
+        const seed = computeDrawSeed(sealedRollOf(present).root, secret, id);
         const terms = drawTermsFor(present, state, (person) => isDisputedBy(dispute, person), context);
         const { office, judges: arbiters, ...pools } = drawPanel(seed, terms, dispute.panel, dispute.named);
         const drawn: DisputeEvent = {

@@ -44,11 +44,8 @@ export const undoEmergencyDecider = decider<CharterEvent, Charter>()({
       const text = suspension && findProtocolInForce(state, suspension.protocol);
       if (!suspension?.ratified || !text)
         return accept<CharterEvent>(...eventsEndingDecision(state, proposal, act), annulled);
-      const {
-        protocol,
-        clause,
-        ratified: { before: until },
-      } = suspension;
+      const { protocol, clause } = suspension;
+      const { before: until } = suspension.ratified;
       const suspended = { protocol, clause, charterRevision: text.charterRevision };
       // The annulled vote had ratified a guardian's suspension. If that suspension's original end time has not passed,
       // it continues until then.

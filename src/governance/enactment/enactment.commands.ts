@@ -1,4 +1,4 @@
-// Commands for the time between a vote's certification and enactment. Processes send those that have no route.
+// Commands that take a certified proposal to enactment. Processes send those that have no route.
 import { IsIn, IsUUID } from 'class-validator';
 import { VETO_GROUNDS, type VetoGround } from '#community';
 import { Doc, IsText, PublicText } from '#validation';

@@ -1,4 +1,4 @@
-// Processes that end a certified proposal's contest period and timelock, plus those that handle its disputes.
+// Processes that end a certified proposal's contest period and timelock.
 import type { Instant } from '#kernel';
 import { commandToRun, process, type Process } from '#runtime';
 import type { EndContest, EndTimelock } from './enactment.commands.ts';
@@ -19,7 +19,7 @@ const scheduleContestEnd = (event: AboutProposal, due: Instant) => ({
 const rescheduleContestEnd = (event: AboutProposal & { readonly data: { readonly resumes?: Instant } }) =>
   event.data.resumes === undefined ? undefined : scheduleContestEnd(event, event.data.resumes);
 
-export const contestEndProcess = process<ProposalEvent | DisputeEvent | UndertakingEvent>()({
+export const contestEndProcess = process<ProposalEvent | DisputeEvent | UndertakingEvent, EndContest>()({
   name: 'contest-ending',
   version: 4,
   opens: {
@@ -37,7 +37,7 @@ export const contestEndProcess = process<ProposalEvent | DisputeEvent | Undertak
     DisputeOpened: contestKeyOf,
     UndertakingSettled: undertakingKeyOf,
   },
-  run: ({ data }) => commandToRun<EndContest>('EndContest', data as EndContest),
+  run: ({ data }) => commandToRun<EndContest>('EndContest', data),
 });
 
 export const timelockEndProcess = process<ProposalEvent>()({

@@ -1,11 +1,7 @@
 // What the record and My page say about this feature's events.
 
 export const guardiansEvents = {
-  acts: {
-    BarrierRaised: 'Raised a barrier',
-    ClauseSuspended: 'Suspended a clause',
-    VetoCast: 'Cast a veto',
-  },
+  acts: { BarrierRaised: 'Raised a barrier', ClauseSuspended: 'Suspended a clause', VetoCast: 'Cast a veto' },
   recordSentences: {
     VetoCast: '{guardian} cast a veto against {proposal}.',
     'BarrierRaised by': '{by} raised the barrier [“{title}”](/barriers/{proposal}) until {until}.',

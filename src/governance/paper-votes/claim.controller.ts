@@ -149,7 +149,7 @@ export class ClaimController {
       ...row,
       state: claimStateIn(voted, row),
       grounds: decrypt(row.grounds),
-      findings: (row.findings as readonly FindingShown[]).map((one) => ({ ...one, reason: decrypt(one.reason) })),
+      findings: row.findings.map((one) => ({ ...one, reason: decrypt(one.reason) })),
     };
   }
 }

@@ -1,6 +1,6 @@
 // Loads a vote's polling figures as of the close of the polls. They cannot change after that.
 import type { Load } from '#runtime';
-import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
+import { closingPositionOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { voteKey } from '../voting/ballots.rows.ts';
 import { pollingView } from './paper-votes.view.ts';
@@ -14,5 +14,7 @@ export const countMarkedVoters = (state: Proposal, station: string, load: Load):
       );
 
 /** The number of provisional ballots cast by the close of the polls. None are accepted later. */
-export const countClaims = ({ proposal: id, round, pollsClosedAt }: ExistingProposal, load: Load): Promise<number> =>
-  load.closedSet(pollingView, pollsClosedAt as number, ({ claim }) => claim.count({ vote: voteKey(id, round) }));
+export const countClaims = (state: ExistingProposal, load: Load): Promise<number> =>
+  load.closedSet(pollingView, closingPositionOf(state), ({ claim }) =>
+    claim.count({ vote: voteKey(state.proposal, state.round) }),
+  );

@@ -1,6 +1,6 @@
 // Routes for inspecting a roll before it is fixed, and for objections to it.
 import { Controller, Get, Post } from '@nestjs/common';
-import { readCommunity, communityView, mapPage, toListOptions, readPersonName, type Admission } from '#community';
+import { readCommunity, communityView, mapPage, toListOptions, readPersonName } from '#community';
 import {
   Acting,
   answer,
@@ -30,7 +30,7 @@ import { hasVote } from '../proposal-state/on-roll.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { OBJECTION_FINDINGS, objectionRejections, OBJECTIONS } from './objections.ts';
 import { objectionStateIn } from './paper-votes.queries.ts';
-import { CLAIM_STATES, pollingView, type FindingShown, type ObjectionFound } from './paper-votes.view.ts';
+import { CLAIM_STATES, pollingView, type FindingShown } from './paper-votes.view.ts';
 
 const objectionRow = rowOf(pollingView.tables.objection, {
   key: { format: 'uuid', description: 'The objection’s id.' },
@@ -116,7 +116,7 @@ export class ObjectionController {
       mapPage(community.member.list(toListOptions(paging)), ({ key, admissions }) => ({
         person: key,
         name: readPersonName(community, key, viewer, (sealed) => this.secrets.open(sealed)),
-        onRoll: hasVote(roll, key, { admissions: admissions as readonly Admission[] }),
+        onRoll: hasVote(roll, key, { admissions }),
       })),
     );
   }
@@ -171,7 +171,7 @@ export class ObjectionController {
         ...row,
         state: objectionStateIn(tables, present, row),
         grounds: decrypt(row.grounds),
-        findings: (row.findings as readonly ObjectionFound[]).map(({ steward, finding, reasons, reason }) => ({
+        findings: row.findings.map(({ steward, finding, reasons, reason }) => ({
           steward,
           finding,
           reason: reasons === undefined ? reason : decrypt(reasons),

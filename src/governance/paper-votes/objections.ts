@@ -15,6 +15,7 @@ import {
   type Instant,
   type Recorded,
   type Rejection,
+  type Fold,
 } from '#kernel';
 import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership } from '#community';
 import type { Encrypted } from '#runtime';
@@ -178,7 +179,7 @@ function evolve(state: Objections, event: Recorded<ObjectionEvent>): Objections 
   };
 }
 
-export const objections = { name: 'objections', initial: { made: [] } as Objections, evolve };
+export const objections: Fold<ObjectionEvent, Objections> = { name: 'objections', initial: { made: [] }, evolve };
 
 /** Why the roll cannot be finalised at `now`; undefined if it can. */
 export function whyCannotFixRoll({ laid, made }: Objections, now: Instant): Rejection | undefined {

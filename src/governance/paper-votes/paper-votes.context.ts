@@ -1,4 +1,4 @@
-// Loads the state that the decisions in polling.handlers.ts need.
+// Loads the state that the decisions in paper-votes.handlers.ts need.
 import { admissionsOf, communityView, membership, memberStream } from '#community';
 import type { Load } from '#runtime';
 import type { Proposal } from '../proposal-state/proposal.ts';

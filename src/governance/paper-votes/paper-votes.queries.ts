@@ -45,18 +45,18 @@ export interface AwaitedBatch {
 
 /** A claim's state. An open claim counts as `undecided` once it is too late to rule on it. */
 export const claimStateIn = (vote: ProposalRow, { state }: ClaimRow): ClaimState =>
-  state === 'open' && !CLAIM_RULING_STATES.includes(vote.state) ? 'undecided' : (state as ClaimState);
+  state === 'open' && !CLAIM_RULING_STATES.includes(vote.state) ? 'undecided' : state;
 
 /** An objection's state. An open one counts as `undecided` once the roll is fixed or reopened. */
 export const objectionStateIn = (
   { openRoll }: Pick<PollingTables, 'openRoll'>,
   { key, state: phase }: ProposalRow,
   { state, madeAt }: ObjectionRow,
-): string =>
+): ClaimState =>
   state === 'open' && (phase !== 'deliberation' || madeAt < (openRoll.get(key)?.laidAt ?? '')) ? 'undecided' : state;
 
-const hasGivenFinding = (findings: unknown, person: string): boolean =>
-  (findings as readonly FindingShown[]).some(({ steward }) => steward === person);
+const hasGivenFinding = (findings: readonly Pick<FindingShown, 'steward'>[], person: string): boolean =>
+  findings.some(({ steward }) => steward === person);
 
 /** Collects the items that `found` yields for each proposal, stopping at `limit`. */
 function collectUpTo<T>(limit: number, rows: Iterable<ProposalRow>, found: (row: ProposalRow) => Iterable<T>): T[] {
@@ -82,7 +82,7 @@ export function listStationsToConfirm(
       for (const { key, station, proposals } of proposedStation.scan({ vote: currentVoteKey(row) })) {
         // New stations cannot be opened during the canvass.
         if (row.state === 'canvass' && !opened.get(key)) continue;
-        for (const { steward, name, officers } of proposals as readonly StationProposal[])
+        for (const { steward, name, officers } of proposals)
           if (steward !== person && !officers.includes(person)) yield { proposal: row.key, station, name, officers };
       }
     },
@@ -151,10 +151,8 @@ export function listBatchesToCount(
 ): AwaitedBatch[] {
   return collectUpTo(limit, votes.proposal.scan({ state: 'canvass' }), function* batches(row) {
     const vote = currentVoteKey(row);
-    for (const { station, batch, officers, corrects } of counting.scan({ vote })) {
-      const enteredBy = officers as readonly string[];
-      const isOfficer =
-        (stations.get(stationKey(vote, station))?.officers as readonly string[] | undefined)?.includes(person) ?? false;
+    for (const { station, batch, officers: enteredBy, corrects } of counting.scan({ vote })) {
+      const isOfficer = stations.get(stationKey(vote, station))?.officers.includes(person);
       if (isOfficer && (enteredBy.length > 1 || !enteredBy.includes(person)))
         yield { proposal: row.key, station, batch, entered: enteredBy.length, corrects };
     }

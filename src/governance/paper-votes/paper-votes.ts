@@ -173,8 +173,11 @@ export function whyCannotOfficiate(
 ): Rejection | undefined {
   const at = stationAt(state, round, station);
   if (!at) return pollingRejections.NoSuchStation();
-  return at.officers.includes(person) && isMemberOrSuspended(standing) ? undefined : pollingRejections.NotAnOfficer();
+  return mayOfficiate(at, person, standing) ? undefined : pollingRejections.NotAnOfficer();
 }
+
+export const mayOfficiate = ({ officers }: Station, person: string, standing: Membership): boolean =>
+  officers.includes(person) && isMemberOrSuspended(standing);
 
 export const stationsInRound = ({ round, stations }: Polling, of: number): readonly Station[] =>
   round === of ? Object.values(stations) : [];
@@ -253,15 +256,15 @@ function withCheckedCount(
   if (proposal.status !== 'canvass' || canvassUntil === undefined || now >= canvassUntil)
     return refuse(pollingRejections.CanvassOver({ phase: proposal.status }));
   const { station, batch } = command;
-  const fault = whyCannotOfficiate(state, { round, station }, actor, membership);
-  if (fault) return refuse(fault);
+  const at = stationAt(state, round, station);
+  if (!at) return refuse(pollingRejections.NoSuchStation());
+  if (!mayOfficiate(at, actor, membership)) return refuse(pollingRejections.NotAnOfficer());
   const found = normaliseFigures(proposal, command);
   if (!found) return refuse(pollingRejections.InvalidFigures());
   // A secret vote's scans are not filed: all members can read evidence, and a paper in a small batch could identify its
   // voter.
   if (!isScanFiled && proposal.frozen?.privacy !== 'secret')
     return refuse(evidenceRejections.EvidenceNotFiled({ missing: [found.scan] }));
-  const at = stationAt(state, round, station) as Station;
   const before = getOwn(at.batches, batch);
   if (found.scan !== before?.agreed?.scan && state.scans.includes(found.scan))
     return refuse(pollingRejections.BatchSettled());

@@ -262,15 +262,4 @@ const tasks = {
   count: 'Count the papers',
 };
 
-export const polling = {
-  stations,
-  search,
-  desk,
-  batches,
-  count,
-  roll,
-  provisional,
-  trustees,
-  tasks,
-  ...pollingEvents,
-};
+export const polling = { stations, search, desk, batches, count, roll, provisional, trustees, tasks, ...pollingEvents };

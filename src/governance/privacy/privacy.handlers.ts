@@ -3,7 +3,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
+import { proposalFold, proposalStream, closingPositionOf } from '../proposal-state/proposal.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey, UnsealBallots } from './privacy.commands.ts';
 import { hasEnoughKeys, loadReleasedKeys } from './privacy.context.ts';
 import { publicKeyOf, SERVICE_TRUSTEE } from '../voting/sealing.ts';
@@ -38,7 +38,7 @@ export const serviceCommands = [
       const { through, round } = state;
       const after = round === of.round ? through : 0;
       const keys = loadReleasedKeys(of, load);
-      const unsealed = await load.inquire(unsealInquiry, { proposal: id, after, keys }, of.pollsClosedAt as number);
+      const unsealed = await load.inquire(unsealInquiry, { proposal: id, after, keys }, closingPositionOf(of));
       const [first] = of.frozen?.sealing?.trustees ?? [];
       return {
         proposal: of,

@@ -125,10 +125,8 @@ export const unsealInquiry: Inquiry<UnsealQuery, Promise<Unsealed>> = {
   async answer(log, { proposal, after, keys }) {
     const voted = log.fold(proposalFold, proposalStream(proposal));
     if (voted.status === 'absent' || !voted.frozen?.sealing) throw proposalRejections.NoSuchProposal();
-    const {
-      round,
-      frozen: { sealing, at },
-    } = voted;
+    const { round } = voted;
+    const { sealing, at } = voted.frozen;
     const vote = voteKey(proposal, round);
     const ballots: UnsealedBallot[] = [];
     let characters = 0;

@@ -13,7 +13,8 @@ export const NONE = 'none';
 /** The "no change" option in a ranking. Like any option, it ties for last place if it is left out. */
 export const STATUS_QUO = 'status-quo';
 
-const isChoice = (text: string): text is Choice => (CHOICES as readonly string[]).includes(text);
+export const isChoice = (text: string | null | undefined): text is Choice =>
+  text === 'yes' || text === 'no' || text === 'abstain';
 
 /** Splits a ranking into groups of tied options, best first. */
 export const parseRanking = (ranking: string): string[][] => ranking.split('>').map((group) => group.split('='));

@@ -295,8 +295,10 @@ const HasClosesOrHands = (): PropertyDecorator =>
   ValidateBy({
     name: 'saysSomething',
     validator: {
-      validate: (_, { object = {} } = {} as never) =>
-        'closes' in object && object.closes !== undefined ? true : 'hands' in object && object.hands !== undefined,
+      validate: (_, args) => {
+        const object = args?.object ?? {};
+        return ('closes' in object && object.closes !== undefined) || ('hands' in object && object.hands !== undefined);
+      },
       defaultMessage: () => 'the clause must have closes, hands or both',
     },
   });

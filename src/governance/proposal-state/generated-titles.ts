@@ -32,7 +32,7 @@ export function generateTitle(measure: OrderOnPerson, language: Language, name?:
 
 interface Titled {
   readonly title: string;
-  readonly measure: unknown;
+  readonly measure: Measure;
 }
 
 /** Looks up a person's name, if the reader may see it. */
@@ -44,7 +44,7 @@ export type NameOf = (person: string) => string | undefined;
  * @param language defaults to the language that the title was generated in
  */
 export function regenerateTitles<T extends Titled>(text: T, nameOf: NameOf, language?: Language): T {
-  const measure = text.measure as Measure;
+  const { measure } = text;
   if (isElection(measure)) {
     const options = measure.options.map((option) => regenerateTitles(option, nameOf, language));
     return { ...text, measure: { ...measure, options } };

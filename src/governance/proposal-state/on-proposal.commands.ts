@@ -1,4 +1,4 @@
-// What commands about an existing proposal extend.
+// Base classes for commands about an existing proposal.
 import { IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Doc } from '#validation';
 

@@ -293,19 +293,13 @@ export const proposalEvents = describeEvents<ProposalEvent>({
       }),
     },
   },
-  ProposalRevised: {
-    wire: 'governance.proposal-revised.v1',
-    visibility: readersIfAdmitted,
-  },
+  ProposalRevised: { wire: 'governance.proposal-revised.v1', visibility: readersIfAdmitted },
   AttachmentAdded: { wire: 'governance.attachment-added.v1', visibility: 'community' },
   AttachmentRemoved: { wire: 'governance.attachment-removed.v1', visibility: 'community' },
   ProposalSubmitted: { wire: 'governance.proposal-submitted.v1', visibility: 'community' },
   ProposalAdmitted: { wire: 'governance.proposal-admitted.v1', visibility: proposalReaders },
   ProposalFoundInadmissible: { wire: 'governance.proposal-found-inadmissible.v1', visibility: 'community' },
-  ProposalWithdrawn: {
-    wire: 'governance.proposal-withdrawn.v1',
-    visibility: readersIfAdmitted,
-  },
+  ProposalWithdrawn: { wire: 'governance.proposal-withdrawn.v1', visibility: readersIfAdmitted },
   ProposalTakenOver: { wire: 'governance.proposal-taken-over.v1', visibility: proposalReaders },
   RollCorrected: { wire: 'governance.roll-corrected.v1', visibility: 'community' },
   ProposalFrozen: {
@@ -322,10 +316,7 @@ export const proposalEvents = describeEvents<ProposalEvent>({
   VotingOpened: { wire: 'governance.voting-opened.v1', visibility: proposalReaders },
   ProposalLapsed: { wire: 'governance.proposal-lapsed.v1', visibility: proposalReaders },
   ProposalReturned: { wire: 'governance.proposal-returned.v1', visibility: proposalReaders },
-  ProposalExpired: {
-    wire: 'governance.proposal-expired.v1',
-    visibility: readersIfAdmitted,
-  },
+  ProposalExpired: { wire: 'governance.proposal-expired.v1', visibility: readersIfAdmitted },
   ProposalSuperseded: { wire: 'governance.proposal-superseded.v1', visibility: proposalReaders },
   PollsClosed: { wire: 'governance.polls-closed.v1', visibility: proposalReaders },
   VotingExtended: { wire: 'governance.voting-extended.v1', visibility: proposalReaders },

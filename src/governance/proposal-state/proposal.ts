@@ -1,5 +1,5 @@
 // A proposal's state, and the fold that builds it from the proposal's events.
-import { after, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
+import { after, instantOf, defined, type Fold, type Instant, type Recorded } from '#kernel';
 import type { FreezePoint } from '#community';
 import { nextStatesFor, type ProposalState } from './machine.ts';
 import { measureConcerns, isElection, pickTextFields, type ChooseOne, type ProposedText } from './measure.ts';
@@ -14,6 +14,14 @@ export const proposalStream = (proposal: string): string => `proposal-${proposal
 export const TAKEOVER_STATES: readonly ProposalState[] = ['deliberation', 'needs-rebase'];
 
 export const VOTING_STATES: readonly ProposalState[] = ['voting', 'override-voting'];
+
+/** A sealed roll's size, and the Merkle root over its salted entries. */
+export interface RollSummary {
+  readonly size: number;
+  readonly root: string;
+  /** In an emergency vote, the number of people who could vote in an ordinary one. */
+  readonly eligible?: number;
+}
 
 export type Proposal =
   | { readonly status: 'absent' }
@@ -38,7 +46,7 @@ export type Proposal =
       /** Corrections to the roll, held here until the freeze that follows them. */
       readonly corrections?: RollCorrections;
       readonly frozen?: FrozenTerms & { readonly at: FreezePoint };
-      readonly roll?: { readonly size: number; readonly root: string; readonly eligible?: number };
+      readonly roll?: RollSummary;
       /** The log position of the last `PollsClosed`. */
       readonly pollsClosedAt?: number;
       readonly closedEarly?: true;
@@ -104,6 +112,24 @@ export const lastCertifiedVote = (state: ExistingProposal): CertifiedVote | unde
   const election = currentElectionOf(state);
   return { round, text, frozen, certificate, ...(election ? { election } : {}) };
 };
+
+/** The terms of a proposal's vote. @throws Error before the freeze */
+export function frozenTermsOf({ proposal, frozen }: ExistingProposal): CertifiedVote['frozen'] {
+  if (!frozen) throw new Error(`proposal ${proposal} is not frozen`);
+  return frozen;
+}
+
+/** The roll of a proposal's vote. @throws Error before it is sealed */
+export function sealedRollOf({ proposal, roll }: ExistingProposal): RollSummary {
+  if (!roll) throw new Error(`the roll of proposal ${proposal} is not sealed`);
+  return roll;
+}
+
+/** The log position up to which ballots count. @throws Error before the polls close */
+export function closingPositionOf({ proposal, pollsClosedAt }: ExistingProposal): number {
+  if (pollsClosedAt === undefined) throw new Error(`the polls on proposal ${proposal} have not closed`);
+  return pollsClosedAt;
+}
 
 /** The election in the current vote. Undefined for a yes/no vote, which includes every override vote. */
 export const currentElectionOf = ({ text: { measure }, rollRound }: ExistingProposal): ChooseOne | undefined =>
@@ -229,10 +255,7 @@ function unfreeze(state: ExistingProposal): ExistingProposal {
 }
 
 /** Applies an event to every field except `status`, which the state machine sets. */
-function applyEventData(
-  state: ExistingProposal,
-  event: Recorded<Exclude<ProposalEvent, { type: 'ProposalDrafted' }>>,
-): ExistingProposal {
+function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>): ExistingProposal {
   switch (event.type) {
     case 'ProposalRevised': {
       const { textRevision, writtenAgainst } = event.data;
@@ -259,17 +282,24 @@ function applyEventData(
         },
       };
     }
-    case 'RollSealed':
-      return {
-        ...state,
-        roll: {
-          size: event.data.size,
-          root: event.data.root,
-          ...(event.data.eligible === undefined ? {} : { eligible: event.data.eligible }),
-        },
-      };
+    case 'RollSealed': {
+      const { size, root, eligible } = event.data;
+      return { ...state, roll: { size, root, ...defined({ eligible }) } };
+    }
     case 'ProposalReturned':
       return unfreeze(state);
+    case 'ProposalRebased': {
+      const { proposal: _, writtenAgainst, ...text } = event.data;
+      return { ...unfreeze(state), text, textRevision: state.textRevision + 1, writtenAgainst, admitted: true };
+    }
+    default:
+      return applyVoteData(state, event);
+  }
+}
+
+/** Applies the events from the opening of a vote to enactment. */
+function applyVoteData(state: ExistingProposal, event: Recorded<ProposalEvent>): ExistingProposal {
+  switch (event.type) {
     case 'VotingOpened': {
       const at = instantOf(event.time);
       return { ...state, opened: { due: state.frozen?.opensAt ?? at, at } };
@@ -321,10 +351,6 @@ function applyEventData(
     }
     case 'OverrideVotingOpened':
       return applyOverrideVote(state, event.data, instantOf(event.time));
-    case 'ProposalRebased': {
-      const { proposal: _, writtenAgainst, ...text } = event.data;
-      return { ...unfreeze(state), text, textRevision: state.textRevision + 1, writtenAgainst, admitted: true };
-    }
     default:
       return state;
   }

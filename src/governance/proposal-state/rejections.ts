@@ -1,4 +1,4 @@
-// Rejections for commands on proposals.
+// Rejections for commands on proposals, and for their enactment.
 import { defineRejections, refuse, type Decision } from '#kernel';
 import type { ProposalEvent } from './proposal.events.ts';
 import type { ExistingProposal, Proposal } from './proposal.ts';

@@ -69,52 +69,55 @@ function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'opti
   };
 }
 
+function decideDraft(command: DraftProposal, state: Proposal, context: Context): Decision<ProposalEvent> {
+  const { charter, membership, actor, newId } = context;
+  if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+  if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+  if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
+  const text = toProposedText(command);
+  const { writtenAgainst } = command;
+  const fault =
+    checkBaseRevision(text, writtenAgainst, charter) ??
+    checkProposedText(text, charter, context) ??
+    requireBaseRevision(text, writtenAgainst, charter);
+  if (fault) return refuse(fault);
+  return accept({
+    type: 'ProposalDrafted',
+    data: { proposal: newId(), proposer: actor, writtenAgainst: writtenAgainst ?? charter.revision, ...text },
+  });
+}
+
+function decideRebase(command: RebaseProposal, state: Proposal, context: Context): Decision<ProposalEvent> {
+  const { charter, membership, actor } = context;
+  if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+  if (state.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
+  if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+  if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+  const { status, proposal: id, text: before } = state;
+  if (status !== 'needs-rebase' && status !== 'deliberation')
+    return refuse(proposalRejections.WrongPhase({ phase: status, needed: 'needs-rebase' }));
+  if (status === 'deliberation' && !charterChangeSince(charter, before.measure, state.writtenAgainst))
+    return refuse(proposalRejections.NoRebaseNeeded());
+  const text = withAttachments(toProposedText(command), before.attachments);
+  if (measureSubjectOf(text.measure) !== measureSubjectOf(before.measure))
+    return refuse(proposalRejections.AnotherMatter({ proposed: measureSubjectOf(before.measure) }));
+  const { writtenAgainst } = command;
+  const fault =
+    checkBaseRevision(text, writtenAgainst, charter) ??
+    checkProposedText(text, charter, context, id) ??
+    requireBaseRevision(text, writtenAgainst, charter);
+  if (fault) return refuse(fault);
+  return accept({
+    type: 'ProposalRebased',
+    data: { proposal: id, writtenAgainst: writtenAgainst ?? charter.revision, ...text },
+  });
+}
+
 export const deliberationDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
-    DraftProposal(command: DraftProposal, state, context: Context): Decision<ProposalEvent> {
-      const { charter, membership, actor, newId } = context;
-      if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
-      if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
-      const text = toProposedText(command);
-      const { writtenAgainst } = command;
-      const fault =
-        checkBaseRevision(text, writtenAgainst, charter) ??
-        checkProposedText(text, charter, context) ??
-        requireBaseRevision(text, writtenAgainst, charter);
-      if (fault) return refuse(fault);
-      return accept({
-        type: 'ProposalDrafted',
-        data: { proposal: newId(), proposer: actor, writtenAgainst: writtenAgainst ?? charter.revision, ...text },
-      });
-    },
-
-    RebaseProposal(command: RebaseProposal, state, context: Context): Decision<ProposalEvent> {
-      const { charter, membership, actor } = context;
-      if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
-      if (state.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
-      if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-      const { status, proposal: id, text: before } = state;
-      if (status !== 'needs-rebase' && status !== 'deliberation')
-        return refuse(proposalRejections.WrongPhase({ phase: status, needed: 'needs-rebase' }));
-      if (status === 'deliberation' && !charterChangeSince(charter, before.measure, state.writtenAgainst))
-        return refuse(proposalRejections.NoRebaseNeeded());
-      const text = withAttachments(toProposedText(command), before.attachments);
-      if (measureSubjectOf(text.measure) !== measureSubjectOf(before.measure))
-        return refuse(proposalRejections.AnotherMatter({ proposed: measureSubjectOf(before.measure) }));
-      const { writtenAgainst } = command;
-      const fault =
-        checkBaseRevision(text, writtenAgainst, charter) ??
-        checkProposedText(text, charter, context, id) ??
-        requireBaseRevision(text, writtenAgainst, charter);
-      if (fault) return refuse(fault);
-      return accept({
-        type: 'ProposalRebased',
-        data: { proposal: id, writtenAgainst: writtenAgainst ?? charter.revision, ...text },
-      });
-    },
+    DraftProposal: decideDraft,
+    RebaseProposal: decideRebase,
 
     SubmitProposal(_: SubmitProposal, state, { membership, actor }: Context): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'draft', ({ proposal: id, proposer }) => {

@@ -75,10 +75,10 @@ export function proposalActionsFor(
     ballot,
     comment: member && !CLOSED_TO_COMMENTS.includes(row.state),
     submit: isProposer && row.state === 'draft',
-    revise: isProposer && member && !needsRebase && (REVISABLE as readonly string[]).includes(row.state),
+    revise: isProposer && member && !needsRebase && REVISABLE.includes(row.state),
     amend: !isProposer && member && isInDeliberation && !needsRebase,
     rebase: isProposer && member && needsRebase,
-    sponsor: member && !isProposer && (SPONSORABLE as readonly string[]).includes(row.state),
+    sponsor: member && !isProposer && SPONSORABLE.includes(row.state),
     withdraw: isProposer && ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'].includes(row.state),
     admit: isSteward && !isProposer && !isOwnCase && row.state === 'submitted',
     freeze:

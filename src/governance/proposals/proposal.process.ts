@@ -114,7 +114,10 @@ const optionalProposalIdOf = ({ data }: { readonly data: { readonly proposal?: s
   data.proposal === undefined ? [] : [data.proposal];
 
 /** Carries out a vote's order on the stream of the person or party, until it succeeds or is abandoned. */
-export const carryOutOrderProcess = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
+export const carryOutOrderProcess = process<
+  ProposalEvent | CharterEvent | MembershipEvent | PartyEvent,
+  CarryOutOnPerson | CarryOutOnParty
+>()({
   name: 'carrying-out',
   version: 3,
   opens: {
@@ -132,12 +135,10 @@ export const carryOutOrderProcess = process<ProposalEvent | CharterEvent | Membe
     PartyExpelled: proposalIdOf,
     EnactmentFailed: proposalIdOf,
   },
-  run: ({ data }) => {
-    const body = data as CarryOutOnPerson | CarryOutOnParty;
-    return 'person' in body
-      ? commandToRun<CarryOutOnPerson>('CarryOutOnPerson', body)
-      : commandToRun<CarryOutOnParty>('CarryOutOnParty', body);
-  },
+  run: ({ data }) =>
+    'person' in data
+      ? commandToRun<CarryOutOnPerson>('CarryOutOnPerson', data)
+      : commandToRun<CarryOutOnParty>('CarryOutOnParty', data),
 });
 
 export const concludeEnactmentProcess = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({

@@ -47,8 +47,7 @@ export abstract class RefusalCounts {
 }
 
 /** An access key is never given a person's id, not even a public one. */
-const withoutGuardians = (clauses: unknown) =>
-  (clauses as readonly SuspendedClause[]).map((one) => ({ ...one, by: null }));
+const withoutGuardians = (clauses: readonly SuspendedClause[]) => clauses.map((one) => ({ ...one, by: null }));
 
 const toProtocolShown = (viewer: Viewer, row: ProtocolWithState, counts: ReadonlyMap<string, number> | undefined) => ({
   ...row,

@@ -60,8 +60,8 @@ export function barriersCovering(
   const scopeCoversMaterial = (scope: BarrierScope) =>
     [material, ...madeOf].some((one) => barrierCoversMaterial({ scope }, one));
   return [...barrier.scan({ state: 'raised' })].flatMap(({ key, title, scope, raisedAt, until, orderedBy }) =>
-    now < until && scopeCoversMaterial(scope as BarrierScope)
-      ? [{ barrier: key, title, scope: scope as BarrierScope, raisedAt, until, isOrdered: orderedBy !== null }]
+    now < until && scopeCoversMaterial(scope)
+      ? [{ barrier: key, title, scope, raisedAt, until, isOrdered: orderedBy !== null }]
       : [],
   );
 }

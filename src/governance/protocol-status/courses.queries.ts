@@ -1,13 +1,5 @@
 // Each protocol's course over time, with the proposals for it that are under way. Does no access control.
-import {
-  courseKey,
-  ENACTED_STATES,
-  materialsCoveredBy,
-  type CourseRef,
-  type EnactedState,
-  type Materials,
-  type Phase,
-} from './courses.rows.ts';
+import { courseKey, ENACTED_STATES, materialsCoveredBy, type Materials, type Phase } from './courses.rows.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { isElection } from '../proposal-state/measure.ts';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
@@ -41,8 +33,7 @@ const UNDER_WAY: readonly (readonly [ProtocolState, readonly ProposalState[]])[]
 ];
 
 /** The protocols that a proposal would enact. Until an election is decided, those are all its options. */
-function listProposedProtocols({ title, measure: stored, elected }: ProposalRow) {
-  const measure = stored;
+function listProposedProtocols({ title, measure, elected }: ProposalRow) {
   const texts = isElection(measure)
     ? measure.options.filter(({ option }) => elected === null || option === elected)
     : [{ title, measure }];
@@ -72,15 +63,7 @@ function* listCoursesUnderWay({ proposal: proposals, admission }: GovernanceTabl
 export function listProtocolCourses(governance: GovernanceTables): ProtocolCourse[] {
   const courses = new Map<string, ProtocolCourse>();
   for (const { key, kind, rule, title, state, proposal, materials, phases } of governance.course.scan())
-    courses.set(key, {
-      kind: kind as CourseRef['kind'],
-      key: rule,
-      title,
-      state: state as EnactedState,
-      proposal,
-      materials: materials as Materials,
-      phases: phases as readonly Phase[],
-    });
+    courses.set(key, { kind, key: rule, title, state, proposal, materials, phases });
   for (const proposed of listCoursesUnderWay(governance)) {
     const key = courseKey({ kind: 'protocol', rule: proposed.key });
     const known = courses.get(key);

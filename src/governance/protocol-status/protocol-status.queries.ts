@@ -8,10 +8,10 @@ import {
   type VoteClass,
 } from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
-import { contentHash, maySee, msOf, seesAllDecisions, defined, type Duration, type Viewer } from '#kernel';
+import { contentHash, maySee, msOf, seesAllDecisions, defined, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, TableReader } from '#runtime';
 import { isElection, type ChooseOne, type Measure } from '../proposal-state/measure.ts';
-import { decideElection } from '../voting/election.ts';
+import { decideElection, type ElectionTerms } from '../voting/election.ts';
 import { outlookOf, countOutstandingVoters, type Outlook } from '../voting/outlook.ts';
 import { ballotKey, voteKey } from '../voting/ballots.rows.ts';
 import type { protocolStatusView } from './protocol-status.view.ts';
@@ -78,9 +78,11 @@ export const newestVisibleProposals = (
 export const currentVoteKey = ({ key, round, frozenAt }: ProposalRow): string =>
   voteKey(key, frozenAt === null ? round + 1 : round);
 
-/** Whether the latest vote is an election. An override vote is always yes/no. */
-export const isElectionVote = ({ measure, vetoedCertificate }: ProposalRow): boolean =>
-  isElection(measure) && vetoedCertificate === null;
+/** The election in the latest vote, if it is one. An override vote is always yes/no. */
+export const electionOf = ({ measure, vetoedCertificate }: ProposalRow): ChooseOne | undefined =>
+  isElection(measure) && vetoedCertificate === null ? measure : undefined;
+
+export const isElectionVote = (row: ProposalRow): boolean => electionOf(row) !== undefined;
 
 /** Whether the current vote's ballots are secret or sealed. */
 const hasPrivateBallots = ({ privacy, frozenAt }: ProposalRow): boolean => frozenAt !== null && privacy !== 'open';
@@ -123,17 +125,9 @@ export function isOnProposalRoll(
   person: string,
   admissions: readonly Admission[],
 ): boolean {
-  if (frozenAt === null || frozenTime === null) return false;
+  if (frozenAt === null || frozenTime === null || membershipBeforeFreeze === null) return false;
   const at = { position: frozenAt, time: msOf(frozenTime) };
-  return hasVote(
-    {
-      at,
-      membershipBeforeFreeze: membershipBeforeFreeze as Duration,
-      corrections: corrections,
-    },
-    person,
-    { admissions },
-  );
+  return hasVote({ at, membershipBeforeFreeze, corrections }, person, { admissions });
 }
 
 export const hasVotedOnPaper = (tables: Tables, row: ProposalRow, voter: string): boolean =>
@@ -221,10 +215,7 @@ function pageOfOwnProposals(
 export function countProposals({ proposal }: Tables, viewer: Viewer, asked: ProposalQuery): number | undefined {
   const { after: _after, limit: _limit, state, ...others } = asked;
   if (!seesAllDecisions(viewer) || Object.values(others).some((value) => value !== undefined)) return undefined;
-  return proposal.count({
-    ...admittedFilter(viewer),
-    ...(state === undefined ? {} : { state }),
-  });
+  return proposal.count({ ...admittedFilter(viewer), ...(state === undefined ? {} : { state }) });
 }
 
 interface OpenVote {
@@ -239,6 +230,17 @@ export type ElectionOutlook = OpenVote & Omit<Outlook, 'yesNeeded'> & ElectionCo
 
 export const isVotingOpen = ({ state }: ProposalRow): boolean => VOTING_STATES.includes(state);
 
+/** The terms that decide the current vote. Undefined until its roll is sealed. */
+export const outcomeTermsIn = ({
+  rule,
+  rollSize: roll,
+  rollRoot,
+  equalLinks,
+}: ProposalRow): ElectionTerms | undefined =>
+  rule && roll !== null && rollRoot !== null
+    ? { rule, roll, rollRoot, equalLinks: equalLinks ?? undefined }
+    : undefined;
+
 /**
  * How an open vote would end if it closed now; undefined if it is not open. `overrides` replaces parts of its decision
  * rule. Pass `counted` for elections and delegated votes, which are counted from the log.
@@ -251,25 +253,17 @@ export function outlookFor(
   counted?: Count,
 ): VoteOutlook | ElectionOutlook | undefined {
   const count = counted ?? tables.tally.get(currentVoteKey(row));
-  const { rollSize: roll, rollRoot, equalLinks, closesAt } = row;
-  if (!isVotingOpen(row) || !count || 'unopened' in count || roll === null || rollRoot === null || closesAt === null)
-    return undefined;
-  const rule = overrideDecisionRule(row.rule as DecisionRule, overrides);
+  const { measure, closesAt } = row;
+  const terms = outcomeTermsIn(row);
+  if (!isVotingOpen(row) || !count || 'unopened' in count || !terms || closesAt === null) return undefined;
+  const { roll } = terms;
+  const rule = overrideDecisionRule(terms.rule, overrides);
   const open = { roll, rule, closesAt };
   if ('method' in count) {
+    if (!isElection(measure)) return undefined;
     const { ballots, abstain } = count;
-    return {
-      ...open,
-      ballots,
-      abstain,
-      outstanding: countOutstandingVoters(roll, ballots + abstain),
-      ...decideElection(row.measure as ChooseOne, count, {
-        rule,
-        roll,
-        rollRoot,
-        equalLinks: equalLinks ?? undefined,
-      }),
-    };
+    const outstanding = countOutstandingVoters(roll, ballots + abstain);
+    return { ...open, ballots, abstain, outstanding, ...decideElection(measure, count, { ...terms, rule }) };
   }
   const { yes, no, abstain } = count;
   return { ...open, yes, no, abstain, ...outlookOf(rule, { yes, no, abstain, roll }) };

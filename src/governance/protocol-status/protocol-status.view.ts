@@ -1,4 +1,4 @@
-// The protocol status projection: protocols in force, proposals under way, and their ballots and tallies.
+// The protocol status projection: each proposal's state, with parts for the charter, ballots and presence.
 import { instantOf, msOf, type Instant } from '#kernel';
 import type { CharterEvent } from '#community';
 import { view, type RowsOf } from '#runtime';

@@ -31,6 +31,6 @@ export function listProtocolsByState(
   return mapPage(
     tables.course.list({ ...toPageOptions(page), where }),
     ({ rule: key, since, lastText, state: ending }) =>
-      findEnforcedProtocol(tables, key) ?? { ...(lastText as ProtocolRow), key, since, state: ending as EnactedState },
+      findEnforcedProtocol(tables, key) ?? { ...(lastText as ProtocolRow), key, since, state: ending },
   );
 }

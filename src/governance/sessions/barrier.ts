@@ -27,7 +27,7 @@ const allTaskKeysOf = ({ data }: { readonly data: { readonly barrier: string } }
   restoreTaskKey(data.barrier),
 ];
 
-export const barrierEndProcess = process<CharterEvent>()({
+export const barrierEndProcess = process<CharterEvent, UpdateBarrier>()({
   name: 'barriers-ending',
   version: 1,
   opens: {
@@ -45,5 +45,5 @@ export const barrierEndProcess = process<CharterEvent>()({
     BarrierEnded: allTaskKeysOf,
     EmergencyRatified: ({ data: { stands } }) => (stands?.kind === 'lifting' ? allTaskKeysOf({ data: stands }) : []),
   },
-  run: ({ data }) => commandToRun<UpdateBarrier>('UpdateBarrier', data as UpdateBarrier),
+  run: ({ data }) => commandToRun<UpdateBarrier>('UpdateBarrier', data),
 });

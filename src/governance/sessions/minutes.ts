@@ -1,6 +1,6 @@
 // Builds a session's minutes from the log: what happened while it was open, and the outcome of the votes that it
 // started.
-import { contentHash, type Event, type Recorded } from '#kernel';
+import { contentHash, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { withoutNames } from '../proposal-state/generated-titles.ts';
 import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
@@ -135,9 +135,7 @@ export const minutesInquiry: Inquiry<{ readonly session: string }, Minutes | und
       new Map<string, Entry[]>(),
       new Set([...undecided, ...proposalsCountedByHands(log, session, opened.position, upTo)]),
     ];
-    for (const event of log.events<Event & MinutedEvent>(MINUTED_EVENTS, opened.position, Infinity) as Iterable<
-      Recorded<MinutedEvent>
-    >) {
+    for (const event of log.events<MinutedEvent>(MINUTED_EVENTS, opened.position, Infinity)) {
       const { position, time, type, data } = event;
       if (position > upTo && voted.size === 0) break;
       // Skip proposals that expired before admission, as they were never public.

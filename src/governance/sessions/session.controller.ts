@@ -61,7 +61,7 @@ import {
   ReviseAgenda,
 } from './session.commands.ts';
 import { sessionStartDeadline } from './session.deadlines.ts';
-import { SESSION_KINDS, type AgendaItem, type SessionKind } from './session.events.ts';
+import { SESSION_KINDS, type SessionKind } from './session.events.ts';
 import type { SessionTables } from './sessions.queries.ts';
 import { SESSION_STATES, sessionsView, type SessionState } from './sessions.view.ts';
 
@@ -313,7 +313,7 @@ export class SessionController {
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
   async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, row, paper } = await this.loadSessionDocument(session, at, viewer);
-    const [convened, begins, ends] = [row.convenedAt, row.beginsAt, row.endsAt].map(msOf) as [number, number, number];
+    const [convened, begins, ends] = [msOf(row.convenedAt), msOf(row.beginsAt), msOf(row.endsAt)];
     return answer(position, renderAgenda(paper, { convened, begins, ends, convenedBy: row.convenedBy }), MARKDOWN);
   }
 
@@ -376,7 +376,7 @@ export class SessionController {
       title: row.title,
       place: row.place,
       reasons: row.reasons,
-      agenda: row.agenda as readonly AgendaItem[],
+      agenda: row.agenda,
       titleOf: (proposal) => findVisibleProposal(governance.tables, viewer, proposal)?.title,
       nameOf: (person) =>
         readPersonName(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,

@@ -92,13 +92,13 @@ function withChairedSession(
   state: Sessions,
   id: string,
   { charter, membership, onBehalfOf }: SessionContext,
-  decide: (session: Session) => Decision<SessionEvent>,
+  decide: (session: Session, charter: CharterInForce) => Decision<SessionEvent>,
 ): Decision<SessionEvent> {
   const session = findActiveSession(state, id);
   if (!session) return refuse(sessionRejections.NoSuchSession());
   if (!isInForce(charter) || onBehalfOf !== undefined || !mayChair(session.kind, charter, membership))
     return refuse(sessionRejections.MayNotConvene());
-  return decide(session);
+  return decide(session, charter);
 }
 
 /** Works out a session's start and end, or returns a rejection. `earliest` is the earliest permitted start. */
@@ -241,12 +241,12 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
     /** Only an ordinary session's agenda can change. An emergency session decides exactly what it was called for. */
     ReviseAgenda(command: ReviseAgenda, state, context: SessionContext): Decision<SessionEvent> {
       const { session: id } = command;
-      const { charter, proposals, dropped = [], actor } = context;
-      return withChairedSession(state, id, context, ({ kind, agenda: before }) => {
+      const { proposals, dropped = [], actor } = context;
+      return withChairedSession(state, id, context, ({ kind, agenda: before }, charter) => {
         if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
         const { undecided } = proposalsAwaitingHands(id, dropped);
         if (undecided) return refuse(sessionRejections.AwaitsShowOfHands({ proposals: undecided }));
-        const agenda = buildAgenda(kind, command, proposals, charter as CharterInForce);
+        const agenda = buildAgenda(kind, command, proposals, charter);
         if (isRejection(agenda)) return refuse(agenda);
         if (contentHash(agenda) === contentHash(before)) return refuse(sessionRejections.AgendaUnchanged());
         return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda } });
@@ -276,12 +276,12 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
     },
 
     OpenSession({ session: id }: OpenSession, state, context: SessionContext): Decision<SessionEvent> {
-      return withChairedSession(state, id, context, (session) => {
+      return withChairedSession(state, id, context, (session, charter) => {
         const { kind, open, beginsAt, endsAt } = session;
         if (open) return refuse(sessionRejections.SessionIsOpen());
         if (context.now < beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt }));
         if (context.now >= endsAt) return refuse(sessionRejections.NoSuchSession({ endsAt }));
-        const limits = kind === 'emergency' ? emergencyRuleOf(context.charter as CharterInForce) : undefined;
+        const limits = kind === 'emergency' ? emergencyRuleOf(charter) : undefined;
         const another = limits && checkEmergencyInterval(state, session, limits, (one) => one.open);
         if (another) return refuse(another);
         return accept({ type: 'SessionOpened', data: { session: id, by: context.actor } });

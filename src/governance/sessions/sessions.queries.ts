@@ -2,7 +2,7 @@
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { presenceKey, type PresenceTables } from '../voting/presence.rows.ts';
-import { isPresent, type Presence } from '../voting/presence.ts';
+import { isPresent } from '../voting/presence.ts';
 import type { SessionKind } from './session.events.ts';
 import type { sessionsView, SessionState } from './sessions.view.ts';
 
@@ -20,7 +20,7 @@ export interface AwaitedSession {
 
 const AHEAD: readonly SessionState[] = ['open', 'convened'];
 
-const isAhead = ({ state }: SessionRow): boolean => (AHEAD as readonly string[]).includes(state);
+const isAhead = ({ state }: SessionRow): boolean => AHEAD.includes(state);
 
 /** Open and upcoming sessions, soonest first. */
 export const upcomingSessions = ({ session }: SessionTables): readonly SessionRow[] =>
@@ -43,7 +43,7 @@ export const sessionsToAttend = (
 ): AwaitedSession[] =>
   AHEAD.flatMap((state) => session.list({ where: { state }, limit }).rows).flatMap(
     ({ key, kind, title, place, beginsAt }): AwaitedSession[] =>
-      isPresent((presence.get(presenceKey(key, person))?.turns ?? []) as Presence)
+      isPresent(presence.get(presenceKey(key, person))?.turns ?? [])
         ? []
-        : [{ session: key, kind: kind as SessionKind, title, place, beginsAt }],
+        : [{ session: key, kind, title, place, beginsAt }],
   );

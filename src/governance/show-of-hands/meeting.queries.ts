@@ -1,7 +1,6 @@
 // Queries about shows of hands, for pages and task lists.
 import type { Rules } from '#community';
 import { stationKey, type PollingTables, type StationProposal } from '../paper-votes/paper-votes.view.ts';
-import type { ProposedText } from '../proposal-state/measure.ts';
 import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { isForShowOfHands } from './show-of-hands.ts';
 import { TELLERS } from './tellers.ts';
@@ -10,7 +9,7 @@ import { TELLERS } from './tellers.ts';
 export const canCallShowOfHands = ({ state, title, prose, measure, privacy }: ProposalRow, rules: Rules): boolean =>
   rules.showOfHands === true &&
   state === 'deliberation' &&
-  isForShowOfHands({ title, prose, measure, ...(privacy === null ? {} : { privacy }) } as ProposedText, rules);
+  isForShowOfHands({ title, prose, measure, ...(privacy === null ? {} : { privacy }) }, rules);
 
 export const awaitsShowOfHands = ({ state, meeting }: ProposalRow): boolean => state === 'frozen' && meeting !== null;
 
@@ -28,11 +27,11 @@ export interface Tellers {
 
 export function tellersOf({ station, proposedStation, counting }: PollingTables, row: ProposalRow): Tellers {
   const key = stationKey(currentVoteKey(row), TELLERS.station);
-  const tellers = (station.get(key)?.officers ?? []) as readonly string[];
-  const entered = (counting.get(`${key}/${TELLERS.batch}`)?.officers ?? []) as readonly string[];
+  const tellers = station.get(key)?.officers ?? [];
+  const entered = counting.get(`${key}/${TELLERS.batch}`)?.officers ?? [];
   return {
     tellers,
-    proposed: ((proposedStation.get(key)?.proposals ?? []) as readonly StationProposal[]).at(-1),
+    proposed: (proposedStation.get(key)?.proposals ?? []).at(-1),
     entered: entered.filter((one) => tellers.includes(one)),
   };
 }

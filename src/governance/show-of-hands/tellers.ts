@@ -7,13 +7,12 @@ import { pollingRejections } from '../paper-votes/rejections.ts';
 import {
   officersWithSameCount,
   nominateOfficers,
-  whyCannotOfficiate,
   polling,
   stationAt,
   findIneligibleOfficers,
+  mayOfficiate,
   type Polling,
   type StaffingContext,
-  type Station,
 } from '../paper-votes/paper-votes.ts';
 import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -72,8 +71,8 @@ export const countHandsDecider = decider<PollingEvent, Polling>()({
     CountHands({ yes, no, abstain }: CountHands, state, context: HandCountContext): Decision<PollingEvent> {
       const { sessions, membership, actor, now, rehearsed } = context;
       return withPendingShowOfHands(state, context.proposal, ({ proposal, round }, session) => {
-        if (whyCannotOfficiate(state, { round, station: TELLERS.station }, actor, membership))
-          return refuse(meetingRejections.NotATeller());
+        const station = stationAt(state, round, TELLERS.station);
+        if (!station || !mayOfficiate(station, actor, membership)) return refuse(meetingRejections.NotATeller());
         const held = findActiveSession(sessions, session);
         if (!held?.open || now >= held.endsAt) return refuse(sessionRejections.SessionNotOpen());
         const arrivals = context.arrivals.filter((one) => one !== undefined).toSorted((a, b) => a - b);
@@ -87,7 +86,7 @@ export const countHandsDecider = decider<PollingEvent, Polling>()({
         // The attendance list is hashed in place of a scan, so the tellers agree only if they list the same people.
         const hands = { session, arrivals };
         const batch = { proposal, round, ...TELLERS, counted, invalid: 0, drawn: 0, scan: contentHash(hands), hands };
-        const same = officersWithSameCount(stationAt(state, round, TELLERS.station) as Station, batch);
+        const same = officersWithSameCount(station, batch);
         if (same.some(({ officer }) => officer === actor)) return refuse(pollingRejections.SecondOfficerNeeded());
         // A dry run does not reveal what the other teller counted.
         const first = rehearsed ? undefined : same[0];

@@ -130,7 +130,7 @@ const scheduleSuspensionEnd = ({
   return { key: suspensionKey(suspended), due: until, data: suspended };
 };
 
-export const suspensionEndProcess = process<CharterEvent>()({
+export const suspensionEndProcess = process<CharterEvent, Suspended>()({
   name: 'suspensions-ending',
   version: 2,
   opens: {
@@ -139,5 +139,5 @@ export const suspensionEndProcess = process<CharterEvent>()({
     EmergencyAnnulled: ({ data: { suspended } }) => suspended && scheduleSuspensionEnd({ data: suspended }),
   },
   discharges: { SuspensionEnded: ({ data }) => suspensionKey(data) },
-  run: ({ data }) => commandToRun<EndSuspension>('EndSuspension', data as Suspended),
+  run: ({ data }) => commandToRun<EndSuspension>('EndSuspension', data),
 });

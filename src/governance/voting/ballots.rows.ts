@@ -2,7 +2,7 @@
 import { instantOf, msOf } from '#kernel';
 import { temporal, json, type RowsOf, type Projection, type Row } from '#runtime';
 import { isConcealed } from './secrecy.ts';
-import type { Choice } from '../proposal-state/choice.ts';
+import { isChoice, type Choice } from '../proposal-state/choice.ts';
 import type { Tally } from './result.ts';
 import type { BallotEvent } from './ballot.ts';
 import type { MarkEvent } from './paper-mark.ts';
@@ -78,8 +78,7 @@ function projectBallot(
  * The tally column for a choice. An election option can never be named yes, no or abstain, so it always goes in
  * `marked`.
  */
-const tallyColumnOf = (choice: string | null): Choice | 'marked' =>
-  choice === 'yes' || choice === 'no' || choice === 'abstain' ? choice : 'marked';
+const tallyColumnOf = (choice: string | null): Choice | 'marked' => (isChoice(choice) ? choice : 'marked');
 
 /** Returns the update to `stampedLater`, or an empty object if it is unchanged, as it nearly always is. */
 function updateLateBallots(

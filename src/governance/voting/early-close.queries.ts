@@ -7,7 +7,6 @@ import {
   type GovernanceTables,
   type ProposalRow,
 } from '../protocol-status/protocol-status.queries.ts';
-import type { EarlyClose } from '../proposal-state/certificate.ts';
 import { earliestCloseTime } from './early-close.ts';
 
 /** How many people have yet to vote or, once all have, when the vote can be closed. */
@@ -25,14 +24,11 @@ export function earlyCloseOutlookOf(tables: GovernanceTables, row: ProposalRow):
   const { earlyClose, rollSize, closesAt, privacy } = row;
   const vote = currentVoteKey(row);
   const tally = earlyClose !== null && isVotingOpen(row) ? tables.tally.get(vote) : undefined;
-  if (!tally || rollSize === null || closesAt === null) return undefined;
+  if (!tally || !earlyClose || rollSize === null || closesAt === null) return undefined;
   const missing = countMissingBallots(tables, row);
   if (missing > 0) return { missing };
   const papers = [...tables.onPaper.scan({ vote })].map(({ markedAt }) => ({ castAt: markedAt, choice: null }));
-  const from = earliestCloseTime(earlyClose as EarlyClose, privacy === 'open', [
-    ...tables.ballot.scan({ vote }),
-    ...papers,
-  ]);
+  const from = earliestCloseTime(earlyClose, privacy === 'open', [...tables.ballot.scan({ vote }), ...papers]);
   return from < closesAt ? { from } : undefined;
 }
 

@@ -151,14 +151,10 @@ export function decideElection(
     count.method === 'approval'
       ? findBestByApproval(codes, count, rule, roll)
       : findBestByRanking(codes, count, { rule, roll, equalLinks });
-  const election = { ...result, eligible: eligible.map((i) => codes[i] as string) };
-  const tied = best.length > 1 ? { tied: best.map((i) => codes[i] as string) } : {};
-  const elected =
-    best.length > 1 && tie === 'lot'
-      ? drawTieWinner(tied.tied as string[], rollRoot)
-      : best.length === 1
-        ? codes[best[0] as number]
-        : undefined;
+  const election = { ...result, eligible: codes.filter((_, i) => eligible.includes(i)) };
+  const leaders = best.map((i) => codes[i] as string);
+  const tied = leaders.length > 1 ? { tied: leaders } : {};
+  const elected = leaders.length <= 1 ? leaders[0] : tie === 'lot' ? drawTieWinner(leaders, rollRoot) : undefined;
   if (!hasQuorum(rule, { decisive: count.ballots, any: count.ballots + count.abstain, roll }))
     return { outcome: 'NoQuorum', election };
   if (best.length === 0) return { outcome: 'NotApproved', election };

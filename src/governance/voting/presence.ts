@@ -1,6 +1,6 @@
 // Presence at a session, from check-in until check-out or the session's end. Each person has their own stream per
 // session, so check-ins do not contend.
-import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
+import { describeEvents, type Event, type Fold } from '#kernel';
 import type { WholeLog } from '#runtime';
 import type { LogReader } from '#event-log';
 
@@ -32,10 +32,10 @@ export const isPresent = (turns: Presence): boolean => turns.length % 2 === 1;
 export const wasPresentAt = (turns: Presence, position: number): boolean =>
   isPresent(turns.filter((turn) => turn <= position));
 
-export const presence = {
+export const presence: Fold<PresenceEvent, Presence> = {
   name: 'presence',
-  initial: [] as Presence,
-  evolve: (state: Presence, { position }: Recorded<PresenceEvent>): Presence => [...state, position],
+  initial: [],
+  evolve: (state, { position }) => [...state, position],
 };
 
 /** Whether a person is present by their own check-in, rather than by a steward's mark. */

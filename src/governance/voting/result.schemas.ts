@@ -103,9 +103,7 @@ export const electionCounts = objectOf<ElectionCounts>({
   abstain: count('The number of abstentions.'),
   election: { ...election, description: 'How the options fared.' },
 });
-const unopenedCount = objectOf<UnopenedCount>({
-  unopened: count('Sealed ballots that were not opened in time.'),
-});
+const unopenedCount = objectOf<UnopenedCount>({ unopened: count('Sealed ballots that were not opened in time.') });
 export const delegation = {
   ...objectOf<DelegatedVotes>({
     delegates: count('How many delegates carried votes.'),

@@ -1,10 +1,9 @@
 // Seals a large roll in a worker thread, from the log alone. Hashing that many entries would block other requests.
 import type { Inquiry, WholeLog } from '#runtime';
 import { voteKey } from './ballots.rows.ts';
-import { proposalFold, proposalStream, type ExistingProposal } from '../proposal-state/proposal.ts';
+import { proposalFold, proposalStream, type ExistingProposal, type RollSummary } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { readRoll, computeRollSeal } from './roll.ts';
-import type { RollSummary } from '../counting/certifying.ts';
 
 /** The number of members at which sealing moves to a worker thread. */
 export const LARGE_ROLL = 10_000;

@@ -84,7 +84,7 @@ describe('a delegation', () => {
     proposal: folded(proposalFold, ...inDeliberation),
   };
   const give = (
-    body: { scope?: string; to?: string; named?: boolean } = {},
+    body: { scope?: DelegationScope; to?: string; named?: boolean } = {},
     past: readonly DelegationEvent[] = [],
     more: object = {},
   ) =>

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { regenerateTitles, withoutNames } from '#governance/proposal-state/generated-titles.ts';
 import { NOOR } from '../village.ts';
 
-const recall = { kind: 'recall-role', person: NOOR, role: 'steward' };
+const recall = { kind: 'recall-role', person: NOOR, role: 'steward' } as const;
 
 test.each([
   ['Noor is no longer a steward', 'A member is no longer a steward'],
@@ -24,13 +24,15 @@ test('a title that somebody wrote stays as it is', () => {
   for (const text of [
     { title: 'Time for somebody new', measure: recall },
     { title: 'Noor is no longer a steward', measure: { kind: 'resolution' } },
-  ])
+  ] as const)
     expect(withoutNames(text)).toEqual(text);
 });
 
 test('the options of an election are treated alike', () => {
-  const option = { title: 'Noor becomes a keeper', measure: { kind: 'grant-role', person: NOOR, role: 'keeper' } };
-  expect(withoutNames({ title: 'Our keeper', measure: { kind: 'choose-one', options: [option] } })).toMatchObject({
+  const grant = { kind: 'grant-role', person: NOOR, role: 'keeper' } as const;
+  const options = [{ option: 'noor', title: 'Noor becomes a keeper', prose: '', measure: grant }];
+  const measure = { kind: 'choose-one', method: 'approval', tie: 'lot', options } as const;
+  expect(withoutNames({ title: 'Our keeper', measure })).toMatchObject({
     title: 'Our keeper',
     measure: { options: [{ title: 'A member becomes a keeper' }] },
   });

@@ -23,11 +23,8 @@ export class CountPages {
 
   @Page('')
   async count(@Visiting() visit: Visit): Promise<Html> {
-    const {
-      viewer,
-      position,
-      params: { proposal = '' },
-    } = visit;
+    const { viewer, position } = visit;
+    const { proposal = '' } = visit.params;
     const tables = await visit.read(protocolStatusView);
     const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const certificate = row.certificate ?? undefined;

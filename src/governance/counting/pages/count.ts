@@ -4,7 +4,7 @@ import { ballotsNeededForQuorum, type DecisionRule, type Fraction } from '#commu
 import type { Visit } from '#web/visit.ts';
 import type { RecountedVote } from '../recount.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
-import type { ChooseOne } from '../../proposal-state/measure.ts';
+import { isElection } from '../../proposal-state/measure.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { Election } from '../../voting/election.ts';
 
@@ -149,8 +149,8 @@ export function explainCount(
 
 /** Returns a function that gives an option's title for its code. Unknown codes get the title of the status quo. */
 export function optionTitleLookup({ words: { decisions } }: Visit, { measure }: ProposalRow): (code: string) => string {
-  const titles = new Map((measure as ChooseOne).options.map(({ option, title }) => [option, title]));
-  return (code) => titles.get(code) ?? decisions.statusQuo;
+  const options = isElection(measure) ? measure.options : [];
+  return (code) => options.find(({ option }) => option === code)?.title ?? decisions.statusQuo;
 }
 
 /** The rows of the table of results. An approval vote has a row for each option. */

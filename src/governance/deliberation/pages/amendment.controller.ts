@@ -29,10 +29,8 @@ export class AmendmentPages {
 
   @Page('')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const {
-      viewer,
-      params: { proposal = '', amendment: id = '' },
-    } = visit;
+    const { viewer } = visit;
+    const { proposal = '', amendment: id = '' } = visit.params;
     const [tables, amendments, texts] = await Promise.all([
       visit.read(protocolStatusView),
       visit.read(amendmentsView),

@@ -98,12 +98,11 @@ export interface AmendmentPageProps {
 
 /** The settings that determine how a proposal is voted on. */
 function votingSettingsOf({ topic, privacy, requires, measure }: AmendmentShown | RevisionRow) {
-  const does = measure as Measure;
-  return [topic, privacy, requires, does.kind === 'choose-one' && [does.method, does.tie]];
+  return [topic, privacy, requires, measure.kind === 'choose-one' && [measure.method, measure.tie]];
 }
 
-const barrierReasonsOf = (measure: unknown): string =>
-  singleMeasuresOf(measure as Measure)
+const barrierReasonsOf = (measure: Measure): string =>
+  singleMeasuresOf(measure)
     .flatMap((way) => (way.kind === 'raise-barrier' ? way.reasons : []))
     .join('\n');
 
@@ -113,8 +112,7 @@ function AmendmentChanges({ visit, tables, amendment, before }: AmendmentPagePro
       decisions: { amendments: words, proposing },
     },
   } = visit;
-  const describeEffects = (measure: unknown): string =>
-    describeMeasureEffects(visit, measure as Measure, tables).join('\n');
+  const describeEffects = (measure: Measure): string => describeMeasureEffects(visit, measure, tables).join('\n');
   const describePrivacy = (privacy: string | null): string =>
     Object.entries(words.privacy).find(([kind]) => kind === privacy)?.[1] ?? '';
   const parts = [

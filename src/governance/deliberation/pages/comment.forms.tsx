@@ -4,7 +4,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { AppealHiding, DecideAppeal, EditComment, HideComment, WithdrawComment } from '../comment.commands.ts';
-import { HIDDEN_COMMENT_STATES, type CommentState } from '../comment.ts';
+import { HIDDEN_COMMENT_STATES } from '../comment.ts';
 import { findCommentWithHistory } from '../comments.queries.ts';
 import { commentsView } from '../comments.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
@@ -20,7 +20,7 @@ async function loadComment(visit: Visit) {
   const read = { asked: tables, now: tables, viewer: visit.viewer, secrets: visit };
   const comment = findCommentWithHistory(read, row.key, id, { limit: 1 }) ?? notFound('comment', id);
   const { state, text } = comment;
-  const shown = state === 'withdrawn' || HIDDEN_COMMENT_STATES.includes(state as CommentState) ? null : text;
+  const shown = state === 'withdrawn' || HIDDEN_COMMENT_STATES.includes(state) ? null : text;
   return { title, href: `${href}#c-${id}`, text: shown, isForMembers: comment.shown !== 'public' };
 }
 

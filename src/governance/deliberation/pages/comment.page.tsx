@@ -4,7 +4,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { HIDDEN_COMMENT_STATES, type CommentState } from '../comment.ts';
+import { HIDDEN_COMMENT_STATES } from '../comment.ts';
 import type { CommentPage as CommentWithHistory, CommentShown } from '../comments.queries.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { isAboutReader } from '../../proposals/pages/state.ts';
@@ -16,7 +16,7 @@ interface Props<C = CommentShown> {
 }
 
 const commentPathOf = ({ proposal, key }: CommentShown): string => `/proposals/${proposal}/comments/${key}`;
-const isHidden = ({ state }: CommentShown): boolean => HIDDEN_COMMENT_STATES.includes(state as CommentState);
+const isHidden = ({ state }: CommentShown): boolean => HIDDEN_COMMENT_STATES.includes(state);
 
 const LINKS = [
   ['edit', '/edit'],

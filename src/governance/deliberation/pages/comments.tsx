@@ -20,10 +20,8 @@ function groupIntoThreads(rows: readonly CommentShown[]): CommentThread[] {
 }
 
 export function CommentsSection({ visit, seen: { row, comments, moreComments, possible } }: ProposalProps) {
-  const {
-    words: { decisions },
-    isPast,
-  } = visit;
+  const { isPast } = visit;
+  const { decisions } = visit.words;
   const action = `/proposals/${row.key}/comments`;
   const mayComment = possible.comment && !isPast;
   // If the server refused a reply, show the reply form again under the parent comment.

@@ -47,6 +47,8 @@ export class DisputePages {
 
     // The proposal may have been voted on again since, so the count is read as of the dispute's opening.
     const then = await this.views.read(protocolStatusView, { asOf: opened, waitFor: opened });
+    const disputed = then.tables.proposal.require(vote.key);
+    if (!disputed.certificate) throw new Error(`dispute ${id} is about a vote that was not certified`);
     const after = visit.query['after'];
     const own = findOwnDisputeClaim(visit, tables, vote.key, dispute.round);
     const joined = tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_PER_PAGE, ...(after && { after }) });
@@ -57,7 +59,8 @@ export class DisputePages {
       dispute,
       stage: disputeStageOf(dispute, vote),
       opened,
-      disputed: then.tables.proposal.get(vote.key) ?? vote,
+      disputed,
+      certificate: disputed.certificate,
       recount: await this.recountAt(visit, vote.key, opened),
       own: own && (own.heardIn ?? own.key) === id ? own : undefined,
       mayDispute: await mayDisputeVote(visit, tables, vote),

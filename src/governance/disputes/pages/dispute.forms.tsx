@@ -10,7 +10,7 @@ import {
   StepAsideFromDispute,
 } from '../dispute.commands.ts';
 import { fewestBallotsToChangeOutcome } from '../../counting/margin.ts';
-import { REMEDIES, type Irregularity, type Remedy } from '../dispute.events.ts';
+import { REMEDIES, type Remedy } from '../dispute.events.ts';
 import { disputesView, findDispute, type DisputeRow } from '../dispute.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { Claim } from './dispute.page.tsx';
@@ -57,13 +57,7 @@ export const disputeForm = commandForm(OpenDispute, {
       remedies.map((id) => ({ id, name: words.disputes.open.fields.remedy.options[id] })),
   },
   initial: ({ joined }) =>
-    joined
-      ? {
-          irregularity: joined.irregularity as Irregularity,
-          remedy: joined.remedy as Remedy,
-          affected: joined.affected,
-        }
-      : { affected: 1 },
+    joined ? { irregularity: joined.irregularity, remedy: joined.remedy, affected: joined.affected } : { affected: 1 },
   sample: ({ remedies: [remedy = 'annul'], least }) => ({
     irregularity: 'procedure' as const,
     remedy,

@@ -8,15 +8,12 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { fewestBallotsToChangeOutcome } from '../../counting/margin.ts';
 import type { Recount } from '../../counting/recount.ts';
-import type { Irregularity, Remedy } from '../dispute.events.ts';
 import {
   listDisputeWordings,
   listUnheardIn,
   type DisputeRow,
   type DisputeShown,
   type DisputeTables,
-  type Opinion,
-  type Panel,
 } from '../dispute.view.ts';
 import { roleRequiredOf } from '../panel.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
@@ -34,6 +31,7 @@ interface Props {
   /** The log position at which the dispute was opened. */
   readonly opened: number;
   readonly disputed: ProposalRow;
+  readonly certificate: Certificate;
   readonly recount: Recount | undefined;
   /** The reader's claim, if it is heard in this dispute. */
   readonly own: DisputeRow | undefined;
@@ -43,22 +41,21 @@ interface Props {
   readonly claims: Page<DisputeRow>;
 }
 
-const drawnPanelOf = ({ lot }: DisputeShown) => lot as Panel | null;
 const opinionsOf = ({ opinions }: DisputeShown) =>
-  (opinions as readonly Opinion[]).map(({ arbiter, ...opinion }) => ({ judge: arbiter, ...opinion }));
+  opinions.map(({ arbiter, ...opinion }) => ({ judge: arbiter, ...opinion }));
 const ownOpinionOf = ({ visit, dispute }: Props) =>
   opinionsOf(dispute).find(({ judge }) => judge === visit.viewer.person);
 const isBeingHeard = ({ visit, stage, dispute }: Props): boolean =>
   !visit.isPast && stage === 'open' && visit.now < dispute.until;
 const isReaderOnPanel = ({ visit: { viewer }, dispute }: Props): boolean =>
-  drawnPanelOf(dispute)?.arbiters.some((one) => one === viewer.person) ?? false;
+  dispute.lot?.arbiters.some((one) => one === viewer.person) ?? false;
 
 const isAwaitingAnswers = ({ visit, dispute }: Props): boolean =>
   dispute.answerBy !== null && visit.now < dispute.answerBy && listUnheardIn(dispute).length > 0;
 
 function mayRule(seen: Props): boolean {
   const { person = '', roles } = seen.visit.viewer;
-  const panel = drawnPanelOf(seen.dispute);
+  const panel = seen.dispute.lot;
   const isServing = panel !== null && isReaderOnPanel(seen) && roles.includes(roleRequiredOf(person, panel));
   return isBeingHeard(seen) && isServing && !isAwaitingAnswers(seen);
 }
@@ -92,14 +89,12 @@ function RareActions(seen: Props) {
 }
 
 function Outcome(seen: Props) {
-  const { visit, vote, dispute, disputed, stage } = seen;
+  const { visit, vote, dispute, stage } = seen;
   const { disputes: words } = visit.words;
   if (stage !== 'open')
     return (
       <p class="big">
-        {stage === 'upheld'
-          ? words.remedied[remedyOutcomeOf(dispute, disputed.certificate as Certificate)]
-          : words.ended[stage]}
+        {stage === 'upheld' ? words.remedied[remedyOutcomeOf(dispute, seen.certificate)] : words.ended[stage]}
       </p>
     );
   const awaited = visit.say.list(listUnheardIn(dispute).map((one) => visit.name(one)));
@@ -150,12 +145,11 @@ function Statements(seen: Props) {
     <VoicesSection
       visit={visit}
       isOpen={stage === 'open'}
-      named={member ? (dispute.named as readonly string[]) : []}
+      named={member ? dispute.named : []}
       silent={member ? listUnheardIn(dispute) : []}
     >
       <p>
-        <b>{words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}.</b>{' '}
-        {words.asks[dispute.remedy as Remedy]}
+        <b>{words.open.fields.irregularity.options[dispute.irregularity]}.</b> {words.asks[dispute.remedy]}
       </p>
       {(member ? claims.rows : own ? [own] : []).map((claim) => (
         <Claim visit={visit} tables={tables} claim={claim} mayCorrect={mayCorrectTextBy(seen, claim.by)} />
@@ -188,9 +182,8 @@ function Statements(seen: Props) {
   );
 }
 
-function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Props) {
+function DisputedCount({ visit, vote, dispute, disputed, certificate, recount, opened }: Props) {
   const { disputes: words, decisions } = visit.words;
-  const certificate = disputed.certificate as Certificate;
   const least = fewestBallotsToChangeOutcome(certificate);
   const isLatest = vote.round === dispute.round;
   const steps = `/proposals/${vote.key}/recount`;
@@ -215,7 +208,7 @@ function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Prop
 }
 
 function Judges({ visit, dispute, stage }: Props) {
-  const panel = drawnPanelOf(dispute);
+  const panel = dispute.lot;
   const hasStandIns = panel?.arbiters.some((one) => !panel.candidates.includes(one));
   return (
     <JudgesSection
@@ -250,8 +243,8 @@ export function DisputePage(seen: Props) {
           href={disputePathOf(dispute)}
           mayJudge={mayRule(seen)}
           given={given}
-          isAlone={drawnPanelOf(dispute)?.arbiters.length === 1}
-          uphold={words.opinion.uphold[dispute.remedy as Remedy]}
+          isAlone={dispute.lot?.arbiters.length === 1}
+          uphold={words.opinion.uphold[dispute.remedy]}
           hint={words.opinion.hint}
           warning={given && dispute.joinedAt !== null && given.at < dispute.joinedAt && words.opinion.joinedSince}
         />

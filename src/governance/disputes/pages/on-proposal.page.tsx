@@ -3,7 +3,6 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Irregularity } from '../dispute.events.ts';
 import { disputesView, type DisputeTables } from '../dispute.view.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import {
@@ -79,7 +78,7 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
       {listed.length > 0 && (
         <List>
           {listed.map((dispute) => {
-            const title = words.open.fields.irregularity.options[dispute.irregularity as Irregularity];
+            const title = words.open.fields.irregularity.options[dispute.irregularity];
             return <DisputeListItem visit={visit} dispute={{ ...summariseVoteDispute(visit, dispute, vote), title }} />;
           })}
         </List>

@@ -40,7 +40,7 @@ function outcomeTasks(visit: Visit, tables: DisputeTables, governance: Governanc
     .flatMap((dispute): Task[] => {
       const own = findOwnDisputeClaim(visit, tables, dispute.proposal, dispute.round);
       const vote = findVisibleProposal(governance, visit.viewer, dispute.proposal);
-      const isNamed = (dispute.named as readonly string[]).some((one) => one === visit.viewer.person);
+      const isNamed = dispute.named.some((one) => one === visit.viewer.person);
       if (!vote || (!isNamed && (own?.heardIn ?? own?.key) !== dispute.key)) return [];
       const title = `${words.about({ title: vote.title })}: ${words.states[disputeStageOf(dispute, vote)]}.`;
       return [

@@ -8,7 +8,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { claimStateIn, mayRuleOnClaim } from '../paper-votes.queries.ts';
-import { pollingView, type FindingShown } from '../paper-votes.view.ts';
+import { pollingView } from '../paper-votes.view.ts';
 import { currentVoteKey, findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { FindOnClaim } from '../claim.commands.ts';
@@ -45,16 +45,13 @@ export class ClaimPages {
       state: claimStateIn(row, claim),
       mayFind: mayRuleOnClaim(votes, row, claim, viewer as Somebody),
       grounds: open(claim.grounds),
-      findings: (claim.findings as readonly FindingShown[]).map(({ steward, finding, reason }) => ({
+      findings: claim.findings.map(({ steward, finding, reason }) => ({
         steward,
         isUpheld: finding === 'upheld',
         reason: open(reason) ?? '',
       })),
     }));
-    return this.pages.show(visit, {
-      title: words.standing.claims.title,
-      main: ClaimsPage({ visit, row, claims }),
-    });
+    return this.pages.show(visit, { title: words.standing.claims.title, main: ClaimsPage({ visit, row, claims }) });
   }
 
   @Form(':voter/findings', 'all')

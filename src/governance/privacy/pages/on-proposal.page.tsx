@@ -59,10 +59,7 @@ export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
   return (
     <Section class={isMyTurn ? 'procedure yours' : 'procedure'} title={words.title}>
       <p>
-        {words.threshold({
-          needed: say.number(row.sealing.threshold),
-          total: say.number(trustees.length),
-        })}{' '}
+        {words.threshold({ needed: say.number(row.sealing.threshold), total: say.number(trustees.length) })}{' '}
         {until === null
           ? own && row.outcome === null && words.keepYours
           : words.until({ deadline: visit.formatDeadline(until) })}

@@ -1,6 +1,5 @@
 // The tabs Open and Decided, and the list of all proposals.
 import type { ComponentChildren } from 'preact';
-import type { Outcome } from '#community';
 import type { Page } from '#runtime';
 import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -13,7 +12,6 @@ import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { countStandingComments, type CommentTables } from '../../deliberation/comments.queries.ts';
-import type { Certificate } from '../../proposal-state/certificate.ts';
 import {
   certifiedCountsOf,
   isVotingOpen,
@@ -34,10 +32,12 @@ const describeIdea = (visit: Visit, { proposer, draftedAt }: ProposalRow): strin
 function describeResult(visit: Visit, row: ProposalRow): string {
   const { say } = visit;
   const { decisions } = visit.words;
-  const { state, outcome, elected } = row;
-  const counts = certifiedCountsOf(row.certificate as Certificate);
+  const { state, elected, certificate } = row;
+  if (!certificate) return '';
+  const { outcome } = certificate;
+  const counts = certifiedCountsOf(certificate);
   return [
-    state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome as Outcome],
+    state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome],
     'yes' in counts
       ? `${decisions.counted({ yes: say.number(counts.yes), no: say.number(counts.no) })}.`
       : elected !== null && decisions.winner({ title: optionTitleLookup(visit, row)(elected) }),

@@ -1,7 +1,7 @@
 // Loads the transfers that protocols refused recently: outsiders' requests and the community's own offers.
-import { materialCustodyView, type DecidingClause } from '#custody';
+import { materialCustodyView } from '#custody';
 import { defenceLogView, type DefenceTables } from '#defence/defence-log';
-import { after, maySee, type Instant, type Unit } from '#kernel';
+import { after, maySee, type Instant } from '#kernel';
 import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -54,10 +54,10 @@ export async function loadRecentRefusals(visit: Visit): Promise<RecentRefusals |
     rows: rows.filter(isRecent).map(({ at, href, clauses, amount, unit, material, party }) => ({
       at,
       href,
-      protocols: (clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
+      protocols: clauses.map(({ protocol }) => protocol),
       inWords: () =>
         visit.words.decisions.protocols.load({
-          amount: visit.formatQuantity({ amount, unit: unit as Unit }),
+          amount: visit.formatQuantity({ amount, unit }),
           material: nameInSentence(visit.words, custody.material.get(material)?.name ?? material),
           party: visit.name(party),
         }),

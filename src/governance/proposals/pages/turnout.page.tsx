@@ -1,6 +1,5 @@
 // The votes that were decided in a period, with the turnout of each and of all together.
 import { formatShare } from '#chronicle/dashboards/pages/wording.ts';
-import type { Outcome } from '#community';
 import { seesAllDecisions, type Period } from '#kernel';
 import type { Page } from '#runtime';
 import { Headline } from '#web/kit/headline.tsx';
@@ -64,7 +63,7 @@ function VoteItem({ visit, row }: { readonly visit: Visit; readonly row: Proposa
     `${visit.say.day(vote.decidedAt)}.`,
     vote.override && `${decisions.state['override-voting']}.`,
     decisions.turnout.voted(cast),
-    isVoid ? disputes.voided : decisions.outcome[vote.outcome as Outcome],
+    isVoid ? disputes.voided : decisions.outcome[vote.outcome],
   ];
   return (
     <ListItem title={row.title} href={visit.to(`/proposals/${row.key}`)} detail={detail.filter(Boolean).join(' ')}>

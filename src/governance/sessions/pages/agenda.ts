@@ -10,7 +10,6 @@ import {
 } from '../../protocol-status/protocol-status.queries.ts';
 import { mandatesView } from '../mandates.view.ts';
 import { wasDecidedAt } from '../possible.ts';
-import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import { noteKey } from '../sessions.view.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/meeting.queries.ts';
@@ -85,7 +84,7 @@ export function loadAgendaItems(
 ): Promise<AgendaItemOnPage[]> {
   const { viewer, people } = visit;
   const { person } = viewer;
-  const items = (row.agenda as readonly AgendaItem[]).map(async (item, index): Promise<AgendaItemOnPage> => {
+  const items = row.agenda.map(async (item, index): Promise<AgendaItemOnPage> => {
     const common = { number: index + 1, note: sessions.note.get(noteKey(row.key, item))?.note };
     if ('words' in item) return { ...common, words: item.words };
     const proposal = findVisibleProposal(governance, viewer, item.proposal);

@@ -18,7 +18,7 @@ import {
   emergencyObstaclesFor,
   sessionActionsFor,
 } from '../possible.ts';
-import type { AgendaItem, SessionKind } from '../session.events.ts';
+import type { SessionKind } from '../session.events.ts';
 import { emergencyRuleOf } from '../session.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { toReviseAgenda, FilledAgenda, FilledSession, toConveneSession } from './calling.form.ts';
@@ -52,11 +52,8 @@ export class CallingPages {
 
   @Page('new')
   async fresh(@Visiting() visit: Visit): Promise<Html> {
-    const {
-      viewer,
-      community,
-      words: { sessions },
-    } = visit;
+    const { viewer, community } = visit;
+    const { sessions } = visit.words;
     const { rules } = community ?? notFound('community', 'self');
     const kinds = sessionKindsCallableBy(viewer, rules);
     const asked = visit.refused?.typed.get('kind') ?? visit.query['kind'];
@@ -77,11 +74,7 @@ export class CallingPages {
           ? {}
           : emergencyObstaclesFor(await visit.read(sessionsView), viewer.person ?? '', limits),
     };
-    return this.pages.show(visit, {
-      title: sessions.call,
-      alone: true,
-      main: CallSessionPage({ visit, calling }),
-    });
+    return this.pages.show(visit, { title: sessions.call, alone: true, main: CallSessionPage({ visit, calling }) });
   }
 
   @Form('', 'fresh')
@@ -100,15 +93,12 @@ export class CallingPages {
 
   @Page(':session/agenda/revision')
   async revising(@Visiting() visit: Visit): Promise<Html> {
-    const {
-      viewer,
-      community,
-      params: { session = '' },
-    } = visit;
+    const { viewer, community } = visit;
+    const { session = '' } = visit.params;
     const { rules } = community ?? notFound('community', 'self');
     const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
     const row = sessions.session.get(session) ?? notFound('session', session);
-    const listed = (row.agenda as readonly AgendaItem[]).flatMap((item) =>
+    const listed = row.agenda.flatMap((item) =>
       'proposal' in item ? (governance.proposal.get(item.proposal) ?? []) : [],
     );
     const proposals = [

@@ -264,7 +264,7 @@ export function ReviseAgendaPage({
 }) {
   const { calling: words } = visit.words.sessions;
   const at = `/sessions/${row.key}`;
-  const agenda = row.agenda as readonly AgendaItem[];
+  const { agenda } = row;
   return (
     <>
       <a class="back" href={at}>

@@ -7,7 +7,6 @@ import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { emergencyObstaclesFor, isDecidableInEmergency, sessionKindsCallableBy, wasDecidedAt } from '../possible.ts';
-import type { AgendaItem } from '../session.events.ts';
 import { emergencyRuleOf } from '../session.ts';
 import { upcomingSessions, type SessionRow } from '../sessions.queries.ts';
 import { sessionsView } from '../sessions.view.ts';
@@ -22,9 +21,7 @@ export const suitsEmergency = ({ community }: Visit, governance: GovernanceTable
 async function findMeetingsFor(visit: Visit, row: ProposalRow) {
   const governance = await visit.read(protocolStatusView);
   const revisionAt = ({ agenda }: SessionRow): number | undefined =>
-    (agenda as readonly AgendaItem[]).flatMap((item) =>
-      'proposal' in item && item.proposal === row.key ? item.textRevision : [],
-    )[0];
+    agenda.flatMap((item) => ('proposal' in item && item.proposal === row.key ? item.textRevision : []))[0];
   const meetings = suitsEmergency(visit, governance, row)
     ? upcomingSessions(await visit.read(sessionsView)).filter(
         (one) => one.kind === 'emergency' && revisionAt(one) !== undefined && !wasDecidedAt(governance, one, row.key),

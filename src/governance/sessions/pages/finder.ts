@@ -3,7 +3,7 @@ import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import { mandatesView } from '../mandates.view.ts';
 import type { SessionRow } from '../sessions.queries.ts';
-import { sessionsView, type SessionState } from '../sessions.view.ts';
+import { sessionsView } from '../sessions.view.ts';
 import { findProposals, mayReadEveryDecision } from '../../proposals/pages/finder.ts';
 
 /** How many meetings to look up for each proposal. Few are on an agenda more often. */
@@ -16,7 +16,7 @@ function toCandidate({ words, say }: Visit, row: SessionRow, texts: readonly (st
     title,
     texts: [...texts, place],
     at: beginsAt,
-    describe: () => [words.search.meeting[state as SessionState], say.day(beginsAt)],
+    describe: () => [words.search.meeting[state], say.day(beginsAt)],
   };
 }
 
@@ -37,7 +37,7 @@ async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> 
   return [...Map.groupBy(passages, ({ id }) => id)].map(([id, own]) =>
     toCandidate(
       visit,
-      session.get(id) as SessionRow,
+      session.require(id),
       own.map(({ text }) => text),
     ),
   );

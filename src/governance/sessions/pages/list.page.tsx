@@ -21,15 +21,13 @@ export interface SessionsListed {
 
 /** Summarises a session's status in one line. */
 function describeSessionStatus(visit: Visit, row: SessionRow): string {
-  const {
-    words: { sessions },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { sessions } = visit.words;
   const { state, beginsAt, closedAt, place, calledOffBecause } = row;
   if (state === 'open') return `${describeRunningSince(visit, row)}. ${place}`;
   if (state === 'convened') return `${say.moment(beginsAt)}. ${place}`;
   if (state === 'closed') return `${say.day(closedAt ?? beginsAt)}. ${place}`;
-  return `${say.day(beginsAt)}. ${sessions.state[state as 'called-off' | 'never-opened']}. ${calledOffBecause ?? ''}`;
+  return `${say.day(beginsAt)}. ${sessions.state[state]}. ${calledOffBecause ?? ''}`;
 }
 
 function SessionList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly SessionRow[] }) {
@@ -57,10 +55,8 @@ export function SessionsPage({
   readonly visit: Visit;
   readonly listed: SessionsListed;
 }) {
-  const {
-    words: { sessions },
-    isPast,
-  } = visit;
+  const { isPast } = visit;
+  const { sessions } = visit.words;
   const { headline } = sessions;
   const [next] = ahead;
   const [first, rest] = !next

@@ -10,7 +10,6 @@ import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AllowedSessionActions } from '../possible.ts';
-import type { SessionKind } from '../session.events.ts';
 import { announcedEndOf, emergencyRuleOf } from '../session.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
@@ -42,11 +41,8 @@ export function describeRunningSince({ words: { sessions }, say }: Visit, { open
 
 /** Says whether the session is under way, and how many people are present. */
 function describeStateAndAttendance(visit: Visit, { row, present }: SessionPageData): string | undefined {
-  const {
-    words: { sessions },
-    say,
-    now,
-  } = visit;
+  const { say, now } = visit;
+  const { sessions } = visit.words;
   const { state, beginsAt, closedAt } = row;
   const shown = say.number(present);
   if (state === 'open')
@@ -57,14 +53,12 @@ function describeStateAndAttendance(visit: Visit, { row, present }: SessionPageD
     return now < beginsAt
       ? undefined
       : `${sessions.state.waits} ${sessions.there({ count: present, formatted: shown })}`;
-  return `${sessions.state[state as 'called-off' | 'never-opened']}.`;
+  return `${sessions.state[state]}.`;
 }
 
 function SessionHeader({ visit, seen }: Props) {
-  const {
-    words: { sessions },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { sessions } = visit.words;
   const { row, possible } = seen;
   const at = `/sessions/${row.key}`;
   const status = describeStateAndAttendance(visit, seen);
@@ -72,7 +66,7 @@ function SessionHeader({ visit, seen }: Props) {
   return (
     <>
       <Headline
-        detail={`${sessions.kind[row.kind as SessionKind]} · ${sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) })}`}
+        detail={`${sessions.kind[row.kind]} · ${sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) })}`}
         actions={
           <>
             {(row.state === 'open' || row.state === 'closed') && (
@@ -152,12 +146,8 @@ function NoteForm({
  * would then not open.
  */
 function PutToVoteForm({ visit, seen: { row, present }, proposal }: Props & { readonly proposal: string }) {
-  const {
-    community,
-    people,
-    say,
-    words: { sessions },
-  } = visit;
+  const { community, people, say } = visit;
+  const { sessions } = visit.words;
   const { n = 0, d = 1 } = (community && emergencyRuleOf(community))?.presence ?? {};
   const needed = Math.max(1, Math.ceil((people.member.count({ status: 'member' }) * n) / d));
   return (
@@ -192,10 +182,8 @@ function ItemShowOfHandsStatus({
 }
 
 function AgendaListItem({ visit, seen, item }: Props & { readonly item: AgendaItemOnPage }) {
-  const {
-    words: { sessions, decisions },
-    isPast,
-  } = visit;
+  const { isPast } = visit;
+  const { sessions, decisions } = visit.words;
   const { row, possible } = seen;
   const { proposal, words, note, hasChanged, wasRejected, isUnratified, isAwaited, number } = item;
   const at = `/sessions/${row.key}`;
@@ -316,10 +304,8 @@ const hasJustCalled = ({ viewer, now }: Visit, { state, convenedBy, convenedAt }
   state === 'convened' && convenedBy === viewer.person && now < after(convenedAt, JUST_CALLED);
 
 export function SessionPage({ visit, seen }: Props) {
-  const {
-    words: { sessions },
-    isPast,
-  } = visit;
+  const { isPast } = visit;
+  const { sessions } = visit.words;
   const { items, possible, address } = seen;
   const hasActions = !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance);
   const message = composeMeetingMessage(visit, seen.row, address);

@@ -27,7 +27,6 @@ import { findVisibleProposal, type GovernanceTables } from '../../protocol-statu
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { minutesInquiry, type MinutedProposal, type Minutes } from '../minutes.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
-import type { AgendaItem } from '../session.events.ts';
 import { upcomingSessions, pastSessions, type SessionRow, type SessionTables } from '../sessions.queries.ts';
 import { noteKey, sessionsView } from '../sessions.view.ts';
 import { CallOffSession, CheckIn, CheckOut, NoteItem, OpenSession, PutToVote } from '../session.commands.ts';
@@ -66,10 +65,7 @@ export class SessionPages {
       callers: say.list(stewards, 'disjunction'),
       canCall: community !== undefined && sessionKindsCallableBy(viewer, community.rules).length > 0,
     };
-    return this.pages.show(visit, {
-      title: visit.words.sessions.title,
-      main: SessionsPage({ visit, listed }),
-    });
+    return this.pages.show(visit, { title: visit.words.sessions.title, main: SessionsPage({ visit, listed }) });
   }
 
   @Page(':session')
@@ -147,7 +143,7 @@ export class SessionPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const { session, note } = await visit.read(sessionsView);
-    const item = (session.get(command.session)?.agenda as readonly AgendaItem[] | undefined)?.[command.item - 1];
+    const item = session.get(command.session)?.agenda[command.item - 1];
     const saved = item && note.get(noteKey(command.session, item))?.note;
     return this.forms.edit(command, acting, `/sessions/${command.session}#item-${command.item}`, { visit, saved });
   }

@@ -70,9 +70,7 @@ const countForm = commandForm(CountHands, {
   path: 'proposals/:proposal/hands',
   subject: loadProposalWithVoters,
   text: (words) => words.sessions.hands.count,
-  pickers: {
-    present: (_, search, { voters }) => filterByName(voters, search),
-  },
+  pickers: { present: (_, search, { voters }) => filterByName(voters, search) },
   initial: ({ voters }) => ({ present: voters.map(({ id }) => id) }),
   sample: ({ voters }) => ({ present: voters.map(({ id }) => id), yes: 0, no: 0, abstain: 1 }),
 });

@@ -1,5 +1,5 @@
 // The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
-import { ballotsNeededForQuorum, type DecisionRule } from '#community';
+import { ballotsNeededForQuorum } from '#community';
 import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -93,10 +93,10 @@ export function HandsProgress({ visit, seen }: Props) {
   const { say, viewer, words } = visit;
   return (
     <>
-      {rollSize !== null && (
+      {rule && rollSize !== null && (
         <p>
           {words.sessions.hands.quorum({
-            needed: say.number(ballotsNeededForQuorum(rule as DecisionRule, rollSize)),
+            needed: say.number(ballotsNeededForQuorum(rule, rollSize)),
             roll: say.number(rollSize),
           })}
         </p>

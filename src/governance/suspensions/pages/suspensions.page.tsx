@@ -10,7 +10,11 @@ import { mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
 interface Props {
   readonly visit: Visit;
   /** A protocol in force. */
-  readonly row: { readonly key: string; readonly clauses: unknown; readonly suspended: unknown };
+  readonly row: {
+    readonly key: string;
+    readonly clauses: readonly Clause[];
+    readonly suspended: readonly SuspendedClause[];
+  };
 }
 
 function ClauseSuspensionNotice({
@@ -44,9 +48,9 @@ function ClauseSuspensionNotice({
 /** @param suspendable the clauses that the reader can suspend now */
 export function SuspensionsSection({ visit, row, suspendable }: Props & { readonly suspendable: readonly Clause[] }) {
   const { suspend, suspensions } = visit.words.guardians;
-  const clauses = (row.clauses as readonly Clause[]).map((clause) => ({
+  const clauses = row.clauses.map((clause) => ({
     clause,
-    suspension: (row.suspended as readonly SuspendedClause[]).find((one) => one.clause === clause.id),
+    suspension: row.suspended.find((one) => one.clause === clause.id),
   }));
   return (
     <>

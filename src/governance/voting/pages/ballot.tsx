@@ -6,9 +6,9 @@ import type { Visit } from '#web/visit.ts';
 import type { ChooseOne } from '../../proposal-state/measure.ts';
 import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import {
-  isElectionVote,
   isVotingOpen,
   currentVoteKey,
+  electionOf,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
@@ -119,8 +119,9 @@ export function BallotFields({
   readonly row: ProposalRow;
   readonly chosen: string | null | undefined;
 }) {
-  if (!isElectionVote(row)) return <YesNoFields visit={visit} chosen={chosen} />;
-  const { method, options } = row.measure as ChooseOne;
+  const election = electionOf(row);
+  if (!election) return <YesNoFields visit={visit} chosen={chosen} />;
+  const { method, options } = election;
   return method === 'approval' ? (
     <ApprovalFields visit={visit} options={options} chosen={chosen} />
   ) : (
@@ -147,10 +148,8 @@ function explainWhyCannotVote(
 }
 
 export function BallotForm({ visit, row, possible }: Props) {
-  const {
-    words: { decisions },
-    refused,
-  } = visit;
+  const { refused } = visit;
+  const { decisions } = visit.words;
   const { vote, ballot } = possible;
   if (isVotingOpen(row) && visit.viewer.person === undefined)
     return (
@@ -178,7 +177,7 @@ export function BallotForm({ visit, row, possible }: Props) {
       </section>
     );
   }
-  const privacy = (row.privacy ?? 'open') as keyof typeof decisions.seen;
+  const privacy = row.privacy ?? 'open';
   const hasVoted = ballot !== undefined && ballot.castAt !== null;
   const sealing = sealingParametersOf(visit, row);
   return (

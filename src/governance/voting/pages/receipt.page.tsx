@@ -5,11 +5,11 @@ import type { Statement } from '#history/proofs';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { DatedStepList, type Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { ChooseOne } from '../../proposal-state/measure.ts';
 import type { AwaitedBallot } from '../../protocol-status/awaiting.queries.ts';
-import { isElectionVote, type OwnBallot, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { electionOf, type OwnBallot, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { NextVote } from './next-vote.tsx';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
+import { isChoice } from '../../proposal-state/choice.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -77,10 +77,10 @@ function ReceiptSlip({
 function describeOwnChoice({ words: { decisions }, say }: Visit, row: ProposalRow, { choice }: OwnBallot): string {
   const { receipt } = decisions;
   if (choice === null || row.privacy !== 'open') return receipt.secret;
-  if (choice in decisions.choice)
-    return receipt.youSaid({ choice: decisions.choice[choice as keyof typeof decisions.choice].toLowerCase() });
-  if (!isElectionVote(row)) return '';
-  const { method, options } = row.measure as ChooseOne;
+  if (isChoice(choice)) return receipt.youSaid({ choice: decisions.choice[choice].toLowerCase() });
+  const election = electionOf(row);
+  if (!election) return '';
+  const { method, options } = election;
   if (method === 'approval') {
     const ticked = options.filter(({ option }) => choice.split(',').includes(option)).map(({ title }) => title);
     return ticked.length === 0 ? decisions.approvedNone : decisions.approved({ titles: say.list(ticked) });
@@ -95,11 +95,8 @@ function describeOwnChoice({ words: { decisions }, say }: Visit, row: ProposalRo
 }
 
 export function ReceiptPage({ visit, row, ballot, statement, steps, waiting, earlyClose }: Props) {
-  const {
-    words: { decisions },
-    say,
-    isPast,
-  } = visit;
+  const { say, isPast } = visit;
+  const { decisions } = visit.words;
   const { receipt } = decisions;
   const at = `/proposals/${row.key}`;
   if (!ballot || !statement)

@@ -31,12 +31,8 @@ function ReceiptChecks({ visit, checked }: { readonly visit: Visit; readonly che
     },
     say,
   } = visit;
-  const {
-    statement: { position, time },
-    signature,
-    isFromHere,
-    isInLog,
-  } = checked;
+  const { signature, isFromHere, isInLog } = checked;
+  const { position, time } = checked.statement;
   // A receipt that somebody else signed proves nothing about our log.
   const isForeign = signature === 'not-valid' || (signature === 'with-another-key' && !isInLog);
   return (

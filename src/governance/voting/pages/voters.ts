@@ -4,17 +4,17 @@ import { notFound } from '#http';
 import { runInSteps } from '#runtime';
 import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import type { ChooseOne } from '../../proposal-state/measure.ts';
 import {
   ballotOf,
   hasVotedOnPaper,
-  isElectionVote,
   isOnProposalRoll,
   currentVoteKey,
   meetsPresenceRule,
+  electionOf,
   type GovernanceTables,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
+import { isChoice } from '../../proposal-state/choice.ts';
 
 interface Voter {
   readonly person: string;
@@ -84,9 +84,10 @@ export function loadRollPage(
 
 function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, choice: string | null): string {
   if (choice === null) return decisions.voters.unreadable;
-  if (Object.hasOwn(decisions.choice, choice) || !isElectionVote(row))
-    return decisions.choice[choice as keyof typeof decisions.choice];
-  const { method, options } = row.measure as ChooseOne;
+  if (isChoice(choice)) return decisions.choice[choice];
+  const election = electionOf(row);
+  if (!election) return choice;
+  const { method, options } = election;
   const formatOptionTitles = (codes: readonly string[]): string =>
     say.list(codes.map((code) => options.find(({ option }) => option === code)?.title ?? decisions.statusQuo));
   if (method === 'approval')

@@ -33,14 +33,13 @@ export async function loadStationBatches(visit: Visit, { row, station }: AtStati
     if (one.station === station.code)
       batches.set(one.batch, {
         code: one.batch,
-        agreed: one as NonNullable<BatchOnPage['agreed']>,
+        agreed: one,
         enteredBy: [],
         scan: one.scan,
         scanFile: findEvidence(defence, visit.viewer, one.scan),
       });
   for (const { station: at, batch: code, officers, scan } of station.isMine ? counting.scan({ vote }) : [])
-    if (at === station.code)
-      batches.set(code, { ...batches.get(code), code, enteredBy: officers as readonly string[], scan });
+    if (at === station.code) batches.set(code, { ...batches.get(code), code, enteredBy: officers, scan });
   return [...batches.values()].toSorted((a, b) => a.code.localeCompare(b.code, 'en', { numeric: true }));
 }
 

@@ -7,13 +7,9 @@ import {
   parseRanking,
   NONE,
   STATUS_QUO,
-  type Choice,
+  isChoice,
 } from '../../../proposal-state/choice.ts';
 import type { ChooseOne } from '../../../proposal-state/measure.ts';
-import { isElectionVote, type ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
-
-export const electionOf = (row: ProposalRow): ChooseOne | undefined =>
-  isElectionVote(row) ? (row.measure as ChooseOne) : undefined;
 
 /** Answers that name no option, such as abstaining. Each has its own field on the count form. */
 export function choicesWithoutOption(election: ChooseOne | undefined): readonly string[] {
@@ -28,7 +24,8 @@ export const markableOptionsOf = ({ method, options }: ChooseOne): string[] => [
 ];
 
 export function describePaperChoice({ words, say }: Visit, election: ChooseOne | undefined, choice: string): string {
-  if (!election || choice === ABSTAIN) return words.decisions.choice[choice as Choice];
+  if (isChoice(choice)) return words.decisions.choice[choice];
+  if (!election) return choice;
   if (choice === NONE) return words.polling.count.noneTicked;
   const titleOf = (code: string): string =>
     election.options.find(({ option }) => option === code)?.title ?? words.decisions.statusQuo;

@@ -23,10 +23,10 @@ import type { Visit } from '#web/visit.ts';
 import { CorrectBatch, EnterBatch } from '../../paper-votes.commands.ts';
 import { pollingRejections } from '../../rejections.ts';
 import { loadStationBatches, hasOtherOfficersScan, type BatchOnPage } from './batches.ts';
-import { electionOf } from './choices.ts';
 import { parsePaperCount, countPiles } from './count.form.ts';
 import { BatchCountPage, MORE_PILES } from './count.page.tsx';
 import { pollingPhaseOf, loadStationSubject } from './station.ts';
+import { electionOf } from '../../../protocol-status/protocol-status.queries.ts';
 
 const PILES_AT_A_TIME = 3;
 const [asCount, asCorrection] = [createValidationPipe(EnterBatch), createValidationPipe(CorrectBatch)];
@@ -130,7 +130,7 @@ export class BatchPages {
     const command = isCorrection
       ? await asCorrection.transform({ ...body, reason: typed.get('reason') || undefined }, { type: 'custom' })
       : await asCount.transform(body, { type: 'custom' });
-    return this.forms.carryOut(command as EnterBatch, acting, at.href);
+    return this.forms.carryOut(command, acting, at.href);
   }
 
   private async storeScan(file: FileContent, acting: Acting, { viewer }: Visit): Promise<string | undefined> {

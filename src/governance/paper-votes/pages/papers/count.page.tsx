@@ -6,9 +6,10 @@ import type { Visit } from '#web/visit.ts';
 import type { ChooseOne } from '../../../proposal-state/measure.ts';
 import { SubpageHeading } from '../heading.tsx';
 import { hasOtherOfficersScan, type BatchOnPage } from './batches.ts';
-import { describePaperChoice, electionOf, markableOptionsOf, choicesWithoutOption } from './choices.ts';
+import { describePaperChoice, markableOptionsOf, choicesWithoutOption } from './choices.ts';
 import { choiceFieldName, optionFieldName, pileFieldName } from './count.form.ts';
 import type { AtStation } from './station.ts';
+import { electionOf } from '../../../protocol-status/protocol-status.queries.ts';
 
 /** The name of the button that asks for more piles. */
 export const MORE_PILES = 'more-piles';

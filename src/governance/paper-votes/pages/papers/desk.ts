@@ -68,8 +68,7 @@ export async function loadOfficerDesk(
       return { is: 'elsewhere', station: polling.station.get(stationKey(vote, mark.station))?.name ?? mark.station };
     const hasNoTwoOthers = station.officers.includes(id) && station.officers.length < 3;
     if (!mark && (id === viewer.person || hasNoTwoOthers)) return { is: 'officer' };
-    if (stated?.station === station.code)
-      return { is: 'stated', officer: stated.officer, says: stated.says as MarkSays };
+    if (stated?.station === station.code) return { is: 'stated', officer: stated.officer, says: stated.says };
     if (mark) return { is: 'marked', at: mark.markedAt };
     return { is: isOnProposalRoll(row, id, admissionsOf(people, id)) ? 'expected' : 'not-on-roll' };
   }

@@ -20,7 +20,7 @@ const findEligibleOfficers = (visit: Visit, search: string | undefined, { row }:
     ({ key, status, onPaper, roles }) =>
       status === 'member' &&
       !onPaper &&
-      !(roles as readonly string[]).includes('arbiter') &&
+      !roles.includes('arbiter') &&
       ![visit.viewer.person, row.proposer].includes(key) &&
       !isAboutViewer(row, { person: key, parties: [] }),
   );

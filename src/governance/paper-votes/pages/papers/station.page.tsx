@@ -8,11 +8,12 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { SubpageHeading } from '../heading.tsx';
 import { nextBatchCode, type BatchOnPage } from './batches.ts';
-import { describePaperChoice, electionOf } from './choices.ts';
+import { describePaperChoice } from './choices.ts';
 import { DeskPanel } from './desk.page.tsx';
 import type { Desk } from './desk.ts';
 import { batchPath, pollingPhaseOf, type AtStation, type StationOnPage } from './station.ts';
 import { formatNameList, describePollingPhase, describeStationProgress, StationActions } from './stations.page.tsx';
+import { electionOf } from '../../../protocol-status/protocol-status.queries.ts';
 
 interface Props {
   readonly visit: Visit;

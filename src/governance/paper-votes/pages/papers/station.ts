@@ -36,8 +36,7 @@ export interface StationOnPage {
 }
 
 async function toStationOnPage(visit: Visit, proposal: string, row: StationRow): Promise<StationOnPage> {
-  const { vote, station, name, papers, drawn } = row;
-  const officers = row.officers as readonly string[];
+  const { vote, station, name, papers, drawn, officers } = row;
   return {
     code: station,
     name,
@@ -74,7 +73,7 @@ export async function loadProposedStations(visit: Visit, row: ProposalRow): Prom
   const { proposedStation, station: opened } = await visit.read(pollingView);
   return [...proposedStation.scan({ vote: currentVoteKey(row) })]
     .filter(({ key }) => phase !== 'counting' || opened.get(key))
-    .flatMap(({ station, proposals }) => (proposals as readonly StationProposal[]).map((one) => ({ ...one, station })));
+    .flatMap(({ station, proposals }) => proposals.map((one) => ({ ...one, station })));
 }
 
 /**

@@ -52,10 +52,7 @@ export class StationPages {
     const isAtDesk = at.station.isMine && pollingPhaseOf(at.row) === 'voting';
     const desk = isAtDesk ? await loadOfficerDesk(visit, at, this.secrets.key(REGISTER_KEY)) : undefined;
     const [batches, stations] = await Promise.all([loadStationBatches(visit, at), loadStations(visit, at.row)]);
-    return this.pages.show(visit, {
-      title: at.title,
-      main: StationPage({ visit, at, desk, batches, stations }),
-    });
+    return this.pages.show(visit, { title: at.title, main: StationPage({ visit, at, desk, batches, stations }) });
   }
 
   @Form(':station/voters/:voter', 'one')

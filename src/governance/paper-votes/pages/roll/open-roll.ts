@@ -2,7 +2,7 @@
 import { admissionsOf } from '#community';
 import { msOf, msOfDuration } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import type { ObjectionFinding, ObjectionKind } from '../../objections.ts';
+import type { ObjectionKind } from '../../objections.ts';
 import { objectionStateIn } from '../../paper-votes.queries.ts';
 import { pollingView, type ClaimState, type ObjectionFound } from '../../paper-votes.view.ts';
 import { hasVote } from '../../../proposal-state/on-roll.ts';
@@ -18,7 +18,7 @@ export interface ObjectionOnPage {
   readonly state: ClaimState;
   /** The reasons for the objection, encrypted. */
   readonly grounds: string;
-  readonly findings: readonly (ObjectionFound & { readonly finding: ObjectionFinding })[];
+  readonly findings: readonly ObjectionFound[];
   readonly mayFind: boolean;
 }
 
@@ -58,19 +58,10 @@ export async function loadOpenRoll(visit: Visit, row: ProposalRow): Promise<Open
     // Reopening the roll discards the earlier objections.
     .filter(({ madeAt }) => madeAt >= (laid?.laidAt ?? ''))
     .map((made): ObjectionOnPage => {
-      const { key: id, by, person, grounds } = made;
-      const state = objectionStateIn(tables, row, made) as ClaimState;
+      const { key: id, by, person, grounds, says, findings } = made;
+      const state = objectionStateIn(tables, row, made);
       const mayFind = isJudge && state === 'open' && ![by, person].includes(reader);
-      return {
-        id,
-        by,
-        person,
-        grounds,
-        state,
-        mayFind,
-        says: made.says as ObjectionKind,
-        findings: made.findings as ObjectionOnPage['findings'],
-      };
+      return { id, by, person, grounds, state, mayFind, says, findings };
     });
 
   function currentStage(): InspectionStage {

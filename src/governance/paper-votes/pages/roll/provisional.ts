@@ -34,7 +34,7 @@ export async function loadOwnProvisionalClaim(visit: Visit, row: ProposalRow): P
   const claim = found && {
     state: claimStateIn(row, found),
     grounds: found.grounds,
-    findings: found.findings as readonly FindingShown[],
+    findings: found.findings,
     isFixed: isVotingOpen(row) && isOwnBallotFixed(visit, found),
   };
   const { standing } = ownBallotOf(votes, row, person, admissionsOf(visit.people, person));

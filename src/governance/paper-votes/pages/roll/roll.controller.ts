@@ -78,6 +78,6 @@ export class RollPages {
     // Keep the choice, so that a refused form shows the same options ticked or ranked.
     if (choice) applyFormToRequest(request, [...submittedFieldsOf(request), ['choice', choice]]);
     const command = await asProvisionalBallot.transform({ proposal, choice, grounds }, { type: 'custom' });
-    return this.forms.carryOut(command as CastProvisionalBallot, acting, `/proposals/${proposal}`);
+    return this.forms.carryOut(command, acting, `/proposals/${proposal}`);
   }
 }

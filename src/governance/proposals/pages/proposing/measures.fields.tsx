@@ -5,7 +5,7 @@ import { clauseListInput } from './clauses.fields.tsx';
 import { inputByKind, lockedInput, groupInput, type Inputs } from './fields/groups.tsx';
 import { boundPartiesInput, materialsInput, outsidersInput, roleOptions } from './fields/named.tsx';
 import type { Input, Sheet } from './fields/sheet.ts';
-import { lastDayInput, selectInput, radioInput, textInput, type Options } from './fields/values.tsx';
+import { lastDayInput, selectInput, radioInput, textInput } from './fields/values.tsx';
 import { subjectInput, subjectChoicesFor, type Subject } from './subjects.fields.tsx';
 
 /**
@@ -19,7 +19,9 @@ export type EditMode = 'open' | 'settled' | 'option';
 type MeasureOfKind<K extends SingleMeasure['kind']> = Extract<SingleMeasure, { kind: K }>;
 
 function officeInput(sheet: Sheet, standing: EditMode): Input<Office> {
-  const offices = roleOptions(sheet).filter(([role]) => role !== 'member') as Options<Office>;
+  const offices = roleOptions(sheet).flatMap(([role, ...words]) =>
+    role === 'member' ? [] : [[role, ...words] as const],
+  );
   return (standing === 'option' ? selectInput : radioInput)(sheet, { label: sheet.words.measures.role }, offices);
 }
 

@@ -1,7 +1,7 @@
 // The pages for a new proposal. The writer first chooses what to decide, then fills in the form.
 import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import type { Measure } from '../../../proposal-state/measure.ts';
+import { MEASURE_KINDS } from '../../../proposal-state/measure.ts';
 import { isElectionSheet } from './election.fields.tsx';
 import type { Sheet } from './fields/sheet.ts';
 import { QUOTA } from './quota.fields.tsx';
@@ -85,8 +85,8 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
   const start = inferStartingPoint(sheet);
   const [name, hint] = start ? words.starts[start] : [words.question.join(' ')];
   // Keep showing a form that has been filled in, even if its subject no longer exists.
-  const lack =
-    sheet.isBlank('prose') && !visit.refused && whyNothingToPropose(sheet, sheet.get('kind') as Measure['kind']);
+  const kind = MEASURE_KINDS.find((one) => one === sheet.get('kind'));
+  const lack = kind && sheet.isBlank('prose') && !visit.refused && whyNothingToPropose(sheet, kind);
   return (
     <>
       <p class="when">

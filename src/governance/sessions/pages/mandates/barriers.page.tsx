@@ -1,5 +1,4 @@
 // The page of a barrier: what it blocks, until when, and how members can lift or ratify it.
-import type { BarrierScope, Transit } from '#community';
 import type { CustodyTables } from '#custody';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { seesAllDecisions } from '#kernel';
@@ -20,7 +19,7 @@ interface Props {
 export function describeBarrierScope({ visit, custody }: Props, barrier: Barrier): string {
   const { words, say } = visit;
   const { barriers } = words.guardians;
-  const { materials, parties, exceptions } = barrier.scope as BarrierScope;
+  const { materials, parties, exceptions } = barrier.scope;
   const formatNames = (ids: readonly string[]): string => say.list(ids.map((id) => visit.name(id)));
   const goods =
     materials === 'all' ? undefined : say.list(materials.map((code) => materialInSentence(visit, custody, code)));
@@ -72,7 +71,7 @@ export function BarrierPage({
       <section>
         <p>{describeBarrierScope(props, barrier)}</p>
         <p>
-          {order.fields.transit.label}: {order.fields.transit.options[barrier.transit as Transit]}.
+          {order.fields.transit.label}: {order.fields.transit.options[barrier.transit]}.
         </p>
         <UserText class="quote">{visit.words.people.said({ text: reasons })}</UserText>
         <p class="foot">

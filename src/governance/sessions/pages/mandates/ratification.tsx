@@ -3,7 +3,7 @@ import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardia
 import { seesAllDecisions } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Visit } from '#web/visit.ts';
-import type { EMERGENCY_DECISION_KINDS, mandatesView } from '../../mandates.view.ts';
+import type { mandatesView } from '../../mandates.view.ts';
 
 export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
 export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;
@@ -17,7 +17,7 @@ interface Props {
 export function RatificationStatus({ visit, decision: { key, what, until, ratifiedBy } }: Props) {
   const words = visit.words.guardians.emergencies;
   const deeds = { ...words.what, 'rally-mandated': visit.words.callsForHelp.list.inEmergency };
-  const deed = deeds[what as (typeof EMERGENCY_DECISION_KINDS)[number]];
+  const deed = deeds[what];
   if (ratifiedBy !== null)
     return (
       <>

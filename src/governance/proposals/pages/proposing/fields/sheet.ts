@@ -92,7 +92,7 @@ export class Sheet {
    */
   keysUnder(at: string): string[] {
     const names = [...this.typed.keys()].filter((name) => name.startsWith(`${at}.`));
-    return [...new Set(names.map((name) => name.slice(at.length + 1).split('.', 1)[0] as string))];
+    return [...new Set(names.flatMap((name) => name.slice(at.length + 1).split('.', 1)))];
   }
 
   /** Whether the fields under `at` contain exactly these entries. */
