@@ -283,10 +283,10 @@ export function readParty(
   return row && createPartyMapper(tables, viewer, open)(row);
 }
 
-const toInvitationShown = ({ key, since: _, ...row }: CommunityRow<'invitation'>): InvitationShown => ({
-  invitation: key,
-  ...row,
-});
+function toInvitationShown(row: CommunityRow<'invitation'>): InvitationShown {
+  const { key, since: _, ...cells } = row;
+  return { invitation: key, ...cells };
+}
 
 /** Stewards and guardians see all open invitations. Anyone else sees only those they issued. */
 export function listOpenInvitations(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<InvitationShown> {

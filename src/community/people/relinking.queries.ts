@@ -115,7 +115,7 @@ export type RelinkingShown = Omit<RelinkingRow, 'key' | 'since' | 'letterHash' |
   readonly person: string;
 };
 
-export function toRelinkingShown(row: RelinkingRow): RelinkingShown {
+function toRelinkingShown(row: RelinkingRow): RelinkingShown {
   const { key: person, movedBy, movedAt, expiresAt, claimedBy, identity, confirmedBy, effectiveAt } = row;
   return { person, movedBy, movedAt, expiresAt, claimedBy, identity, confirmedBy, effectiveAt };
 }
