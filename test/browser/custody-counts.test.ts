@@ -2,8 +2,11 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
+import { journey } from '../support/journey.ts';
 import type { Somebody } from '../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+journey();
 
 inBrowser('a count of stock', (browser) => {
   let town: TownWithYard;

@@ -6,10 +6,13 @@ import { render } from 'preact-render-to-string';
 import { QrCode } from '#web/kit/qr.tsx';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { holdUp } from '../support/camera.ts';
+import { journey } from '../support/journey.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { weakNetwork, type WeakNetwork } from '../support/weak-network.ts';
 import type { Somebody } from '../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+journey();
 
 const CUT = { expects: /net::ERR_/ };
 

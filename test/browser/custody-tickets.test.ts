@@ -1,9 +1,12 @@
 // A keeper corrects a file of tickets, answers its questions, and records it.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
+import { journey } from '../support/journey.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
 import { hideRows, workbook } from '../support/workbook.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+journey();
 
 const FILE = [
   'East gate',
