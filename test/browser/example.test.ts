@@ -11,6 +11,7 @@ import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from '../cli/biolithic.ts';
 import { unfold } from './founders.ts';
 import { press, type } from './keyboard.ts';
+import { THOROUGH } from '../support/thorough.ts';
 
 journey();
 
@@ -491,7 +492,7 @@ inBrowser('the example', (browser) => {
     ]) {
       const html = (await (await page.goto(url + path))?.text()) ?? '';
       const shape = shapeOf(`${viewport.width} ${path}`, html);
-      if (!checked.has(shape)) found.push(...(await barriers(page)).map((one) => `${path} ${one}`));
+      if (THOROUGH || !checked.has(shape)) found.push(...(await barriers(page)).map((one) => `${path} ${one}`));
       checked.add(shape);
     }
     expect(found).toEqual([]);

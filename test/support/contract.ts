@@ -5,6 +5,7 @@ import type { ValidateFunction } from 'ajv/dist/2020.js';
 import { EventChecker } from './event-checker.ts';
 import { inApi, newAjv, routesOf, type ApiDescription, type Operation, type Parameter, type Route } from './openapi.ts';
 import { quickRequest } from './quick-request.ts';
+import { THOROUGH } from './thorough.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -245,9 +246,11 @@ const WRONG_BODIES = [
   '['.repeat(100) + ']'.repeat(100),
   `{"list":[${'0,'.repeat(2_000)}0]}`,
   JSON.stringify({ name: 'x'.repeat(300_000) }),
+  ...(THOROUGH ? ['[]', '7'] : []),
 ];
 /** One of each type. test/faults/malformed-bodies.test.ts tries many more. */
-const WRONG_VALUES = [undefined, null, 7, '', 'x', {}, [], true];
+const WRONG_TYPES = [undefined, null, 7, '', 'x', {}, [], true];
+const WRONG_VALUES = THOROUGH ? [...WRONG_TYPES, -1, [7], [[]], [null], { x: 1 }, '2026-02-30T00:00:00Z'] : WRONG_TYPES;
 const JSON_TYPE = { 'content-type': 'application/json' };
 
 /**

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { readable } from '#web/words/general.ts';
 import { faultsInLayout, faultsInText } from './page-faults.ts';
+import { THOROUGH } from './thorough.ts';
 
 const WIDTHS = [390, 1280];
 const ID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}[^/]*|(?<=\/)([\da-f]{32,}|\d+(?=\/|$))/g;
@@ -122,7 +123,7 @@ export class Crawler {
 
   /** Downloads each kind of workbook once. After that, the cheaper CSV shows whether another reader is refused. */
   private cheapest(url: URL): URL {
-    if (!url.pathname.endsWith('.xlsx')) return url;
+    if (THOROUGH || !url.pathname.endsWith('.xlsx')) return url;
     const kind = kindOf(url.href);
     if (this.workbooks.has(kind)) url.pathname = url.pathname.replace(/xlsx$/, 'csv');
     this.workbooks.add(kind);
@@ -131,7 +132,7 @@ export class Crawler {
 
   private async lookAt(page: Page, url: URL, { kind, shape, html, is }: Seen, reader: string): Promise<string[]> {
     const [, ...styles] = shape.split(' ');
-    const traits = [kind, ...styles.map((style) => `${kind.split('?')[0]} ${style}`)];
+    const traits = THOROUGH ? [shape] : [kind, ...styles.map((style) => `${kind.split('?')[0]} ${style}`)];
     if (is === 'other' || traits.every((trait) => this.lookedAt.has(trait))) return [];
     for (const trait of traits) this.lookedAt.add(trait);
     // A saved document is opened without the service, and without its security policy.

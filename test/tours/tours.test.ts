@@ -9,6 +9,7 @@ import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { findUnfinishedSentences } from '../history/record/unfinished.ts';
 import { amiss, Contract } from '../support/contract.ts';
+import { journey } from '../support/journey.ts';
 import { endsTokens, openIn, type ApiDescription } from '../support/openapi.ts';
 import type { Somebody } from '../support/person.ts';
 import { addSentinel, exportedTo, readUpTo, type Published } from '../support/published.ts';
@@ -22,6 +23,8 @@ import { PublicTexts } from './public-texts.ts';
 import { audienceIn, idsIn, KINDS, sees } from './sight.ts';
 import type { CastTour, Tour } from './tour.ts';
 import { openWatchedTown, sendPersonalTextsBadly, type Watched, type Watcher } from './watching.ts';
+
+journey(/the tour of /);
 
 let contract: Contract;
 let publicTexts: PublicTexts;

@@ -10,10 +10,11 @@ import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { TestTown } from '../../support/town.ts';
 import { until } from '../../support/until.ts';
+import { THOROUGH } from '../../support/thorough.ts';
 
 journey();
 
-const PEOPLE = 350;
+const PEOPLE = THOROUGH ? 600 : 350;
 const data = temporaryDirectory();
 let server: SmtpServer;
 let town: TestTown;
