@@ -7,7 +7,7 @@ import type { Viewer } from '#kernel';
 import { sumBalancesSync, materialCustodyView } from '#custody';
 import { logFileIn, openLogReader, type LogReader } from '#event-log';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { ballotKey, voteKey } from '#governance/voting/ballots.rows.ts';
+import { ballotKey, voteKey } from '#governance/voting/vote-key.ts';
 import { catalogue, processes, views } from '#registry.ts';
 import { rebuildViews, toRecordedEvent, type View } from '#runtime';
 import { tablesAt, ViewReader } from '#engine/runtime/views/view-reader.ts';

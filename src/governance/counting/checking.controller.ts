@@ -41,7 +41,7 @@ import {
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { claimStateIn } from '../paper-votes/paper-votes.queries.ts';
 import { pollingView } from '../paper-votes/paper-votes.view.ts';
-import { ballotKey } from '../voting/ballots.rows.ts';
+import { ballotKey } from '../voting/vote-key.ts';
 import {
   assertCountsVisible,
   assertMembersOnly,

@@ -8,7 +8,8 @@ import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
 import { hasEnoughKeys } from '../privacy/privacy.context.ts';
 import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { isUnsealingComplete, unsealingDecider, unsealingStream } from '../privacy/unsealing.ts';
-import { toTally, voteKey } from '../voting/ballots.rows.ts';
+import { toTally } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import {
   currentElectionOf,
   closingPositionOf,

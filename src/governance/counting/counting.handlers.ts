@@ -2,7 +2,7 @@
 import { charter, CHARTER_STREAM } from '#community';
 import { handles } from '#runtime';
 import { drawSecretOf } from './draw-secrets.ts';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
 import { proposalFold, proposalStream, closingPositionOf } from '../proposal-state/proposal.ts';
 import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';

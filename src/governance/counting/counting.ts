@@ -16,7 +16,7 @@ import { privacyRejections } from '../proposal-state/privacy.ts';
 import { decryptSealedBallot } from '../voting/sealing.ts';
 import { choiceRevealerFor } from '../voting/secrecy.ts';
 import { readUnsealedBallots } from '../privacy/unsealing.ts';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import type { ProvisionalVotes } from '../proposal-state/certificate.ts';
 import type { Tally } from '../voting/result.ts';
 import { SPOILED, Ballots, type VoteToCount } from './ballots.ts';

@@ -1,6 +1,6 @@
 // The running tally of an open vote, including delegated votes: the result if the polls closed now. Uses only views.
 import { admissionsOf, type CommunityTables } from '#community';
-import { ballotKey } from '../voting/ballots.rows.ts';
+import { ballotKey } from '../voting/vote-key.ts';
 import {
   isOnProposalRoll,
   currentVoteKey,

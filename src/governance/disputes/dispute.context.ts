@@ -5,7 +5,7 @@ import { objections, objectionsStream } from '../paper-votes/objections.ts';
 import { pollingStream } from '../paper-votes/paper-votes.events.ts';
 import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
 import { BALLOTS_KEY } from '../voting/secrecy.ts';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import { recountInquiry } from '../counting/recount.ts';
 import { DrawArbiters, RecountVote } from './dispute.commands.ts';
 import type { RecountOnRecord } from './dispute.events.ts';

@@ -25,7 +25,7 @@ import {
 import { Disclosures } from '#community/people/disclosures.service.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../protocol-status/protocol-status.queries.ts';
-import { ballotKey } from '../voting/ballots.rows.ts';
+import { ballotKey } from '../voting/vote-key.ts';
 import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { CLAIM_FINDINGS } from './claim.ts';
 import { claimStateIn } from './paper-votes.queries.ts';

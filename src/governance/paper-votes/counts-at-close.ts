@@ -2,7 +2,7 @@
 import type { Load } from '#runtime';
 import { closingPositionOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import { pollingView } from './paper-votes.view.ts';
 
 /** The number of voters marked at a polling station by the close of the polls. */

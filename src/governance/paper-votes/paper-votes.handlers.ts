@@ -15,7 +15,7 @@ import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
 import { choiceConcealerFor } from '../voting/concealing.ts';
 import { BALLOTS_KEY, choiceRevealerFor } from '../voting/secrecy.ts';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { ballotDecider, ballotStream } from '../voting/ballot.ts';

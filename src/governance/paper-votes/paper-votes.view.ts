@@ -11,7 +11,7 @@ import {
   type RowsOf,
   type TableReader,
 } from '#runtime';
-import { ballotKey, voteKey } from '../voting/ballots.rows.ts';
+import { ballotKey, voteKey } from '../voting/vote-key.ts';
 import { CLAIM_FINDINGS, type ClaimEvent, type ClaimFinding } from './claim.ts';
 import type { MarkEvent, MarkSays } from '../voting/paper-mark.ts';
 import type { ObjectionEvent, ObjectionKind } from './objections.ts';

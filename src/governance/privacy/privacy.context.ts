@@ -1,6 +1,6 @@
 // Loads the state that the decisions in privacy.handlers.ts need.
 import type { Load } from '#runtime';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
 import type { FrozenTerms } from '../proposal-state/certificate.ts';
 import { privacyRejections } from '../proposal-state/privacy.ts';

@@ -12,7 +12,7 @@ import {
   type Proposal,
 } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
 import { openSealedBallot } from '../voting/sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';

@@ -2,7 +2,7 @@
 import { defined, maySee, type Period, type Viewer } from '#kernel';
 import { cursorRejections, type Page } from '#runtime';
 import { mapPage, type RequestedPage } from '#community';
-import { voteKey } from '../voting/ballots.rows.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import {
   findVisibleProposal,
   toProposalShown,

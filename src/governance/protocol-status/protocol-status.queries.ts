@@ -13,7 +13,7 @@ import type { Page, Read, ReaderOf, TableReader } from '#runtime';
 import { isElection, type ChooseOne, type Measure } from '../proposal-state/measure.ts';
 import { decideElection, type ElectionTerms } from '../voting/election.ts';
 import { outlookOf, countOutstandingVoters, type Outlook } from '../voting/outlook.ts';
-import { ballotKey, voteKey } from '../voting/ballots.rows.ts';
+import { ballotKey, voteKey } from '../voting/vote-key.ts';
 import type { protocolStatusView } from './protocol-status.view.ts';
 import { wasAtSession } from '../voting/presence.rows.ts';
 import { VOTING_STATES } from '../proposal-state/proposal.ts';

@@ -9,6 +9,7 @@ import type { MarkEvent } from './paper-mark.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { tables } from '../protocol-status/protocol-status.tables.ts';
+import { voteKey, ballotKey } from './vote-key.ts';
 
 export const ballotTables = {
   /**
@@ -38,11 +39,6 @@ export const ballotTables = {
 };
 
 type Rows = RowsOf<typeof ballotTables>;
-
-/** The key of one round of voting on a proposal. */
-export const voteKey = (proposal: string, round: number): string => (round === 1 ? proposal : `${proposal}.${round}`);
-
-export const ballotKey = (vote: string, voter: string): string => `${vote}/${voter}`;
 
 type TallyRow = Row<typeof ballotTables.tally.columns>;
 

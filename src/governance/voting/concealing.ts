@@ -1,7 +1,7 @@
 // Encrypts ballot choices that must not be readable in the log.
 import type { Load } from '#runtime';
 import { currentElectionOf, type ExistingProposal } from '../proposal-state/proposal.ts';
-import { voteKey } from './ballots.rows.ts';
+import { voteKey } from './vote-key.ts';
 import { BALLOTS_KEY, concealChoice, maxChoiceLength } from './secrecy.ts';
 
 /** Returns a function that encrypts choices for the proposal's current vote. `once` is the command's id. */

@@ -2,7 +2,7 @@
 import { defineRejections } from '#kernel';
 import { RecentlyUsed, type InquiryRequest, type Inquiry } from '#runtime';
 import { ballotRejections } from './ballot.ts';
-import { voteKey } from './ballots.rows.ts';
+import { voteKey } from './vote-key.ts';
 import { proveRollEntry, readRoll, buildRollTree, type RollEntry, type RollTree } from './roll.ts';
 import { readFrozenProposal, type RollSealQuery } from './roll-seal.ts';
 

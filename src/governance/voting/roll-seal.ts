@@ -1,6 +1,6 @@
 // Seals a large roll in a worker thread, from the log alone. Hashing that many entries would block other requests.
 import type { Inquiry, WholeLog } from '#runtime';
-import { voteKey } from './ballots.rows.ts';
+import { voteKey } from './vote-key.ts';
 import { proposalFold, proposalStream, type ExistingProposal, type RollSummary } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { readRoll, computeRollSeal } from './roll.ts';

@@ -19,7 +19,8 @@ import { votesAwaitingBallot } from '#governance/protocol-status/awaiting.querie
 import { findVisibleProposal, listProposals } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import type { BallotEvent } from '#governance/voting/ballot.ts';
-import { ballotKey, toTally, voteKey } from '#governance/voting/ballots.rows.ts';
+import { toTally } from '#governance/voting/ballots.rows.ts';
+import { ballotKey, voteKey } from '#governance/voting/vote-key.ts';
 import { msOf, type Event, type Viewer } from '#kernel';
 import { at, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';

@@ -12,7 +12,7 @@ import type { Visit } from '#web/visit.ts';
 import { pollingView, stationKey } from '../../paper-votes.view.ts';
 import { isOnProposalRoll, currentVoteKey } from '../../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
-import { ballotKey } from '../../../voting/ballots.rows.ts';
+import { ballotKey } from '../../../voting/vote-key.ts';
 import type { MarkSays } from '../../../voting/paper-mark.ts';
 import type { AtStation } from './station.ts';
 

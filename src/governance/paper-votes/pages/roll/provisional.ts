@@ -11,7 +11,7 @@ import {
   type ProposalRow,
 } from '../../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
-import { ballotKey } from '../../../voting/ballots.rows.ts';
+import { ballotKey } from '../../../voting/vote-key.ts';
 
 export interface OwnClaim {
   readonly mayCast: boolean;
