@@ -9,17 +9,12 @@ export type DocsPage = { readonly status: number; readonly html: string } | { re
  */
 export type DocsPages = (name: string, query: string) => Promise<DocsPage>;
 
-interface DocsRequest {
-  readonly Params: { readonly '*'?: string };
-  readonly Querystring: { readonly q?: string | readonly string[] };
-}
-
 const POLICY = "default-src 'self'; object-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
 
 export function serveDocsPages(server: FastifyInstance, pages: DocsPages): void {
   for (const path of ['/docs', '/docs/*'])
-    server.get<DocsRequest>(path, async ({ params, query }, reply) => {
-      const page = await pages(params['*'] ?? '', [query.q ?? []].flat().join(' '));
+    server.get(path, async ({ params, query }, reply) => {
+      const page = await pages(params['*'] ?? '', [query['q'] ?? []].flat().join(' '));
       if ('location' in page) return reply.redirect(page.location);
       return reply
         .code(page.status)
