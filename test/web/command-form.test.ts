@@ -5,7 +5,7 @@ import { IsArray, IsBoolean, IsIn, IsInt, IsUUID, Matches, Max, Min } from 'clas
 import { renderToString } from 'preact-render-to-string';
 import { StatedQuantity } from '#custody/lots/lot.commands.ts';
 import { VetoProposal } from '#governance/enactment/enactment.commands.ts';
-import { createValidationPipe } from '#http';
+import { toValidatedCommand } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { FormPage } from '#web/command-form/form.page.tsx';
@@ -62,9 +62,7 @@ const BOOKED = {
 const inBerlin = reader({ language: 'de', timeZone: 'Europe/Berlin' });
 
 const sent = (typed: Record<string, string>) =>
-  createValidationPipe(BookCart).transform(readFields(fields, new Map(Object.entries(typed)), inBerlin), {
-    type: 'custom',
-  });
+  toValidatedCommand(BookCart, readFields(fields, new Map(Object.entries(typed)), inBerlin));
 
 const shown = (visit = inBerlin, initial = {}, people = [KIM]) =>
   renderToString(

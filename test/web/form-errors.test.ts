@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { Type } from 'class-transformer';
 import { IsInt, Length, Matches, Max, MaxLength, Min, ValidateNested } from 'class-validator';
 import { renderToString } from 'preact-render-to-string';
-import { createValidationPipe } from '#http';
+import { toValidatedCommand } from '#http';
 import { Rejection } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { ErrorSummary, fieldErrorOf } from '#web/kit/form.tsx';
@@ -28,7 +28,7 @@ class Entry extends Titled {
 }
 
 async function rejectionFor(body: object): Promise<Rejection> {
-  const validating = createValidationPipe(Entry).transform(body, { type: 'body' });
+  const validating = toValidatedCommand(Entry, body);
   const result: unknown = await validating.catch((error: unknown) => error);
   if (!(result instanceof Rejection)) throw new Error('the body was not rejected');
   return result;

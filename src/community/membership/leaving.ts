@@ -7,7 +7,7 @@ import {
   type Membership,
   type MembershipEvent,
 } from '../directory/membership.ts';
-import { type Office } from '../charter/offices.ts';
+import type { Office } from '../charter/offices.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { ApplyAnew, LeaveCommunity, RefuseApplication } from './standing.commands.ts';
 

@@ -2,7 +2,7 @@
 // otherwise have fewer holders than the charter requires.
 import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, isMember, membership, type Membership, type MembershipEvent } from '../directory/membership.ts';
-import { type Office } from '../charter/offices.ts';
+import type { Office } from '../charter/offices.ts';
 import type { EndRole, LayDownRole } from './office.commands.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 

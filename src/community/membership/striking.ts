@@ -10,7 +10,7 @@ import {
   type Membership,
   type MembershipEvent,
 } from '../directory/membership.ts';
-import { type Office } from '../charter/offices.ts';
+import type { Office } from '../charter/offices.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { ImportTime } from '../directory/relinking.events.ts';
 import type { ConfirmStriking, MoveStriking, StopStriking, StrikeMember, StrikeMissing } from './standing.commands.ts';

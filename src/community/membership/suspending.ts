@@ -33,7 +33,7 @@ import {
   type Membership,
   type MembershipEvent,
 } from '../directory/membership.ts';
-import { type Office } from '../charter/offices.ts';
+import type { Office } from '../charter/offices.ts';
 import { officeDecider, officeStream } from '../directory/office.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type {

@@ -13,7 +13,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { type Viewer } from '#kernel';
+import type { Viewer } from '#kernel';
 import { listThefts } from './heaps.queries.ts';
 import { heapsView } from './heaps.view.ts';
 

@@ -3,7 +3,7 @@ import type { CharterEvent, PartyEvent } from '#community';
 import { inBaseUnit, instantOf, negated, type Recorded, type Unit } from '#kernel';
 import { facts, json, oneOf, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LotMerged, QuantityBooked } from '../lot-state/movement.events.ts';
-import type { SourceCorrected } from '../names/source.ts';
+import type { SourceCorrected } from '../names/source.events.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
 import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';
 import { quantityInUnit, toLedgerEntries, type Entry, type LedgerEvent, type EntryKind } from './entries.ts';

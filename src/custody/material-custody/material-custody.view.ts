@@ -10,7 +10,7 @@ import type { MaterialEvent } from '../lots/material.ts';
 import type { RequestEvent } from '../lot-state/request.events.ts';
 import type { MovementEvent } from '../lot-state/movement.events.ts';
 import type { PlaceEvent } from '../movements/place.ts';
-import type { SourceCorrected } from '../names/source.ts';
+import type { SourceCorrected } from '../names/source.events.ts';
 import { adjustSourceTotal } from './stock.rows.ts';
 import { addCustodyLink, linkTables } from './link.rows.ts';
 import {

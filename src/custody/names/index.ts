@@ -1,4 +1,4 @@
 import type { Registered } from '#runtime';
-import { sourceEvents } from './source.ts';
+import { sourceEvents } from './source.events.ts';
 
 export const namesRegistry: Registered = { events: [sourceEvents] };

@@ -14,7 +14,7 @@ import {
   materialRenameDecider,
   placeRenameDecider,
 } from './renaming.ts';
-import { sourceStream } from './source.ts';
+import { sourceStream } from './source.events.ts';
 
 const isNameTaken = (rows: Iterable<{ readonly key: string; readonly name: string }>, own: string, name: string) =>
   [...rows].some((row) => row.key !== own && row.name.toLowerCase() === name.trim().toLowerCase());

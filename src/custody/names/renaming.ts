@@ -18,7 +18,7 @@ import { placeFold, type Place, type PlaceEvent } from '../movements/place.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import type { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';
 import { nameRejections as rejections } from './rejections.ts';
-import type { SourceCorrected } from './source.ts';
+import type { SourceCorrected } from './source.events.ts';
 
 interface RenameContext extends Act {
   readonly membership: Membership;

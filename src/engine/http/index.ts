@@ -96,7 +96,7 @@ export { Shared } from './responses/response-cache.ts';
 export { Embedded } from './responses/embeds.ts';
 export type { SheetFile, SheetFormat, WholeList } from './responses/sheets.ts';
 export { CONSTRAINT, limitConstraint } from './requests/constraints.ts';
-export { createValidationPipe, type PropertyProblem } from './requests/validation.ts';
+export { toValidatedCommand, type PropertyProblem } from './requests/validation.ts';
 export { rejectionOf } from './problems/problem.ts';
 export { parseJsonBody } from './requests/body.ts';
 export { formToBody, OPENED_OVER, applyFormToRequest, submittedFieldsOf } from './requests/form-body.ts';

@@ -11,7 +11,7 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import { type Membership } from '#community';
+import type { Membership } from '#community';
 import { hasVote, mayVoteOnline } from '../proposal-state/on-roll.ts';
 import type { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 import { isWellFormedSealedBallot } from './sealing.ts';

@@ -3,12 +3,12 @@ import { Body, Controller, Req, type Type } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import {
   Acting,
-  createValidationPipe,
   Commands,
   edgeRejections,
   ForLinkedPersons,
   SeeOther,
   submittedFieldsOf,
+  toValidatedCommand,
   type Acknowledgement,
   type Html,
 } from '#http';
@@ -119,7 +119,6 @@ export function commandForm<
     Object.keys(pickers),
     spec.lists,
   );
-  const validation = createValidationPipe(command);
 
   @Controller(spec.path)
   class FormController {
@@ -166,7 +165,7 @@ export function commandForm<
       // A search is not an error, but rejecting it shows the form again with all of the user's input.
       if (typed.has(SEARCH_BUTTON)) throw edgeRejections.MalformedRequest({ problems: [] });
       const body = { ...hidden, ...readFields(fields, typed, visit), ...visit.params };
-      const filled = (await validation.transform(body, { type: 'custom' })) as C;
+      const filled = await toValidatedCommand(command, body);
       const redirectTargetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
       const saved = spec.saved?.(subject);
       if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);

@@ -12,6 +12,7 @@ import {
   HourlyLimits,
   notFound,
   SentFile,
+  toValidatedCommand,
   type FileContent,
   type Html,
   type SeeOther,
@@ -22,7 +23,7 @@ import { Forms } from '#web/forms.ts';
 import type { Shown } from '#web/frame/frame.tsx';
 import { Pages } from '#web/pages.ts';
 import type { Entry, Sheet } from '#governance/proposals/pages/proposing/fields/sheet.ts';
-import { toValidatedCommand, openSheet, Sheets } from '#governance/proposals/pages/proposing/sheets.ts';
+import { openSheet, Sheets } from '#governance/proposals/pages/proposing/sheets.ts';
 import { proposalTextForm } from '#governance/proposals/pages/proposing/text.fields.tsx';
 import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';

@@ -3,10 +3,9 @@ import type { UploadLimit } from '#runtime';
 import { StatedProtocolFile } from '../adoption.commands.ts';
 import { adoptionRejections, sharePath, type ProtocolFile } from '../index.ts';
 import { detectEncoding, materialsNamedIn, partiesNamedIn } from '#community';
-import { parseJsonBody, rejectionOf, type FileContent } from '#http';
+import { parseJsonBody, rejectionOf, toValidatedCommand, type FileContent } from '#http';
 import { outboundRejections, parseWebAddress, type Outbound } from '#outbound';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';
-import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
 
 const { NotAProtocolAddress, NotAProtocolFile, ProtocolNotUnderstood } = adoptionRejections;
 

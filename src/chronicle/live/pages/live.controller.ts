@@ -1,8 +1,18 @@
 // Live pages: the list, the public page, and the chronicler's desk.
 import { Controller } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
-import { Acting, Command, ForCrowds, ForLinkedPersons, PageRoute, PublicUrl, SeeOther, Shared, type Html } from '#http';
+import {
+  Acting,
+  Command,
+  ForCrowds,
+  ForLinkedPersons,
+  PageRoute,
+  PublicUrl,
+  SeeOther,
+  Shared,
+  toValidatedCommand,
+  type Html,
+} from '#http';
 import { defined } from '#kernel';
 import { LANGUAGES } from '#messages';
 import { PostLiveLine, TakeDownLiveLine } from '../live.commands.ts';

@@ -1,7 +1,6 @@
 // Reads the fields submitted by `<MediumFields>`.
 import { Injectable } from '@nestjs/common';
-import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
-import { Commands, edgeRejections, type Acting } from '#http';
+import { Commands, edgeRejections, toValidatedCommand, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
 import { DescribeMedium } from '../medium.commands.ts';
 import type { Visit } from '#web/visit.ts';

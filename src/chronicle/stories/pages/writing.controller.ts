@@ -1,8 +1,7 @@
 // The pages for writing a story: the editor, the draft preview, and "Quote this".
 import { Controller } from '@nestjs/common';
 import { protocolStatusView } from '#governance';
-import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
-import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, SeeOther, toValidatedCommand, type Html } from '#http';
 import { defined } from '#kernel';
 import { mayWrite } from '../../media/index.ts';
 import {

@@ -2,9 +2,8 @@
 import { Body, Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { withoutUnchangedSettings } from '#community';
-import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
 import { DraftProposal, ReviseProposal } from '#governance/proposals/proposal.commands.ts';
-import { Acting, ForLinkedPersons, notFound, SeeOther, submittedFieldsOf, type Html } from '#http';
+import { Acting, ForLinkedPersons, notFound, SeeOther, submittedFieldsOf, toValidatedCommand, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';

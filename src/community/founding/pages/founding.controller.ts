@@ -6,7 +6,6 @@ import { applyRulesChange, readFoundingProgress, INVITATION_KEY, joinPath } from
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from '../founding.commands.ts';
 import {
   Acting,
-  createValidationPipe,
   Command,
   Commands,
   ForIdentified,
@@ -18,6 +17,7 @@ import {
   Secrets,
   SeeOther,
   submittedFieldsOf,
+  toValidatedCommand,
   type Html,
 } from '#http';
 import { defined, derivedId } from '#kernel';
@@ -38,7 +38,6 @@ import { PRESETS } from './presets.ts';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 
 const PATH = '/founding';
-const validation = createValidationPipe(FoundCommunity);
 
 @Controller()
 export class FoundingPages {
@@ -98,7 +97,7 @@ export class FoundingPages {
     const chosen =
       form && applyRulesChange(form.rules, readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language));
     const rules = { ...chosen, ...defined({ publicity }) };
-    await this.commands.run(await validation.transform({ ...fields, rules }, { type: 'custom' }), acting);
+    await this.commands.run(await toValidatedCommand(FoundCommunity, { ...fields, rules }), acting);
     // The author of the charter accepts it automatically.
     return this.acceptCharterAndRedirect({ ...acting, commandId: derivedId(acting.commandId, 'acceptance') });
   }

@@ -1,12 +1,12 @@
 // A member's page: their status, roles and history, and the actions that the reader can take.
 import type { VNode } from 'preact';
-import {
-  type AppointmentShown,
-  type HolderShown,
-  type MemberShown,
-  type AvailableMemberActions,
-  type StrikingShown,
-  type SuspensionShown,
+import type {
+  AppointmentShown,
+  HolderShown,
+  MemberShown,
+  AvailableMemberActions,
+  StrikingShown,
+  SuspensionShown,
 } from '#community';
 import type { Instant } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';

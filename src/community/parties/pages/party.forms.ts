@@ -1,5 +1,5 @@
 import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../party.commands.ts';
-import { type PartyEvent } from '#community';
+import type { PartyEvent } from '#community';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 import { possibleAffiliates, requireParty } from './parties.ts';

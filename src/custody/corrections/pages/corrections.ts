@@ -1,6 +1,6 @@
 // Titles and links for entries and their corrections.
 import { possibleConfirmersOf, type CorrectionRow, type EntryRow } from '../index.ts';
-import { type CustodyTables } from '#custody';
+import type { CustodyTables } from '#custody';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';

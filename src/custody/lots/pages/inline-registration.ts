@@ -5,7 +5,7 @@ import { RegisterParty } from '#community/parties/party.commands.ts';
 import { pickNoticeLanguage } from '#community';
 import { RegisterPlace } from '../../movements/place.commands.ts';
 import { materialCustodyView } from '#custody';
-import { createValidationPipe, Commands, edgeRejections, type Acting } from '#http';
+import { Commands, edgeRejections, toValidatedCommand, type Acting } from '#http';
 import { defined, derivedId } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { NEW_OPTION } from '#web/kit/form.tsx';
@@ -88,9 +88,7 @@ export class InlineRegistration {
   ) {}
 
   async findOrAddMaterial(visit: Visit, acting: Acting, typed: NonNullable<Draft['newMaterial']>): Promise<string> {
-    const filled = (await createValidationPipe(FilledMaterial).transform(defined({ ...typed }), {
-      type: 'custom',
-    })) as FilledMaterial;
+    const filled = await toValidatedCommand(FilledMaterial, defined({ ...typed }));
     const catalogue = await loadCatalogue(visit);
     const material = materialCodeOf(filled.name, catalogue);
     if (!catalogue.some(({ id }) => id === material))

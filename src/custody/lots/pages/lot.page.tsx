@@ -12,7 +12,7 @@ import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
 import { LotActions } from './acts.page.tsx';
 import { PendingAnswers } from './answers.page.tsx';
-import { type LotParts, type Link } from './custody-pages.ts';
+import type { LotParts, Link } from './custody-pages.ts';
 import { CustodyTimeline } from './custody-timeline.page.tsx';
 import {
   describeEventsSinceViewedTime,

@@ -1,6 +1,6 @@
 // Adds the new materials that a keeper names while answering questions about a ticket file.
 import { splitAnswer } from '../matching.ts';
-import { createValidationPipe, edgeRejections, type Acting, type Commands } from '#http';
+import { edgeRejections, toValidatedCommand, type Acting, type Commands } from '#http';
 import { derivedId, Rejection } from '#kernel';
 import { FilledMaterial, toRegisterMaterialCommand } from '../../lots/pages/intake.form.ts';
 import { encodeFieldKey, newMaterialFieldPrefix, NEW_MATERIAL, type FilledUpload } from './upload.form.ts';
@@ -32,11 +32,8 @@ export async function addMaterials({ material = [], added, show }: FilledUpload,
     if (means === NEW_MATERIAL && show) answers.delete(written);
     if (means !== NEW_MATERIAL || show) continue;
     try {
-      const filled: unknown = await createValidationPipe(FilledMaterial).transform(
-        { ...added[encodeFieldKey(written)] },
-        { type: 'custom' },
-      );
-      const command = toRegisterMaterialCommand(filled as FilledMaterial);
+      const filled = await toValidatedCommand(FilledMaterial, { ...added[encodeFieldKey(written)] });
+      const command = toRegisterMaterialCommand(filled);
       // A file may spell one material in two ways, and the keeper may enter the same name and waste code for both.
       // Deriving the command id from the command's content makes the second one a harmless repeat.
       const done = await commands.run(command, {

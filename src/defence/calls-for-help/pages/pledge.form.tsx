@@ -1,8 +1,7 @@
 // The pledge form, and the list of the reader's own pledges.
-import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
 import { PledgeHelp } from '../call.commands.ts';
 import type { Board, Link, PledgeRow } from '../index.ts';
-import { submittedFieldsOf } from '#http';
+import { submittedFieldsOf, toValidatedCommand } from '#http';
 import { after, instantOf, msOf, type Instant } from '#kernel';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';

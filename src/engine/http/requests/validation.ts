@@ -75,10 +75,7 @@ useContainer({
   },
 });
 
-/**
- * Creates a pipe that validates its input as an instance of the class. Called once per parameter, when the route is
- * declared.
- */
+/** Creates a pipe that validates its input as an instance of the class. */
 export const createValidationPipe = (expectedType: new () => object): ValidationPipe =>
   new ValidationPipe({
     expectedType,
@@ -93,3 +90,10 @@ export const createValidationPipe = (expectedType: new () => object): Validation
     // `findConstraint` needs the target to find its class.
     validationError: { value: true, target: true },
   });
+
+/**
+ * Validates what a form sent as the API validates a body.
+ * @throws Rejection
+ */
+export const toValidatedCommand = <C extends object>(command: new () => C, body: object): Promise<C> =>
+  createValidationPipe(command).transform(body, { type: 'custom' });

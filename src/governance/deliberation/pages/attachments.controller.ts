@@ -9,6 +9,7 @@ import {
   ForLinkedPersons,
   notFound,
   SentFile,
+  toValidatedCommand,
   type FileContent,
   type Html,
   type SeeOther,
@@ -24,7 +25,6 @@ import { proposalActionsFor } from '../../proposals/possible.ts';
 import { REVISABLE } from '../../proposals/revising.ts';
 import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { toValidatedCommand } from '../../proposals/pages/proposing/sheets.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { renderRevisionWarning } from '../../sessions/pages/emergency-offer.page.tsx';
 import { AttachFile, RemoveAttachment } from '../attachment.commands.ts';

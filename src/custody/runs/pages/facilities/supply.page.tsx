@@ -1,6 +1,6 @@
 // Supplying a facility: the loads that await acceptance, and the form that moves community stock there.
 import { listOpenOffersTo, type LotRow } from '#custody';
-import { type FacilityShown } from '../../index.ts';
+import type { FacilityShown } from '../../index.ts';
 import { whyFacilityCannotTake } from '../../../lot-state/facility.ts';
 import type { Recipe } from '../../balance.ts';
 import { massOf, quantityOf, type Quantity } from '#kernel';

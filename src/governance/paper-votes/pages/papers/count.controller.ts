@@ -5,12 +5,12 @@ import type { FastifyRequest } from 'fastify';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import {
   Acting,
-  createValidationPipe,
   ForLinkedPersons,
   SeeOther,
   SentFile,
   applyFormToRequest,
   submittedFieldsOf,
+  toValidatedCommand,
   type FileContent,
   type Html,
 } from '#http';
@@ -29,7 +29,6 @@ import { pollingPhaseOf, loadStationSubject } from './station.ts';
 import { electionOf } from '../../../protocol-status/protocol-status.queries.ts';
 
 const PILES_AT_A_TIME = 3;
-const [asCount, asCorrection] = [createValidationPipe(EnterBatch), createValidationPipe(CorrectBatch)];
 
 /**
  * Loads the batch named in the URL, which may be a new one.
@@ -128,8 +127,8 @@ export class BatchPages {
     const scan = hasOtherOfficersScan(visit, batch) ? batch.scan : (typed.get('scan') ?? batch.scan);
     const body = { ...visit.params, ...parsePaperCount(visit, typed, electionOf(at.row)), scan };
     const command = isCorrection
-      ? await asCorrection.transform({ ...body, reason: typed.get('reason') || undefined }, { type: 'custom' })
-      : await asCount.transform(body, { type: 'custom' });
+      ? await toValidatedCommand(CorrectBatch, { ...body, reason: typed.get('reason') || undefined })
+      : await toValidatedCommand(EnterBatch, body);
     return this.forms.carryOut(command, acting, at.href);
   }
 

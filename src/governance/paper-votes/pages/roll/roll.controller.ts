@@ -4,12 +4,12 @@ import { IsString } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
 import {
   Acting,
-  createValidationPipe,
   Command,
   ForLinkedPersons,
   SeeOther,
   applyFormToRequest,
   submittedFieldsOf,
+  toValidatedCommand,
   type Html,
 } from '#http';
 import { Optional } from '#validation';
@@ -34,8 +34,6 @@ class FilledProvisionalBallot extends FilledBallot {
   @IsString()
   readonly grounds?: string;
 }
-
-const asProvisionalBallot = createValidationPipe(CastProvisionalBallot);
 
 @Controller('proposals/:proposal')
 export class RollPages {
@@ -77,7 +75,7 @@ export class RollPages {
     const choice = encodeChoice(filled) || undefined;
     // Keep the choice, so that a refused form shows the same options ticked or ranked.
     if (choice) applyFormToRequest(request, [...submittedFieldsOf(request), ['choice', choice]]);
-    const command = await asProvisionalBallot.transform({ proposal, choice, grounds }, { type: 'custom' });
+    const command = await toValidatedCommand(CastProvisionalBallot, { proposal, choice, grounds });
     return this.forms.carryOut(command, acting, `/proposals/${proposal}`);
   }
 }

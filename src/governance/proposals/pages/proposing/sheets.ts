@@ -1,7 +1,7 @@
 // Creates the sheet (the form's state) for a proposal form that is being opened or submitted.
 import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { createValidationPipe, Commands, edgeRejections, submittedFieldsOf, type Acting } from '#http';
+import { Commands, edgeRejections, submittedFieldsOf, type Acting } from '#http';
 import { derivedId } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
@@ -26,13 +26,6 @@ async function createSheet(visit: Visit, typed: ReadonlyMap<string, string>): Pr
 /** Opens a sheet with the `fresh` values, or with what was typed if the form was refused. */
 export const openSheet = (visit: Visit, fresh: readonly Entry[] = []): Promise<Sheet> =>
   createSheet(visit, visit.refused?.typed ?? new Map(fresh));
-
-/**
- * Validates a command as the API does.
- * @throws Rejection
- */
-export const toValidatedCommand = <C extends object>(command: new () => C, body: object): Promise<C> =>
-  createValidationPipe(command).transform(body, { type: 'custom' });
 
 @Injectable()
 export class Sheets {

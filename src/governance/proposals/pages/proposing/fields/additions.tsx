@@ -1,7 +1,7 @@
 // Lets the writer name new materials and outside parties in the form. They are registered when the form is submitted.
 import { registrablePartyKinds } from '#community';
 import { RegisterParty } from '#community/parties/party.commands.ts';
-import { createValidationPipe, edgeRejections, rejectionOf } from '#http';
+import { edgeRejections, rejectionOf, toValidatedCommand } from '#http';
 import { Field } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from '#custody/lots/pages/intake.form.ts';
@@ -39,10 +39,9 @@ async function toRegistrationCommand(sheet: Sheet, at: string, what: Addition): 
   const [name, fields] = [typedName(sheet, at, what), additionFieldPrefix(at, what)];
   const wasteCode = sheet.get(fieldPath(fields, 'wasteCode')).trim();
   try {
-    if (what !== 'material')
-      return await createValidationPipe(RegisterParty).transform({ kind: what, name }, { type: 'custom' });
+    if (what !== 'material') return await toValidatedCommand(RegisterParty, { kind: what, name });
     const body = { name, ...(wasteCode !== '' && { wasteCode }) };
-    return toRegisterMaterialCommand(await createValidationPipe(FilledMaterial).transform(body, { type: 'custom' }));
+    return toRegisterMaterialCommand(await toValidatedCommand(FilledMaterial, body));
   } catch (error) {
     const problems = rejectionOf(error)?.details['problems'] as readonly Problem[] | undefined;
     if (!problems) throw error;
