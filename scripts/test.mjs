@@ -13,7 +13,7 @@ const given = process.argv.slice(2);
 const firstFlag = given.findIndex((argument) => argument.startsWith('-'));
 const words = firstFlag < 0 ? given : given.slice(0, firstFlag);
 const flags = given.slice(words.length);
-const names = words.filter((word) => word !== 'thorough');
+const names = words.filter((word) => word !== 'thorough').map((name) => name.replace(/^(\.\/)?test\//, ''));
 const isQuick = names.length === 1 && names[0] === 'quick';
 
 const root = fileURLToPath(new URL('../', import.meta.url));

@@ -6,7 +6,8 @@ import { expect, test } from '@jest/globals';
 const SCRIPT = fileURLToPath(new URL('../../scripts/test.mjs', import.meta.url));
 
 test.each([[[]], [['-t', 'anything']]])('a name that matches no suite fails the run, with the flags %j', (flags) => {
-  const names = ['structure/imports', 'structure/improts', 'cli/biolithic'];
+  const matching = ['structure/imports', 'test/structure/imports.test.ts', './test/structure/'];
+  const names = [...matching, 'structure/improts', 'cli/biolithic'];
   const { status, stdout } = spawnSync(process.execPath, [SCRIPT, ...names, ...flags], { encoding: 'utf8' });
   expect(status).toBe(1);
   expect(stdout.trim().split('\n')).toEqual([
