@@ -78,7 +78,7 @@ describe('a roll', () => {
     lay({ proposal: folded(proposalFold, ...inVoting) }).thenRefused('WrongPhase');
   });
 
-  test('cannot be reopened while its findings are valid, so nobody can wipe out objections that way', () => {
+  test('cannot be opened to objections again while the rulings on earlier ones still count', () => {
     const again = (now: string) =>
       given(objectionDecider, laid, made(), settled(), context()).when(
         'LayOpenRoll',

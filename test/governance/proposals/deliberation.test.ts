@@ -72,7 +72,7 @@ describe('a draft', () => {
     draft(4).thenRefused('NoSuchCharterRevision', { revision: 3 });
   });
 
-  test('that replaces or removes something that may have changed must say which charter it was written against', () => {
+  test('must name the charter revision it is based on, if it replaces or removes something', () => {
     const repealed: CharterEvent = {
       type: 'ProtocolRepealed',
       data: { proposal: 'r', protocol: 'gone', charterRevision: 4 },
@@ -253,7 +253,7 @@ describe('a withdrawal', () => {
   });
 });
 
-describe('a freeze', () => {
+describe('calling the vote (a freeze)', () => {
   const freeze = { proposal: P, textRevision: 1 };
 
   test('fixes text, charter revision, rule and deadlines: by default the shortest that the charter allows', () => {
@@ -304,7 +304,7 @@ describe('a freeze', () => {
     expect(tried({ opensAt: after(OPENS, month), closesAt: after(CLOSES, { days: 60 }) }).decision.accepted).toBe(true);
   });
 
-  test('is done once by a steward, on an admitted proposal', () => {
+  test('needs a steward and an admitted proposal, and happens only once', () => {
     given(deliberationDecider, inDeliberation, byMember)
       .when('FreezeProposal', freeze, asIlmari)
       .thenRefused('StewardRequired');

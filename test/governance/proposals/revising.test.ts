@@ -250,7 +250,7 @@ describe('a diff', () => {
     });
   });
 
-  test('shows when the new text would be voted on differently', () => {
+  test('shows a change in the vote’s secrecy', () => {
     const diff = diffNumberedTexts(
       { ...of(1, 'x'), topic: 'trade', privacy: 'secret' },
       { ...of(2, 'x'), topic: 'trade', privacy: null },

@@ -344,7 +344,7 @@ describe('presence', () => {
       { actor: NOOR, now },
     );
 
-  test('can be recorded by a member from the start of the session, but not twice at once', () => {
+  test('starts when a member checks in at a session that has begun, and ends when they check out', () => {
     turn('CheckIn').then(came);
     turn('CheckIn', [came]).thenRefused('PresentAlready');
     turn('CheckIn', [came, went]).then(came);

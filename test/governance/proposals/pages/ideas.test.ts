@@ -75,7 +75,7 @@ describe('an idea', () => {
       ]);
   });
 
-  test('once submitted, asks a steward to admit it, and other members to support each new text', async () => {
+  test('once submitted, gives a steward the task to admit it, and members the task to support it', async () => {
     const at = await share('A new roof');
     const tasksOf = async (reader: Person) =>
       ((await reader.reads('/my-page', await town.head())).body.tasks as Task[])

@@ -127,7 +127,7 @@ describe('an ordinary session', () => {
     expect((await (passer as Browser).open(at)).text).not.toMatch(message);
   });
 
-  test('can have its agenda changed while there is time', async () => {
+  test('lets a steward change its agenda, but no other member', async () => {
     const { html } = await (steward as Browser).open(`${at}/agenda/revision`);
     expect(html).toContain('- 5 % on the waste fee\n# 12 of last year</textarea>');
     expect((await (member as Browser).open(`${at}/agenda/revision`)).text).toContain(
