@@ -133,7 +133,7 @@ function MemberActions({ visit, member: { person }, roles, possible }: MemberPag
         </ButtonLink>
       )}
       <More visit={visit}>
-        {possible.relink && <a href={`/persons/${person}/relinking`}>{words.lostAct}</a>}
+        {possible.relink && !visit.isPast && <a href={`/persons/${person}/relinking`}>{words.lostAct}</a>}
         {mayCorrectName(visit, person) && <a href={`/persons/${person}/name`}>{membership.rename.title}</a>}
         {possible.propose &&
           roles.map(({ role }) => (
