@@ -8,7 +8,7 @@ import type { InvitationEvent } from '../people/invitation.ts';
 import { applyEventToAdmissions, type Admission, type MembershipEvent } from './membership.ts';
 import { officesAmongRoles, type Office } from '../charter/offices.ts';
 import { officeKey } from './office.ts';
-import { partyProjection } from './party.projection.ts';
+import { partyProjection } from './party.rows.ts';
 import type { PartyEvent } from './party.ts';
 import type { PersonEvent } from './person.ts';
 import type { RegisterEvent } from '../register/register.ts';

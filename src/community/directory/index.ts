@@ -9,7 +9,7 @@ export * from './listing.ts';
 export * from './member-suspension.ts';
 export * from './membership.ts';
 export * from './office.ts';
-export * from './party.projection.ts';
+export * from './party.rows.ts';
 export * from './party.ts';
 export * from './person.ts';
 export * from './rejections.ts';

@@ -6,7 +6,7 @@ import type { MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { ballotProjection } from '../voting/ballots.rows.ts';
-import { charterProjection } from './charter.projection.ts';
+import { charterProjection } from './charter.rows.ts';
 import {
   decisionClassOf,
   partiesConcernedBy,

@@ -1,7 +1,9 @@
 import type { Registered } from '#runtime';
-import { calendarAddressEvents, calendarAddressesView } from './calendar-address.ts';
+import { calendarAddressEvents } from './calendar-address.ts';
+import { calendarAddressesView } from './calendar-addresses.view.ts';
 
 export * from './calendar-address.ts';
+export * from './calendar-addresses.view.ts';
 export * from './my-page.ts';
 export * from './receipt-check.ts';
 export * from './receipt.ts';

@@ -47,13 +47,8 @@ import {
 } from '#http';
 import { Standing } from '#community/people/standing.service.ts';
 import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
-import {
-  calendarAddressesView,
-  calendarUrlSegment,
-  CALENDAR_KEY,
-  findCalendarOwner,
-  type CalendarAddressEvent,
-} from './calendar-address.ts';
+import { calendarUrlSegment, CALENDAR_KEY, type CalendarAddressEvent } from './calendar-address.ts';
+import { calendarAddressesView, findCalendarOwner } from './calendar-addresses.view.ts';
 import { listPersonalDeadlines } from './my-calendar.ts';
 import { Doc } from '#validation';
 
