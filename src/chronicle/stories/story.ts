@@ -56,7 +56,7 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
   const { draft, ...rest } = { ...state, since: position };
   if (type === 'StoryDrafted') return { ...rest, draft: { ...toWording(data), quotes: [], media: [] } };
   const before = draft ?? state.published;
-  if (!before) return state;
+  if (!before) throw new Error(`${type} comes before the story's first draft`);
   const { quotes, media } = before;
   switch (type) {
     case 'StoryDraftSaved':

@@ -284,8 +284,8 @@ export function readParty(
 }
 
 function toInvitationShown(row: CommunityRow<'invitation'>): InvitationShown {
-  const { key, since: _, ...cells } = row;
-  return { invitation: key, ...cells };
+  const { key, purpose, party, issuedBy, issuedAt, expiresAt, several } = row;
+  return { invitation: key, purpose, party, issuedBy, issuedAt, expiresAt, several };
 }
 
 /** Stewards and guardians see all open invitations. Anyone else sees only those they issued. */

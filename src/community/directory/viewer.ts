@@ -4,11 +4,16 @@ import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, isBarred, isMember, membership, memberStream } from './membership.ts';
 import { appointmentOf, isExternal, isKnownParty, party, partyStream, type KnownParty } from './party.ts';
 import { isLinked, partiesEverRepresented, person, personStream } from './person.ts';
+import { communityRejections } from './rejections.ts';
 
 /** A viewer who is identified, as opposed to the public. */
 export type Somebody = Viewer & { readonly person: string };
 
 export const PUBLIC: Viewer = { linked: false, member: false, roles: [], parties: [] };
+
+export function assertSteward(viewer: Viewer): asserts viewer is Somebody {
+  if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+}
 
 /** Loads a stream's current state. */
 export type LoadNow = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;

@@ -101,10 +101,9 @@ const HEADINGS: Readonly<Record<Column, readonly string[]>> = {
 };
 
 const normaliseHeading = (head: string): string => wordsOf(head).join('');
+const COLUMNS_WITH_HEADINGS = Object.keys(HEADINGS) as Column[];
 const KNOWN = new Map(
-  (Object.keys(HEADINGS) as Column[]).flatMap((column) =>
-    HEADINGS[column].map((head) => [normaliseHeading(head), column] as const),
-  ),
+  COLUMNS_WITH_HEADINGS.flatMap((column) => HEADINGS[column].map((head) => [normaliseHeading(head), column] as const)),
 );
 
 export const columnForHeading = (head: string): Column | undefined => KNOWN.get(normaliseHeading(head));
@@ -130,7 +129,7 @@ export const findMissingColumns = (has: (column: Column) => boolean): ('number' 
 export function matchColumns(heads: readonly string[]): Columns {
   const at = new Map<Column, number>();
   const unclear: string[] = [];
-  for (const column of new Set(KNOWN.values())) {
+  for (const column of COLUMNS_WITH_HEADINGS) {
     const found = heads.filter((head) => columnForHeading(head) === column);
     const only = found.length === 1 ? found[0] : found.find((head) => normaliseHeading(head) === column.toLowerCase());
     if (only !== undefined) at.set(column, heads.indexOf(only));

@@ -3,12 +3,12 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { Commands, Inquiries, runInSteps, LogReader, notFound, Secrets, ServiceClock, Views, type Acting } from '#http';
+import { assertSteward } from '../directory/viewer.ts';
 import { Disclosures } from '../people/disclosures.service.ts';
 import { defined, derivedId, Rejection, type Viewer } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import { communityView, SELF } from '../directory/community.view.ts';
 import { communityRejections } from '../directory/rejections.ts';
-import type { Somebody } from '../directory/viewer.ts';
 import { computeImportEffect, findPendingImport, type ImportCounts } from './import.queries.ts';
 import { registerLayoutsView } from './layouts.view.ts';
 import { openRegister, type RegisterTable } from './register-table.ts';
@@ -47,10 +47,6 @@ export interface RegisterUpload {
 }
 
 type Comparison = Pick<ImportResult, 'known' | 'former'> & { readonly changes: readonly Change[] };
-
-export function assertSteward(viewer: Viewer): asserts viewer is Somebody {
-  if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
-}
 
 @Injectable()
 export class RegisterImports {

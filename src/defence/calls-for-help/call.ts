@@ -47,7 +47,7 @@ function evolve(state: Call, { type, data }: Recorded<CallEvent>): Call {
     }
     case 'PledgeArrived': {
       const pledged = state.pledges[data.pledge];
-      if (!pledged) return state;
+      if (!pledged) throw new Error(`pledge ${data.pledge} arrived, but was never made`);
       const arrived: Pledge = { ...pledged, amount: data.amount, state: 'here' };
       return { ...state, pledges: { ...state.pledges, [data.pledge]: arrived } };
     }

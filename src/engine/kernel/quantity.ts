@@ -120,8 +120,5 @@ export function scaleInProportion(q: Quantity, part: Quantity, whole: Quantity):
   return { amount: exact.toDecimalPlaces(9, Decimal.ROUND_DOWN).toFixed(), unit: q.unit };
 }
 
-/** Reads a quantity from a view's row, whose columns are plain text. */
-export const quantityOf = ({ amount, unit }: Record<keyof Quantity, string>): Quantity => ({
-  amount,
-  unit: unit as Unit,
-});
+/** A row's quantity, without its other columns. */
+export const quantityOf = ({ amount, unit }: Quantity): Quantity => ({ amount, unit });

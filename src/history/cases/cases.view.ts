@@ -86,7 +86,8 @@ export const casesView = view<CaseEvent>()({
     CaseJudgesDrawn: ({ data }, rows) => rows.case.change(data.case, { office: data.office, judges: data.judges }),
     CaseJudgeReplaced({ data: { case: id, before, judge } }, rows) {
       const { judges, steppedAside } = rows.case.require(id);
-      const replaced = judges && judges.map((one) => (one === before ? judge : one));
+      if (!judges) throw new Error(`a judge of case ${id} was replaced before any were drawn`);
+      const replaced = judges.map((one) => (one === before ? judge : one));
       rows.case.change(id, { judges: replaced, steppedAside: [...steppedAside, before] });
     },
     CaseOpinionGiven({ data: { case: id, judge, finding, reasons }, time }, rows) {

@@ -114,7 +114,8 @@ export const SETTINGS = {
 
 export type Setting = keyof typeof SETTINGS;
 
-const inputFor = (setting: Setting): input.Input<unknown> => SETTINGS[setting];
+/** The compiler cannot match an input to the rule at its path, so values pass through unchecked. */
+const inputFor = (setting: Setting) => SETTINGS[setting] as input.Input<unknown>;
 
 const ruleOfSetting = (setting: Setting) => setting.split('.', 1)[0] as keyof Rules;
 

@@ -1,7 +1,8 @@
 // Pages for uploading a register: choose a file, preview it, and propose it to the other stewards.
 import { Controller } from '@nestjs/common';
 import { findPendingImport, registerRejections, type RowFault } from '#community';
-import { assertSteward, RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
+import { assertSteward } from '../../directory/viewer.ts';
+import { RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
 import { REGISTER_UPLOAD } from '../register-file.ts';
 import { unlessLagging, type ColumnReport, type HiddenRows } from '../../sheets/index.ts';
 import { HiddenRowsPage } from '../../sheets/pages/hidden-rows.page.tsx';

@@ -58,7 +58,7 @@ function LogEntryRow({ visit: { say, words }, tell, timing, event }: EntryProps 
   const { arrival, ...data } = event.data as { readonly arrival?: object };
   const said: Readonly<Record<string, unknown>> = { ...data, ...arrival };
   const quoted = said[QUOTED[event.type] ?? ''];
-  const evidence = Array.isArray(said['evidence']) ? said['evidence'].filter((hash) => typeof hash === 'string') : [];
+  const evidence = Array.isArray(said['evidence']) ? said['evidence'].map(String) : [];
   const dates = timing(event);
   const formatDateAndTime = (at: Instant): string => `${say.full(at)}, ${say.time(at)}`;
   return (

@@ -12,7 +12,7 @@ import {
 } from '#custody';
 import { defenceLogView, findDeniedOffer, findRefusedRequest, type DefenceTables } from '#defence/defence-log';
 import type { DisputeSummary } from '#governance/disputes/pages/layout.tsx';
-import { defined, quantityOf } from '#kernel';
+import { defined, quantityOf, type Quantity } from '#kernel';
 import { describeLoanHandover, describeLoanInFull } from '#custody/loans/pages/describe-loan.ts';
 import { formatNonBreakingLotNumber, materialInSentence } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
@@ -49,7 +49,7 @@ export function describeSubject(
   const { viewer, words } = visit;
   const { subjects } = words.cases;
   const stuff = materialInSentence(visit, tables.custody, material);
-  const formatAmountOfMaterial = (row: { amount: string; unit: string }) =>
+  const formatAmountOfMaterial = (row: Quantity) =>
     words.materials.of({ amount: visit.formatQuantity(quantityOf(row)), material: stuff });
   if (about === 'lot') {
     const href = lotById(tables.custody, viewer, subject) && `/lots/${subject}`;
