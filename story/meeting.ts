@@ -1,4 +1,4 @@
-// Midsummer: what too few cared to vote on online is decided in the hall, by a show of hands.
+// Two ordinary meetings. At midsummer, what too few cared to vote on online is decided in the hall, by a show of hands.
 import { MEMBERS } from './cast.ts';
 import type { Script } from './script.ts';
 import { ELECTORATE } from './voting.ts';
@@ -32,5 +32,21 @@ export function midsummerMeeting(s: Script): void {
   s.send('iva', `GET ${proposal}`, undefined, {
     answer: { outcome: 'passed', certificate: { ...hands, hands: { present: PRESENT.length } } },
     tell: 'At the midsummer meeting they settle for a song, by a show of hands. Two tellers count 39 for and 6 against.',
+  });
+}
+
+/** It begins at once. Closing it calls next week's. */
+export function weeklyYardMeeting(s: Script): void {
+  const meeting = { title: 'Yard meeting', place: 'The sorting shed', repeats: 'weekly' };
+  const path = '/sessions/{yard-meeting}';
+  s.send('zara', 'POST /sessions', meeting, { save: { 'yard-meeting': 'id' } });
+  s.send('kaito', `POST ${path}/items`, { words: 'The scale sticks in the cold' });
+  s.send('zara', `POST ${path}/opening`);
+  for (const person of PRESENT.slice(0, 9)) s.send('zara', `PUT ${path}/attendance/{${person}}`);
+  const repair = { item: 1, text: 'Clean and oil the scale.', who: '{kaito}', due: '2148-01-12' };
+  s.send('zara', `POST ${path}/agreements`, repair);
+  s.send('zara', `POST ${path}/agreements`, { text: 'Whoever leaves last sweeps the shed.' });
+  s.send('zara', `POST ${path}/close`, undefined, {
+    tell: 'The yard crew now meets every week. They agree that Kaito oils the scale, and that whoever leaves last sweeps.',
   });
 }

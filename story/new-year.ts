@@ -1,6 +1,7 @@
 // The first week of January 2148. It ends with matters that are open: for everybody, and for each of the people whom visitors of the example can be.
 import { openCase, settledCase } from './cases.ts';
 import { actsFor, MEMBERS, PARTS } from './cast.ts';
+import { weeklyYardMeeting } from './meeting.ts';
 import { keep, ourLot } from './stock.ts';
 import { repairFair } from './gatherings.ts';
 import { openIncident } from './incidents.ts';
@@ -296,6 +297,7 @@ export function newYear(s: Script): void {
   ballots(s, 1);
   settledCase(s);
   day(s, 6);
+  weeklyYardMeeting(s);
   sluice(s);
   ballots(s, 2);
   day(s, 7);

@@ -65,7 +65,16 @@ export { cookieHeader, readCookie } from './auth/cookies.ts';
 export { CALENDAR, renderCalendar, type CalendarEntry } from './responses/calendar.ts';
 export { Commands } from './commands/commands.ts';
 export { DeciderHandler } from './commands/decider-handler.ts';
-export { Answers, Creates, Describes, objectOf, Rejects, rowOf, withProperties } from './openapi/describe.ts';
+export {
+  Answers,
+  Creates,
+  Describes,
+  makeNullable,
+  objectOf,
+  Rejects,
+  rowOf,
+  withProperties,
+} from './openapi/describe.ts';
 export * from './openapi/properties.ts';
 export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';

@@ -28,6 +28,10 @@ export function msOfLocalTime(local: string, timeZone: string): number {
   return wallClock - (offset ?? before);
 }
 
+/** The local time to the minute, such as `2026-10-25T02:30`. */
+export const localTimeOf = (ms: number, timeZone: string): string =>
+  new Date(ms + offsetAt(ms, timeZone).ms).toISOString().slice(0, 16);
+
 /** Returns a suffix such as ` UTC+02:00` for a local time that occurs twice, and '' for any other time. */
 export function offsetIfAmbiguous(ms: number, timeZone: string): string {
   const setBack = offsetAt(ms - DAY, timeZone).ms - offsetAt(ms + DAY, timeZone).ms;

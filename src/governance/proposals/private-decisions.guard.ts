@@ -10,7 +10,7 @@ import { proposalRejections } from '../proposal-state/rejections.ts';
  * Matches paths as the router and the API document write them. The list `/proposals` is not among them, because it
  * shows each reader the proposals that they may see.
  */
-const DECISION_ROUTES = /^\/(proposals\/[:{]proposal|sessions|resolutions|rallies|emergency-decisions)\b/;
+const DECISION_ROUTES = /^\/(proposals\/[:{]proposal|sessions|agreements|resolutions|rallies|emergency-decisions)\b/;
 
 /** For the API document: the rejections that this guard adds to a route. */
 export const privateDecisionRejections = (path: string): string[] =>

@@ -1,15 +1,17 @@
 import type { Registered } from '#runtime';
 import { barrierEndProcess } from './barrier.ts';
 import { mandatesView } from './mandates.view.ts';
-import { minutesInquiry } from './minutes.ts';
+import { minutesEvents } from './minutes/minutes.events.ts';
+import { minutesInquiry } from './minutes/minutes.inquiry.ts';
 import { presenceEvents } from '../voting/presence.ts';
+import { followingSessionProcess } from './schedule.ts';
 import { sessionEvents } from './session.events.ts';
 import { sessionEndProcess } from './session.ts';
 import { sessionsView } from './sessions.view.ts';
 
 export const sessionsRegistry: Registered = {
-  events: [sessionEvents, presenceEvents],
+  events: [sessionEvents, minutesEvents, presenceEvents],
   views: [mandatesView, sessionsView],
-  processes: [barrierEndProcess, sessionEndProcess],
+  processes: [barrierEndProcess, sessionEndProcess, followingSessionProcess],
   inquiries: [minutesInquiry],
 };

@@ -1,10 +1,13 @@
 // Renders a session's agenda and minutes as Markdown.
+import { msOf, type Day, type Instant } from '#kernel';
 import type { Language } from '#messages';
 import { markdownDocument, escapeMarkdown } from './markdown.ts';
-import type { MinutedEvent, Entry, Minutes } from './minutes.ts';
+import type { MinutedEvent, Entry, Minutes } from './minutes/minutes.inquiry.ts';
+import type { AgreementRow } from './minutes/minutes.queries.ts';
 import { paperWordsIn, type PaperWords } from './record.words.ts';
 import type { AgendaItem } from './session.events.ts';
 import type { Certificate } from '../proposal-state/certificate.ts';
+import type { SessionRow } from './sessions.queries.ts';
 
 /** The session details and formatting functions that the agenda and the minutes share. */
 export interface SessionDocument {
@@ -15,12 +18,16 @@ export interface SessionDocument {
   readonly place: string;
   readonly reasons: string | null;
   readonly agenda: readonly AgendaItem[];
+  readonly agreements: readonly AgreementRow[];
+  /** The later session that approved the minutes, and who confirmed that. */
+  readonly approval?: { readonly title: string; readonly beginsAt: Instant; readonly by: string };
   /** A proposal's title; undefined where the reader may not see it. */
   readonly titleOf: (proposal: string) => string | undefined;
   /** A person's name. Undefined if the reader is not a member, or the name was erased. */
   readonly nameOf: (person: string) => string | undefined;
   /** Formats a time (milliseconds since 1970) in the community's language and time zone. */
   readonly when: (time: number) => string;
+  readonly day: (time: number) => Day;
 }
 
 const renderByline = ({ nameOf }: SessionDocument, words: PaperWords, person: string | undefined): string => {
@@ -29,7 +36,7 @@ const renderByline = ({ nameOf }: SessionDocument, words: PaperWords, person: st
 };
 
 const renderHeaderLines = ({ kind, community, place, reasons }: SessionDocument, words: PaperWords): string[] => [
-  `${kind === 'emergency' ? words.emergency : words.session} ${words.of} ${escapeMarkdown(community)}, ${escapeMarkdown(place)}.`,
+  `${kind === 'emergency' ? words.emergency : words.session} ${words.of} ${[community, place].filter(Boolean).map(escapeMarkdown).join(', ')}.`,
   ...(reasons === null ? [] : ['', `${words.why}: ${escapeMarkdown(reasons)}`]),
 ];
 
@@ -111,6 +118,34 @@ export const describeMinutedEvent = (language: Language, deed: MinutedEvent): st
 export const tellersIn = (deed: MinutedEvent): readonly string[] =>
   (deed.type === 'ProposalCertified' && deed.data.hands?.tellers) || [];
 
+function renderAgreements(paper: SessionDocument, words: PaperWords): string[][] {
+  const lines = paper.agreements.map(({ text, who, due }) => {
+    const task = [who && paper.nameOf(who), due && words.due({ day: due })].filter(Boolean).join(', ');
+    return `- ${escapeMarkdown(text)}${task && ` (${escapeMarkdown(task)})`}`;
+  });
+  return lines.length > 0 ? [[`## ${words.agreed}`], [words.notEnforced], lines] : [];
+}
+
+function renderApproval({ approval, day, nameOf }: SessionDocument, words: PaperWords): string {
+  if (!approval) return `- ${words.unapproved}`;
+  const { title, beginsAt, by } = approval;
+  return `- ${escapeMarkdown(words.approved({ title, day: day(msOf(beginsAt)), name: nameOf(by) }))}`;
+}
+
+/** A session that was entered afterwards has only its day and its agreements. */
+export function renderEnteredMinutes(paper: SessionDocument, row: SessionRow, enteredAt: Instant): string {
+  const words = paperWordsIn(paper.language);
+  return markdownDocument(`${words.minutes}: ${escapeMarkdown(paper.title)}`, [
+    renderHeaderLines(paper, words),
+    [
+      `- ${words.held}: ${paper.day(msOf(row.beginsAt))}`,
+      `- ${words.entered}: ${paper.when(msOf(enteredAt))}${renderByline(paper, words, row.convenedBy)}`,
+      renderApproval(paper, words),
+    ],
+    ...renderAgreements(paper, words),
+  ]);
+}
+
 export function renderMinutes(paper: SessionDocument, { opened, closed, present, notes, handled }: Minutes): string {
   const words = paperWordsIn(paper.language);
   const formatLogPosition = (position: number): string => `(${words.position} ${position})`;
@@ -119,6 +154,7 @@ export function renderMinutes(paper: SessionDocument, { opened, closed, present,
     closed
       ? `- ${words.closed}: ${paper.when(closed.time)}${renderByline(paper, words, closed.by)}. ${formatLogPosition(closed.position)}`
       : `- ${words.stillOpen}`,
+    ...(closed ? [renderApproval(paper, words)] : []),
   ];
   const renderEntryLine = ({ position, time, what }: Entry): string => {
     const tellers = tellersIn(what).flatMap((person) => paper.nameOf(person) ?? []);
@@ -147,7 +183,8 @@ export function renderMinutes(paper: SessionDocument, { opened, closed, present,
     [`## ${words.agenda}`],
     paper.agenda.length > 0 ? renderAgendaItems(paper, words) : [words.emptyMinutes],
     ...(noted.length > 0 ? [[`## ${words.noted}`], noted] : []),
-    [`## ${words.handled}`],
-    ...(deeds.length > 0 ? deeds : [[words.nothing]]),
+    ...renderAgreements(paper, words),
+    ...(deeds.length > 0 || paper.agreements.length === 0 ? [[`## ${words.handled}`]] : []),
+    ...(deeds.length > 0 || paper.agreements.length > 0 ? deeds : [[words.nothing]]),
   ]);
 }

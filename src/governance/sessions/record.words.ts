@@ -1,7 +1,7 @@
 // The wording of agendas and minutes.
 import type { Outcome } from '#community';
 import { message, translatable } from '#messages';
-import type { MinutedEvent } from './minutes.ts';
+import type { MinutedEvent } from './minutes/minutes.inquiry.ts';
 
 export const paperWordsIn = translatable('papers', {
   agenda: 'Agenda',
@@ -26,6 +26,15 @@ export const paperWordsIn = translatable('papers', {
   present: message<{ count: number }>('{count, plural, =1 {1 person was present} other {{count} people were present}}'),
   tellers: 'Tellers',
   noted: 'Outcome',
+  agreed: 'Agreed',
+  notEnforced: 'Agreements are on record, but Biolithic enforces nothing by them.',
+  due: message<{ day: string }>('by {day}'),
+  held: 'Held',
+  entered: 'Entered afterwards',
+  unapproved: 'These minutes are not approved yet.',
+  approved: message<{ title: string; day: string; name: string | undefined }>(
+    'Approved at “{title}” on {day}{hasName, select, true {, confirmed by {name}} other {}}.',
+  ),
   handled: 'Handled',
   emptyAgenda: 'Nothing is on the agenda yet.',
   emptyMinutes: 'Nothing was on the agenda.',

@@ -45,6 +45,30 @@ export const sessionRejections = defineRejections({
     'If no hands are counted, it goes back to discussion when the meeting ends.',
   ],
   AgendaUnchanged: [409, 'the agenda is the same as before', 'There is nothing to save.'],
+  AlreadyOnAgenda: [409, 'this is already on the agenda', 'You do not need to add it again.'],
+  AgendaIsFull: [409, 'the agenda already has 100 items', 'Ask a steward to shorten it, or wait for the next meeting.'],
+  NotYourItem: [
+    409,
+    'you can take back only your own item, and only until the meeting is opened',
+    'Ask a steward to change the agenda.',
+  ],
+  EmergencyIsFixed: [
+    409,
+    'an emergency meeting cannot repeat or move',
+    'Members rely on its notice. Call it off and call another.',
+  ],
+  SessionHasBegun: [
+    409,
+    'the meeting’s start time has passed, so it cannot move',
+    'Call it off and call another, or open it late.',
+  ],
+  MoveWouldPostponeVote: [
+    409,
+    'a meeting cannot move once a show of hands is called for it',
+    'That would move the vote too. You can call the meeting off, and the proposal goes back to discussion.',
+  ],
+  TimeAndPlaceUnchanged: [409, 'the time and place are the same as before', 'There is nothing to save.'],
+  DoesNotRepeat: [409, 'this meeting does not repeat', 'No meeting will follow it, unless a steward calls one.'],
   NoSuchItem: [422, 'this item is not on the agenda', 'Reload to see where things stand.'],
   NotOnAgenda: [
     409,

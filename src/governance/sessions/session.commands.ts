@@ -1,11 +1,16 @@
 // Commands for council sessions. Processes send those that have no route.
-import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
+import { RHYTHMS, type Rhythm } from './series.ts';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
+
+/** Of proposals, and of other items. */
+export const MAX_ITEMS = 100;
+export const MAX_ITEM_LENGTH = 500;
 
 class StatedItem {
   @Doc('The subject to discuss.')
-  @IsText(500)
+  @IsText(MAX_ITEM_LENGTH)
   readonly words!: string;
 }
 
@@ -13,14 +18,14 @@ class StatedAgenda {
   @Doc('Ids of the proposals on the agenda, in order.')
   @Optional()
   @IsArray()
-  @ArrayMaxSize(100)
+  @ArrayMaxSize(MAX_ITEMS)
   @ArrayUnique()
   @IsUUID(undefined, { each: true })
   readonly proposals: readonly string[] = [];
 
   @Doc('Other items to discuss.')
   @Optional()
-  @ListOf(() => StatedItem, 100)
+  @ListOf(() => StatedItem, MAX_ITEMS)
   @PublicText('decision')
   readonly items: readonly StatedItem[] = [];
 }
@@ -58,6 +63,11 @@ export class ConveneSession extends StatedAgenda {
   @Optional()
   @IsInstant()
   readonly endsAt?: string;
+
+  @Doc('Repeats an ordinary session at the same local time. `monthly` keeps the weekday, such as the second Tuesday.')
+  @Optional()
+  @IsIn(RHYTHMS)
+  readonly repeats?: Rhythm;
 }
 
 /** Replaces the whole agenda. */
@@ -66,7 +76,7 @@ export class ReviseAgenda extends StatedAgenda {
   readonly session!: string;
 }
 
-class OnSession {
+export class OnSession {
   @IsUUID()
   readonly session!: string;
 }
@@ -80,18 +90,37 @@ export class CallOffSession extends OnSession {
 
 export class OpenSession extends OnSession {}
 
-export class NoteItem extends OnSession {
-  @Doc('Number of the item on the agenda, from 1.')
-  @IsInt()
-  @Min(1)
-  @Max(200)
-  readonly item!: number;
+export class MoveSession extends OnSession {
+  @Doc('When the session begins. It keeps its length.')
+  @IsInstant()
+  readonly beginsAt!: string;
 
-  @Doc('The outcome, for the minutes.')
-  @IsText(5_000)
+  @Doc('Where people meet: a venue or a web address.')
+  @IsText(500)
   @PublicText('decision')
-  readonly note!: string;
+  readonly place!: string;
+
+  @Doc('Whether the following sessions move too, if it repeats. Default: false.')
+  @Optional()
+  @IsBoolean()
+  readonly following?: boolean;
 }
+
+export class StopRepeating extends OnSession {}
+
+/** Sent by a process when a repeating session has ended. It has no route. */
+export class ConveneFollowingSession extends OnSession {}
+
+class OnItem extends OnSession {
+  @Doc('The subject to discuss.')
+  @IsText(MAX_ITEM_LENGTH)
+  @PublicText('decision')
+  readonly words!: string;
+}
+
+export class AddAgendaItem extends OnItem {}
+
+export class WithdrawAgendaItem extends OnItem {}
 
 export class CloseSession extends OnSession {}
 

@@ -10,7 +10,15 @@ import {
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { CallOffSession, CloseSession, ConveneSession, EndSession, ReviseAgenda } from './session.commands.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import {
+  CallOffSession,
+  CloseSession,
+  ConveneSession,
+  EndSession,
+  MoveSession,
+  ReviseAgenda,
+} from './session.commands.ts';
 import { findActiveSession, type Session, type Sessions } from './session.events.ts';
 
 export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
@@ -26,7 +34,7 @@ export function proposalIdsFor(command: object, state: Sessions): readonly strin
   if (command instanceof ConveneSession || command instanceof ReviseAgenda) return command.proposals;
   const isEnding =
     command instanceof CloseSession || command instanceof EndSession || command instanceof CallOffSession;
-  return isEnding ? agendaProposalIds(state, command.session) : [];
+  return isEnding || command instanceof MoveSession ? agendaProposalIds(state, command.session) : [];
 }
 
 export const droppedProposalIds = (command: object, state: Sessions): readonly string[] =>
@@ -46,4 +54,11 @@ export async function loadAdmissions(
   const { admissions } = load(membership, memberStream(person));
   if (admissions || !session) return admissions ?? [];
   return load.closedSet(communityView, load.positionAt(session.beginsAt), (tables) => admissionsOf(tables, person));
+}
+
+/** Whether anybody was ever recorded as present at a repeating session that has ended. */
+export async function loadWasAttended({ ended = [] }: Sessions, session: string, load: Load): Promise<boolean> {
+  const last = ended.find((one) => one.session === session);
+  if (!last) return false;
+  return load.closedSet(protocolStatusView, last.position, ({ presence }) => presence.count({ session }) > 0);
 }

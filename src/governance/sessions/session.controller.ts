@@ -1,15 +1,7 @@
 // Routes for convening and running sessions, for attendance, and for agendas and minutes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import {
-  readCommunity,
-  communityView,
-  mapPage,
-  pickNoticeLanguage,
-  toListOptions,
-  noticeLocaleOf,
-  readPersonName,
-} from '#community';
+import { readCommunity, communityView, mapPage, toListOptions, noticeLocaleOf } from '#community';
 import {
   Acting,
   answer,
@@ -32,21 +24,19 @@ import {
   Reading,
   Rejects,
   renderCalendar,
-  rowOf,
-  Secrets,
   text,
   createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
-import { instantOf, msOf, formatTimeInWords, type Viewer } from '#kernel';
+import { msOf, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import { toCalendarEntries } from './deadline.words.ts';
-import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import { findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
+import { SessionDocuments } from './documents.service.ts';
 import { MARKDOWN } from './markdown.ts';
-import { minutesInquiry } from './minutes.ts';
-import { renderAgenda, renderMinutes, type SessionDocument } from './record.ts';
+import { NoteItem } from './minutes/minutes.commands.ts';
+import { minutesInquiry } from './minutes/minutes.inquiry.ts';
+import { renderAgenda, renderMinutes, renderEnteredMinutes } from './record.ts';
 import {
   CallOffSession,
   CheckIn,
@@ -55,15 +45,20 @@ import {
   ConveneSession,
   MarkAbsent,
   MarkPresent,
-  NoteItem,
   OpenSession,
   PutToVote,
   ReviseAgenda,
+  AddAgendaItem,
+  MoveSession,
+  StopRepeating,
+  WithdrawAgendaItem,
 } from './session.commands.ts';
 import { sessionStartDeadline } from './session.deadlines.ts';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
+import { sessionRow } from './session.schemas.ts';
 import type { SessionTables } from './sessions.queries.ts';
-import { SESSION_STATES, sessionsView, type SessionState } from './sessions.view.ts';
+import { SESSION_STATES, type SessionState } from './sessions.tables.ts';
+import { sessionsView } from './sessions.view.ts';
 
 class SessionFilter extends Paging {
   @Doc('Only sessions in this state.')
@@ -77,45 +72,6 @@ class SessionFilter extends Paging {
   readonly kind?: SessionKind;
 }
 
-const item = {
-  oneOf: [
-    {
-      type: 'object',
-      properties: {
-        proposal: { ...text(), format: 'uuid' },
-        textRevision: {
-          type: 'integer',
-          minimum: 1,
-          description: 'The proposal’s revision when the session was convened.',
-        },
-      },
-      required: ['proposal', 'textRevision'],
-    },
-    { type: 'object', properties: { words: text('The subject to discuss.') }, required: ['words'] },
-  ],
-};
-const sessionRow = rowOf(
-  sessionsView.tables.session,
-  {
-    key: { format: 'uuid', description: 'The session’s id.' },
-    state: { enum: SESSION_STATES, description: 'The status of the session.' },
-    kind: { enum: SESSION_KINDS, description: 'Whether it is an ordinary or an emergency session.' },
-    endsAt: 'When it ends, unless it is closed earlier.',
-    agenda: { type: 'array', items: item, description: 'The proposals and other items, in order.' },
-    title: 'The session’s title.',
-    place: 'Where people meet: a venue or a web address.',
-    reasons: 'Why the session is being held, if the agenda does not make that clear.',
-    convenedBy: 'Id of the person who convened it.',
-    convenedAt: 'When it was announced.',
-    beginsAt: 'When it is scheduled to begin.',
-    openedAt: 'When it was opened, if it was.',
-    closedAt: 'When it was closed, if it was.',
-    calledOffBecause: 'Why it was cancelled, if it was.',
-    idle: 'Whether it was an emergency session that closed without a vote. Such a session does not delay other conveners.',
-  },
-  { present: { type: 'integer', minimum: 0, description: 'How many members are present, or were when it ended.' } },
-);
-
 /** A session's row, with the number of people present. */
 function findSessionWithAttendance({ session, attendance }: SessionTables, id: string) {
   const row = session.get(id);
@@ -128,7 +84,7 @@ export class SessionController {
     private readonly commands: Commands,
     private readonly views: Views,
     private readonly inquiries: Inquiries,
-    private readonly secrets: Secrets,
+    private readonly documents: SessionDocuments,
     private readonly log: LogReader,
     private readonly site: PublicUrl,
   ) {}
@@ -149,6 +105,7 @@ export class SessionController {
     'InvalidSessionTime',
     'NoSuchProposal',
     'NoEmergencySessions',
+    'EmergencyIsFixed',
     'EmergencyTooSoon',
     'NothingToDecide',
     'WrongPhase',
@@ -167,6 +124,51 @@ export class SessionController {
   )
   @Rejects('NoSuchSession', 'MayNotConvene', 'AgendaIsCalled', 'AwaitsShowOfHands', 'AgendaUnchanged', 'NoSuchProposal')
   revise(@Command(ReviseAgenda) command: ReviseAgenda, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/items')
+  @ForLinkedPersons()
+  @Describes('Add an item to the agenda', 'For any member, until an ordinary session ends.')
+  @Rejects('MembersOnly', 'NoSuchSession', 'AgendaIsCalled', 'AlreadyOnAgenda', 'AgendaIsFull')
+  addItem(@Command(AddAgendaItem) command: AddAgendaItem, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/items/withdrawal')
+  @ForLinkedPersons()
+  @Describes('Take your own item off the agenda', 'Until the session is opened.')
+  @Rejects('NoSuchSession', 'NotYourItem')
+  withdrawItem(@Command(WithdrawAgendaItem) command: WithdrawAgendaItem, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/move')
+  @ForLinkedPersons()
+  @Describes(
+    'Change the time or place of a session',
+    'For stewards, until an ordinary session begins. It keeps its id and agenda, and members are notified.',
+  )
+  @Rejects(
+    'NoSuchSession',
+    'MayNotConvene',
+    'EmergencyIsFixed',
+    'SessionHasBegun',
+    'MoveWouldPostponeVote',
+    'DoesNotRepeat',
+    'NoticeTooShort',
+    'InvalidSessionTime',
+    'TimeAndPlaceUnchanged',
+  )
+  move(@Command(MoveSession) command: MoveSession, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':session/series')
+  @ForLinkedPersons()
+  @Describes('Stop repeating a session', 'For stewards. This session still takes place, but none follows it.')
+  @Rejects('NoSuchSession', 'MayNotConvene', 'DoesNotRepeat')
+  stopRepeating(@Command(StopRepeating) command: StopRepeating, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
@@ -193,10 +195,10 @@ export class SessionController {
   @ForLinkedPersons()
   @Describes(
     'Record the outcome of an agenda item',
-    'For anyone who may convene this kind of session, while it is open. ' +
+    'For anyone who may convene this kind of session, from its opening until its minutes are approved. ' +
       'The note goes in the minutes, replacing any earlier note on the item.',
   )
-  @Rejects('NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'NoSuchItem')
+  @Rejects('NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'MinutesAreApproved', 'NoSuchItem')
   note(@Command(NoteItem) command: NoteItem, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -312,7 +314,7 @@ export class SessionController {
   @Describes('Get a session’s agenda as Markdown')
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
   async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, row, paper } = await this.loadSessionDocument(session, at, viewer);
+    const { position, row, paper } = await this.documents.load(session, at, viewer);
     const [convened, begins, ends] = [msOf(row.convenedAt), msOf(row.beginsAt), msOf(row.endsAt)];
     return answer(position, renderAgenda(paper, { convened, begins, ends, convenedBy: row.convenedBy }), MARKDOWN);
   }
@@ -326,7 +328,8 @@ export class SessionController {
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
   @Rejects('TooMuchContention', 'ShuttingDown')
   async minutes(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, paper } = await this.loadSessionDocument(session, at, viewer);
+    const { position, row, paper } = await this.documents.load(session, at, viewer);
+    if (row.enteredAt !== null) return answer(position, renderEnteredMinutes(paper, row, row.enteredAt), MARKDOWN);
     const found =
       (await this.inquiries.answer(minutesInquiry, { session }, { by: viewer.person ?? NOBODY, asOf: position })) ??
       notFound('minutes', session);
@@ -357,31 +360,5 @@ export class SessionController {
       }),
       CALENDAR,
     );
-  }
-
-  /** Loads what the agenda and the minutes share, as this viewer may see it, all at one log position. */
-  private async loadSessionDocument(session: string, at: Reading, viewer: Viewer) {
-    const { position, tables } = await this.views.read(sessionsView, at);
-    const row = tables.session.get(session) ?? notFound('session', session);
-    const same = { asOf: position, waitFor: position };
-    const [community, governance] = await Promise.all([
-      this.views.read(communityView, same),
-      this.views.read(protocolStatusView, same),
-    ]);
-    const { name, timeZone, language } = readCommunity(community.tables) ?? notFound('community', 'self');
-    const paper: SessionDocument = {
-      language: pickNoticeLanguage(language),
-      community: name,
-      kind: row.kind,
-      title: row.title,
-      place: row.place,
-      reasons: row.reasons,
-      agenda: row.agenda,
-      titleOf: (proposal) => findVisibleProposal(governance.tables, viewer, proposal)?.title,
-      nameOf: (person) =>
-        readPersonName(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,
-      when: (time) => formatTimeInWords(instantOf(time), timeZone, noticeLocaleOf(language)),
-    };
-    return { position, row, paper };
   }
 }

@@ -12,30 +12,25 @@ const newest = { order: 'newest', limit: MAX_ROWS } as const;
 
 /**
  * The calendar entry for a session. A cancelled session keeps its entry, so that subscribed calendars learn of
- * the cancellation.
+ * the cancellation. One that was entered afterwards has none.
  */
-export const sessionStartDeadline = ({
-  key,
-  state,
-  kind,
-  title,
-  place,
-  beginsAt,
-  endsAt,
-  since,
-}: SessionRow): Deadline[] => [
-  {
-    id: `${key}.begins`,
-    at: beginsAt,
-    ...defined({ until: announcedEndOf({ beginsAt, endsAt }) }),
-    what: kind === 'emergency' ? 'emergency' : 'session',
-    title,
-    fact: place,
-    path: `/sessions/${key}`,
-    since,
-    isCalledOff: state === 'called-off',
-  },
-];
+export function sessionStartDeadline(row: SessionRow): Deadline[] {
+  const { key, state, kind, title, place, beginsAt, since } = row;
+  if (row.enteredAt !== null) return [];
+  return [
+    {
+      id: `${key}.begins`,
+      at: beginsAt,
+      ...defined({ until: announcedEndOf(row) }),
+      what: kind === 'emergency' ? 'emergency' : 'session',
+      title,
+      fact: place,
+      path: `/sessions/${key}`,
+      since,
+      isCalledOff: state === 'called-off',
+    },
+  ];
+}
 
 interface Ending {
   readonly key: string;

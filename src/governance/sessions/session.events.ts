@@ -1,6 +1,7 @@
 // The events of council sessions, and the fold that tracks upcoming and open sessions. All sessions share one stream,
 // because they are few and each emergency session must be checked against the previous one.
-import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { defined, describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import type { Series } from './series.ts';
 
 export const SESSIONS_STREAM = 'sessions-self';
 
@@ -13,10 +14,17 @@ export type AgendaItem =
   | {
       /** The subject to discuss. */
       readonly words: string;
+      /** Id of the member who added it, and who can take it back. */
+      readonly by?: string;
     };
 
 /** The proposals that were still waiting for a session's show of hands when it ended. */
 export type Undecided = { readonly undecided?: readonly string[] };
+
+type Ended = Undecided & {
+  /** Set if the session repeats, so that the following one is due to be convened. */
+  readonly repeats?: true;
+};
 
 export type SessionEvent =
   | Event<
@@ -31,8 +39,29 @@ export type SessionEvent =
         readonly beginsAt: Instant;
         readonly endsAt: Instant;
         readonly agenda: readonly AgendaItem[];
+        /** Set if the session repeats. */
+        readonly series?: Series;
+        /** Id of the previous session of the series. The service convened this one, and `by` began the series. */
+        readonly follows?: string;
+        /** How many sessions in a row before this one nobody attended or opened. */
+        readonly missed?: number;
       }
     >
+  | Event<
+      'SessionMoved',
+      {
+        readonly session: string;
+        readonly by: string;
+        readonly title: string;
+        readonly place: string;
+        readonly beginsAt: Instant;
+        readonly endsAt: Instant;
+        /** Set if the following sessions move too. */
+        readonly series?: Series;
+      }
+    >
+  /** No session follows this one. Without `by`, the series stopped because nobody came. */
+  | Event<'RepeatingStopped', { readonly session: string; readonly by?: string }>
   | Event<'AgendaRevised', { readonly session: string; readonly by: string; readonly agenda: readonly AgendaItem[] }>
   /** The event repeats the session's title and times, so that invitees can be told what was cancelled. */
   | Event<
@@ -44,14 +73,9 @@ export type SessionEvent =
         readonly title: string;
         readonly beginsAt: Instant;
         readonly endsAt: Instant;
-      } & Undecided
+      } & Ended
     >
   | Event<'SessionOpened', { readonly session: string; readonly by: string }>
-  /** The outcome of an agenda item. A later note replaces an earlier one. */
-  | Event<
-      'ItemNoted',
-      { readonly session: string; readonly by: string; readonly item: AgendaItem; readonly note: string }
-    >
   /**
    * `NeverOpened` means that the end time passed before anyone opened it. `idle` marks an emergency session that held
    * no vote.
@@ -63,17 +87,18 @@ export type SessionEvent =
         readonly reason: 'Closed' | 'TimeOver' | 'NeverOpened';
         readonly by?: string;
         readonly idle?: true;
-      } & Undecided
+      } & Ended
     >;
 
-const sessionReaders = ({ session }: { readonly session: string }) => [{ decision: session }];
+export const sessionReaders = ({ session }: { readonly session: string }) => [{ decision: session }];
 
 export const sessionEvents = describeEvents<SessionEvent>({
   SessionConvened: { wire: 'governance.session-convened.v1', visibility: sessionReaders },
   AgendaRevised: { wire: 'governance.agenda-revised.v1', visibility: sessionReaders },
   SessionCalledOff: { wire: 'governance.session-called-off.v1', visibility: sessionReaders },
   SessionOpened: { wire: 'governance.session-opened.v1', visibility: sessionReaders },
-  ItemNoted: { wire: 'governance.item-noted.v1', visibility: sessionReaders },
+  SessionMoved: { wire: 'governance.session-moved.v1', visibility: sessionReaders },
+  RepeatingStopped: { wire: 'governance.repeating-stopped.v1', visibility: sessionReaders },
   SessionClosed: { wire: 'governance.session-closed.v1', visibility: sessionReaders },
 });
 
@@ -82,15 +107,27 @@ export interface Session {
   readonly kind: SessionKind;
   readonly by: string;
   readonly title: string;
+  readonly place: string;
   readonly beginsAt: Instant;
   readonly endsAt: Instant;
   readonly agenda: readonly AgendaItem[];
   readonly open: boolean;
+  readonly series?: Series | undefined;
+  /** How many sessions in a row before this one nobody attended or opened. */
+  readonly missed?: number;
+}
+
+export interface EndedSession extends Session {
+  /** The log position at which it ended. */
+  readonly position: number;
+  readonly wasCalledOff: boolean;
 }
 
 export interface Sessions {
   /** The upcoming and open sessions, in the order they were convened. */
   readonly present: readonly Session[];
+  /** The repeating sessions that have ended, until the following one is convened. */
+  readonly ended?: readonly EndedSession[];
   /** When the last completed emergency session began. */
   readonly lastEmergency?: Instant;
   /**
@@ -100,28 +137,54 @@ export interface Sessions {
   readonly idle?: Readonly<Record<string, Instant>>;
 }
 
-function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
-  if (event.type === 'SessionConvened') {
-    const { session, kind, by, title, beginsAt, endsAt, agenda } = event.data;
-    return {
-      ...state,
-      present: [...state.present, { session, kind, by, title, beginsAt, endsAt, agenda, open: false }],
-    };
-  }
-  if (event.type === 'ItemNoted') return state;
+const change = (state: Sessions, id: string, patch: Partial<Session>): Sessions => ({
+  ...state,
+  present: state.present.map((one) => (one.session === id ? { ...one, ...patch } : one)),
+});
+
+const forgetEnded = (state: Sessions, id: string | undefined): Sessions =>
+  state.ended ? { ...state, ended: state.ended.filter(({ session }) => session !== id) } : state;
+
+type EndEvent = Recorded<Extract<SessionEvent, { type: 'SessionClosed' | 'SessionCalledOff' }>>;
+
+function end(state: Sessions, event: EndEvent): Sessions {
   const { session: id } = event.data;
-  if (event.type === 'AgendaRevised') {
-    const { agenda } = event.data;
-    return { ...state, present: state.present.map((one) => (one.session === id ? { ...one, agenda } : one)) };
-  }
-  if (event.type === 'SessionOpened')
-    return { ...state, present: state.present.map((one) => (one.session === id ? { ...one, open: true } : one)) };
   const over = findActiveSession(state, id);
   const others = { ...state, present: state.present.filter(({ session }) => session !== id) };
-  if (event.type === 'SessionCalledOff' || !over?.open || over.kind === 'ordinary') return others;
+  const wasCalledOff = event.type === 'SessionCalledOff';
+  if (over?.series)
+    return { ...others, ended: [...(state.ended ?? []), { ...over, position: event.position, wasCalledOff }] };
+  if (wasCalledOff || !over?.open || over.kind === 'ordinary') return others;
   return event.data.idle
     ? { ...others, idle: { ...state.idle, [over.by]: over.beginsAt } }
     : { ...others, lastEmergency: over.beginsAt };
+}
+
+function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
+  const { session } = event.data;
+  switch (event.type) {
+    case 'SessionConvened': {
+      const { kind, by, title, place, beginsAt, endsAt, agenda, series, follows, missed } = event.data;
+      const convened = { session, kind, by, title, place, beginsAt, endsAt, agenda, ...defined({ series, missed }) };
+      return { ...forgetEnded(state, follows), present: [...state.present, { ...convened, open: false }] };
+    }
+    case 'SessionMoved': {
+      const { place, beginsAt, endsAt, series } = event.data;
+      return change(state, session, { place, beginsAt, endsAt, ...defined({ series }) });
+    }
+    case 'RepeatingStopped':
+      return change(forgetEnded(state, session), session, { series: undefined });
+    case 'AgendaRevised':
+      return change(state, session, { agenda: event.data.agenda });
+    case 'SessionOpened':
+      return change(state, session, { open: true });
+    case 'SessionCalledOff':
+    case 'SessionClosed':
+      return end(state, event);
+    // Earlier versions wrote notes to this stream too.
+    default:
+      return state;
+  }
 }
 
 export const sessions: Fold<SessionEvent, Sessions> = { name: 'sessions', initial: { present: [] }, evolve };

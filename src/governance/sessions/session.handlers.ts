@@ -8,6 +8,7 @@ import {
   memberStream,
   REGISTER_STREAM,
   registerFold,
+  charter,
 } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
@@ -15,28 +16,40 @@ import { handles, type Load, type StreamsOf } from '#runtime';
 import { loadTextReferences, NO_TEXT_REFERENCES } from '../proposals/proposal.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { loadDirectRequirements } from '../enactment/requirements.ts';
+import { agendaItemDecider } from './agenda-item.ts';
 import { attendanceDecider, checkInDecider } from './attendance.ts';
 import { barrierOrderDecider } from './barrier-order.ts';
 import { barrierEndDecider } from './barrier.ts';
 import { emergencyVoteDecider } from './emergency-vote.ts';
 import { OrderBarrier, UpdateBarrier } from './mandate.commands.ts';
 import { ownCheckIn, presenceStream } from '../voting/presence.ts';
+import { followingSessionDecider, scheduleDecider } from './schedule.ts';
 import {
+  AddAgendaItem,
   CallOffSession,
   CheckIn,
   CheckOut,
   CloseSession,
+  ConveneFollowingSession,
   ConveneSession,
   EndSession,
   MarkAbsent,
   MarkPresent,
-  NoteItem,
+  MoveSession,
   OpenSession,
   PutToVote,
   ReviseAgenda,
+  StopRepeating,
+  WithdrawAgendaItem,
 } from './session.commands.ts';
-import { droppedProposalIds, loadAdmissions, loadCharterAndMembership, proposalIdsFor } from './session.context.ts';
-import { findActiveSession, sessions, SESSIONS_STREAM } from './session.events.ts';
+import {
+  droppedProposalIds,
+  loadAdmissions,
+  loadCharterAndMembership,
+  proposalIdsFor,
+  loadWasAttended,
+} from './session.context.ts';
+import { findActiveSession, sessions, SESSIONS_STREAM, type Sessions } from './session.events.ts';
 import { sessionDecider } from './session.ts';
 
 const attendanceBinding = {
@@ -75,9 +88,9 @@ export class OrderBarrierHandler extends DeciderHandler(barrierOrderDecider, Ord
   },
 }) {}
 
-const sessionStreams: StreamsOf<typeof sessionDecider> = {
+const sessionStreams = {
   stream: () => SESSIONS_STREAM,
-  context: (command, load, act, state) => ({
+  context: (command: object, load: Load, act: Act, state: Sessions) => ({
     ...loadCharterAndMembership(load, act),
     proposals: proposalIdsFor(command, state).map((id) => load(proposalFold, proposalStream(id))),
     dropped: droppedProposalIds(command, state).map((id) => load(proposalFold, proposalStream(id))),
@@ -96,8 +109,17 @@ export class CallOffSessionHandler extends DeciderHandler(sessionDecider, CallOf
 @CommandHandler(OpenSession)
 export class OpenSessionHandler extends DeciderHandler(sessionDecider, OpenSession, sessionStreams) {}
 
-@CommandHandler(NoteItem)
-export class NoteItemHandler extends DeciderHandler(sessionDecider, NoteItem, sessionStreams) {}
+@CommandHandler(MoveSession)
+export class MoveSessionHandler extends DeciderHandler(scheduleDecider, MoveSession, sessionStreams) {}
+
+@CommandHandler(StopRepeating)
+export class StopRepeatingHandler extends DeciderHandler(scheduleDecider, StopRepeating, sessionStreams) {}
+
+@CommandHandler(AddAgendaItem)
+export class AddAgendaItemHandler extends DeciderHandler(agendaItemDecider, AddAgendaItem, sessionStreams) {}
+
+@CommandHandler(WithdrawAgendaItem)
+export class WithdrawAgendaItemHandler extends DeciderHandler(agendaItemDecider, WithdrawAgendaItem, sessionStreams) {}
 
 @CommandHandler(CloseSession)
 export class CloseSessionHandler extends DeciderHandler(sessionDecider, CloseSession, sessionStreams) {}
@@ -130,4 +152,11 @@ export class PutToVoteHandler extends DeciderHandler(emergencyVoteDecider, PutTo
 export const serviceCommands = [
   handles(barrierEndDecider, [UpdateBarrier], { stream: () => CHARTER_STREAM }),
   handles(sessionDecider, [EndSession], sessionStreams),
+  handles(followingSessionDecider, [ConveneFollowingSession], {
+    stream: () => SESSIONS_STREAM,
+    context: async ({ session }, load, _, state) => ({
+      charter: load(charter, CHARTER_STREAM),
+      wasAttended: await loadWasAttended(state, session, load),
+    }),
+  }),
 ];

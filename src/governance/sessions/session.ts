@@ -32,7 +32,6 @@ import type {
   CloseSession,
   ConveneSession,
   EndSession,
-  NoteItem,
   OpenSession,
   ReviseAgenda,
 } from './session.commands.ts';
@@ -47,6 +46,7 @@ import {
   type Undecided,
 } from './session.events.ts';
 import { sessionRejections } from './rejections.ts';
+import { startSeries } from './series.ts';
 import type { FrozenTerms } from '../proposal-state/certificate.ts';
 
 /**
@@ -88,7 +88,7 @@ export const mayChair = (kind: SessionKind, charter: CharterInForce, membership:
   chairRolesFor(kind, charter).some((role) => holdsRole(membership, role));
 
 /** Runs `decide` if the session is upcoming or open and the actor may chair it; otherwise refuses. */
-function withChairedSession(
+export function withChairedSession(
   state: Sessions,
   id: string,
   { charter, membership, onBehalfOf }: SessionContext,
@@ -102,8 +102,8 @@ function withChairedSession(
 }
 
 /** Works out a session's start and end, or returns a rejection. `earliest` is the earliest permitted start. */
-function sessionTimesFor(
-  { kind, beginsAt, endsAt }: ConveneSession,
+export function sessionTimesFor(
+  { kind, beginsAt, endsAt }: Pick<ConveneSession, 'kind' | 'beginsAt' | 'endsAt'>,
   earliest: Instant,
   now: Instant,
 ): { readonly beginsAt: Instant; readonly endsAt: Instant } | Rejection {
@@ -133,6 +133,9 @@ function checkEmergencyInterval(
   return beginsAt < earliest ? sessionRejections.EmergencyTooSoon({ earliest }) : undefined;
 }
 
+export const findItem = (agenda: readonly AgendaItem[], words: string) =>
+  agenda.filter((item) => 'words' in item).find((item) => item.words === words);
+
 /**
  * Builds the agenda from the proposals' current revisions, or returns a rejection. An emergency agenda needs admitted
  * proposals within the emergency limits.
@@ -142,6 +145,7 @@ function buildAgenda(
   { items }: Pick<ConveneSession, 'items'>,
   proposals: readonly Proposal[],
   charter: CharterInForce,
+  before: readonly AgendaItem[] = [],
 ): readonly AgendaItem[] | Rejection {
   const listed: AgendaItem[] = [];
   for (const proposal of proposals) {
@@ -159,15 +163,16 @@ function buildAgenda(
     listed.push({ proposal: proposal.proposal, textRevision: proposal.textRevision });
   }
   if (kind === 'emergency' && listed.length === 0) return sessionRejections.NothingToDecide();
-  return [...listed, ...items.map(({ words }) => ({ words }))];
+  // An item that stays keeps the member who added it, and so its notes.
+  return [...listed, ...items.map(({ words }) => findItem(before, words) ?? { words })];
 }
 
-const isRejection = (found: object): found is Rejection => found instanceof Error;
+export const isRejection = (found: object): found is Rejection => found instanceof Error;
 
 const isVotedOnIn = (session: string, vote: Pick<FrozenTerms, 'emergency'> | undefined): boolean =>
   vote?.emergency?.session === session;
 
-function proposalsAwaitingHands(session: string, proposals: readonly Proposal[]): Undecided {
+export function proposalsAwaitingHands(session: string, proposals: readonly Proposal[]): Undecided {
   const undecided = proposals.flatMap((one) =>
     one.status === 'frozen' && one.frozen?.meeting === session ? one.proposal : [],
   );
@@ -179,7 +184,7 @@ function proposalsAwaitingHands(session: string, proposals: readonly Proposal[])
  * It then delays only its own convener's next emergency session, rather than everyone's.
  */
 function decideClose(
-  { session, kind, open }: Session,
+  { session, kind, open, series }: Session,
   proposals: readonly Proposal[],
   how: Omit<Closed, 'session' | 'idle'>,
 ): Decision<SessionEvent> {
@@ -194,6 +199,7 @@ function decideClose(
       session,
       ...how,
       ...proposalsAwaitingHands(session, proposals),
+      ...(series && { repeats: true as const }),
       ...(open && kind === 'emergency' && votes.length === 0 ? { idle: true as const } : {}),
     },
   });
@@ -208,12 +214,13 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
   decide: {
     ConveneSession(command: ConveneSession, state, context: SessionContext): Decision<SessionEvent> {
       const { charter, membership, proposals, actor, now, newId, onBehalfOf } = context;
-      const { kind, title, place, reasons } = command;
+      const { kind, title, place, reasons, repeats } = command;
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
       const limits = kind === 'emergency' ? emergencyRuleOf(charter) : undefined;
       if (kind === 'emergency' && !limits) return refuse(sessionRejections.NoEmergencySessions());
       if (onBehalfOf !== undefined || !mayChair(kind, charter, membership))
         return refuse(sessionRejections.MayNotConvene());
+      if (limits && repeats) return refuse(sessionRejections.EmergencyIsFixed());
       const time = sessionTimesFor(command, limits ? after(now, limits.notice) : now, now);
       if (isRejection(time)) return refuse(time);
       // A session that has not opened blocks only its own convener from calling another. Otherwise someone could block
@@ -234,6 +241,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
           ...(reasons === undefined ? {} : { reasons }),
           ...time,
           agenda,
+          ...(repeats && { series: startSeries(repeats, { ...time, place }, charter.timeZone) }),
         },
       });
     },
@@ -246,7 +254,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
         if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
         const { undecided } = proposalsAwaitingHands(id, dropped);
         if (undecided) return refuse(sessionRejections.AwaitsShowOfHands({ proposals: undecided }));
-        const agenda = buildAgenda(kind, command, proposals, charter);
+        const agenda = buildAgenda(kind, command, proposals, charter, before);
         if (isRejection(agenda)) return refuse(agenda);
         if (contentHash(agenda) === contentHash(before)) return refuse(sessionRejections.AgendaUnchanged());
         return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda } });
@@ -256,7 +264,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
     CallOffSession({ session: id, reason }: CallOffSession, state, context: SessionContext): Decision<SessionEvent> {
       const { actor, proposals } = context;
       return withChairedSession(state, id, context, (session) => {
-        const { open, title, beginsAt, endsAt } = session;
+        const { open, title, beginsAt, endsAt, series } = session;
         if (isSomeoneElsesEmergency(session, actor)) return refuse(sessionRejections.NotTheConvener());
         return open
           ? refuse(sessionRejections.SessionIsOpen())
@@ -270,6 +278,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
                 beginsAt,
                 endsAt,
                 ...proposalsAwaitingHands(id, proposals),
+                ...(series && { repeats: true as const }),
               },
             });
       });
@@ -285,17 +294,6 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
         const another = limits && checkEmergencyInterval(state, session, limits, (one) => one.open);
         if (another) return refuse(another);
         return accept({ type: 'SessionOpened', data: { session: id, by: context.actor } });
-      });
-    },
-
-    /** Votes reach the minutes automatically. For an item that was only discussed, this note is the only record. */
-    NoteItem({ session: id, item: number, note }: NoteItem, state, context: SessionContext): Decision<SessionEvent> {
-      return withChairedSession(state, id, context, ({ open, agenda }) => {
-        if (!open) return refuse(sessionRejections.SessionNotOpen());
-        const item = agenda[number - 1];
-        return item
-          ? accept({ type: 'ItemNoted', data: { session: id, by: context.actor, item, note } })
-          : refuse(sessionRejections.NoSuchItem({ items: agenda.length }));
       });
     },
 
@@ -319,10 +317,15 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
   },
 });
 
+const dueAtEnd = ({ data }: { readonly data: Pick<Session, 'session' | 'endsAt'> }) => ({
+  key: data.session,
+  due: data.endsAt,
+});
+
 export const sessionEndProcess = process<SessionEvent>()({
   name: 'sessions-ending',
-  version: 1,
-  opens: { SessionConvened: ({ data: { session, endsAt } }) => ({ key: session, due: endsAt }) },
+  version: 2,
+  opens: { SessionConvened: dueAtEnd, SessionMoved: dueAtEnd },
   discharges: { SessionCalledOff: ({ data }) => data.session, SessionClosed: ({ data }) => data.session },
   run: ({ key }) => commandToRun<EndSession>('EndSession', { session: key }),
 });

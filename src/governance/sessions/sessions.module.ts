@@ -4,6 +4,9 @@ import { provideTasks } from '#web/tasks.ts';
 import { provideFinder } from '#web/search/finder.ts';
 import { sessionsRegistry } from './index.ts';
 import { BarrierController, EmergencyController, RallyController } from './mandates.controller.ts';
+import { SessionDocuments } from './documents.service.ts';
+import { MinutesController } from './minutes/minutes.controller.ts';
+import * as minutesHandlers from './minutes/minutes.handlers.ts';
 import { SessionController } from './session.controller.ts';
 import * as handlers from './session.handlers.ts';
 import { finder } from './pages/finder.ts';
@@ -13,16 +16,30 @@ import { closingForm } from './pages/closing.forms.tsx';
 import { earlyCloseForm } from './pages/early-close.page.tsx';
 import { barrierForm } from './pages/mandates/barrier.forms.ts';
 import { MandatePages } from './pages/mandates/mandates.controller.ts';
+import { agreementForms } from './pages/minutes/agreement.forms.tsx';
+import { MinutesPages } from './pages/minutes/minutes.controller.ts';
+import { moveForm } from './pages/move.forms.tsx';
 import { SessionPages } from './pages/sessions.controller.ts';
 import { sessionsTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
     registry: sessionsRegistry,
-    handlers: [handlers],
-    controllers: [BarrierController, EmergencyController, RallyController, SessionController],
-    pages: [barrierForm, MandatePages, CallingPages, SessionPages, AttendancePages, closingForm, earlyCloseForm],
-    providers: [provideFinder(finder), provideTasks(sessionsTasks)],
+    handlers: [handlers, minutesHandlers],
+    controllers: [BarrierController, EmergencyController, RallyController, SessionController, MinutesController],
+    pages: [
+      barrierForm,
+      MandatePages,
+      CallingPages,
+      SessionPages,
+      AttendancePages,
+      MinutesPages,
+      closingForm,
+      earlyCloseForm,
+      moveForm,
+      ...agreementForms,
+    ],
+    providers: [SessionDocuments, provideFinder(finder), provideTasks(sessionsTasks)],
   }),
 )
 export class SessionsModule {}

@@ -4,7 +4,8 @@ import type { Page, Read, ReaderOf } from '#runtime';
 import { presenceKey, type PresenceTables } from '../voting/presence.rows.ts';
 import { isPresent } from '../voting/presence.ts';
 import type { SessionKind } from './session.events.ts';
-import type { sessionsView, SessionState } from './sessions.view.ts';
+import type { SessionState } from './sessions.tables.ts';
+import type { sessionsView } from './sessions.view.ts';
 
 export type SessionTables = ReaderOf<typeof sessionsView.tables>;
 export type SessionRow = Read<(typeof sessionsView.tables.session)['columns']>;

@@ -1,44 +1,13 @@
-// The view of council sessions: time, place, agenda, notes and attendance.
-import { contentHash, instantOf } from '#kernel';
-import { temporal, view, json, oneOf, type RowsOf } from '#runtime';
+// The view of council sessions: time, place, agenda, attendance and minutes.
+import { defined, instantOf } from '#kernel';
+import { view, type RowsOf } from '#runtime';
 import type { PresenceEvent } from '../voting/presence.ts';
-import type { AgendaItem, SessionEvent, SessionKind } from './session.events.ts';
+import type { MinutesEvent } from './minutes/minutes.events.ts';
+import { minutesProjection, minutesTables } from './minutes/minutes.rows.ts';
+import type { AgendaItem, SessionEvent } from './session.events.ts';
+import { noteKey, sessionTables } from './sessions.tables.ts';
 
-export const SESSION_STATES = ['convened', 'open', 'closed', 'called-off', 'never-opened'] as const;
-export type SessionState = (typeof SESSION_STATES)[number];
-
-const tables = {
-  /** Keyed by SessionId. */
-  session: temporal(
-    {
-      state: oneOf<SessionState>(),
-      kind: oneOf<SessionKind>(),
-      title: 'text',
-      place: 'text',
-      reasons: 'text?',
-      convenedBy: 'text',
-      convenedAt: 'instant',
-      beginsAt: 'instant',
-      endsAt: 'instant',
-      openedAt: 'instant?',
-      closedAt: 'instant?',
-      agenda: json<readonly AgendaItem[]>(),
-      calledOffBecause: 'text?',
-      /** True for an emergency session that held no vote. It does not delay other conveners. */
-      idle: 'boolean',
-    },
-    [['state'], ['kind'], ['state', 'kind']],
-    { ordered: ['beginsAt'], text: ['title', 'place'] },
-  ),
-  /** Keyed by SessionId. A separate table, so that each check-in does not rewrite the large session row. */
-  attendance: temporal({ present: 'integer' }),
-  /** The latest note on each agenda item, keyed by `noteKey`. */
-  note: temporal({ session: 'text', note: 'text' }, [], { text: ['note'] }),
-  /** The agendas' items, for searching. Keyed by `noteKey`. */
-  item: temporal({ session: 'text', proposal: 'text?', words: 'text?' }, [['proposal']], { text: ['words'] }),
-};
-
-export const noteKey = (session: string, item: AgendaItem): string => `${session}/${contentHash(item)}`;
+const tables = { ...sessionTables, ...minutesTables };
 
 /** Replaces a session's rows in `item`. Call it before changing the session's own row. */
 function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: readonly AgendaItem[]): void {
@@ -58,26 +27,70 @@ const adjustAttendance =
   ({ data: { session } }: PresenceEvent, { attendance }: RowsOf<typeof tables>) =>
     attendance.change(session, { present: attendance.require(session).present + by });
 
-export const sessionsView = view<SessionEvent | PresenceEvent>()({
+const NOTHING_YET = {
+  reasons: null,
+  openedAt: null,
+  closedAt: null,
+  calledOffBecause: null,
+  idle: false,
+  series: null,
+  followedBy: null,
+  abandoned: false,
+  movedAt: null,
+  movedBy: null,
+  enteredAt: null,
+};
+
+export const sessionsView = view<SessionEvent | MinutesEvent | PresenceEvent>()({
   name: 'sessions',
-  version: 4,
+  version: 5,
   tables,
+  parts: [minutesProjection],
   project: {
-    SessionConvened({ data: { session, by, reasons = null, ...convened }, time }, rows) {
-      replaceItems(rows, session, convened.agenda);
+    SessionConvened({ data, time }, rows) {
+      const { session, by, kind, title, place, reasons, beginsAt, endsAt, agenda, series, follows } = data;
+      replaceItems(rows, session, agenda);
       rows.session.open(session, {
-        ...convened,
-        reasons,
+        ...NOTHING_YET,
+        ...defined({ reasons, series }),
+        state: 'convened',
+        kind,
+        title,
+        place,
         convenedBy: by,
         convenedAt: instantOf(time),
-        state: 'convened',
-        openedAt: null,
-        closedAt: null,
-        calledOffBecause: null,
-        idle: false,
+        beginsAt,
+        endsAt,
+        agenda,
       });
       rows.attendance.open(session, { present: 0 });
+      if (follows !== undefined) rows.session.change(follows, { followedBy: session });
     },
+    PastSessionEntered: ({ data: { session, by, title, place = '', beginsAt }, time }, rows) =>
+      rows.session.open(session, {
+        ...NOTHING_YET,
+        state: 'closed',
+        kind: 'ordinary',
+        title,
+        place,
+        convenedBy: by,
+        convenedAt: instantOf(time),
+        enteredAt: instantOf(time),
+        beginsAt,
+        endsAt: beginsAt,
+        agenda: [],
+      }),
+    SessionMoved: ({ data: { session, by, place, beginsAt, endsAt, series }, time }, rows) =>
+      rows.session.change(session, {
+        place,
+        beginsAt,
+        endsAt,
+        ...defined({ series }),
+        movedAt: instantOf(time),
+        movedBy: by,
+      }),
+    RepeatingStopped: ({ data: { session, by } }, rows) =>
+      rows.session.change(session, { series: null, abandoned: by === undefined }),
     AgendaRevised({ data: { session, agenda } }, rows) {
       replaceItems(rows, session, agenda);
       rows.session.change(session, { agenda });
@@ -86,11 +99,6 @@ export const sessionsView = view<SessionEvent | PresenceEvent>()({
       rows.session.change(session, { state: 'called-off', calledOffBecause: reason }),
     SessionOpened: ({ data: { session }, time }, rows) =>
       rows.session.change(session, { state: 'open', openedAt: instantOf(time) }),
-    ItemNoted({ data: { session, item, note } }, rows) {
-      const key = noteKey(session, item);
-      if (rows.note.current(key)) rows.note.change(key, { note });
-      else rows.note.open(key, { session, note });
-    },
     SessionClosed: ({ data: { session, reason, idle = false }, time }, rows) =>
       rows.session.change(
         session,

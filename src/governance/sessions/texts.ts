@@ -1,6 +1,7 @@
 // Texts for sessions: the list, a session's agenda and minutes, and calling one.
 import { message, pair } from '#messages';
 import { sessionsEvents } from './event.texts.ts';
+import type { Rhythm } from './series.ts';
 
 export const sessions = {
   ...sessionsEvents,
@@ -53,7 +54,7 @@ export const sessions = {
   },
   checkedIn: 'You are checked in.',
   checkOut: 'I am leaving',
-  open: { act: 'Open the meeting', hint: 'Once the meeting is open, you can note the outcome of each item.' },
+  open: { act: 'Open the meeting', hint: 'Once the meeting is open, you can note what it agrees.' },
   close: {
     act: 'Close the meeting',
     undecided: message<{ title: string }>(
@@ -64,7 +65,8 @@ export const sessions = {
     form: {
       title: 'Close the meeting?',
       fields: {},
-      consequence: 'Closing the meeting finishes the minutes. Nothing can be added to them afterwards.',
+      consequence:
+        'Attendance and votes are then final. You can correct notes and agreements until a later meeting approves the minutes.',
       submit: 'Yes, close the meeting',
     },
   },
@@ -81,8 +83,43 @@ export const sessions = {
   unratified: 'An emergency decision is temporary unless an ordinary vote ratifies it.',
   ratify: 'Propose ratifying it',
   rejected: 'It did not pass at this meeting. It can still go to an ordinary vote.',
-  callOff: { act: 'Call it off', reason: 'Why?', hint: 'Everybody who was notified of the meeting will be told.' },
+  callOff: {
+    act: 'Call it off',
+    reason: 'Why?',
+    hint: 'Everybody who was notified of the meeting will be told.',
+    repeats: 'The following meeting still takes place.',
+  },
   revise: 'Change the agenda',
+  item: {
+    label: 'Is there something you want to talk about?',
+    add: 'Put it on the agenda',
+    by: message<{ name: string }>('Added by {name}'),
+    withdraw: 'Take it back',
+  },
+  series: {
+    every: message<{ rhythm: Rhythm; weekday: string; week: number }>(
+      '{rhythm, select, weekly {Every {weekday}} fortnightly {Every other {weekday}} other {The {week, plural, =1 {first} =2 {second} =3 {third} =4 {fourth} other {last}} {weekday} of each month}}',
+    ),
+    next: message<{ when: string }>('The following meeting: {when}'),
+    stop: 'Stop repeating',
+    abandoned: 'It has stopped repeating, because nobody came three times in a row.',
+  },
+  move: {
+    one: 'Only this one',
+    all: 'This one and all that follow',
+    done: message<{ name: string; day: string }>('{name} changed the time or place on {day}.'),
+    news: message<{ when: string; place: string }>('Moved to {when} · {place}'),
+    form: {
+      title: 'Change time or place',
+      fields: {
+        beginsAt: { label: 'When does it begin?' },
+        place: { label: 'Where?' },
+        following: { label: 'Which meetings?' },
+      },
+      consequence: 'The agenda stays. Members see the change on Today, and in calendars that they subscribe to.',
+      submit: 'Save the change',
+    },
+  },
 
   calling: {
     headline: { ordinary: ['Call', 'a meeting'], emergency: ['Call', 'an emergency meeting'] },
@@ -100,6 +137,9 @@ export const sessions = {
     soonest: message<{ place: string; notice: string }>(
       '{place} time. If you leave this empty, it begins as early as the charter allows: {notice} from now.',
     ),
+    repeats: 'Does it repeat?',
+    once: 'No',
+    rhythms: { weekly: 'Every week', fortnightly: 'Every other week', monthly: 'Every month, on that weekday' },
     place: 'Where?',
     ends: 'When does it end at the latest? (optional)',
     endsHint:
@@ -119,7 +159,7 @@ export const sessions = {
     itemsHint: 'One item on each line.',
     rules: 'What the charter says',
     ordinary:
-      'You can call it for any time within a year, even for right now. Members see it on Today as soon as you call it. You can change the agenda until it closes.',
+      'You can call it for any time within a year, even for right now. Members see it on Today as soon as you call it. Any member can add to the agenda.',
     emergency: {
       notice: message<{ time: string; isAtOnce: boolean }>(
         '{isAtOnce, select, true {The meeting can begin at once.} other {Members need {time} of notice.}}',
@@ -272,5 +312,5 @@ export const sessions = {
       submit: 'Close the vote now',
     },
   },
-  marks: { called: 'Called', opened: 'Opened', closed: 'Closed' },
+  marks: { called: 'Called', entered: 'Entered', opened: 'Opened', closed: 'Closed' },
 };

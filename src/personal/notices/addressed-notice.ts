@@ -13,6 +13,8 @@ export interface Facts {
   readonly certificate?: Certificate;
   /** Set if the vote is a show of hands. `at` is then the start of the session. */
   readonly byHands?: true;
+  /** Set if a session was moved: its place from now on. */
+  readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */
   readonly alarm?: IncidentKind;
   /** Set if an incident was closed as a false alarm. */

@@ -41,7 +41,7 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue }: Facts,
+  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue, movedTo }: Facts,
   language: Language,
   timeZone: string,
   code = '',
@@ -52,13 +52,14 @@ export function composeNoticeText(
     (byHands && phrases.showOfHands) ??
     (isFalseAlarm && phrases.falseAlarm) ??
     (isOverdue && phrases.overdueLoan) ??
-    phrases.of[kind];
+    (movedTo === undefined ? phrases.of[kind] : phrases.movedSession);
   const [subject, text] = wording({
     title: toSubjectLine(title),
     at: at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`,
     day: kind === 'loan-due' && at !== undefined ? formatLastDay(at, timeZone, language) : '',
     result: certificate === undefined ? '' : describeVoteResult(language, certificate),
     code,
+    place: toSubjectLine(movedTo ?? ''),
     alarm: [phrases.alarms[alarm ?? 'other'], title].filter(Boolean).join(' – '),
   });
   return [toSubjectLine(subject), text];

@@ -163,6 +163,10 @@ export const letterWordsIn = translatable('letters', {
     'The incident was closed as a false alarm on {at}. You do not need to come.',
   ),
   /** Replaces `loan-due` once the last day has passed. */
+  movedSession: pair<{ title: string; at: string; place: string }>(
+    'Meeting moved: {title}',
+    'The meeting “{title}” has moved. It will be held on {at}. Place: {place}',
+  ),
   overdueLoan: pair<{ title: string; day: string }>(
     'Overdue: {title}',
     'What you borrowed was due back on {day}: {title}. Please give it back, or ask whoever lent it to you for more time. If it is back already, ask them to record that.',

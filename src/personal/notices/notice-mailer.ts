@@ -73,6 +73,7 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'token',
   'confirmation',
   'delegate-gone',
+  'session',
   'session-off',
   'objection',
   'alarm',

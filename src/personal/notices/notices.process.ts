@@ -99,6 +99,15 @@ export function scheduleSessionNotice<Kind extends 'emergency' | 'session' | 'se
   return scheduleNotice(event, kind, session, { facts: { title, at, until, by } });
 }
 
+/** Each move has its own notice, or finishing the previous one would discharge it unsent. */
+function scheduleMoveNotice(
+  event: Happened & { readonly position: number } & Extract<SessionEvent, { type: 'SessionMoved' }>,
+): Scheduled {
+  const { session, title, place, beginsAt: at, endsAt: until } = event.data;
+  const notice = scheduleNotice(event, 'session', session, { facts: { title, at, until, movedTo: place } });
+  return { ...notice, key: noticeKey('session', `${session}.${event.position}`) };
+}
+
 const voteNoticeKeys = ({ data: { proposal } }: Naming<'proposal'>): string[] => [
   noticeKey('vote-opens', proposal),
   noticeKey('vote-closes', proposal),
@@ -166,7 +175,7 @@ export const noticesProcess = process<
   PendingNotice
 >()({
   name: 'telling',
-  version: 11,
+  version: 12,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -295,6 +304,7 @@ export const noticesProcess = process<
         : scheduleNotice(event, 'correction', correction, { facts: { material, parties: told.join() } });
     },
     SessionConvened: (event) => scheduleSessionNotice(event, event.data.kind === 'emergency' ? 'emergency' : 'session'),
+    SessionMoved: scheduleMoveNotice,
     SessionCalledOff: (event) => scheduleSessionNotice(event, 'session-off'),
     IncidentOpened: scheduleAlarmNotice,
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleAlarmNotice(event)),
@@ -337,6 +347,7 @@ export const noticesProcess = process<
     ProtocolEnacted: sunsetNoticeKey,
     ProtocolRepealed: sunsetNoticeKey,
     ProtocolEnded: sunsetNoticeKey,
+    SessionMoved: sessionNoticeKeys,
     SessionCalledOff: sessionNoticeKeys,
     SessionClosed: (event) => [...sessionNoticeKeys(event), noticeKey('session-off', event.data.session)],
     OfferAccepted: offerNoticeKey,

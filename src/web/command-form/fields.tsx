@@ -96,6 +96,17 @@ const localTimeKind: FieldKind = {
   inWords: (value, { say }) => say.moment(String(value)),
 };
 
+/** For a text that may be long but is one line, such as a place. */
+export const lineKind: FieldKind = {
+  Input: ({ field, initial }) => <Field {...field} value={initial?.toString()} />,
+  read: textKind.read,
+};
+
+export const dayKind: FieldKind = {
+  Input: ({ field, initial }) => <Field {...field} type="date" value={initial?.toString()} />,
+  read: textKind.read,
+};
+
 const readAmount = createTextReader((typed, { say }) => parseAmount(typed, say.language));
 
 const quantityKind: FieldKind = {

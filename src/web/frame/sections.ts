@@ -70,9 +70,9 @@ const SPECS = {
   decided: {
     section: 'decisions',
     path: '/proposals?show=decided',
-    covers: ['resolutions'],
+    covers: ['resolutions', 'agreements'],
     isFor: readsSomeDecisions,
-    content: [any(protocolStatusView, 'milestone', { what: 'vote-decided' })],
+    content: [any(protocolStatusView, 'milestone', { what: 'vote-decided' }), any(sessionsView, 'agreement')],
   },
   rules: {
     section: 'decisions',

@@ -75,6 +75,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'SessionController.list',
         'SessionController.one',
         'SessionController',
+        'MinutesController',
         'MeetingController',
       ],
     },

@@ -30,6 +30,8 @@ export function Greeting({ visit, count }: { readonly visit: Visit; readonly cou
 function describeDeadline(visit: Visit, { kind, deadline }: Task): string | undefined {
   const { today } = visit.words;
   if (deadline === undefined) return undefined;
+  if (kind === 'agreements')
+    return visit.words.minutes.task.due({ day: visit.say.end.date(deadline), isLate: deadline <= visit.now });
   if (kind !== 'sessions') return today.closes({ when: visit.formatDeadline(deadline) });
   return deadline <= visit.now ? today.begun : today.begins({ when: visit.formatDayAndTime(deadline) });
 }

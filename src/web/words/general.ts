@@ -153,6 +153,7 @@ export const faults: Readonly<Record<string, string> & Record<'missing' | 'other
   sharesFit: 'The shares add up to more than 100%. Lower at least one.',
   isInt: 'Enter a whole number.',
   isInOrder: 'Choose a date and a time.',
+  agreementLines: 'Enter at most 100 lines, of at most 2,000 characters each.',
   isDay: 'Choose a day.',
   noMaterial: 'Name at least one material. Without one, nothing would be enforced.',
   noRule: 'Add a clause. Without one, nothing would be enforced.',

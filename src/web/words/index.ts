@@ -45,6 +45,7 @@ import { guardians } from '#governance/enactment/texts.ts';
 import { polling } from '#governance/paper-votes/texts.ts';
 import { clauses, decisions, roll, turning } from '#governance/proposals/texts.ts';
 import { sharing } from '#governance/proposals/sharing.texts.ts';
+import { minutes } from '#governance/sessions/minutes/texts.ts';
 import { sessions } from '#governance/sessions/texts.ts';
 import { reminders } from '#governance/voting/texts.ts';
 import { caseFiles } from '#history/case-files/texts.ts';
@@ -81,6 +82,7 @@ const textsIn = translatable('', {
   sharing,
   attachments,
   sessions,
+  minutes,
   materials,
   custody: {
     intake,

@@ -55,6 +55,7 @@ const SESSION: Session = {
   kind: 'emergency',
   by: 'goro',
   title: 'The gate',
+  place: 'Main hall',
   beginsAt: NOON,
   endsAt: after(NOON, { days: 3_000 }),
   agenda: Array.from({ length: 60 }, (_, n) => ({ proposal: P, textRevision: n })),

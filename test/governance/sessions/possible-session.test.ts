@@ -85,25 +85,39 @@ function possible(
 
 describe('with a session', () => {
   test('members can check in while it runs, and check out after checking in', () => {
-    expect(possible([called('s')], { now: after(NOON, { minutes: -1 }) })).toEqual([]);
-    expect(possible([called('s')])).toEqual(['checkIn']);
-    expect(possible([called('s'), came])).toEqual(['checkOut']);
-    expect(possible([called('s')], { now: ENDS })).toEqual([]);
-    expect(possible([called('s')], { admissions: [] })).toEqual([]);
-    expect(possible([called('s'), opened('s'), came, closed('s')], { roles: ['steward'] })).toEqual([]);
+    expect(possible([called('s')], { now: after(NOON, { minutes: -1 }) })).toEqual(['addItem']);
+    expect(possible([called('s')])).toEqual(['checkIn', 'addItem']);
+    expect(possible([called('s'), came])).toEqual(['checkOut', 'addItem']);
+    expect(possible([called('s')], { now: ENDS })).toEqual(['addItem']);
+    expect(possible([called('s')], { admissions: [] })).not.toContain('checkIn');
+    expect(possible([called('s'), opened('s'), came, closed('s')])).toEqual([]);
   });
 
-  test('stewards can open it when it begins, then minute and close it; before that they can call it off', () => {
+  test('stewards can open it when it begins, then minute and close it; before that they can move it or call it off', () => {
     const roles = ['steward'] as const;
-    expect(possible([called('s')], { roles, now: after(NOON, { days: -1 }) })).toEqual(['revise', 'callOff']);
-    expect(possible([called('s')], { roles })).toEqual(['checkIn', 'attendance', 'open', 'revise', 'callOff']);
+    expect(possible([called('s')], { roles, now: after(NOON, { days: -1 }) })).toEqual([
+      'revise',
+      'addItem',
+      'move',
+      'callOff',
+    ]);
+    expect(possible([called('s')], { roles })).toEqual([
+      'checkIn',
+      'attendance',
+      'open',
+      'revise',
+      'addItem',
+      'callOff',
+    ]);
     expect(possible([called('s'), opened('s')], { roles })).toEqual([
       'checkIn',
       'attendance',
       'note',
       'revise',
+      'addItem',
       'close',
     ]);
+    expect(possible([called('s'), opened('s'), closed('s')], { roles })).toEqual(['note']);
   });
 
   test('in an emergency, people the charter names can lead it and call its votes, and can end only their own session', () => {

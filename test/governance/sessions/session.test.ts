@@ -11,11 +11,11 @@ import { protocolStatusView } from '#governance/protocol-status/protocol-status.
 import { checkInDecider } from '#governance/sessions/attendance.ts';
 import { toCalendarEntries } from '#governance/sessions/deadline.words.ts';
 import { emergencyVoteDecider } from '#governance/sessions/emergency-vote.ts';
-import { minutesInquiry, type Entry } from '#governance/sessions/minutes.ts';
+import type { Entry } from '#governance/sessions/minutes/minutes.inquiry.ts';
 import { renderAgenda, renderMinutes, type SessionDocument } from '#governance/sessions/record.ts';
-import { sessions, SESSIONS_STREAM, type SessionEvent, type SessionKind } from '#governance/sessions/session.events.ts';
+import { sessions, type SessionEvent, type SessionKind } from '#governance/sessions/session.events.ts';
 import { sessionDecider, sessionEndProcess } from '#governance/sessions/session.ts';
-import { noteKey, sessionsView } from '#governance/sessions/sessions.view.ts';
+import { sessionsView } from '#governance/sessions/sessions.view.ts';
 import { attendeesAt } from '#governance/voting/presence.rows.ts';
 import {
   presence,
@@ -27,7 +27,7 @@ import {
 import { after, contentHash, derivedId, SYSTEM_ACTOR, type Recorded, type Role } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent, readLogAsOf } from '#runtime';
-import { at, COMMAND, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
+import { at, COMMAND, folded, given, NOON, type Past } from '../../support/given.ts';
 import { noticesProcess } from '#personal/notices';
 import { append, logOf } from '../../support/log-of.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
@@ -291,37 +291,6 @@ describe('a session', () => {
     callsOff(call_, opened).thenRefused('SessionIsOpen');
   });
 
-  test('has each item’s outcome recorded by its chair while it is open', async () => {
-    const items = { agenda: [{ words: 'Soup' }, { proposal: P, textRevision: 1 }] };
-    const notes = (past: readonly SessionEvent[], item = 1, role: Role = 'steward') =>
-      given(sessionDecider, [convened('ordinary', items), ...past], context(role)).when(
-        'NoteItem',
-        { session: S, item, note: 'Oren brings it.' },
-        { actor: NOOR },
-      );
-    const noted = (note: string): SessionEvent => ({
-      type: 'ItemNoted',
-      data: { session: S, by: NOOR, item: { words: 'Soup' }, note },
-    });
-    notes([opened]).then(noted('Oren brings it.'));
-    notes([]).thenRefused('SessionNotOpen');
-    notes([opened], 3).thenRefused('NoSuchItem', { items: 2 });
-    notes([opened], 1, 'keeper').thenRefused('MayNotConvene');
-    const rows = tablesAfter(
-      sessionsView,
-      recorded([convened('ordinary', items), opened, noted('Nobody does.'), noted('Oren brings it.')]),
-    );
-    expect([...rows.note.scan()]).toMatchObject([{ key: noteKey(S, { words: 'Soup' }), note: 'Oren brings it.' }]);
-    const course = [convened('ordinary', items), opened, noted('Nobody does.'), noted('Oren brings it.')].map(
-      (event) => [SESSIONS_STREAM, event] as const,
-    );
-    const log = await logOf(...course);
-    expect(minutesInquiry.answer(readLogAsOf(log, catalogue, 9), { session: S })?.notes).toMatchObject([
-      { item: { words: 'Soup' }, note: 'Oren brings it.', position: 5 },
-    ]);
-    await log.shutdown();
-  });
-
   test('ends by itself, whether it was opened or not', () => {
     const end = (now: string, ...past: readonly SessionEvent[]) =>
       given(sessionDecider, past, context('steward')).when('EndSession', { session: S }, { actor: SYSTEM_ACTOR, now });
@@ -543,6 +512,8 @@ describe('a session’s papers', () => {
     titleOf: () => undefined,
     nameOf: (person) => (person === NOOR ? 'Noor' : undefined),
     when: (time) => `T${time}`,
+    day: (time) => `D${time}`,
+    agreements: [],
   };
 
   test('show what people wrote as plain text, and never reveal the title of a non-public proposal', () => {

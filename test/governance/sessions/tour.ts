@@ -19,6 +19,14 @@ export const sessions: CastTour = {
     SessionOpened: DECISION_READERS,
     ItemNoted: DECISION_READERS,
     SessionClosed: DECISION_READERS,
+    SessionMoved: DECISION_READERS,
+    RepeatingStopped: DECISION_READERS,
+    AgreementRecorded: DECISION_READERS,
+    AgreementCorrected: DECISION_READERS,
+    AgreementStruck: DECISION_READERS,
+    AgreementTicked: DECISION_READERS,
+    PastSessionEntered: DECISION_READERS,
+    MinutesApproved: DECISION_READERS,
     CheckedIn: MEMBERS,
     CheckedOut: MEMBERS,
     ProposalReturned: DECISION_READERS,
@@ -29,6 +37,7 @@ export const sessions: CastTour = {
   async walk(town) {
     await town.addsMaterial('linen');
     await calledOff(town);
+    await weekly(town);
     await barriers(town);
     await emergency(town);
     await guardiansBarrier(town);
@@ -59,6 +68,45 @@ async function calledOff({ zara, iva, mira, does, makes, refuses, refusesEach }:
   await does(zara, `POST ${path}/cancellation`, { reason: 'It rains.' });
   await refuses('NoSuchSession', zara, `POST ${path}/opening`);
   await refuses('NotFound', iva, `GET ${path}/minutes`);
+}
+
+/** A repeating session is moved and held, and approves a past one. */
+async function weekly(town: WatchedTown): Promise<void> {
+  const { zara, iva, mira, anybody, does, makes, refuses, reads, readsAll } = town;
+  const first = { heldOn: '2001-01-01', title: 'The first', agreements: [{ text: 'No soup.' }] };
+  await refuses('NotInThePast', zara, 'POST /sessions/past', { ...first, heldOn: '2999-01-01' });
+  const past = await makes(zara, 'POST /sessions/past', first);
+  const { agreements, revision } = await reads(anybody, `/sessions/${past}/approval`);
+
+  await refuses('EmergencyIsFixed', zara, 'POST /sessions', { ...SPRING, kind: 'emergency', repeats: 'weekly' });
+  const session = await makes(zara, 'POST /sessions', { ...SPRING, beginsAt: town.in({ days: 1 }), repeats: 'weekly' });
+  const path = `/sessions/${session}`;
+  await does(mira, `POST ${path}/items`, { words: 'Keys' });
+  await refuses('NotYourItem', iva, `POST ${path}/items/withdrawal`, { words: 'Keys' });
+  await does(mira, `POST ${path}/items/withdrawal`, { words: 'Keys' });
+  await does(zara, `POST ${path}/move`, { beginsAt: town.in({ minutes: 1 }), place: 'The yard' });
+  await town.passes({ minutes: 1 });
+  await does(zara, `POST ${path}/opening`);
+
+  const replaces = { session: past, agreement: (agreements as string[])[0] };
+  const terms = { text: 'Soup after all.', who: mira.id, replaces };
+  await refuses('DoerIsNoMember', zara, `POST ${path}/agreements`, { ...terms, who: randomUUID() });
+  const agreement = await makes(zara, `POST ${path}/agreements`, { ...terms, item: 1 });
+  await does(zara, `PUT ${path}/agreements/${agreement}`, { ...terms, due: '2200-01-01' });
+  await does(mira, `PUT ${path}/agreements/${agreement}/done`, { done: true });
+  await does(zara, `DELETE ${path}/agreements/${await makes(zara, `POST ${path}/agreements`, { text: 'Twice.' })}`);
+
+  await refuses('NotAtSession', mira, `POST /sessions/${past}/approval`, { approvedIn: session, revision });
+  await does(mira, `PUT ${path}/presence`);
+  await does(mira, `POST /sessions/${past}/approval`, { approvedIn: session, revision });
+  await does(zara, `POST ${path}/close`);
+  await town.passes({});
+  const { followedBy } = await reads(anybody, path);
+  await does(zara, `DELETE /sessions/${String(followedBy)}/series`);
+  await refuses('DoesNotRepeat', zara, `DELETE /sessions/${String(followedBy)}/series`);
+  await does(zara, `POST /sessions/${String(followedBy)}/cancellation`, { reason: 'It rains.' });
+  await readsAll(iva, `${path}/minutes`, `/sessions/${past}/minutes`, `/sessions/${past}`);
+  await readsAll(anybody, '/agreements', '/agreements?state=done', `/agreements/${agreement}`);
 }
 
 /** One is lifted, and one ends by itself. */

@@ -43,6 +43,7 @@ const SESSION: Session = {
   kind: 'ordinary',
   by: ZARA,
   title: 'Spring',
+  place: 'Main hall',
   beginsAt: OPENS,
   endsAt: after(OPENS, { hours: 12 }),
   agenda: [{ proposal: P, textRevision: 1 }],

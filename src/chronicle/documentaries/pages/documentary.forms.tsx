@@ -4,19 +4,14 @@ import { documentariesView, documentaryById } from '../index.ts';
 import { defined } from '#kernel';
 import { listPublishedStories, findPublishedStory, storiesView } from '../../stories/index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
-import type { FieldKind } from '#web/command-form/fields.tsx';
-import { Checkbox, Field, FieldGroup } from '#web/kit/form.tsx';
+import { dayKind, type FieldKind } from '#web/command-form/fields.tsx';
+import { Checkbox, FieldGroup } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** How many of the latest stories can be chosen. */
 const MAX_OFFERED = 200;
 const PLACE = 'place';
-
-const dayField: FieldKind = {
-  Input: ({ field, initial }) => <Field {...field} type="date" value={initial?.toString()} />,
-  read: (typed, name) => typed.get(name)?.trim() || undefined,
-};
 
 /** A checkbox for each story, with a number field for its place in the chapter order. */
 const orderedStoriesField: FieldKind = {
@@ -66,7 +61,7 @@ async function requireDocumentary(visit: Visit) {
 }
 
 const sharedFormOptions = {
-  lists: { stories: orderedStoriesField, from: dayField, to: dayField },
+  lists: { stories: orderedStoriesField, from: dayKind, to: dayKind },
   sample: () => ({ title: '?', from: '2000-01-01', to: '2000-01-01' }),
 } as const;
 

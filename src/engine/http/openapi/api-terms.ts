@@ -5,6 +5,7 @@ import type { Schema } from './api-schemas.ts';
 const TERMS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     accessKey: 'Id of the screen link or read key. It is not the secret.',
+    agreement: 'The agreement’s id.',
     amendment: 'The amendment’s id.',
     amount: 'The quantity in `unit`, as an exact decimal.',
     attempt: 'Id of the refused attempt to acquire a lot.',

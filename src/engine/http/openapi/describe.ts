@@ -59,7 +59,7 @@ const SCHEMAS: Record<string, object> = {
 
 type Words = Readonly<Record<string, unknown>>;
 
-function makeNullable(schema: object): object {
+export function makeNullable(schema: object): object {
   if (typeof schema === 'function') return { anyOf: [schema, { type: 'null' }] };
   const { type, enum: listed } = schema as { readonly type?: string; readonly enum?: readonly unknown[] };
   if (type === undefined) {

@@ -191,7 +191,13 @@ export function OpenPage({ visit, tables, board, comments }: OpenPageProps) {
   );
 }
 
-export function DecidedPage({ visit, tables, decided }: BoardContext & { readonly decided: Page<DecidedEntry> }) {
+interface DecidedProps extends BoardContext {
+  readonly decided: Page<DecidedEntry>;
+  /** What meetings agreed lately. */
+  readonly agreed: ComponentChildren;
+}
+
+export function DecidedPage({ visit, tables, decided, agreed }: DecidedProps) {
   const { decisions } = visit.words;
   const { say } = visit;
   const count = tables.milestone.count({ what: 'vote-decided' });
@@ -201,17 +207,17 @@ export function DecidedPage({ visit, tables, decided }: BoardContext & { readonl
       <BoardHeadline visit={visit} tables={tables}>
         <b>{first}</b> {rest}
       </BoardHeadline>
+      {(decided.rows.length > 0 || agreed) && <SearchForm visit={visit} label={decisions.search} />}
+      {agreed}
       {decided.rows.length > 0 && (
-        <>
-          <SearchForm visit={visit} label={decisions.search} />
-          <section>
-            <List>
-              {decided.rows.map((entry) => (
-                <DecidedItem visit={visit} tables={tables} {...entry} />
-              ))}
-            </List>
-          </section>
-        </>
+        <section>
+          {agreed && <h2>{visit.words.minutes.all.voted}</h2>}
+          <List>
+            {decided.rows.map((entry) => (
+              <DecidedItem visit={visit} tables={tables} {...entry} />
+            ))}
+          </List>
+        </section>
       )}
       <Pager
         visit={visit}

@@ -34,7 +34,8 @@ export function composeVoteMessage(visit: Visit, row: ProposalRow, origin: strin
 export function composeMeetingMessage(visit: Visit, row: SessionRow, url: string): ChatMessage | undefined {
   const { state, kind, title, beginsAt, place } = row;
   if (!mayShare(visit) || (state !== 'convened' && state !== 'open')) return undefined;
-  const heading = visit.words.sharing[kind === 'emergency' ? 'emergency' : 'meeting']({ title });
+  const what = kind === 'emergency' ? 'emergency' : row.movedAt === null ? 'meeting' : 'moved';
+  const heading = visit.words.sharing[what]({ title });
   return { lines: [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place], url };
 }
 

@@ -9,9 +9,9 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { mandatesView } from '../mandates.view.ts';
+import { agreementsUnder, type AgreementRow } from '../minutes/minutes.queries.ts';
 import { wasDecidedAt } from '../possible.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
-import { noteKey } from '../sessions.view.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/meeting.queries.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import {
@@ -20,12 +20,16 @@ import {
   hasEnoughNoticeForHands,
   type ShowOfHandsOnPage,
 } from '../../show-of-hands/pages/hands.ts';
+import { noteKey } from '../sessions.tables.ts';
 
 export interface AgendaItemOnPage {
   /** The item's number on the agenda, starting at 1. */
   readonly number: number;
   /** The text of an item that is for discussion only. */
   readonly words?: string;
+  /** The member who added it. */
+  readonly by?: string;
+  readonly agreements: readonly AgreementRow[];
   /** The item's proposal. Undefined for a discussion item, or if the reader may not see the proposal yet. */
   readonly proposal?: ProposalRow;
   /** The proposal's status, in one line. */
@@ -85,8 +89,12 @@ export function loadAgendaItems(
   const { viewer, people } = visit;
   const { person } = viewer;
   const items = row.agenda.map(async (item, index): Promise<AgendaItemOnPage> => {
-    const common = { number: index + 1, note: sessions.note.get(noteKey(row.key, item))?.note };
-    if ('words' in item) return { ...common, words: item.words };
+    const common = {
+      number: index + 1,
+      note: sessions.note.get(noteKey(row.key, item))?.note,
+      agreements: agreementsUnder(sessions, row, item),
+    };
+    if ('words' in item) return { ...common, ...item };
     const proposal = findVisibleProposal(governance, viewer, item.proposal);
     if (!proposal) return common;
     return {

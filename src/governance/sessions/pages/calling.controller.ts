@@ -61,7 +61,9 @@ export class CallingPages {
     const limits = emergencyRuleOf({ rules });
     const governance = await visit.read(protocolStatusView);
     const all = listUndecidedProposals(governance, visit);
+    const tables = await visit.read(sessionsView);
     const calling = {
+      lastPlace: tables.session.list({ order: 'newest', limit: 1 }).rows[0]?.place,
       kind,
       kinds,
       limits,
@@ -69,10 +71,7 @@ export class CallingPages {
         kind === 'ordinary'
           ? all
           : all.filter((row) => row.state === 'deliberation' && isDecidableInEmergency(governance, row)),
-      away:
-        kind === 'ordinary' || !limits
-          ? {}
-          : emergencyObstaclesFor(await visit.read(sessionsView), viewer.person ?? '', limits),
+      away: kind === 'ordinary' || !limits ? {} : emergencyObstaclesFor(tables, viewer.person ?? '', limits),
     };
     return this.pages.show(visit, { title: sessions.call, alone: true, main: CallSessionPage({ visit, calling }) });
   }

@@ -1,16 +1,15 @@
 // The fields of the session and agenda forms, and their conversion to commands.
 import { IsIn, IsISO8601, IsObject, IsUUID, Matches, ValidateBy, ValidateIf } from 'class-validator';
-import { instantOf } from '#kernel';
+import { instantOf, defined } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseLocalTime } from '#web/formats.ts';
 import { SESSION_KINDS, type SessionKind } from '../session.events.ts';
-import { ConveneSession, ReviseAgenda } from '../session.commands.ts';
+import { RHYTHMS, type Rhythm } from '../series.ts';
+import { ConveneSession, MAX_ITEM_LENGTH, MAX_ITEMS, ReviseAgenda } from '../session.commands.ts';
 
-const MAX_ITEM_LENGTH = 500;
-const MAX_ITEMS = 100;
 const LOCAL_TIME = /^[12]\d{3}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?$/;
 
-const nonEmptyLinesOf = (text: string): string[] =>
+export const nonEmptyLinesOf = (text: string): string[] =>
   text
     .split('\n')
     .map((line) => line.trim())
@@ -68,6 +67,10 @@ export class FilledSession extends FilledItems {
   @Optional()
   @IsText(5_000)
   readonly reasons?: string;
+
+  @Optional()
+  @IsIn(RHYTHMS)
+  readonly repeats?: Rhythm;
 }
 
 const parseAgenda = ({ proposals = {}, items = '' }: FilledItems) => ({
@@ -83,7 +86,7 @@ const START_GRACE_MS = 3_600_000;
  * once. `now` is in milliseconds.
  */
 export function toConveneSession(filled: FilledSession, timeZone: string, now: number): ConveneSession {
-  const { kind, title, place, reasons, beginsAt, endsAt } = filled;
+  const { kind, title, place, reasons, repeats, beginsAt, endsAt } = filled;
   const at = beginsAt === undefined ? undefined : parseLocalTime(beginsAt, timeZone);
   const end = endsAt === undefined ? undefined : parseLocalTime(endsAt, timeZone);
   const isNow = at === undefined || (at <= now && at > now - START_GRACE_MS);
@@ -91,7 +94,7 @@ export function toConveneSession(filled: FilledSession, timeZone: string, now: n
     kind,
     title,
     place,
-    ...(reasons === undefined ? {} : { reasons }),
+    ...defined({ reasons, repeats }),
     ...(isNow ? {} : { beginsAt: instantOf(at) }),
     ...(end === undefined ? {} : { endsAt: instantOf(end) }),
     ...parseAgenda(filled),

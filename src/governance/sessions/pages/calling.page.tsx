@@ -4,13 +4,14 @@ import { msOfDuration } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
-import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { cityOfTimeZone } from '#web/kit/locales.ts';
 import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { EmergencyObstacles } from '../possible.ts';
+import { RHYTHMS } from '../series.ts';
 import type { AgendaItem, SessionKind } from '../session.events.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 
@@ -23,6 +24,8 @@ export interface CallSessionData {
   /** undefined if the charter does not allow emergency sessions. */
   readonly limits: EmergencyRule | undefined;
   readonly away: EmergencyObstacles;
+  /** Where the latest session was held. */
+  readonly lastPlace: string | undefined;
 }
 
 const MINUTE = 60_000;
@@ -123,7 +126,8 @@ function StartTimeField({
   const place = cityOfTimeZone(say.timeZone);
   const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local' } as const;
   // No minimum time, because somebody who calls a session for right now may submit the form a few minutes later.
-  if (kind === 'ordinary' || !limits) return <Field {...common} hint={words.whenHint({ place })} required />;
+  if (kind === 'ordinary' || !limits)
+    return <Field {...common} hint={words.whenHint({ place })} value={visit.query['beginsAt']} required />;
   const { until } = away;
   if (until === undefined || until <= visit.now)
     return (
@@ -150,14 +154,18 @@ function CallSessionForm({ visit, calling }: { readonly visit: Visit; readonly c
   const { calling: words } = visit.words.sessions;
   const { kind, proposals } = calling;
   const urgent = kind === 'emergency' ? proposals.find(({ key }) => key === visit.query['proposal']) : undefined;
+  // A date from a poll needs no more typing.
+  const title = urgent?.title ?? (visit.query['beginsAt'] && visit.words.sessions.kind.ordinary);
+  const rhythms = [['', words.once] as const, ...RHYTHMS.map((one) => [one, words.rhythms[one]] as const)];
   return (
     <PostForm action="/sessions" class="proposing">
       <input type="hidden" name="kind" value={kind} />
       <PublicNote visit={visit} when="decision" />
-      <Field visit={visit} name="title" label={words.title} value={urgent?.title} required autocomplete="off" />
+      <Field visit={visit} name="title" label={words.title} value={title} required autocomplete="off" />
       <StartTimeField visit={visit} calling={calling} />
+      {kind === 'ordinary' && <Select visit={visit} name="repeats" label={words.repeats} options={rhythms} />}
       <Field visit={visit} name="endsAt" type="datetime-local" label={words.ends} hint={words.endsHint} />
-      <Field visit={visit} name="place" label={words.place} hint={words.placeHint} required />
+      <Field visit={visit} name="place" label={words.place} hint={words.placeHint} value={calling.lastPlace} required />
       {kind === 'emergency' && <Field visit={visit} name="reasons" label={words.reasons} rows={2} />}
       <AgendaFields visit={visit} kind={kind} proposals={proposals} />
       <div class="lead">

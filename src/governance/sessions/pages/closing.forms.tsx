@@ -13,9 +13,9 @@ async function loadSessionToClose(visit: Visit) {
   const row = sessions.session.get(id) ?? notFound('session', id);
   const { close } = visit.words.sessions;
   const items = await loadAgendaItems(visit, row, sessions, await visit.read(protocolStatusView));
-  const undone = items.flatMap(({ hands, proposal, words, note, isUnput }) => {
+  const undone = items.flatMap(({ hands, proposal, words, note, agreements, isUnput }) => {
     if (proposal && (hands || isUnput)) return close.undecided({ title: proposal.title });
-    return words !== undefined && note === undefined ? close.unnoted({ item: words }) : [];
+    return words !== undefined && note === undefined && agreements.length === 0 ? close.unnoted({ item: words }) : [];
   });
   if (sessions.attendance.get(id)?.present === 0) undone.push(close.nobody);
   const details = undone.length > 0 && (

@@ -1,10 +1,12 @@
-// Finds meetings by their title, agenda and minutes, and barriers.
+// Finds meetings by their title, agenda and minutes, their agreements, and barriers.
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import { mandatesView } from '../mandates.view.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { findProposals, mayReadEveryDecision } from '../../proposals/pages/finder.ts';
+import { describeOrigin } from './minutes/agreed.tsx';
 
 /** How many meetings to look up for each proposal. Few are on an agenda more often. */
 const MEETINGS_PER_PROPOSAL = 5;
@@ -43,6 +45,21 @@ async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> 
   );
 }
 
+async function findAgreements(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
+  if (!mayReadEveryDecision(visit)) return [];
+  const tables = await visit.read(sessionsView);
+  return tables.agreement.find(wanted).rows.map((row) => ({
+    href: `/agreements/${row.key}`,
+    title: shortenToExcerpt(row.text, 120),
+    texts: [row.text],
+    at: row.agreedAt,
+    describe: () => [
+      ...describeOrigin(visit, tables, row),
+      row.state !== 'standing' && visit.words.minutes.states[row.state],
+    ],
+  }));
+}
+
 async function findBarriers(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   const { raised, lifted, ended } = visit.words.search.barrier;
   const { barrier } = await visit.read(mandatesView);
@@ -58,4 +75,4 @@ async function findBarriers(visit: Visit, wanted: Wanted): Promise<Candidate[]> 
   }));
 }
 
-export const finder: Finder = { meetings: findMeetings, defence: findBarriers };
+export const finder: Finder = { decisions: findAgreements, meetings: findMeetings, defence: findBarriers };

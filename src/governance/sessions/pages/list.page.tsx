@@ -8,6 +8,7 @@ import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { SessionRow } from '../sessions.queries.ts';
+import { describeSeries } from './series.page.tsx';
 import { describeRunningSince } from './session.page.tsx';
 
 export interface SessionsListed {
@@ -22,10 +23,12 @@ export interface SessionsListed {
 /** Summarises a session's status in one line. */
 function describeSessionStatus(visit: Visit, row: SessionRow): string {
   const { say } = visit;
-  const { sessions } = visit.words;
-  const { state, beginsAt, closedAt, place, calledOffBecause } = row;
+  const { sessions, minutes } = visit.words;
+  const { state, beginsAt, closedAt, place, calledOffBecause, series, enteredAt } = row;
+  if (enteredAt !== null) return `${say.day(beginsAt)}. ${minutes.enteredOn({ day: say.day(enteredAt) })}`;
   if (state === 'open') return `${describeRunningSince(visit, row)}. ${place}`;
-  if (state === 'convened') return `${say.moment(beginsAt)}. ${place}`;
+  if (state === 'convened')
+    return `${say.moment(beginsAt)}. ${place}${series ? `. ${describeSeries(visit, series)}` : ''}`;
   if (state === 'closed') return `${say.day(closedAt ?? beginsAt)}. ${place}`;
   return `${say.day(beginsAt)}. ${sessions.state[state]}. ${calledOffBecause ?? ''}`;
 }
@@ -69,6 +72,11 @@ export function SessionsPage({
   const actions = (
     <>
       {mayCall && <ButtonLink href="/sessions/new">{sessions.call}</ButtonLink>}
+      {mayCall && visit.viewer.roles.includes('steward') && (
+        <ButtonLink variant="secondary" href="/sessions/past">
+          {visit.words.minutes.enter.title}
+        </ButtonLink>
+      )}
       {!mayCall && next && <ButtonLink href={visit.to(`/sessions/${next.key}`)}>{sessions.toAgenda}</ButtonLink>}
       <More visit={visit}>{hasAny && <SpreadsheetLink visit={visit} list="/sessions" />}</More>
     </>

@@ -1,37 +1,19 @@
 import { after } from '#kernel';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { PublicNote } from '#web/kit/public-note.tsx';
-import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { AllowedSessionActions } from '../possible.ts';
-import { announcedEndOf, emergencyRuleOf } from '../session.ts';
+import { announcedEndOf } from '../session.ts';
 import type { SessionRow } from '../sessions.queries.ts';
-import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { composeMeetingMessage, ShareSection } from '../../proposals/pages/share.tsx';
-import type { AgendaItemOnPage } from './agenda.ts';
+import { AgendaSection, type SessionPageData, type SessionProps as Props } from './agenda.page.tsx';
+import { LastTime } from './minutes/approval.tsx';
 import { PaperFoot, PaperHead } from './paper.tsx';
-
-interface SessionPageData {
-  readonly row: SessionRow;
-  readonly present: number;
-  readonly items: readonly AgendaItemOnPage[];
-  readonly possible: AllowedSessionActions;
-  /** This page's public URL. */
-  readonly address: string;
-  /** Whether the service is set up to send email. */
-  readonly isPosted: boolean;
-}
-
-interface Props {
-  readonly visit: Visit;
-  readonly seen: SessionPageData;
-}
+import { describeSeries, WhatFollows } from './series.page.tsx';
 
 /** For example: `Under way since 18:04`. */
 export function describeRunningSince({ words: { sessions }, say }: Visit, { openedAt, beginsAt }: SessionRow): string {
@@ -63,10 +45,12 @@ function SessionHeader({ visit, seen }: Props) {
   const at = `/sessions/${row.key}`;
   const status = describeStateAndAttendance(visit, seen);
   const end = announcedEndOf(row);
+  const calledBy = sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) });
+  const mayRevise = possible.revise && !visit.isPast;
   return (
     <>
       <Headline
-        detail={`${sessions.kind[row.kind]} · ${sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) })}`}
+        detail={`${sessions.kind[row.kind]} · ${row.series ? describeSeries(visit, row.series) : calledBy}`}
         actions={
           <>
             {(row.state === 'open' || row.state === 'closed') && (
@@ -79,8 +63,23 @@ function SessionHeader({ visit, seen }: Props) {
                 {sessions.calendar}
               </ButtonLink>
             )}
+            {possible.move && !visit.isPast && (
+              <ButtonLink variant="secondary" href={`${at}/move`}>
+                {sessions.move.form.title}
+              </ButtonLink>
+            )}
+            {row.state === 'never-opened' && visit.viewer.roles.includes('steward') && !visit.isPast && (
+              <ButtonLink variant="secondary" href={`/sessions/past?as=${row.key}`}>
+                {visit.words.minutes.enterMissed}
+              </ButtonLink>
+            )}
             <More visit={visit}>
-              {possible.revise && !visit.isPast && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
+              {mayRevise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
+              {mayRevise && row.series && (
+                <ActionButton action={`${at}/last`} variant="link">
+                  {sessions.series.stop}
+                </ActionButton>
+              )}
               <PrintButton text={visit.words.sessions.print} />
             </More>
           </>
@@ -101,126 +100,14 @@ function SessionHeader({ visit, seen }: Props) {
           <b>{status}</b> {row.calledOffBecause}
         </p>
       )}
-      {row.reasons !== null && <UserText>{row.reasons}</UserText>}
-    </>
-  );
-}
-
-/** The form on which the session's chair notes an item's outcome while the session is open. */
-function NoteForm({
-  visit,
-  at,
-  item: { number, note, proposal },
-}: {
-  readonly visit: Visit;
-  readonly at: string;
-  readonly item: AgendaItemOnPage;
-}) {
-  const { note: words } = visit.words.sessions;
-  const typed =
-    visit.refused?.typed.get('item:number') === String(number) ? visit.refused.typed.get('note') : undefined;
-  // The error summary links to a field by its name, so the field in a refused form gets the id `note`.
-  const id = typed === undefined ? `note-${number}` : 'note';
-  return (
-    <details class="reply no-print" open={typed !== undefined}>
-      <summary>{note === undefined ? words.write : words.change}</summary>
-      <PostForm action={`${at}/notes`}>
-        <input type="hidden" name="item:number" value={number} />
-        <ConcurrentEditGuard visit={visit} saved={note} cameBack={typed !== undefined}>
-          <UserText>{note}</UserText>
-        </ConcurrentEditGuard>
-        <label for={id}>{words.label}</label>
-        {proposal && <p class="hint">{words.decidesNothing}</p>}
-        <PublicNote visit={visit} when="decision" scope="field" />
-        <textarea class="f" id={id} name="note" rows={3} required>
-          {typed ?? note ?? ''}
-        </textarea>
-        <button class="btn">{words.save}</button>
-      </PostForm>
-    </details>
-  );
-}
-
-/**
- * The button that puts a proposal to an emergency vote. It warns if too few people have checked in, because the vote
- * would then not open.
- */
-function PutToVoteForm({ visit, seen: { row, present }, proposal }: Props & { readonly proposal: string }) {
-  const { community, people, say } = visit;
-  const { sessions } = visit.words;
-  const { n = 0, d = 1 } = (community && emergencyRuleOf(community))?.presence ?? {};
-  const needed = Math.max(1, Math.ceil((people.member.count({ status: 'member' }) * n) / d));
-  return (
-    <PostForm action={`/sessions/${row.key}/votes`}>
-      <input type="hidden" name="proposal" value={proposal} />
-      <p>{present < needed ? <b>{sessions.tooFew({ needed: say.number(needed) })}</b> : sessions.voteHint}</p>
-      <button class={present < needed ? 'btn line' : 'btn'}>{sessions.vote}</button>
-    </PostForm>
-  );
-}
-
-/** Says whether this session will decide the proposal by a show of hands or only discuss it. */
-function ItemShowOfHandsStatus({
-  visit,
-  seen: { row, possible },
-  item: { proposal, hands, handsCallable },
-}: Props & { readonly item: AgendaItemOnPage }) {
-  const words = visit.words.sessions.hands;
-  if (hands) return <HandsProgress visit={visit} seen={hands} />;
-  if (!proposal || handsCallable === undefined) return null;
-  if (!handsCallable) return <p class="soft">{words.tooLate}</p>;
-  return (
-    <div class="no-print">
-      <p class="soft">{words.notCalled}</p>
-      {possible.revise && !visit.isPast && (
-        <ButtonLink variant="secondary" href={callShowOfHandsPath(proposal.key, row)}>
-          {words.call.title}
-        </ButtonLink>
-      )}
-    </div>
-  );
-}
-
-function AgendaListItem({ visit, seen, item }: Props & { readonly item: AgendaItemOnPage }) {
-  const { isPast } = visit;
-  const { sessions, decisions } = visit.words;
-  const { row, possible } = seen;
-  const { proposal, words, note, hasChanged, wasRejected, isUnratified, isAwaited, number } = item;
-  const at = `/sessions/${row.key}`;
-  return (
-    <li id={`item-${number}`}>
-      {proposal ? (
-        <>
-          <a href={visit.to(`/proposals/${proposal.key}`)}>{proposal.title}</a>
-          <span>{item.line}</span>
-        </>
-      ) : (
-        <b>{words ?? sessions.unseen}</b>
-      )}
-      {hasChanged && <span>{sessions.changed}</span>}
-      {wasRejected && <p>{sessions.rejected}</p>}
-      {isUnratified && <p>{sessions.unratified}</p>}
-      {isUnratified && !isPast && visit.viewer.member && (
-        <ButtonLink
-          variant="secondary"
-          class="no-print"
-          href={`/proposals/new?kind=ratify-emergency&decision=${proposal?.key}`}
-        >
-          {sessions.ratify}
-        </ButtonLink>
-      )}
-      <ItemShowOfHandsStatus visit={visit} seen={seen} item={item} />
-      {note !== undefined && <UserText class="noted">{note}</UserText>}
-      {!isPast && proposal && isAwaited && (
-        <p class="no-print">
-          <ButtonLink href={`/proposals/${proposal.key}`}>{decisions.vote}</ButtonLink>
+      {row.state === 'convened' && row.movedAt !== null && (
+        <p>
+          <b>{sessions.move.done({ name: visit.capitalisedName(row.movedBy ?? ''), day: say.day(row.movedAt) })}</b>
         </p>
       )}
-      {!isPast && proposal && possible.vote.includes(proposal.key) && (
-        <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
-      )}
-      {!isPast && possible.note && <NoteForm visit={visit} at={at} item={item} />}
-    </li>
+      <WhatFollows visit={visit} tables={seen.tables} row={row} />
+      {row.reasons !== null && <UserText>{row.reasons}</UserText>}
+    </>
   );
 }
 
@@ -283,7 +170,7 @@ function CallOffForm({ visit, seen: { row } }: Props) {
             visit={visit}
             name="reason"
             label={callOff.reason}
-            hint={callOff.hint}
+            hint={row.series ? `${callOff.hint} ${callOff.repeats}` : callOff.hint}
             publicWhen="decision"
             rows={2}
             required
@@ -297,24 +184,31 @@ function CallOffForm({ visit, seen: { row } }: Props) {
   );
 }
 
-/** For this long after calling a meeting, its convener's next step is to tell people. */
+/** For this long after calling or moving a meeting, the steward's next step is to tell people. */
 const JUST_CALLED = { minutes: 15 };
 
-const hasJustCalled = ({ viewer, now }: Visit, { state, convenedBy, convenedAt }: SessionRow): boolean =>
-  state === 'convened' && convenedBy === viewer.person && now < after(convenedAt, JUST_CALLED);
+const hasJustCalled = ({ viewer, now }: Visit, row: SessionRow): boolean =>
+  row.state === 'convened' &&
+  (row.movedBy ?? row.convenedBy) === viewer.person &&
+  now < after(row.movedAt ?? row.convenedAt, JUST_CALLED);
 
 export function SessionPage({ visit, seen }: Props) {
   const { isPast } = visit;
   const { sessions } = visit.words;
-  const { items, possible, address } = seen;
+  const { row, tables, possible, address } = seen;
+  const isAhead = row.state === 'convened' || row.state === 'open';
+  const at = isAhead && row.beginsAt <= visit.now ? { row, isPresent: possible.checkOut } : undefined;
   const hasActions = !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance);
-  const message = composeMeetingMessage(visit, seen.row, address);
-  const sharesFirst = hasJustCalled(visit, seen.row);
+  const message = composeMeetingMessage(visit, row, address);
+  const sharesFirst = hasJustCalled(visit, row);
   return (
     <div class="paper">
       <PaperHead visit={visit} what={sessions.agenda} />
       <SessionHeader visit={visit} seen={seen} />
-      <ErrorSummary visit={visit} labels={{ note: sessions.note.label, reason: sessions.callOff.reason }} />
+      <ErrorSummary
+        visit={visit}
+        labels={{ note: sessions.note.label, words: sessions.item.label, reason: sessions.callOff.reason }}
+      />
       {sharesFirst && <ShareSection visit={visit} message={message} isMain isOnlyNotice={!seen.isPosted} />}
       <div class={hasActions ? 'two asks' : 'lead'}>
         {hasActions && (
@@ -322,24 +216,10 @@ export function SessionPage({ visit, seen }: Props) {
             <SessionActions visit={visit} seen={seen} />
           </div>
         )}
-        <Section title={sessions.agenda}>
-          {items.length === 0 ? (
-            <p class="soft">{sessions.empty}</p>
-          ) : (
-            <ol class="news agenda">
-              {items.map((item) => (
-                <AgendaListItem visit={visit} seen={seen} item={item} />
-              ))}
-            </ol>
-          )}
-          {possible.close && !isPast && (
-            <p class="acts no-print">
-              <ButtonLink variant="secondary" href={`/sessions/${seen.row.key}/close`}>
-                {sessions.close.act}
-              </ButtonLink>
-            </p>
-          )}
-        </Section>
+        <div>
+          {isAhead && row.kind === 'ordinary' && <LastTime visit={visit} tables={tables} row={row} at={at} />}
+          <AgendaSection visit={visit} seen={seen} />
+        </div>
       </div>
       {!sharesFirst && <ShareSection visit={visit} message={message} />}
       {possible.callOff && !isPast && <CallOffForm visit={visit} seen={seen} />}

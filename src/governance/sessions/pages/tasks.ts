@@ -1,10 +1,16 @@
 // The reader's tasks that come from sessions.
-import { after } from '#kernel';
+import { addDays, after, instantOf, msOfLocalTime } from '#kernel';
 import type { Task, Waiting } from '#personal/my-page';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { ReadTasks } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { earlyCloseTasks } from './early-close.page.tsx';
 import { handsTasks } from '../../show-of-hands/pages/hands.ts';
+import { sessionKindsCallableBy } from '../possible.ts';
+import type { SessionTables } from '../sessions.queries.ts';
+import { sessionsView } from '../sessions.view.ts';
+
+const MAX_TASKS = 50;
 
 /**
  * A task for each upcoming session. An emergency session is always urgent, and an ordinary one becomes urgent a day
@@ -20,8 +26,41 @@ const upcomingSessionTasks = ({ words: { today, sharing }, now }: Visit, { sessi
     deadline: beginsAt,
   }));
 
-export const sessionsTasks: ReadTasks = async (visit, waiting) => [
-  ...upcomingSessionTasks(visit, waiting),
-  ...(await earlyCloseTasks(visit)),
-  ...(await handsTasks(visit)),
-];
+/** An open session stays on the chair's Today after they have checked in. */
+function minutesTasks({ viewer, community, words }: Visit, { session }: SessionTables): Task[] {
+  const kinds = community ? sessionKindsCallableBy(viewer, community.rules) : [];
+  if (kinds.length === 0) return [];
+  return session
+    .list({ where: { state: 'open' }, limit: MAX_TASKS })
+    .rows.filter(({ kind }) => kinds.includes(kind))
+    .map(({ key, title }) => ({
+      kind: 'minutes',
+      urgency: 'high',
+      title: words.minutes.task.underWay({ title }),
+      action: words.minutes.task.take,
+      href: `/sessions/${key}`,
+    }));
+}
+
+function agreementTasks({ viewer: { person: who, member }, words, say }: Visit, { agreement }: SessionTables): Task[] {
+  if (who === undefined || !member) return [];
+  return agreement.list({ where: { who, state: 'to-do' }, limit: MAX_TASKS }).rows.map(({ key, text, due }) => ({
+    kind: 'agreements',
+    urgency: 'normal',
+    title: words.minutes.task.yours({ text: shortenToExcerpt(text, 120) }),
+    action: words.minutes.task.open,
+    href: `/agreements/${key}`,
+    deadline: due === null ? undefined : instantOf(msOfLocalTime(`${addDays(due, 1)}T00:00`, say.timeZone)),
+  }));
+}
+
+export const sessionsTasks: ReadTasks = async (visit, waiting) => {
+  const tables = await visit.read(sessionsView);
+  return [
+    ...upcomingSessionTasks(visit, waiting),
+    ...minutesTasks(visit, tables),
+    ...agreementTasks(visit, tables),
+    ...(await earlyCloseTasks(visit)),
+    ...(await handsTasks(visit)),
+  ];
+};

@@ -9,6 +9,7 @@ import { incidentById, incidentsView } from '#defence/incidents';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
 import { mandatesView, sessionsView } from '#governance';
 import { maySee } from '#kernel';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface Thing {
@@ -46,6 +47,13 @@ export async function loadThings(visit: Visit) {
     documentary: (id) => thingAt(`/documentaries/${id}`, documentaries.documentary.get(id)?.title),
     gathering: (id) => thingAt(`/gatherings/${id}`, gatherings.gathering.get(id)?.title),
     session: (id) => thingAt(`/sessions/${id}`, maySee(viewer, [{ decision: id }]) && sessions.session.get(id)?.title),
+    agreement(id) {
+      const row = sessions.agreement.get(id);
+      return thingAt(
+        `/agreements/${id}`,
+        row && maySee(viewer, [{ decision: row.session }]) && shortenToExcerpt(row.text, 70),
+      );
+    },
     container(id) {
       const row = containers.container.get(id);
       const isVisible = row && maySee(viewer, ['community', { party: row.custodian }, { party: row.offeredTo ?? '' }]);

@@ -174,7 +174,7 @@ describe('an ordinary session', () => {
     expect(others.text).toMatch(/public key biolithic\/\S+ Checkpoint at entry (\d+) biolithic\/\S+ \1 /);
     expect(others.text).toMatch(/Minutes taken by .*\/minutes, as of entry \d+ in the record/);
     expect((await (passer as Browser).open('/sessions')).text).toMatch(/Past meetings Spring council .* Minutes/);
-    expect((await (steward as Browser).open(at)).html).not.toContain('<form method="post"');
+    expect((await (member as Browser).open(at)).html).not.toContain('<form method="post"');
   });
 });
 

@@ -2,12 +2,13 @@
 // started.
 import { contentHash, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
-import { withoutNames } from '../proposal-state/generated-titles.ts';
-import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
-import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
-import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
-import { readAttendeesAt, type PresenceEvent } from '../voting/presence.ts';
-import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from './session.events.ts';
+import { withoutNames } from '../../proposal-state/generated-titles.ts';
+import type { PollingEvent } from '../../paper-votes/paper-votes.events.ts';
+import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
+import { proposalFold, proposalStream } from '../../proposal-state/proposal.ts';
+import { readAttendeesAt, type PresenceEvent } from '../../voting/presence.ts';
+import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from '../session.events.ts';
+import { minutesStream, type MinutesEvent } from './minutes.events.ts';
 
 /** One event in the minutes, with its log position and its time in milliseconds. */
 export interface Entry {
@@ -78,7 +79,7 @@ function readSessionHistory(log: WholeLog, id: string) {
     /** The proposals that were still waiting for a show of hands when the session closed. */
     readonly undecided?: readonly string[] | undefined;
   }
-  const evolve = (state: Course, event: Recorded<SessionEvent>): Course => {
+  const evolve = (state: Course, event: Recorded<SessionEvent | MinutesEvent>): Course => {
     if (event.data.session !== id) return state;
     if (event.type === 'SessionConvened' || event.type === 'AgendaRevised')
       return { ...state, agenda: event.data.agenda };
@@ -101,10 +102,9 @@ function readSessionHistory(log: WholeLog, id: string) {
         }
       : state;
   };
-  return log.fold<SessionEvent, Course>(
-    { name: 'course', initial: { agenda: [], notes: [] }, evolve },
-    SESSIONS_STREAM,
-  );
+  const course = { name: 'course', initial: { agenda: [], notes: [] }, evolve };
+  // Earlier versions wrote notes to the stream of sessions.
+  return log.fold({ ...course, initial: log.fold<SessionEvent, Course>(course, SESSIONS_STREAM) }, minutesStream(id));
 }
 
 /** Everyone who was present at the opening or arrived later. */

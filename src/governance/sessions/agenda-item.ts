@@ -1,0 +1,46 @@
+// Rules for the items that members put on an ordinary session's agenda themselves.
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { isMember, type Membership } from '#community';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { sessionRejections } from './rejections.ts';
+import { MAX_ITEMS, type AddAgendaItem, type WithdrawAgendaItem } from './session.commands.ts';
+import { findActiveSession, sessions, type SessionEvent, type Sessions } from './session.events.ts';
+import { findItem } from './session.ts';
+
+interface Context extends Act {
+  readonly membership: Membership;
+}
+
+/** Stewards revise an agenda as lines of text, and the item must come back from that unchanged. */
+const toOneLine = (words: string): string => words.replaceAll(/\s+/g, ' ').trim();
+
+export const agendaItemDecider = decider<SessionEvent, Sessions>()({
+  ...sessions,
+  name: 'agenda-items',
+  decide: {
+    AddAgendaItem(command: AddAgendaItem, state, { membership, actor, onBehalfOf }: Context): Decision<SessionEvent> {
+      const found = findActiveSession(state, command.session);
+      const words = toOneLine(command.words);
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
+      if (!found) return refuse(sessionRejections.NoSuchSession());
+      const { session, kind, agenda } = found;
+      if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
+      if (findItem(agenda, words)) return refuse(sessionRejections.AlreadyOnAgenda());
+      if (agenda.filter((item) => 'words' in item).length >= MAX_ITEMS) return refuse(sessionRejections.AgendaIsFull());
+      return accept({ type: 'AgendaRevised', data: { session, by: actor, agenda: [...agenda, { words, by: actor }] } });
+    },
+
+    /** Notes name an item by its number, so members cannot renumber the agenda once minutes are being taken. */
+    WithdrawAgendaItem(command: WithdrawAgendaItem, state, { actor }: Context): Decision<SessionEvent> {
+      const found = findActiveSession(state, command.session);
+      if (!found) return refuse(sessionRejections.NoSuchSession());
+      const { session, agenda, open } = found;
+      const own = findItem(agenda, toOneLine(command.words));
+      if (own?.by !== actor || open) return refuse(sessionRejections.NotYourItem());
+      return accept({
+        type: 'AgendaRevised',
+        data: { session, by: actor, agenda: agenda.filter((item) => item !== own) },
+      });
+    },
+  },
+});

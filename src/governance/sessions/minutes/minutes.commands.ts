@@ -1,0 +1,124 @@
+// Commands for taking, correcting and approving minutes.
+import { ArrayMinSize, IsBoolean, IsInt, IsUUID, Max, Min } from 'class-validator';
+import { Doc, IsDay, IsText, ListOf, Nested, Optional, PublicText } from '#validation';
+import { OnSession } from '../session.commands.ts';
+import { MAX_AGREEMENTS } from './minutes.ts';
+
+export const MAX_AGREEMENT_LENGTH = 2_000;
+
+export class NoteItem extends OnSession {
+  @Doc('Number of the item on the agenda, from 1.')
+  @IsInt()
+  @Min(1)
+  @Max(200)
+  readonly item!: number;
+
+  @Doc('The outcome, for the minutes.')
+  @IsText(5_000)
+  @PublicText('decision')
+  readonly note!: string;
+}
+
+export class EarlierAgreement {
+  @Doc('Id of the earlier session.')
+  @IsUUID()
+  readonly session!: string;
+
+  @IsUUID()
+  readonly agreement!: string;
+}
+
+export class StatedAgreement extends OnSession {
+  @Doc('What was agreed.')
+  @IsText(MAX_AGREEMENT_LENGTH)
+  @PublicText('decision')
+  readonly text!: string;
+
+  @Doc('Id of the member who does it.')
+  @Optional()
+  @IsUUID()
+  readonly who?: string;
+
+  @Doc('The day by which it is to be done.')
+  @Optional()
+  @IsDay()
+  readonly due?: string;
+}
+
+class ReplacingAgreement extends StatedAgreement {
+  @Doc('An earlier session’s agreement that this one replaces, once these minutes are approved.')
+  @Optional()
+  @Nested(() => EarlierAgreement)
+  readonly replaces?: EarlierAgreement;
+}
+
+export class RecordAgreement extends ReplacingAgreement {
+  @Doc('Number of the item on the agenda, from 1. Leave it out for anything else.')
+  @Optional()
+  @IsInt()
+  @Min(1)
+  @Max(200)
+  readonly item?: number;
+}
+
+/** Replaces all of the agreement's terms. */
+export class CorrectAgreement extends ReplacingAgreement {
+  @IsUUID()
+  readonly agreement!: string;
+}
+
+export class StrikeAgreement extends OnSession {
+  @IsUUID()
+  readonly agreement!: string;
+}
+
+export class TickAgreement extends OnSession {
+  @IsUUID()
+  readonly agreement!: string;
+
+  @Doc('True if it is done. False takes a tick back.')
+  @IsBoolean()
+  readonly done!: boolean;
+}
+
+class PastAgreement {
+  @Doc('What was agreed.')
+  @IsText(MAX_AGREEMENT_LENGTH)
+  readonly text!: string;
+}
+
+export class PastSession {
+  @Doc('The day on which it was held. It can be before the founding.')
+  @IsDay()
+  readonly heldOn!: string;
+
+  @Doc('The session’s title.')
+  @IsText(200)
+  @PublicText('decision')
+  readonly title!: string;
+
+  @Doc('Where people met.')
+  @Optional()
+  @IsText(500)
+  @PublicText('decision')
+  readonly place?: string;
+}
+
+export class EnterPastSession extends PastSession {
+  @Doc('What the session agreed.')
+  @ListOf(() => PastAgreement, MAX_AGREEMENTS)
+  @ArrayMinSize(1)
+  @PublicText('decision')
+  readonly agreements!: readonly PastAgreement[];
+}
+
+export class ApproveMinutes extends OnSession {
+  @Doc('Id of the later session that approved them. You must be present at it.')
+  @IsUUID()
+  readonly approvedIn!: string;
+
+  @Doc('The `revision` of the minutes that it approved.')
+  @IsInt()
+  @Min(0)
+  readonly revision!: number;
+}

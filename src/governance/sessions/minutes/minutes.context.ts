@@ -1,0 +1,65 @@
+// Loads the state that the decisions on minutes need.
+import { admissionsOf, communityView, isEligibleForNewRolls, memberStream, REGISTER_STREAM } from '#community';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { isPresent, presence, presenceStream } from '../../voting/presence.ts';
+import { loadCharterAndMembership } from '../session.context.ts';
+import { findActiveSession, sessions, SESSIONS_STREAM } from '../session.events.ts';
+import { sessionsView } from '../sessions.view.ts';
+import type { EarlierAgreement } from './minutes.commands.ts';
+import { minutesStream } from './minutes.events.ts';
+import { lastPosition, type MinutesContext } from './minutes.ts';
+
+interface Asked {
+  readonly session: string;
+  readonly agreement?: string;
+  readonly who?: string;
+  readonly replaces?: EarlierAgreement;
+  readonly approvedIn?: string;
+}
+
+/** The position of the last event in any of these streams. Loading them guards the append against later ones. */
+const lastPositionOf = (load: Load, ...streams: readonly string[]): number =>
+  Math.max(...streams.map((stream) => load(lastPosition, stream)));
+
+/** Somebody from a register has no admission on their own stream, so this asks the community view. */
+const loadIsMember = (person: string, load: Load): Promise<boolean> =>
+  load.closedSet(communityView, lastPositionOf(load, memberStream(person), REGISTER_STREAM), (tables) =>
+    isEligibleForNewRolls(admissionsOf(tables, person)),
+  );
+
+function loadLaterSession(id: string, person: string, load: Load): MinutesContext['later'] {
+  const session = findActiveSession(load(sessions, SESSIONS_STREAM), id);
+  return session && { ...session, isPresent: isPresent(load(presence, presenceStream(id, person))) };
+}
+
+/**
+ * The fold of sessions forgets those that have ended, and earlier versions wrote notes to its stream. So the session
+ * and its minutes come from the view, as of the last event that could have changed them.
+ */
+export async function loadMinutesContext(
+  { session, agreement, who, replaces, approvedIn }: Asked,
+  load: Load,
+  act: Act,
+  ownPosition: number,
+): Promise<Omit<MinutesContext, keyof Act>> {
+  const others = lastPositionOf(load, SESSIONS_STREAM, ...(replaces ? [minutesStream(replaces.session)] : []));
+  const rows = await load.closedSet(sessionsView, Math.max(ownPosition, others), (tables) => {
+    const findAgreement = (of: string, key: string | undefined) => {
+      const row = key === undefined ? undefined : tables.agreement.get(key);
+      return row?.session === of ? row : undefined;
+    };
+    return {
+      session: tables.session.get(session),
+      minutes: tables.minutes.get(session),
+      agreement: findAgreement(session, agreement),
+      replaced: replaces && findAgreement(replaces.session, replaces.agreement),
+    };
+  });
+  return {
+    ...loadCharterAndMembership(load, act),
+    ...rows,
+    isDoerMember: who !== undefined && (await loadIsMember(who, load)),
+    later: approvedIn === undefined ? undefined : loadLaterSession(approvedIn, act.actor, load),
+  };
+}

@@ -1,0 +1,156 @@
+// Routes for agreements, for past sessions that are entered afterwards, and for approving minutes.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { IsIn } from 'class-validator';
+import { mapPage, toListOptions } from '#community';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Creates,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  notFound,
+  Paging,
+  PathId,
+  Public,
+  Reading,
+  Rejects,
+  Views,
+} from '#http';
+import { Doc, Optional } from '#validation';
+import { agreementRow, minutesRow } from '../session.schemas.ts';
+import { sessionsView } from '../sessions.view.ts';
+import {
+  ApproveMinutes,
+  CorrectAgreement,
+  EnterPastSession,
+  RecordAgreement,
+  StrikeAgreement,
+  TickAgreement,
+} from './minutes.commands.ts';
+import { withStanding } from './minutes.queries.ts';
+import { AGREEMENT_STATES, type AgreementState } from './minutes.rows.ts';
+
+class AgreementFilter extends Paging {
+  @Doc('Only agreements in this state.')
+  @Optional()
+  @IsIn(AGREEMENT_STATES)
+  readonly state?: AgreementState;
+}
+
+const NOT_WRITING = ['NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'MinutesAreApproved'];
+const BAD_TERMS = ['DoerIsNoMember', 'NotAnEarlierAgreement'];
+
+@Controller()
+export class MinutesController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Post('sessions/:session/agreements')
+  @ForLinkedPersons()
+  @Describes(
+    'Record what a session agreed',
+    'For anyone who may chair the session, from its opening until its minutes are approved. An agreement is on ' +
+      'record, but nothing is enforced by it.',
+  )
+  @Creates()
+  @Rejects(...NOT_WRITING, 'NoSuchItem', 'TooManyAgreements', ...BAD_TERMS)
+  record(@Command(RecordAgreement) command: RecordAgreement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('sessions/:session/agreements/:agreement')
+  @ForLinkedPersons()
+  @Describes('Correct an agreement', 'Replaces all its terms, until its minutes are approved.')
+  @Rejects(...NOT_WRITING, 'NoSuchAgreement', 'AgreementUnchanged', ...BAD_TERMS)
+  correct(@Command(CorrectAgreement) command: CorrectAgreement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete('sessions/:session/agreements/:agreement')
+  @ForLinkedPersons()
+  @Describes('Strike out an agreement', 'For one that was recorded by mistake, until its minutes are approved.')
+  @Rejects(...NOT_WRITING, 'NoSuchAgreement')
+  strike(@Command(StrikeAgreement) command: StrikeAgreement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('sessions/:session/agreements/:agreement/done')
+  @ForLinkedPersons()
+  @Describes('Tick an agreement as done', 'For the member who does it, and for stewards.')
+  @Rejects('NoSuchAgreement', 'NotYoursToTick', 'NothingToTick')
+  tick(@Command(TickAgreement) command: TickAgreement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('sessions/past')
+  @ForLinkedPersons()
+  @Describes(
+    'Enter a past session with its agreements',
+    'For stewards. It is marked as entered afterwards, has no attendance and notifies nobody.',
+  )
+  @Creates()
+  @Rejects('CommunityNotInForce', 'MayNotConvene', 'NotInThePast')
+  enter(@Command(EnterPastSession) command: EnterPastSession, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('sessions/:session/approval')
+  @ForLinkedPersons()
+  @Describes(
+    'Confirm that a later session approved the minutes',
+    'For a member who is present at the later session, and who wrote none of the notes and agreements. ' +
+      'The minutes cannot be corrected afterwards.',
+  )
+  @Rejects(
+    'NoSuchSession',
+    'MinutesAreApproved',
+    'NotALaterSession',
+    'NotAtSession',
+    'WroteTheMinutes',
+    'MinutesChanged',
+  )
+  approve(@Command(ApproveMinutes) command: ApproveMinutes, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('sessions/:session/approval')
+  @Public()
+  @Describes('Get the revision of a session’s minutes, and whether they are approved')
+  @Answers('MinutesStatus', minutesRow)
+  async approval(@PathId('session') session: string, @Reading() at: Reading) {
+    const { position, tables } = await this.views.read(sessionsView, at);
+    return answer(position, tables.minutes.get(session) ?? notFound('minutes', session));
+  }
+
+  @Get('agreements')
+  @Public()
+  @Describes('List what sessions agreed', 'The most recently recorded first.')
+  @Answers('Agreement', agreementRow, 'page')
+  async list(@Reading() at: Reading, @Listing(AgreementFilter) { state, ...paging }: AgreementFilter) {
+    const { position, tables } = await this.views.read(sessionsView, at);
+    const page = tables.agreement.list({
+      ...toListOptions(paging),
+      order: 'newest',
+      ...(state && { where: { state } }),
+    });
+    return answer(
+      position,
+      mapPage(page, (row) => withStanding(tables, row)),
+    );
+  }
+
+  @Get('agreements/:agreement')
+  @Public()
+  @Describes('Get an agreement')
+  @Answers('Agreement', agreementRow)
+  async one(@PathId('agreement') id: string, @Reading() at: Reading) {
+    const { position, tables } = await this.views.read(sessionsView, at);
+    return answer(position, withStanding(tables, tables.agreement.get(id) ?? notFound('agreement', id)));
+  }
+}

@@ -1,0 +1,67 @@
+// The events of a session's minutes: its notes, its agreements and their approval. Each session's minutes have their own
+// stream, because they can be corrected long after it has ended.
+import { describeEvents, type Day, type Event, type Instant } from '#kernel';
+import { sessionReaders, type AgendaItem } from '../session.events.ts';
+
+export const minutesStream = (session: string): string => `minutes-${session}`;
+
+/** What a session agreed. It is on record, but the service enforces nothing by it. */
+export interface AgreementTerms {
+  /** What was agreed. */
+  readonly text: string;
+  /** Id of the member who does it. */
+  readonly who?: string;
+  /** The day by which it is to be done, such as `2147-03-21`. */
+  readonly due?: Day;
+  /** Id of the earlier agreement that it replaces, once its minutes are approved. */
+  readonly replaces?: string;
+}
+
+type InMinutes = { readonly session: string; readonly by: string };
+type OnAgreement = InMinutes & { readonly agreement: string };
+
+export type MinutesEvent =
+  /** The outcome of an agenda item. A later note replaces an earlier one. */
+  | Event<'ItemNoted', InMinutes & { readonly item: AgendaItem; readonly note: string }>
+  /** Without `item`, it was agreed outside the agenda. */
+  | Event<'AgreementRecorded', OnAgreement & AgreementTerms & { readonly item?: AgendaItem }>
+  | Event<'AgreementCorrected', OnAgreement & AgreementTerms>
+  /** The agreement was recorded by mistake. */
+  | Event<'AgreementStruck', OnAgreement>
+  | Event<
+      'AgreementTicked',
+      OnAgreement & {
+        /** False if an earlier tick is taken back. */
+        readonly done: boolean;
+      }
+    >
+  /** A session that was held without the service, perhaps before the founding, and entered afterwards. */
+  | Event<
+      'PastSessionEntered',
+      InMinutes & {
+        readonly title: string;
+        readonly place?: string;
+        /** The day on which it was held. */
+        readonly heldOn: Day;
+        /** The start of that day. */
+        readonly beginsAt: Instant;
+      }
+    >
+  /** `by` confirms that a later session approved the minutes as they stood. */
+  | Event<
+      'MinutesApproved',
+      InMinutes & {
+        /** Id of the later session. */
+        readonly approvedIn: string;
+      }
+    >;
+
+export const minutesEvents = describeEvents<MinutesEvent>({
+  ItemNoted: { wire: 'governance.item-noted.v1', visibility: sessionReaders },
+  AgreementRecorded: { wire: 'governance.agreement-recorded.v1', visibility: sessionReaders },
+  AgreementCorrected: { wire: 'governance.agreement-corrected.v1', visibility: sessionReaders },
+  AgreementStruck: { wire: 'governance.agreement-struck.v1', visibility: sessionReaders },
+  AgreementTicked: { wire: 'governance.agreement-ticked.v1', visibility: sessionReaders },
+  PastSessionEntered: { wire: 'governance.past-session-entered.v1', visibility: sessionReaders },
+  MinutesApproved: { wire: 'governance.minutes-approved.v1', visibility: sessionReaders },
+});

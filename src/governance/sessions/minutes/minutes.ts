@@ -1,0 +1,186 @@
+// Rules for minutes. The chair can correct notes and agreements until a later session approves them, but never votes or
+// attendance. Nothing here changes a protocol, a role or the charter.
+import {
+  accept,
+  boundsOfDay,
+  contentHash,
+  dayOf,
+  decider,
+  defined,
+  instantOf,
+  msOf,
+  refuse,
+  type Act,
+  type Decision,
+  type Fold,
+  type Instant,
+  type Rejection,
+} from '#kernel';
+import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership } from '#community';
+import { sessionRejections } from '../rejections.ts';
+import type { Session } from '../session.events.ts';
+import { isRejection, mayChair } from '../session.ts';
+import type { SessionRow } from '../sessions.queries.ts';
+import type {
+  ApproveMinutes,
+  CorrectAgreement,
+  EnterPastSession,
+  NoteItem,
+  RecordAgreement,
+  StrikeAgreement,
+  TickAgreement,
+} from './minutes.commands.ts';
+import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
+import type { AgreementRow, MinutesRow } from './minutes.queries.ts';
+import { termsOf } from './minutes.rows.ts';
+import { minutesRejections } from './rejections.ts';
+
+export const MAX_AGREEMENTS = 100;
+
+export interface MinutesContext extends Act {
+  readonly charter: Charter;
+  readonly membership: Membership;
+  readonly session?: Pick<SessionRow, 'state' | 'kind' | 'beginsAt' | 'agenda'> | undefined;
+  /** Unset until the session is opened. */
+  readonly minutes?: MinutesRow | undefined;
+  /** The agreement that the command is about, if these minutes have it. */
+  readonly agreement?: AgreementRow | undefined;
+  /** The agreement that the command would replace. */
+  readonly replaced?: AgreementRow | undefined;
+  /** Whether the person who is named to do it is a member. */
+  readonly isDoerMember?: boolean;
+  /** The upcoming or open session that would approve the minutes, and whether the actor is present there. */
+  readonly later?: (Pick<Session, 'beginsAt' | 'endsAt'> & { readonly isPresent: boolean }) | undefined;
+}
+
+interface Editable {
+  readonly session: NonNullable<MinutesContext['session']>;
+  readonly minutes: MinutesRow;
+}
+
+/** Runs `decide` if the actor may write in these minutes now; otherwise refuses. */
+function withEditableMinutes(
+  { session, minutes, charter, membership, onBehalfOf }: MinutesContext,
+  decide: (found: Editable) => Decision<MinutesEvent>,
+): Decision<MinutesEvent> {
+  if (!session || (!minutes && session.state !== 'convened')) return refuse(sessionRejections.NoSuchSession());
+  if (!isInForce(charter) || onBehalfOf !== undefined || !mayChair(session.kind, charter, membership))
+    return refuse(sessionRejections.MayNotConvene());
+  if (!minutes) return refuse(sessionRejections.SessionNotOpen());
+  return minutes.state === 'approved' ? refuse(minutesRejections.MinutesAreApproved()) : decide({ session, minutes });
+}
+
+/** A correction may keep a member who has since left, or an agreement that was since replaced. */
+function checkTerms(
+  { text, who, due, replaces }: RecordAgreement | CorrectAgreement,
+  beginsAt: Instant,
+  { agreement: before, replaced, isDoerMember }: MinutesContext,
+): AgreementTerms | Rejection {
+  if (who !== undefined && who !== before?.who && !isDoerMember) return minutesRejections.DoerIsNoMember();
+  const isReplaceable = replaced && replaced.agreedAt < beginsAt && replaced.state !== 'replaced';
+  if (replaces && replaces.agreement !== before?.replaces && !isReplaceable)
+    return minutesRejections.NotAnEarlierAgreement();
+  return { text, ...defined({ who, due, replaces: replaces?.agreement }) };
+}
+
+/** The position of a stream's last event. */
+export const lastPosition: Fold<MinutesEvent, number> = {
+  name: 'last-position',
+  initial: 0,
+  evolve: (_, { position }) => position,
+};
+
+export const minutesDecider = decider<MinutesEvent, number>()({
+  ...lastPosition,
+  name: 'minutes',
+  decide: {
+    /** Votes reach the minutes automatically. For an item that was only discussed, this note is the only record. */
+    NoteItem({ session, item: number, note }: NoteItem, _, context: MinutesContext): Decision<MinutesEvent> {
+      return withEditableMinutes(context, ({ session: { agenda } }) => {
+        const item = agenda[number - 1];
+        return item
+          ? accept({ type: 'ItemNoted', data: { session, by: context.actor, item, note } })
+          : refuse(sessionRejections.NoSuchItem({ items: agenda.length }));
+      });
+    },
+
+    RecordAgreement(command: RecordAgreement, _, context: MinutesContext): Decision<MinutesEvent> {
+      return withEditableMinutes(context, ({ session: { agenda, beginsAt }, minutes }) => {
+        const item = command.item === undefined ? undefined : agenda[command.item - 1];
+        if (command.item !== undefined && !item) return refuse(sessionRejections.NoSuchItem({ items: agenda.length }));
+        if (minutes.agreements.length >= MAX_AGREEMENTS) return refuse(minutesRejections.TooManyAgreements());
+        const terms = checkTerms(command, beginsAt, context);
+        if (isRejection(terms)) return refuse(terms);
+        const recorded = { session: command.session, agreement: context.newId(), by: context.actor };
+        return accept({ type: 'AgreementRecorded', data: { ...recorded, ...terms, ...defined({ item }) } });
+      });
+    },
+
+    CorrectAgreement(command: CorrectAgreement, _, context: MinutesContext): Decision<MinutesEvent> {
+      const { session, agreement } = command;
+      return withEditableMinutes(context, ({ session: { beginsAt } }) => {
+        if (!context.agreement) return refuse(minutesRejections.NoSuchAgreement());
+        const terms = checkTerms(command, beginsAt, context);
+        if (isRejection(terms)) return refuse(terms);
+        if (contentHash(terms) === contentHash(termsOf(context.agreement)))
+          return refuse(minutesRejections.AgreementUnchanged());
+        return accept({ type: 'AgreementCorrected', data: { session, agreement, by: context.actor, ...terms } });
+      });
+    },
+
+    StrikeAgreement({ session, agreement }: StrikeAgreement, _, context: MinutesContext): Decision<MinutesEvent> {
+      return withEditableMinutes(context, () =>
+        context.agreement
+          ? accept({ type: 'AgreementStruck', data: { session, agreement, by: context.actor } })
+          : refuse(minutesRejections.NoSuchAgreement()),
+      );
+    },
+
+    /** A tick is no part of the minutes, so it is possible after their approval. Two people may tick at once. */
+    TickAgreement({ session, agreement, done }: TickAgreement, _, context: MinutesContext): Decision<MinutesEvent> {
+      const { agreement: row, membership, actor, onBehalfOf } = context;
+      if (!row) return refuse(minutesRejections.NoSuchAgreement());
+      const isOwn = row.who === actor && isMember(membership);
+      if (onBehalfOf !== undefined || !(isOwn || holdsRole(membership, 'steward')))
+        return refuse(minutesRejections.NotYoursToTick());
+      if (row.state !== 'to-do' && row.state !== 'done') return refuse(minutesRejections.NothingToTick());
+      if (done === (row.state === 'done')) return accept();
+      return accept({ type: 'AgreementTicked', data: { session, agreement, by: actor, done } });
+    },
+
+    EnterPastSession(command: EnterPastSession, _, context: MinutesContext): Decision<MinutesEvent> {
+      const { heldOn, title, place, agreements } = command;
+      const { charter, membership, actor, now, newId, onBehalfOf } = context;
+      if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+      if (onBehalfOf !== undefined || !mayChair('ordinary', charter, membership))
+        return refuse(sessionRejections.MayNotConvene());
+      if (heldOn > dayOf(msOf(now), charter.timeZone)) return refuse(minutesRejections.NotInThePast());
+      const beginsAt = instantOf(boundsOfDay(heldOn, charter.timeZone).start);
+      const entered = { session: newId(), by: actor };
+      return accept<MinutesEvent>(
+        { type: 'PastSessionEntered', data: { ...entered, title, ...defined({ place }), heldOn, beginsAt } },
+        ...agreements.map(({ text }, index) => ({
+          type: 'AgreementRecorded' as const,
+          data: { ...entered, agreement: newId(`agreement ${index}`), text },
+        })),
+      );
+    },
+
+    ApproveMinutes(command: ApproveMinutes, _, context: MinutesContext): Decision<MinutesEvent> {
+      const { session, minutes, later, membership, actor, now, onBehalfOf } = context;
+      if (!session || !minutes) return refuse(sessionRejections.NoSuchSession());
+      if (minutes.state === 'approved') return refuse(minutesRejections.MinutesAreApproved());
+      const isUnderWay = later && later.beginsAt <= now && now < later.endsAt;
+      if (minutes.state === 'open' || !isUnderWay || later.beginsAt <= session.beginsAt)
+        return refuse(minutesRejections.NotALaterSession());
+      if (!later.isPresent || !isMember(membership) || onBehalfOf !== undefined)
+        return refuse(minutesRejections.NotAtSession());
+      if (minutes.writers.includes(actor)) return refuse(minutesRejections.WroteTheMinutes());
+      if (command.revision !== minutes.revision) return refuse(minutesRejections.MinutesChanged());
+      return accept({
+        type: 'MinutesApproved',
+        data: { session: command.session, by: actor, approvedIn: command.approvedIn },
+      });
+    },
+  },
+});

@@ -1,0 +1,30 @@
+// Rejections for commands on minutes and agreements.
+import { defineRejections } from '#kernel';
+
+export const minutesRejections = defineRejections({
+  MinutesAreApproved: [
+    409,
+    'these minutes are approved, so they cannot change',
+    'A later meeting can replace an agreement with a new one.',
+  ],
+  NoSuchAgreement: [404, 'these minutes have no such agreement', 'It may have been struck out. Read the minutes.'],
+  AgreementUnchanged: [409, 'the agreement is the same as before', 'There is nothing to save.'],
+  TooManyAgreements: [409, 'these minutes already have 100 agreements', 'Put several things in one agreement.'],
+  NotAnEarlierAgreement: [
+    422,
+    'an agreement can only replace one that an earlier meeting made, and that still stands',
+    'Choose another. To change one from this meeting, correct it.',
+  ],
+  DoerIsNoMember: [422, 'only a member can be named to do it', 'Choose a member, or put the name in the text.'],
+  NothingToTick: [409, 'this agreement leaves nothing to do', 'It names no member and no day, or it was replaced.'],
+  NotYoursToTick: [403, 'only the member who does it, or a steward, can tick it', 'Tell one of them that it is done.'],
+  NotInThePast: [422, 'this day is still to come', 'Choose the day on which you met. For a later day, call a meeting.'],
+  NotALaterSession: [
+    409,
+    'minutes are approved at a later meeting, while it is under way',
+    'Open the next meeting’s page once it has begun.',
+  ],
+  NotAtSession: [403, 'only a member who is at the meeting can confirm this', 'Check in first.'],
+  WroteTheMinutes: [403, 'you wrote part of these minutes', 'Ask another member who is at the meeting to confirm.'],
+  MinutesChanged: [409, 'the minutes were corrected after you opened them', 'Read them again before you confirm.'],
+});

@@ -1,0 +1,98 @@
+// Texts for agreements, for approving minutes, and for entering an earlier meeting.
+import { message, pair } from '#messages';
+
+export const minutes = {
+  agreed: 'We agreed:',
+  other: 'Anything else',
+  under: message<{ item: string }>('On the agenda: {item}'),
+  due: message<{ day: string }>('by {day}'),
+  states: { 'to-do': 'To do', done: 'Done', replaced: 'Replaced' },
+  agreedOn: message<{ day: string }>('Agreed on {day}'),
+  enteredOn: message<{ day: string }>('Entered afterwards on {day}'),
+  enteredBy: message<{ day: string; name: string }>('Entered afterwards on {day}, by {name}.'),
+  notApproved: 'Minutes not yet approved',
+  headline: pair<{ day: string }>('We agreed', 'on {day}:'),
+  notEnforced: 'This is an agreement, not a vote. It is on record, but Biolithic enforces nothing by it.',
+  toProtocol: 'Make it a protocol',
+  asProtocol: message<{ day: string; text: string }>('Our meeting of {day} agreed: {text}'),
+  tick: 'It is done',
+  untick: 'It is not done yet',
+  add: 'Add an agreement',
+  correctMinutes: 'Correct the minutes',
+  enterMissed: 'We did meet: enter what we agreed',
+  replacing: {
+    replaces: 'It replaces',
+    willReplace: 'Once the minutes are approved, it replaces',
+    replacedBy: 'It was replaced by',
+  },
+  all: {
+    title: 'Agreed at meetings',
+    voted: 'Decided by vote',
+    headline: ['What meetings', 'have agreed.'],
+    none: ['No agreement', 'is on record yet.'],
+    means: 'Agreements are on record, but Biolithic enforces nothing by them.',
+    link: 'All agreements',
+  },
+  task: {
+    underWay: message<{ title: string }>('“{title}” is under way'),
+    take: 'Take the minutes',
+    yours: message<{ text: string }>('Yours to do: {text}'),
+    open: 'See the agreement',
+    due: message<{ day: string; isLate: boolean }>('{isLate, select, true {It was due on {day}} other {By {day}}}'),
+  },
+  lastTime: {
+    title: 'The last minutes',
+    minutes: message<{ title: string; day: string }>('{title}, {day}'),
+    older: message<{ count: number }>(
+      'Minutes of {count, plural, =1 {one other meeting} other {{count} other meetings}}',
+    ),
+    toDo: 'Still to do',
+  },
+  approval: {
+    title: 'Approval',
+    waits: 'The minutes are not approved yet. A later meeting can approve them.',
+    done: message<{ day: string; name: string }>('The meeting of {day} approved the minutes, as {name} confirmed.'),
+    act: 'We approved these minutes',
+    byAnother: 'You wrote them, so another member who is here confirms that the meeting approved them.',
+    checkInFirst: 'Once you have checked in, you can confirm that the meeting approved them.',
+  },
+  corrections: {
+    title: message<{ count: number }>('{count, plural, =1 {One correction} other {{count} corrections}}'),
+    change: message<{ before: string | undefined; after: string | undefined }>(
+      '{hasBefore, select, true {{hasAfter, select, true {Changed “{before}” to “{after}”} other {Struck out “{before}”}}} other {Added “{after}”}}',
+    ),
+  },
+  record: {
+    title: 'We agreed …',
+    fields: {
+      text: { label: 'What did you agree?' },
+      who: { label: 'Who does it?' },
+      due: { label: 'By when?' },
+      replaces: { label: 'Which earlier agreement does it replace?' },
+    },
+    consequence: 'It goes in the minutes and under Decided. It is no vote, so it changes no protocol or role.',
+    submit: 'Record the agreement',
+  },
+  correct: {
+    title: 'Correct it',
+    consequence: 'The minutes keep the earlier wording among their corrections.',
+    submit: 'Save the correction',
+  },
+  strike: {
+    title: 'Strike out this agreement?',
+    fields: {},
+    consequence: 'This is for one that was recorded by mistake. The minutes keep it among their corrections.',
+    submit: 'Strike it out',
+  },
+  enter: {
+    title: 'Enter an earlier meeting',
+    fields: {
+      heldOn: { label: 'On which day did you meet?', hint: 'It can be before you began to use Biolithic.' },
+      agreements: { label: 'What did you agree?', hint: 'One agreement on each line.' },
+      title: { label: 'What was the meeting called?' },
+      place: { label: 'Where?' },
+    },
+    consequence: 'It is marked as entered afterwards, and nobody is notified. A later meeting can approve it.',
+    submit: 'Enter the meeting',
+  },
+};

@@ -1,0 +1,225 @@
+// The agenda on a session's page, where members add items and the chair takes the minutes.
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
+import { Field, PostForm } from '#web/kit/form.tsx';
+import { PublicNote } from '#web/kit/public-note.tsx';
+import { Section } from '#web/kit/section.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
+import { agreementsUnder } from '../minutes/minutes.queries.ts';
+import type { AllowedSessionActions } from '../possible.ts';
+import { emergencyRuleOf } from '../session.ts';
+import type { SessionRow, SessionTables } from '../sessions.queries.ts';
+import type { AgendaItemOnPage } from './agenda.ts';
+import { Agreed } from './minutes/agreed.tsx';
+
+export interface SessionPageData {
+  readonly row: SessionRow;
+  readonly tables: SessionTables;
+  readonly present: number;
+  readonly items: readonly AgendaItemOnPage[];
+  readonly possible: AllowedSessionActions;
+  /** This page's public URL. */
+  readonly address: string;
+  /** Whether the service is set up to send email. */
+  readonly isPosted: boolean;
+}
+
+export interface SessionProps {
+  readonly visit: Visit;
+  readonly seen: SessionPageData;
+}
+
+interface AgreeProps {
+  readonly visit: Visit;
+  readonly href: string;
+  readonly about: string | undefined;
+}
+
+const AgreeLink = ({ visit, href, about }: AgreeProps) => (
+  <p class="no-print">
+    <ButtonLink variant="secondary" href={href}>
+      {visit.words.minutes.record.title}
+      <span class="unseen">: {about}</span>
+    </ButtonLink>
+  </p>
+);
+
+/** The form on which the session's chair notes an item's outcome until the minutes are approved. */
+function NoteForm({
+  visit,
+  at,
+  item: { number, note, proposal },
+}: {
+  readonly visit: Visit;
+  readonly at: string;
+  readonly item: AgendaItemOnPage;
+}) {
+  const { note: words } = visit.words.sessions;
+  const typed =
+    visit.refused?.typed.get('item:number') === String(number) ? visit.refused.typed.get('note') : undefined;
+  // The error summary links to a field by its name, so the field in a refused form gets the id `note`.
+  const id = typed === undefined ? `note-${number}` : 'note';
+  return (
+    <details class="reply no-print" open={typed !== undefined}>
+      <summary>{note === undefined ? words.write : words.change}</summary>
+      <PostForm action={`${at}/notes`}>
+        <input type="hidden" name="item:number" value={number} />
+        <ConcurrentEditGuard visit={visit} saved={note} cameBack={typed !== undefined}>
+          <UserText>{note}</UserText>
+        </ConcurrentEditGuard>
+        <label for={id}>{words.label}</label>
+        {proposal && <p class="hint">{words.decidesNothing}</p>}
+        <PublicNote visit={visit} when="decision" scope="field" />
+        <textarea class="f" id={id} name="note" rows={3} required>
+          {typed ?? note ?? ''}
+        </textarea>
+        <button class="btn">{words.save}</button>
+      </PostForm>
+    </details>
+  );
+}
+
+/**
+ * The button that puts a proposal to an emergency vote. It warns if too few people have checked in, because the vote
+ * would then not open.
+ */
+function PutToVoteForm({ visit, seen: { row, present }, proposal }: SessionProps & { readonly proposal: string }) {
+  const { community, people, say } = visit;
+  const { sessions } = visit.words;
+  const { n = 0, d = 1 } = (community && emergencyRuleOf(community))?.presence ?? {};
+  const needed = Math.max(1, Math.ceil((people.member.count({ status: 'member' }) * n) / d));
+  return (
+    <PostForm action={`/sessions/${row.key}/votes`}>
+      <input type="hidden" name="proposal" value={proposal} />
+      <p>{present < needed ? <b>{sessions.tooFew({ needed: say.number(needed) })}</b> : sessions.voteHint}</p>
+      <button class={present < needed ? 'btn line' : 'btn'}>{sessions.vote}</button>
+    </PostForm>
+  );
+}
+
+/** Says whether this session will decide the proposal by a show of hands or only discuss it. */
+function ItemShowOfHandsStatus({
+  visit,
+  seen: { row, possible },
+  item: { proposal, hands, handsCallable },
+}: SessionProps & { readonly item: AgendaItemOnPage }) {
+  const words = visit.words.sessions.hands;
+  if (hands) return <HandsProgress visit={visit} seen={hands} />;
+  if (!proposal || handsCallable === undefined) return null;
+  if (!handsCallable) return <p class="soft">{words.tooLate}</p>;
+  return (
+    <div class="no-print">
+      <p class="soft">{words.notCalled}</p>
+      {possible.revise && !visit.isPast && (
+        <ButtonLink variant="secondary" href={callShowOfHandsPath(proposal.key, row)}>
+          {words.call.title}
+        </ButtonLink>
+      )}
+    </div>
+  );
+}
+
+function AgendaListItem({ visit, seen, item }: SessionProps & { readonly item: AgendaItemOnPage }) {
+  const { isPast } = visit;
+  const { sessions, decisions } = visit.words;
+  const { row, possible } = seen;
+  const { proposal, words, note, hasChanged, wasRejected, isUnratified, isAwaited, number, by, agreements } = item;
+  const at = `/sessions/${row.key}`;
+  return (
+    <li id={`item-${number}`}>
+      {proposal ? (
+        <>
+          <a href={visit.to(`/proposals/${proposal.key}`)}>{proposal.title}</a>
+          <span>{item.line}</span>
+        </>
+      ) : (
+        <b>{words ?? sessions.unseen}</b>
+      )}
+      {by !== undefined && <span>{sessions.item.by({ name: visit.name(by) })}</span>}
+      {hasChanged && <span>{sessions.changed}</span>}
+      {wasRejected && <p>{sessions.rejected}</p>}
+      {isUnratified && <p>{sessions.unratified}</p>}
+      {isUnratified && !isPast && visit.viewer.member && (
+        <ButtonLink
+          variant="secondary"
+          class="no-print"
+          href={`/proposals/new?kind=ratify-emergency&decision=${proposal?.key}`}
+        >
+          {sessions.ratify}
+        </ButtonLink>
+      )}
+      <ItemShowOfHandsStatus visit={visit} seen={seen} item={item} />
+      {note !== undefined && <UserText class="noted">{note}</UserText>}
+      <Agreed visit={visit} rows={agreements} />
+      {!isPast && proposal && isAwaited && (
+        <p class="no-print">
+          <ButtonLink href={`/proposals/${proposal.key}`}>{decisions.vote}</ButtonLink>
+        </p>
+      )}
+      {!isPast && proposal && possible.vote.includes(proposal.key) && (
+        <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
+      )}
+      {!isPast && possible.note && (
+        <>
+          <AgreeLink visit={visit} href={`${at}/agreements?item=${number}`} about={proposal?.title ?? words} />
+          <NoteForm visit={visit} at={at} item={item} />
+        </>
+      )}
+      {!isPast && row.state === 'convened' && words !== undefined && by !== undefined && by === visit.viewer.person && (
+        <ActionButton action={`${at}/items/withdrawal`} values={{ words }} variant="link" class="no-print">
+          {sessions.item.withdraw}
+        </ActionButton>
+      )}
+    </li>
+  );
+}
+
+function AddItemForm({ visit, seen: { row } }: SessionProps) {
+  const { item: words } = visit.words.sessions;
+  return (
+    <PostForm action={`/sessions/${row.key}/items`} class="add-item no-print">
+      <Field visit={visit} name="words" label={words.label} publicWhen="decision" required autocomplete="off" />
+      <button class="btn line">{words.add}</button>
+    </PostForm>
+  );
+}
+
+export function AgendaSection({ visit, seen }: SessionProps) {
+  const { isPast } = visit;
+  const { sessions, minutes } = visit.words;
+  const { row, tables, items, possible } = seen;
+  const others = agreementsUnder(tables, row, undefined);
+  const mayNote = possible.note && !isPast;
+  const hasOther = mayNote || others.length > 0;
+  return (
+    <Section title={sessions.agenda} id="agenda">
+      {items.length === 0 && !hasOther ? (
+        <p class="soft">{sessions.empty}</p>
+      ) : (
+        <ol class="news agenda">
+          {items.map((item) => (
+            <AgendaListItem visit={visit} seen={seen} item={item} />
+          ))}
+          {hasOther && (
+            <li id="item-other">
+              <b>{minutes.other}</b>
+              <Agreed visit={visit} rows={others} />
+              {mayNote && <AgreeLink visit={visit} href={`/sessions/${row.key}/agreements`} about={minutes.other} />}
+            </li>
+          )}
+        </ol>
+      )}
+      {possible.addItem && !isPast && <AddItemForm visit={visit} seen={seen} />}
+      {possible.close && !isPast && (
+        <p class="acts no-print">
+          <ButtonLink variant="secondary" href={`/sessions/${row.key}/close`}>
+            {sessions.close.act}
+          </ButtonLink>
+        </p>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,69 @@
+// Agreements as they appear in agendas, minutes and lists.
+import { msOfLocalTime } from '#kernel';
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { AgreementTerms } from '../../minutes/minutes.events.ts';
+import type { AgreementRow } from '../../minutes/minutes.queries.ts';
+import { termsOf } from '../../minutes/minutes.rows.ts';
+import type { SessionTables } from '../../sessions.queries.ts';
+
+/** For example: `Oren Voss, by Friday 12 March`. Empty if it names no member and no day. */
+export function describeTask(visit: Visit, { who, due }: AgreementTerms): string {
+  const { say, words } = visit;
+  const day = due && say.date(msOfLocalTime(`${due}T12:00`, say.timeZone));
+  return [who && visit.capitalisedName(who), day && words.minutes.due({ day })].filter(Boolean).join(', ');
+}
+
+export const AgreementBadge = ({ visit, row: { state } }: { readonly visit: Visit; readonly row: AgreementRow }) =>
+  state === 'standing' ? null : (
+    <Badge tone={state === 'done' ? 'good' : state === 'to-do' ? 'due' : undefined}>
+      {visit.words.minutes.states[state]}
+    </Badge>
+  );
+
+/** The agreements under an agenda item. */
+export const Agreed = ({ visit, rows }: { readonly visit: Visit; readonly rows: readonly AgreementRow[] }) => (
+  <>
+    {rows.map((row) => (
+      <p class="noted agreed">
+        <b>{visit.words.minutes.agreed}</b> <a href={visit.to(`/agreements/${row.key}`)}>{row.text}</a>{' '}
+        {row.state !== 'standing' && (
+          <small>
+            {describeTask(visit, termsOf(row))} <AgreementBadge visit={visit} row={row} />
+          </small>
+        )}
+      </p>
+    ))}
+  </>
+);
+
+/** The day of an agreement's session, and whether that was entered afterwards or its minutes wait for approval. */
+export function describeOrigin({ say, words }: Visit, tables: SessionTables, row: AgreementRow): string[] {
+  const { enteredAt } = tables.session.require(row.session);
+  const { agreedOn, enteredOn, notApproved } = words.minutes;
+  return [
+    agreedOn({ day: say.day(row.agreedAt) }),
+    ...(enteredAt === null ? [] : [enteredOn({ day: say.day(enteredAt) })]),
+    ...(tables.minutes.require(row.session).state === 'approved' ? [] : [notApproved]),
+  ];
+}
+
+interface ListProps {
+  readonly visit: Visit;
+  readonly tables: SessionTables;
+  readonly rows: readonly AgreementRow[];
+}
+
+export const AgreementList = ({ visit, tables, rows }: ListProps) => (
+  <List>
+    {rows.map((row) => (
+      <ListItem
+        title={row.text}
+        href={visit.to(`/agreements/${row.key}`)}
+        detail={[describeTask(visit, termsOf(row)), ...describeOrigin(visit, tables, row)].filter(Boolean).join(' · ')}
+      >
+        <AgreementBadge visit={visit} row={row} />
+      </ListItem>
+    ))}
+  </List>
+);

@@ -1,0 +1,170 @@
+// The forms for recording, correcting and striking out an agreement, and for entering a past session.
+import { IsInt, IsUUID, ValidateBy } from 'class-validator';
+import { notFound } from '#http';
+import { dayOf, defined, msOf } from '#kernel';
+import { IsText, Optional, PublicText } from '#validation';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { dayKind, lineKind, type FieldKind } from '#web/command-form/fields.tsx';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import { Field } from '#web/kit/form.tsx';
+import { searchMembers } from '#web/kit/members.ts';
+import { UserText } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import {
+  CorrectAgreement,
+  EnterPastSession,
+  MAX_AGREEMENT_LENGTH,
+  PastSession,
+  RecordAgreement,
+  StatedAgreement,
+  StrikeAgreement,
+} from '../../minutes/minutes.commands.ts';
+import { termsOf } from '../../minutes/minutes.rows.ts';
+import { MAX_AGREEMENTS } from '../../minutes/minutes.ts';
+import type { SessionTables } from '../../sessions.queries.ts';
+import { sessionsView } from '../../sessions.view.ts';
+import { nonEmptyLinesOf } from '../calling.form.ts';
+import { requireSession } from '../subject.ts';
+
+/** The most earlier agreements that are offered to be replaced. */
+const MAX_REPLACEABLE = 200;
+
+class FilledAgreement extends StatedAgreement {
+  @Optional()
+  @IsUUID()
+  readonly replaces?: string;
+}
+
+class FilledNewAgreement extends FilledAgreement {
+  @Optional()
+  @IsInt()
+  readonly item?: number;
+}
+
+class FilledCorrection extends FilledAgreement {
+  @IsUUID()
+  readonly agreement!: string;
+}
+
+/** The text is typed while people talk, so the cursor is already there. */
+const focusedText: FieldKind = {
+  Input: ({ field, initial }) => (
+    <Field {...field} value={initial?.toString()} rows={3} autofocus={!field.visit.refused} />
+  ),
+  read: (typed, name) => typed.get(name)?.replaceAll('\r\n', '\n').trim(),
+};
+
+async function loadSession(visit: Visit) {
+  const tables = await visit.read(sessionsView);
+  const row = requireSession(visit, tables);
+  return { title: row.title, href: `/sessions/${row.key}`, row, tables };
+}
+
+async function loadAgreement(visit: Visit) {
+  const { agreement: id = '' } = visit.params;
+  const subject = await loadSession(visit);
+  const agreement = subject.tables.agreement.get(id) ?? notFound('agreement', id);
+  return { ...subject, href: `/agreements/${id}`, agreement };
+}
+
+/** The session, and the item that the agreement comes under, if any. */
+async function loadItem(visit: Visit) {
+  const subject = await loadSession(visit);
+  const item = Number(visit.submittedField('hidden.item:number') ?? visit.query['item']);
+  const listed = subject.row.agenda[item - 1];
+  const details = listed && 'words' in listed && (
+    <p class="soft">{visit.words.minutes.under({ item: listed.words })}</p>
+  );
+  return { ...subject, details, item: listed && item };
+}
+
+type SessionSubject = Awaited<ReturnType<typeof loadSession>>;
+
+const pickers = {
+  who: searchMembers,
+  replaces: ({ say, params }: Visit, _: unknown, { tables: { agreement }, row }: SessionSubject) => {
+    const chosen = agreement.get(params['agreement'] ?? '')?.replaces;
+    return agreement
+      .list({ order: 'newest', limit: MAX_REPLACEABLE })
+      .rows.filter(
+        ({ key, state, agreedAt }) =>
+          key === chosen || (state !== 'replaced' && state !== 'done' && agreedAt < row.beginsAt),
+      )
+      .map(({ key, text, agreedAt }) => ({ id: key, name: `${say.short(agreedAt)}: ${shortenToExcerpt(text, 70)}` }));
+  },
+};
+
+/** The decision refuses an earlier agreement that was struck out while the form was open. */
+const withEarlierSession = <T extends FilledAgreement>({ replaces, ...filled }: T, { agreement }: SessionTables) => ({
+  ...filled,
+  ...(replaces && { replaces: { session: agreement.get(replaces)?.session ?? filled.session, agreement: replaces } }),
+});
+
+const agreementForm = commandForm(FilledNewAgreement, {
+  path: 'sessions/:session/agreements',
+  subject: loadItem,
+  hidden: ({ item }) => defined({ item }),
+  text: (words) => words.minutes.record,
+  pickers,
+  lists: { text: focusedText, due: dayKind },
+  sample: () => ({ text: '…' }),
+  sends: (filled, { tables }) => Object.assign(new RecordAgreement(), withEarlierSession(filled, tables)),
+  next: ({ session, item }) => `/sessions/${session}#item-${item ?? 'other'}`,
+});
+
+const correctionForm = commandForm(FilledCorrection, {
+  path: 'sessions/:session/agreements/:agreement/correction',
+  subject: loadAgreement,
+  text: ({ minutes }) => ({ ...minutes.record, ...minutes.correct }),
+  pickers,
+  lists: { text: focusedText, due: dayKind },
+  saved: ({ agreement }) => termsOf(agreement),
+  skipsUnchanged: true,
+  sample: ({ agreement }) => ({ text: `${agreement.text}…` }),
+  sends: (filled, { tables }) => Object.assign(new CorrectAgreement(), withEarlierSession(filled, tables)),
+});
+
+const removalForm = commandForm(StrikeAgreement, {
+  path: 'sessions/:session/agreements/:agreement/removal',
+  async subject(visit) {
+    const subject = await loadSession(visit);
+    const text = subject.tables.agreement.get(visit.params['agreement'] ?? '')?.text;
+    return { ...subject, details: <UserText class="noted">{text}</UserText> };
+  },
+  text: (words) => words.minutes.strike,
+});
+
+const isAgreementList = (text: unknown): boolean => {
+  const lines = typeof text === 'string' ? nonEmptyLinesOf(text) : [];
+  return lines.length <= MAX_AGREEMENTS && lines.every((line) => line.length <= MAX_AGREEMENT_LENGTH);
+};
+
+class FilledPastSession extends PastSession {
+  /** One on each line. */
+  @IsText(MAX_AGREEMENTS * (MAX_AGREEMENT_LENGTH + 1))
+  @ValidateBy({ name: 'agreementLines', validator: { validate: isAgreementList } })
+  @PublicText('decision')
+  readonly agreements!: string;
+}
+
+const pastSessionForm = commandForm(FilledPastSession, {
+  path: 'sessions/past',
+  async subject(visit) {
+    const missed = (await visit.read(sessionsView)).session.get(visit.query['as'] ?? '');
+    return { title: visit.words.sessions.back, href: '/sessions', missed };
+  },
+  text: (words) => words.minutes.enter,
+  lists: { heldOn: dayKind, place: lineKind },
+  initial: ({ missed }, { words, say }) =>
+    missed
+      ? { title: missed.title, place: missed.place, heldOn: dayOf(msOf(missed.beginsAt), say.timeZone) }
+      : { title: words.sessions.kind.ordinary },
+  sample: () => ({ heldOn: '2000-01-01', title: '…', agreements: '…' }),
+  sends: ({ agreements, ...filled }) =>
+    Object.assign(new EnterPastSession(), filled, {
+      agreements: nonEmptyLinesOf(agreements).map((text) => ({ text })),
+    }),
+  next: (_, { id }) => `/sessions/${id}/minutes`,
+});
+
+export const agreementForms = [agreementForm, correctionForm, removalForm, pastSessionForm];

@@ -1,0 +1,19 @@
+// The session that a page is about, and its marks on the timeline.
+import { notFound, type LogReader } from '#http';
+import type { Mark } from '#web/frame/core.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { SessionRow, SessionTables } from '../sessions.queries.ts';
+
+export const requireSession = ({ params: { session = '' } }: Visit, tables: SessionTables): SessionRow =>
+  tables.session.get(session) ?? notFound('session', session);
+
+export function timelineMarksOf(visit: Visit, row: SessionRow, log: LogReader): Mark[] {
+  const { marks } = visit.words.sessions;
+  const markIfKnown = (time: string | null, title: string): Mark[] =>
+    time === null ? [] : [{ at: log.positionAt(Date.parse(time)), title, time }];
+  return [
+    ...markIfKnown(row.convenedAt, row.enteredAt === null ? marks.called : marks.entered),
+    ...markIfKnown(row.openedAt, marks.opened),
+    ...markIfKnown(row.closedAt, marks.closed),
+  ];
+}

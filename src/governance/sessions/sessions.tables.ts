@@ -1,0 +1,48 @@
+// The tables of sessions, which the rows of their minutes also read.
+import { contentHash } from '#kernel';
+import { json, nullable, oneOf, temporal } from '#runtime';
+import type { Series } from './series.ts';
+import type { AgendaItem, SessionKind } from './session.events.ts';
+
+export const SESSION_STATES = ['convened', 'open', 'closed', 'called-off', 'never-opened'] as const;
+export type SessionState = (typeof SESSION_STATES)[number];
+
+export const sessionTables = {
+  /** Keyed by SessionId. */
+  session: temporal(
+    {
+      state: oneOf<SessionState>(),
+      kind: oneOf<SessionKind>(),
+      title: 'text',
+      place: 'text',
+      reasons: 'text?',
+      convenedBy: 'text',
+      convenedAt: 'instant',
+      beginsAt: 'instant',
+      endsAt: 'instant',
+      openedAt: 'instant?',
+      closedAt: 'instant?',
+      agenda: json<readonly AgendaItem[]>(),
+      calledOffBecause: 'text?',
+      /** True for an emergency session that held no vote. It does not delay other conveners. */
+      idle: 'boolean',
+      series: nullable(json<Series>()),
+      /** The id of the next session of its series, once that is convened. */
+      followedBy: 'text?',
+      /** True if its series stopped with it, because nobody came. */
+      abandoned: 'boolean',
+      movedAt: 'instant?',
+      movedBy: 'text?',
+      /** Set for a past session that was entered afterwards. */
+      enteredAt: 'instant?',
+    },
+    [['state'], ['kind'], ['state', 'kind']],
+    { ordered: ['beginsAt'], text: ['title', 'place'] },
+  ),
+  /** Keyed by SessionId. A separate table, so that each check-in does not rewrite the large session row. */
+  attendance: temporal({ present: 'integer' }),
+  /** The agendas' items, for searching. Keyed by `noteKey`. */
+  item: temporal({ session: 'text', proposal: 'text?', words: 'text?' }, [['proposal']], { text: ['words'] }),
+};
+
+export const noteKey = (session: string, item: AgendaItem): string => `${session}/${contentHash(item)}`;

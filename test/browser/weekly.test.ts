@@ -1,0 +1,40 @@
+// A group that meets every week: without mail, on phones, using only the pages. The test only moves the clock.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { after, instantOf } from '#kernel';
+import { inBrowser } from '../support/browser.ts';
+import { differingViews } from '../support/rebuilt.ts';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { admit, follow, found, submit, turnTo } from './founders.ts';
+import type { Group } from './week/group.ts';
+import { enterOldDecision, holdFirstMeeting, MEETING, moveAndHoldSecondMeeting } from './weekly/meetings.ts';
+
+async function findDate({ zara }: Group) {
+  await turnTo(zara, 'Decisions', 'Meetings');
+  await follow(zara, 'Call a meeting');
+  await zara.getByLabel('What is it called?').fill(MEETING);
+  await zara.getByLabel('When does it begin?').fill('2147-03-07T19:00');
+  await zara.getByLabel('Does it repeat?').selectOption('Every week');
+  await zara.getByLabel('Where?').fill('The shed');
+  await submit(zara, 'Call the meeting');
+}
+
+/** Each job goes on from where the one before it left off. */
+const JOBS = [enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting];
+
+inBrowser('a group that meets every week', (browser) => {
+  let here: ServiceHere;
+
+  beforeAll(async () => {
+    here = await startTestService({ argv: ['--clock', 'simulated'] });
+    await here.passTime('2147-03-01T09:00:00.000Z');
+  });
+  afterAll(() => here.close());
+
+  test('finds a date, meets twice, approves minutes, adds a member by name, elects a board and enforces a ration', async () => {
+    const [zara, oren, iva] = await found(browser, here);
+    const mara = await admit(browser, zara, 'Mara');
+    const passes: Group['passes'] = (time) => here.passTime(after(instantOf(here.service.stores.clock.now()), time));
+    for (const job of JOBS) await job({ zara, oren, iva, mara, browser, passes });
+    expect(await differingViews(here.data)).toEqual([]);
+  }, 900_000);
+});

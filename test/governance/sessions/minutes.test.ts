@@ -1,0 +1,274 @@
+// Minutes: notes and agreements, their correction and their approval.
+import { describe, expect, test } from '@jest/globals';
+import { minutesStream, type MinutesEvent } from '#governance/sessions/minutes/minutes.events.ts';
+import { minutesInquiry } from '#governance/sessions/minutes/minutes.inquiry.ts';
+import { agreementsUnder, minutesBefore } from '#governance/sessions/minutes/minutes.queries.ts';
+import { minutesDecider } from '#governance/sessions/minutes/minutes.ts';
+import { SESSIONS_STREAM, type SessionEvent } from '#governance/sessions/session.events.ts';
+import { sessionsView } from '#governance/sessions/sessions.view.ts';
+import { derivedId, msOf, type Role } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { readLogAsOf } from '#runtime';
+import { at, COMMAND, given, NOON, recorded, type Past } from '../../support/given.ts';
+import { logOf } from '../../support/log-of.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
+import { ILMARI, NOOR, ZARA } from '../village.ts';
+import { as, CHARTER, closed, convened, inDays, lasting, opened } from './meetings.ts';
+
+type History = readonly Past<SessionEvent | MinutesEvent>[];
+
+const NEW = derivedId(COMMAND);
+const SOUP = { words: 'Soup' };
+const BY_NOOR = { session: 's', by: NOOR };
+const underWay: History = [convened('s', inDays(-7), { agenda: [SOUP] }), opened('s')];
+const ended = at(closed('s'), { time: msOf(NOON) + 1 });
+
+const noted = (note: string, by = NOOR): MinutesEvent => ({
+  type: 'ItemNoted',
+  data: { ...BY_NOOR, by, item: SOUP, note },
+});
+const agreed = (agreement: string, more: object = {}): MinutesEvent => ({
+  type: 'AgreementRecorded',
+  data: { ...BY_NOOR, agreement, text: 'Lentils', ...more },
+});
+const corrected = (more: object): MinutesEvent => ({
+  type: 'AgreementCorrected',
+  data: { ...BY_NOOR, agreement: 'a', text: 'Lentils', ...more },
+});
+const struck: MinutesEvent = { type: 'AgreementStruck', data: { ...BY_NOOR, agreement: 'a' } };
+const ticked = (by: string, done = true): MinutesEvent => ({
+  type: 'AgreementTicked',
+  data: { session: 's', agreement: 'a', by, done },
+});
+const approved = (session = 's'): MinutesEvent => ({
+  type: 'MinutesApproved',
+  data: { session, by: ZARA, approvedIn: 'later' },
+});
+
+const tablesOf = (history: History) => tablesAfter(sessionsView, recorded(history));
+
+/** The minutes of the session `s` after this history, as somebody with this role meets them. */
+function minutesAfter(history: History, role: Role = 'steward', more: object = {}) {
+  const { session, minutes, agreement } = tablesOf(history);
+  return given(minutesDecider, [], {
+    charter: CHARTER,
+    membership: as(role),
+    session: session.get('s'),
+    minutes: minutes.get('s'),
+    agreement: agreement.get('a'),
+    replaced: agreement.get('old'),
+    isDoerMember: true,
+    ...more,
+  });
+}
+
+describe('a note', () => {
+  const note = (history: History, item = 1, role?: Role) =>
+    minutesAfter(history, role).when('NoteItem', { session: 's', item, note: 'Oren brings it.' }, { actor: NOOR });
+
+  test('is written by the chair, on an item of the agenda', () => {
+    note(underWay).then(noted('Oren brings it.'));
+    note(underWay, 2).thenRefused('NoSuchItem', { items: 1 });
+    note(underWay, 1, 'keeper').thenRefused('MayNotConvene');
+  });
+
+  test('can be written from the opening until the minutes are approved', () => {
+    note(underWay.slice(0, 1)).thenRefused('SessionNotOpen');
+    note([...underWay.slice(0, 1), closed('s', { reason: 'NeverOpened' })]).thenRefused('NoSuchSession');
+    note([...underWay, ended]).then(noted('Oren brings it.'));
+    note([...underWay, ended, approved()]).thenRefused('MinutesAreApproved');
+  });
+
+  test('replaces the earlier one, also one that an earlier version wrote to the stream of sessions', async () => {
+    const log = await logOf(...[...underWay, noted('Nobody does.')].map((event) => [SESSIONS_STREAM, event] as const), [
+      minutesStream('s'),
+      noted('Oren brings it.'),
+    ]);
+    const notesAt = (position: number) =>
+      minutesInquiry.answer(readLogAsOf(log, catalogue, position), { session: 's' })?.notes;
+    expect(notesAt(4)).toMatchObject([{ item: SOUP, note: 'Nobody does.' }]);
+    expect(notesAt(5)).toMatchObject([{ item: SOUP, note: 'Oren brings it.' }]);
+    await log.shutdown();
+  });
+});
+
+describe('an agreement', () => {
+  const record = (history: History, how: object = {}, more: object = {}) =>
+    minutesAfter(history, 'steward', more).when(
+      'RecordAgreement',
+      { session: 's', text: 'Lentils', ...how },
+      { actor: NOOR },
+    );
+  const correct = (history: History, how: object = {}, more: object = {}) =>
+    minutesAfter(history, 'steward', more).when(
+      'CorrectAgreement',
+      { session: 's', agreement: 'a', text: 'Lentils', ...how },
+      { actor: NOOR },
+    );
+  const strike = (history: History) =>
+    minutesAfter(history).when('StrikeAgreement', { session: 's', agreement: 'a' }, { actor: NOOR });
+  const tick = (history: History, actor: string, role: Role = 'member', done = true) =>
+    minutesAfter(history, role).when('TickAgreement', { session: 's', agreement: 'a', done }, { actor });
+  const task = [...underWay, agreed('a', { who: ZARA })];
+
+  test('is recorded under an item or under none, with who does it and by when if that was said', () => {
+    record(underWay).then(agreed(NEW));
+    record(underWay, { item: 1, who: ZARA, due: '2026-07-01' }).then(
+      agreed(NEW, { item: SOUP, who: ZARA, due: '2026-07-01' }),
+    );
+    record(underWay, { item: 2 }).thenRefused('NoSuchItem');
+    record(underWay, { who: ZARA }, { isDoerMember: false }).thenRefused('DoerIsNoMember');
+    record([...underWay, ...Array.from({ length: 100 }, (_, n) => agreed(`${n}`))]).thenRefused('TooManyAgreements');
+  });
+
+  test('moves to “Anything else” if its item is taken off the agenda', () => {
+    const under = (history: History) => {
+      const tables = tablesOf(history);
+      return [SOUP, undefined].map((item) => agreementsUnder(tables, tables.session.require('s'), item).length);
+    };
+    const history = [...underWay, agreed('a', { item: SOUP })];
+    expect(under(history)).toEqual([1, 0]);
+    expect(under([...history, { type: 'AgendaRevised', data: { ...BY_NOOR, agenda: [] } }])[1]).toBe(1);
+  });
+
+  test('can be corrected or struck out until the minutes are approved', () => {
+    correct([...task, ended], { text: 'Beans' }).then(corrected({ text: 'Beans' }));
+    correct(task, { who: ZARA }).thenRefused('AgreementUnchanged');
+    correct([...task, struck]).thenRefused('NoSuchAgreement');
+    correct([...task, ended, approved()]).thenRefused('MinutesAreApproved');
+    strike([...task, ended]).then(struck);
+    strike([...task, ended, approved()]).thenRefused('MinutesAreApproved');
+  });
+
+  test('can keep, in a correction, a member who has since left', () => {
+    correct(task, { text: 'Beans', who: ZARA }, { isDoerMember: false }).then(corrected({ text: 'Beans', who: ZARA }));
+  });
+
+  test('leaves every change in the minutes’ history, and every addition after the session', () => {
+    const history = [
+      ...underWay,
+      noted('Hot'),
+      agreed('a'),
+      noted('Cold'),
+      ended,
+      corrected({ text: 'Beans' }),
+      struck,
+    ];
+    const rows = [...tablesOf([...history, agreed('b')]).correction.scan({ session: 's' })];
+    expect(rows.map(({ before, after }) => [before?.text, after?.text])).toEqual([
+      ['Hot', 'Cold'],
+      ['Lentils', 'Beans'],
+      ['Beans', undefined],
+      [undefined, 'Lentils'],
+    ]);
+  });
+
+  test('is ticked by the member who does it or by a steward, also after approval, and a tick can be taken back', () => {
+    tick([...task, ended, approved()], ZARA).then(ticked(ZARA));
+    tick(task, NOOR, 'steward').then(ticked(NOOR));
+    tick(task, ILMARI).thenRefused('NotYoursToTick');
+    tick([...task, ticked(NOOR)], ZARA).thenNothing();
+    tick([...task, ticked(NOOR)], ZARA, 'member', false).then(ticked(ZARA, false));
+    tick([...underWay, agreed('a')], NOOR, 'steward').thenRefused('NothingToTick');
+  });
+
+  describe('that replaces another', () => {
+    const earlier = [
+      convened('before', inDays(-14)),
+      opened('before'),
+      agreed('old', { session: 'before', who: ZARA }),
+    ];
+    const replaces = { session: 'before', agreement: 'old' };
+    const replacing = [...earlier, ...underWay, agreed('a', { replaces: 'old' }), ended];
+
+    test('must come from a later session', () => {
+      record([...earlier, ...underWay], { replaces }).then(agreed(NEW, { replaces: 'old' }));
+      record([...underWay, agreed('old')], { replaces }).thenRefused('NotAnEarlierAgreement');
+      record(underWay, { replaces }).thenRefused('NotAnEarlierAgreement');
+    });
+
+    test('does so only once its minutes are approved', () => {
+      expect(tablesOf(replacing).agreement.get('old')).toMatchObject({ state: 'to-do', replacedBy: null });
+      expect(tablesOf([...replacing, approved()]).agreement.get('old')).toMatchObject({
+        state: 'replaced',
+        replacedBy: 'a',
+      });
+    });
+
+    test('stands alone if the other was struck out meanwhile', () => {
+      const gone: MinutesEvent = { type: 'AgreementStruck', data: { session: 'before', by: NOOR, agreement: 'old' } };
+      expect([...tablesOf([...replacing, gone, approved()]).agreement.scan()]).toMatchObject([{ key: 'a' }]);
+    });
+  });
+});
+
+describe('minutes', () => {
+  const written = [...underWay, noted('Hot'), agreed('a', { who: ZARA }), ended];
+  const approve = (history: History, { actor = ZARA, revision = 2, ...later }: Record<string, unknown> = {}) =>
+    minutesAfter(history, 'member', { later: { ...lasting(NOON), isPresent: true, ...later } }).when(
+      'ApproveMinutes',
+      { session: 's', approvedIn: 'later', revision: Number(revision) },
+      { actor: String(actor) },
+    );
+
+  test('are approved once, on the word of a member who is at a later session', () => {
+    approve(written).then(approved());
+    approve([...written, approved()]).thenRefused('MinutesAreApproved');
+    approve(written, { isPresent: false }).thenRefused('NotAtSession');
+  });
+
+  test('are not approved while they are open, by an earlier session, or by one that is not under way', () => {
+    approve(written.slice(0, -1)).thenRefused('NotALaterSession');
+    approve(written, { beginsAt: inDays(-8) }).thenRefused('NotALaterSession');
+    approve(written, lasting(inDays(1))).thenRefused('NotALaterSession');
+    approve(written, lasting(inDays(-1))).thenRefused('NotALaterSession');
+  });
+
+  test('are not confirmed by anybody who wrote in them, though ticking is no writing', () => {
+    approve(written, { actor: NOOR }).thenRefused('WroteTheMinutes');
+    approve([...written, noted('Cold', ZARA)], { revision: 3 }).thenRefused('WroteTheMinutes');
+    approve([...written, ticked(ZARA)]).then(approved());
+  });
+
+  test('are approved only as the member saw them', () => {
+    approve([...written, struck]).thenRefused('MinutesChanged');
+  });
+
+  test('are put before each later session until one approves them', () => {
+    const offered = (history: History, session: string) => {
+      const tables = tablesOf([convened('later', NOON), convened('last', inDays(7)), ...history]);
+      return minutesBefore(tables, tables.session.require(session)).map(({ row }) => row.key);
+    };
+    expect([offered(written, 's'), offered(written, 'later'), offered(written, 'last')]).toEqual([[], ['s'], ['s']]);
+    expect(['later', 'last'].map((session) => offered([...written, approved()], session))).toEqual([['s'], []]);
+  });
+});
+
+describe('a past session', () => {
+  const enter = (heldOn: string, role?: Role) =>
+    minutesAfter([], role).when(
+      'EnterPastSession',
+      { heldOn, title: 'First', agreements: [{ text: 'Lentils' }] },
+      { actor: NOOR },
+    );
+  const entered: [MinutesEvent, MinutesEvent] = [
+    {
+      type: 'PastSessionEntered',
+      data: { session: NEW, by: NOOR, title: 'First', heldOn: '1968-05-03', beginsAt: '1968-05-03T00:00:00.000Z' },
+    },
+    agreed(derivedId(COMMAND, 'agreement 0'), { session: NEW }),
+  ];
+
+  test('is entered by a steward with its agreements, even from before the founding', () => {
+    enter('1968-05-03').then(...entered);
+    enter('1968-05-03', 'member').thenRefused('MayNotConvene');
+    enter('2026-06-22').thenRefused('NotInThePast');
+  });
+
+  test('is marked with when it was entered, has no attendance, and waits for approval without a correction', () => {
+    const { session, minutes, attendance, correction } = tablesOf(entered);
+    expect(session.get(NEW)).toMatchObject({ state: 'closed', enteredAt: NOON, closedAt: null });
+    expect(minutes.get(NEW)).toMatchObject({ state: 'unapproved', writers: [NOOR] });
+    expect([attendance.get(NEW), [...correction.scan()]]).toEqual([undefined, []]);
+  });
+});
