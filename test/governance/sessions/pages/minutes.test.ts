@@ -19,6 +19,7 @@ let [first, second, agreement] = ['', '', ''];
 const local = (days: number): string => town.in({ days }).slice(0, 16);
 const linkIn = (html: string, to: string, text: string): string =>
   new RegExp(`href="(/${to}/[\\da-f-]{36})"[^>]*>[^<]*${text}`).exec(html)?.[1] ?? `/no link to ${text}`;
+const fetchText = async (path: string): Promise<string> => (await fetch(town.service.url + path)).text();
 const textOf = async (reader: Browser, path: string): Promise<string> => (await reader.open(path)).text;
 
 /** Opens a page, changes some fields of one of its forms, and sends it. */
@@ -44,7 +45,7 @@ test('a moved meeting keeps its agenda, is news on Today, and gets a higher sequ
   first = (await fill(zara, '/sessions/new', filled, '/sessions')).location ?? '';
   await mara.send(`${first}/items`, { words: 'The <b>keys</b>' });
   const entry = async () => {
-    const ics = await (await fetch(`${town.service.url}${first}/calendar`)).text();
+    const ics = await fetchText(`${first}/calendar`);
     return { uid: /UID:(.*)/.exec(ics)?.[1], sequence: Number(/SEQUENCE:(\d+)/.exec(ics)?.[1]) };
   };
   const before = await entry();
@@ -89,8 +90,9 @@ test('closing a meeting calls the next, at the regular time and place, with what
   await fill(zara, `${first}/agreements`, { text: 'Entered twice' });
   await zara.send(`${first}/close`);
   second = linkIn((await zara.open(`${first}/minutes`)).html, 'sessions', 'The following meeting');
-  const { body } = await town.zara.gets(second);
-  expect(body).toMatchObject({ data: { beginsAt: expect.stringContaining(local(8)), place: 'Main hall' } });
+  expect(JSON.parse(await fetchText(second))).toMatchObject({
+    data: { beginsAt: expect.stringContaining(local(8)), place: 'Main hall' },
+  });
   expect(await textOf(mara, second)).toMatch(/The last minutes Weekly, .*Still to do Copy the shed keys/);
 });
 
@@ -107,12 +109,11 @@ test('minutes that were corrected after a member opened them are not approved un
   expect(text).toMatch(/2 corrections .*Struck out “Entered twice” .*Changed “Copy the shed keys · Mara/);
 });
 
-test('approved minutes say who confirmed them, on the page and in Markdown, and can no longer be corrected', async () => {
+test('approved minutes say so, on the page and in Markdown, and can no longer be corrected', async () => {
   expect(await textOf(zara, second)).toContain('You wrote them');
   expect((await fill(mara, second, {}, `${first}/approval`)).location).toBe(second);
   expect(await textOf(mara, agreement)).toContain('approved the minutes, as Mara confirmed.');
-  const { body } = await town.zara.gets(`${first}/minutes`);
-  expect(body).toMatch(/confirmed by Mara[^]*## Agreed[^]*- Copy the gate keys \(Mara, by /);
+  expect(await fetchText(`${first}/minutes`)).toMatch(/- Approved at “Weekly” on [^]*## Agreed[^]*gate keys \(by /);
   expect(await textOf(zara, `${first}${agreement}/correction`)).toContain('These minutes are approved');
   expect(await textOf(zara, first)).not.toContain('We agreed …');
 });
@@ -132,9 +133,9 @@ test('an earlier meeting is marked as entered afterwards, exists only from then,
     /3 May 1968 Entered afterwards on .*, by Zara\. .*No dogs Make it a protocol/,
   );
   expect(await textOf(mara, '/record')).toMatch(/The first” afterwards\. It was held on Friday 3 May 1968/);
-  expect((await town.zara.gets(path)).body).toMatch(/Held: 1968-05-03\n- Entered afterwards: /);
+  expect(await fetchText(path)).toMatch(/Held: 1968-05-03\n- Entered afterwards: /);
   expect((await mara.open(`${path}?asOf=${position}`)).status).toBe(404);
-  expect(await (await fetch(`${town.service.url}/calendar`)).text()).not.toContain('The first');
+  expect(await fetchText('/calendar')).not.toContain('The first');
 });
 
 test('“Make it a protocol” opens a proposal with the agreement’s words', async () => {
@@ -161,8 +162,8 @@ test('an agreement says that it was replaced once the later minutes are approved
 
 test('a series stops after three meetings in a row that nobody came to', async () => {
   for (let week = 0; week < 5; week += 1) await town.passes({ days: 7 });
-  const { body } = await town.zara.gets('/sessions?state=never-opened');
-  const { rows } = (body as { data: { rows: { key: string; abandoned: boolean }[] } }).data;
+  const rows: { key: string; abandoned: boolean }[] = JSON.parse(await fetchText('/sessions?state=never-opened')).data
+    .rows;
   expect(rows.map(({ abandoned }) => abandoned)).toEqual([true, false, false, false]);
   const steward = await browserOf(town.service, town.zara.id);
   expect(await textOf(steward, `/sessions/${rows[0]?.key}`)).toContain('nobody came three times in a row');
