@@ -19,6 +19,7 @@ export const minutes = {
   untick: 'It is not done yet',
   add: 'Add an agreement',
   correctMinutes: 'Correct the minutes',
+  earlier: 'Earlier meeting',
   enterMissed: 'We did meet: enter what we agreed',
   replacing: {
     replaces: 'It replaces',

@@ -213,13 +213,6 @@ export function AgendaSection({ visit, seen }: SessionProps) {
         </ol>
       )}
       {possible.addItem && !isPast && <AddItemForm visit={visit} seen={seen} />}
-      {possible.close && !isPast && (
-        <p class="acts no-print">
-          <ButtonLink variant="secondary" href={`/sessions/${row.key}/close`}>
-            {sessions.close.act}
-          </ButtonLink>
-        </p>
-      )}
     </Section>
   );
 }

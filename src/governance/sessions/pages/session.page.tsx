@@ -219,6 +219,13 @@ export function SessionPage({ visit, seen }: Props) {
         <div>
           {isAhead && row.kind === 'ordinary' && <LastTime visit={visit} tables={tables} row={row} at={at} />}
           <AgendaSection visit={visit} seen={seen} />
+          {possible.close && !isPast && (
+            <section class="no-print">
+              <ButtonLink variant="secondary" href={`/sessions/${row.key}/close`}>
+                {sessions.close.act}
+              </ButtonLink>
+            </section>
+          )}
         </div>
       </div>
       {!sharesFirst && <ShareSection visit={visit} message={message} />}

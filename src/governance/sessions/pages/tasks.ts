@@ -38,7 +38,7 @@ function minutesTasks({ viewer, community, words }: Visit, { session }: SessionT
       urgency: 'high',
       title: words.minutes.task.underWay({ title }),
       action: words.minutes.task.take,
-      href: `/sessions/${key}`,
+      href: `/sessions/${key}#agenda`,
     }));
 }
 

@@ -91,7 +91,8 @@ test('closing a meeting calls the next, at the regular time and place, with what
   await zara.send(`${first}/close`);
   second = linkIn((await zara.open(`${first}/minutes`)).html, 'sessions', 'The following meeting');
   expect(JSON.parse(await fetchText(second))).toMatchObject({
-    data: { beginsAt: expect.stringContaining(local(8)), place: 'Main hall' },
+    beginsAt: expect.stringContaining(local(8)),
+    place: 'Main hall',
   });
   expect(await textOf(mara, second)).toMatch(/The last minutes Weekly, .*Still to do Copy the shed keys/);
 });
@@ -162,8 +163,7 @@ test('an agreement says that it was replaced once the later minutes are approved
 
 test('a series stops after three meetings in a row that nobody came to', async () => {
   for (let week = 0; week < 5; week += 1) await town.passes({ days: 7 });
-  const rows: { key: string; abandoned: boolean }[] = JSON.parse(await fetchText('/sessions?state=never-opened')).data
-    .rows;
+  const rows: { key: string; abandoned: boolean }[] = JSON.parse(await fetchText('/sessions?state=never-opened')).rows;
   expect(rows.map(({ abandoned }) => abandoned)).toEqual([true, false, false, false]);
   const steward = await browserOf(town.service, town.zara.id);
   expect(await textOf(steward, `/sessions/${rows[0]?.key}`)).toContain('nobody came three times in a row');

@@ -4,7 +4,7 @@ import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgreementTerms } from '../../minutes/minutes.events.ts';
 import type { AgreementRow } from '../../minutes/minutes.queries.ts';
-import { termsOf } from '../../minutes/minutes.rows.ts';
+import { termsOf, type AgreementState } from '../../minutes/minutes.rows.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
 
 /** For example: `Oren Voss, by Friday 12 March`. Empty if it names no member and no day. */
@@ -21,17 +21,19 @@ export const AgreementBadge = ({ visit, row: { state } }: { readonly visit: Visi
     </Badge>
   );
 
+const isSettled = (state: AgreementState) => state === 'done' || state === 'replaced';
+
 /** The agreements under an agenda item. */
 export const Agreed = ({ visit, rows }: { readonly visit: Visit; readonly rows: readonly AgreementRow[] }) => (
   <>
     {rows.map((row) => (
       <p class="noted agreed">
         <b>{visit.words.minutes.agreed}</b> <a href={visit.to(`/agreements/${row.key}`)}>{row.text}</a>{' '}
-        {row.state !== 'standing' && (
-          <small>
-            {describeTask(visit, termsOf(row))} <AgreementBadge visit={visit} row={row} />
-          </small>
-        )}
+        <span>
+          {[describeTask(visit, termsOf(row)), isSettled(row.state) && visit.words.minutes.states[row.state]]
+            .filter(Boolean)
+            .join(' · ')}
+        </span>
       </p>
     ))}
   </>

@@ -158,7 +158,7 @@ const pastSessionForm = commandForm(FilledPastSession, {
   initial: ({ missed }, { words, say }) =>
     missed
       ? { title: missed.title, place: missed.place, heldOn: dayOf(msOf(missed.beginsAt), say.timeZone) }
-      : { title: words.sessions.kind.ordinary },
+      : { title: words.minutes.earlier },
   sample: () => ({ heldOn: '2000-01-01', title: '…', agreements: '…' }),
   sends: ({ agreements, ...filled }) =>
     Object.assign(new EnterPastSession(), filled, {

@@ -109,7 +109,7 @@ export function AgreementPage({ visit, tables, row }: Props & { readonly row: Ag
           <AgreementActions visit={visit} tables={tables} row={row} />
         </div>
       )}
-      <section>
+      <section class="lead">
         <p>{words.notEnforced}</p>
         <EnteredAfterwards visit={visit} row={session} />
         <ApprovalStatus visit={visit} tables={tables} session={session.key} />

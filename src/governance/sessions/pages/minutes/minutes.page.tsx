@@ -225,7 +225,7 @@ function EnteredMinutes({ visit, seen: { row, tables } }: Props) {
     <>
       <p class="big">{[visit.say.full(row.beginsAt), row.place].filter(Boolean).join(', ')}</p>
       <EnteredAfterwards visit={visit} row={row} />
-      <Section class="long" title={words.all.title}>
+      <Section class="long lead" title={words.all.title}>
         <p class="soft">{words.all.means}</p>
         <ul class="news last-time">
           {agreementsOf(tables, row.key).map((one) => (
