@@ -50,6 +50,7 @@ import { DepartureModule } from '#governance/departure/departure.module.ts';
 import { DisputesModule } from '#governance/disputes/disputes.module.ts';
 import { EnactmentModule } from '#governance/enactment/enactment.module.ts';
 import { PaperVotesModule } from '#governance/paper-votes/paper-votes.module.ts';
+import { PollsModule } from '#governance/polls/polls.module.ts';
 import { PrivacyModule } from '#governance/privacy/privacy.module.ts';
 import { ProposalsModule } from '#governance/proposals/proposals.module.ts';
 import { SessionsModule } from '#governance/sessions/sessions.module.ts';
@@ -74,6 +75,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   DefenceLogModule,
   SabotageModule,
   DeliberationModule,
+  PollsModule,
   ProposalsModule,
   VotingModule,
   CountingModule,

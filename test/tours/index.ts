@@ -41,6 +41,7 @@ import { siphoning } from '../defence/siphoning/tour.ts';
 import { operations } from '../engine/http/tour.ts';
 import { delegation } from '../governance/delegation/tour.ts';
 import { deliberation } from '../governance/deliberation/tour.ts';
+import { polls } from '../governance/polls/tour.ts';
 import { departure } from '../governance/departure/tour.ts';
 import { disputes } from '../governance/disputes/tour.ts';
 import { enactment } from '../governance/enactment/tour.ts';
@@ -71,6 +72,7 @@ export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   accessKeys,
   proposals,
   deliberation,
+  polls,
   voting,
   delegation,
   privacy,

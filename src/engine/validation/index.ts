@@ -31,8 +31,12 @@ export const Optional = (): PropertyDecorator => ValidateIf((_, value) => value 
 export const NOT_BLANK = /\S/;
 
 /** Free text that must not be empty or blank. */
-export const IsText = (most: number): PropertyDecorator =>
-  combineDecorators(IsString(), Length(1, most), Matches(NOT_BLANK, { message: '$property must not be blank' }));
+export const IsText = (most: number, { each = false } = {}): PropertyDecorator =>
+  combineDecorators(
+    IsString({ each }),
+    Length(1, most, { each }),
+    Matches(NOT_BLANK, { each, message: '$property must not be blank' }),
+  );
 
 export const IsSha256 = ({ each = false } = {}): PropertyDecorator =>
   Matches(/^[0-9a-f]{64}$/, {
@@ -51,17 +55,23 @@ const isUnsortableInstant = (text: unknown): boolean =>
   typeof text === 'string' && INSTANT.test(text) && !/^\d{4}-/.test(instantOf(msOf(text)));
 
 /** An RFC 3339 instant with a UTC offset and a real calendar date. */
-export const IsInstant = (): PropertyDecorator =>
+export const IsInstant = ({ each = false } = {}): PropertyDecorator =>
   combineDecorators(
-    IsISO8601({ strict: true }),
-    Matches(INSTANT, { message: '$property must be a timestamp with a UTC offset, such as 2147-03-21T10:00:00Z' }),
-    ValidateBy({
-      name: 'isInOrder',
-      validator: {
-        validate: (text) => !isUnsortableInstant(text),
-        defaultMessage: () => '$property must be between the years 0 and 9999 in UTC',
-      },
+    IsISO8601({ strict: true }, { each }),
+    Matches(INSTANT, {
+      each,
+      message: '$property must be a timestamp with a UTC offset, such as 2147-03-21T10:00:00Z',
     }),
+    ValidateBy(
+      {
+        name: 'isInOrder',
+        validator: {
+          validate: (text) => !isUnsortableInstant(text),
+          defaultMessage: () => '$property must be between the years 0 and 9999 in UTC',
+        },
+      },
+      { each },
+    ),
   );
 
 const DAY = /^[12]\d{3}-\d\d-\d\d$/;

@@ -1,4 +1,4 @@
-// Texts for sharing a vote or a meeting in the group's chat.
+// Texts for sharing a vote, a poll or a meeting in the group's chat.
 import { message } from '#messages';
 
 export const sharing = {
@@ -7,6 +7,7 @@ export const sharing = {
   send: 'Send it',
   copy: 'Copy the text',
   vote: message<{ title: string; until: string }>('Please vote on “{title}” by {until}.'),
+  poll: 'Please tick what suits you:',
   localTime: message<{ when: string; place: string }>('{when} ({place} time)'),
   nobodyTold: 'Nobody has been told yet, because this service cannot send email.',
   meeting: message<{ title: string }>('Please come to “{title}”.'),

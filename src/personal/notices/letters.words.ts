@@ -66,6 +66,10 @@ export const letterWordsIn = translatable('letters', {
       'A steward of {title} has refused your application. If you appeal, another steward will decide.',
     ),
     'vote-opens': pair<{ title: string; at: string }>('Vote open: {title}', 'You can vote on “{title}” until {at}.'),
+    'poll-opens': pair<{ title: string }>(
+      'Poll: {title}',
+      'A member asks the group: “{title}” Tick what suits you. A poll decides nothing.',
+    ),
     'vote-closes': pair<{ title: string; at: string }>(
       'You have not voted yet: {title}',
       'The vote on “{title}” closes on {at}. You have not cast a ballot yet.',

@@ -9,6 +9,7 @@ import type {
   DisputeEvent,
   MarkEvent,
   ObjectionEvent,
+  PollEvent,
   ProposalEvent,
   ReminderEvent,
   SessionEvent,
@@ -159,6 +160,7 @@ export const noticesProcess = process<
   | ObjectionEvent
   | PartyEvent
   | PersonEvent
+  | PollEvent
   | ProposalEvent
   | ReminderEvent
   | SessionEvent
@@ -166,7 +168,7 @@ export const noticesProcess = process<
   PendingNotice
 >()({
   name: 'telling',
-  version: 11,
+  version: 12,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -181,6 +183,10 @@ export const noticesProcess = process<
     // frozen.
     ProposalFrozen: (event) => scheduleNotice(event, event.data.meeting ? 'vote-opens' : 'freeze', event.data.proposal),
     VotingOpened: scheduleVoteNotices,
+    PollOpened: (event) =>
+      scheduleNotice(event, 'poll-opens', event.data.poll, {
+        facts: { title: event.data.question, by: event.data.by },
+      }),
     VotingExtended: scheduleVoteNotices,
     OverrideVotingOpened: scheduleVoteNotices,
     VotersReminded: scheduleReminder,
@@ -308,6 +314,7 @@ export const noticesProcess = process<
   discharges: {
     NoticesSent: ({ data }) => data.notice,
     ContactWithdrawn: confirmationNoticeKey,
+    PollEnded: ({ data }) => noticeKey('poll-opens', data.poll),
     VotingOpened: freezeNoticeKey,
     ProposalAdmitted: ({ data: { proposal } }) => noticeKey('inadmissible', proposal),
     ProposalWithdrawn: ({ data: { proposal } }) => [noticeKey('inadmissible', proposal), noticeKey('rebase', proposal)],

@@ -9,7 +9,7 @@ import { callsView } from '#defence/calls-for-help';
 import { defenceLogView } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
 import { incidentsView } from '#defence/incidents';
-import { disputesView, mandatesView, protocolStatusView, sessionsView } from '#governance';
+import { disputesView, mandatesView, pollsView, protocolStatusView, sessionsView } from '#governance';
 import { casesView } from '#history/cases';
 import { maySee, type Role, type Viewer } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
@@ -87,6 +87,13 @@ const SPECS = {
     isFor: readsDecisions,
     content: [any(sessionsView, 'session')],
     starters: ['steward'],
+  },
+  polls: {
+    section: 'decisions',
+    path: '/polls',
+    isFor: isMember,
+    content: [any(pollsView, 'poll')],
+    starters: ['member'],
   },
   charter: { section: 'decisions', path: '/charter' },
 

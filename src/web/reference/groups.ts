@@ -67,6 +67,12 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
       members: ['CommentController', 'AmendmentController', 'AttachmentController'],
     },
     {
+      page: 'polls',
+      name: 'Polls',
+      description: 'Ask the members which answers or dates suit them. A poll decides nothing.',
+      members: ['PollsController'],
+    },
+    {
       page: 'meetings',
       name: 'Meetings',
       description: 'Convene a meeting, take attendance, vote by a show of hands and read the minutes.',

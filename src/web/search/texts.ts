@@ -32,6 +32,7 @@ const vocabulary = {
     decided: 'decisions results passed',
     rules: 'protocols allowed forbidden refused',
     meetings: 'agenda minutes',
+    polls: 'ask question survey',
     charter: 'quorum majority settings',
     stock: 'materials lots inventory',
     handovers: 'sale sell offers delivery transfers',

@@ -30,7 +30,7 @@ interface Props {
 }
 
 export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup }: Props) {
-  const { today, decisions, incidents } = visit.words;
+  const { today, decisions, incidents, polls } = visit.words;
   const { toDos, allClear, notes, news, lately, comingUp } = shown;
   const ownRelinking = renderOwnRelinking(visit);
   const count = toDos.length + (ownRelinking ? 1 : 0);
@@ -45,9 +45,17 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
   // An all-clear must never stand above an alarm that is still on.
   const hasAlarm = toDos.some(({ task }) => task.urgency === 'alarm');
   const isIdle = !sentence && visit.viewer.member && count === 0;
+  const actions = visit.viewer.member && !hasAlarm && (
+    <>
+      {isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}
+      <ButtonLink variant="secondary" href="/polls/new">
+        {polls.ask}
+      </ButtonLink>
+    </>
+  );
   return (
     <>
-      <Headline actions={isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}>
+      <Headline actions={actions}>
         {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
       </Headline>
       <ErrorSummary visit={visit} labels={{}} />

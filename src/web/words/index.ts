@@ -43,6 +43,7 @@ import { attachments } from '#governance/deliberation/attachment.texts.ts';
 import { disputes } from '#governance/disputes/texts.ts';
 import { guardians } from '#governance/enactment/texts.ts';
 import { polling } from '#governance/paper-votes/texts.ts';
+import { polls } from '#governance/polls/texts.ts';
 import { clauses, decisions, roll, turning } from '#governance/proposals/texts.ts';
 import { sharing } from '#governance/proposals/sharing.texts.ts';
 import { sessions } from '#governance/sessions/texts.ts';
@@ -80,6 +81,7 @@ const textsIn = translatable('', {
   reminders,
   sharing,
   attachments,
+  polls,
   sessions,
   materials,
   custody: {

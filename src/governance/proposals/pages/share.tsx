@@ -1,9 +1,11 @@
-// A ready message about a vote or a meeting, for the group's chat. Its times are absolute, because it is read later.
+// A ready message about a vote, a poll or a meeting, for the group's chat. Its times are absolute, because it is read later.
 import { Copyable } from '#community/people/pages/copyable.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { cityOfTimeZone } from '#web/kit/locales.ts';
 import type { Visit } from '#web/visit.ts';
+import { isPollOpen } from '../../polls/poll.ts';
+import type { PollRow } from '../../polls/polls.queries.ts';
 import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
 import { isVotingOpen, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
@@ -28,6 +30,12 @@ export function composeVoteMessage(visit: Visit, row: ProposalRow, origin: strin
   const { title } = regenerateTitles(row, () => undefined, visit.say.language);
   const until = withTimeZone(visit, visit.say.end.moment(row.closesAt));
   return { lines: [visit.words.sharing.vote({ title, until })], url: `${origin}/proposals/${row.key}` };
+}
+
+/** Undefined unless the poll is open, and the reader may share it. */
+export function composePollMessage(visit: Visit, row: PollRow, origin: string): ChatMessage | undefined {
+  if (!mayShare(visit) || !isPollOpen(row, visit.now)) return undefined;
+  return { lines: [row.question, visit.words.sharing.poll], url: `${origin}/polls/${row.key}` };
 }
 
 /** Undefined unless people can still come to the meeting, and the reader may share it. */

@@ -1,0 +1,39 @@
+// The fields of the form that opens a poll, and their conversion to its command.
+import { IsObject, IsString } from 'class-validator';
+import { edgeRejections, toValidatedCommand } from '#http';
+import { instantOf } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { parseLocalTime } from '#web/formats.ts';
+import { OpenPoll } from '../poll.commands.ts';
+import { MAX_ANSWER_LENGTH, MAX_ANSWERS, MAX_QUESTION_LENGTH } from '../poll.ts';
+
+export class FilledPoll {
+  @IsText(MAX_QUESTION_LENGTH)
+  readonly question!: string;
+
+  /** One per line. */
+  @Optional()
+  @IsString()
+  readonly answers?: string;
+
+  /** Local times such as `2147-09-24T13:00`, keyed by the number of their field. */
+  @Optional()
+  @IsObject()
+  readonly dates?: Readonly<Record<string, unknown>>;
+}
+
+function rejectField(property: string, code: string): never {
+  throw edgeRejections.MalformedRequest({ problems: [{ property, code, problem: `${property} is not valid` }] });
+}
+
+/** @throws Rejection MalformedRequest */
+export function toOpenPoll({ question, answers = '', dates = {} }: FilledPoll, timeZone: string): Promise<OpenPoll> {
+  const lines = answers.split('\n').flatMap((line) => line.trim() || []);
+  if (lines.length > MAX_ANSWERS || lines.some((line) => line.length > MAX_ANSWER_LENGTH))
+    rejectField('answers', 'pollAnswers');
+  const instants = Object.entries(dates).map(([field, local]) => {
+    const at = typeof local === 'string' ? parseLocalTime(local, timeZone) : undefined;
+    return instantOf(at ?? rejectField(`dates.${field}`, 'isInOrder'));
+  });
+  return toValidatedCommand(OpenPoll, { question, answers: lines, dates: instants });
+}

@@ -1,0 +1,146 @@
+// A poll's page: one list in which the reader ticks answers and sees who else did.
+import type { Page } from '#runtime';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink, buttonClass } from '#web/kit/button-link.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { ShareSection, type ChatMessage } from '../../proposals/pages/share.tsx';
+import { isPollOpen } from '../poll.ts';
+import { bestDatesOf, type ReplyRow, type TalliedPoll } from '../polls.queries.ts';
+import { describePollState, mayTakePart } from './list.page.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly poll: TalliedPoll;
+  /** The replies whose names are shown. The totals always cover all of them. */
+  readonly replies: Page<ReplyRow>;
+  readonly own: ReplyRow | undefined;
+  readonly message: ChatMessage | undefined;
+  /** Whether the service can send email. */
+  readonly isPosted: boolean;
+}
+
+function Answers({ visit, poll, replies, own, canTick }: Props & { readonly canTick: boolean }) {
+  const { say, words } = visit;
+  const namesOf = (keep: (ticked: readonly number[]) => boolean): string =>
+    say.list(replies.rows.filter(({ ticked }) => keep(ticked)).map(({ person }) => visit.name(person)));
+  const unsuited = namesOf((ticked) => ticked.length === 0);
+  const Row = canTick ? 'label' : 'div';
+  return (
+    <>
+      {poll.answers.map((answer, i) => {
+        const count = poll.ticks[i] ?? 0;
+        const names = namesOf((ticked) => ticked.includes(i));
+        return (
+          <Row class="tick-box poll-answer">
+            {canTick && <input type="checkbox" name="ticked[]:number" value={i} checked={own?.ticked.includes(i)} />}
+            <span>
+              <b>{poll.kind === 'dates' ? say.moment(answer) : answer}</b>
+              {poll.replies > 0 && (
+                <>
+                  <svg class="share-of-ticks" aria-hidden>
+                    <rect class="f-verdigris" width={`${(100 * count) / poll.replies}%`} height="100%" />
+                  </svg>
+                  <span class="hint">
+                    {words.polls.suits({ count, formatted: say.number(count) })}
+                    {names && `: ${names}`}
+                  </span>
+                </>
+              )}
+            </span>
+          </Row>
+        );
+      })}
+      {unsuited && <p>{words.polls.noneSuits({ names: unsuited })}</p>}
+      <Pager visit={visit} next={replies.next} label={words.polls.moreNames} />
+    </>
+  );
+}
+
+function ReplyForm(props: Props) {
+  const { visit, poll, own } = props;
+  const { polls } = visit.words;
+  return (
+    <section>
+      <PostForm action={`/polls/${poll.key}/reply`}>
+        <fieldset>
+          <legend>
+            <h2>{own ? polls.answered : polls.tick}</h2>
+          </legend>
+          <p class="hint">{own ? polls.changeHint : polls.tickHint}</p>
+          <Answers {...props} canTick />
+        </fieldset>
+        <div class="acts">
+          <button class={buttonClass({ variant: own && 'secondary' })}>{own ? polls.change : polls.send}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+function BestDates({ visit, poll, isMain }: Props & { readonly isMain: boolean }) {
+  const { say, words } = visit;
+  const dates = bestDatesOf(poll, visit.now);
+  if (dates.length === 0) return null;
+  const variant = isMain && dates.length === 1 ? 'primary' : 'secondary';
+  return (
+    <Section title={words.polls.bestDates({ count: dates.length })} class="no-print">
+      <div class="acts">
+        {dates.map((date) => (
+          <ButtonLink variant={variant} href={`/sessions/new?beginsAt=${say.local(date)}`}>
+            {words.polls.callMeeting({ when: say.moment(date) })}
+          </ButtonLink>
+        ))}
+      </div>
+    </Section>
+  );
+}
+
+const CloseForm = ({ visit: { words }, poll }: Props) => (
+  <section class="fold no-print">
+    <details>
+      <summary>{words.polls.close}</summary>
+      <p>{words.polls.closeHint}</p>
+      <ActionButton action={`/polls/${poll.key}/closure`} class="acts" variant="secondary">
+        {words.polls.close}
+      </ActionButton>
+    </details>
+  </section>
+);
+
+export function PollPage(props: Props) {
+  const { visit, poll, own, message, isPosted } = props;
+  const { polls } = visit.words;
+  const canReply = mayTakePart(visit) && isPollOpen(poll, visit.now);
+  const isAuthor = poll.by === visit.viewer.person;
+  const isSteward = mayTakePart(visit) && visit.viewer.roles.includes('steward');
+  // Until somebody else has answered, the author's next step is to tell people.
+  const isUnheard = isAuthor && poll.replies === (own ? 1 : 0);
+  const detail = [
+    polls.askedBy({ name: visit.name(poll.by) }),
+    describePollState(visit, poll),
+    polls.replies({ count: poll.replies, formatted: visit.say.number(poll.replies) }),
+    polls.decidesNothing,
+  ];
+  return (
+    <div class="poll">
+      <Headline detail={detail.join(' ')}>
+        <b>{poll.question}</b>
+      </Headline>
+      <ErrorSummary visit={visit} />
+      {canReply ? (
+        <ReplyForm {...props} />
+      ) : (
+        <Section title={polls.result}>
+          <Answers {...props} canTick={false} />
+        </Section>
+      )}
+      <ShareSection visit={visit} message={message} isMain={isUnheard} isOnlyNotice={isUnheard && !isPosted} />
+      {isSteward && <BestDates {...props} isMain={!canReply || (own !== undefined && !isUnheard)} />}
+      {canReply && (isAuthor || isSteward) && <CloseForm {...props} />}
+    </div>
+  );
+}
