@@ -24,8 +24,14 @@ const tabsOf = async (tabs: OfferedTabs, viewer: Viewer, section: string, path: 
 
 test('in a new community, only a steward is offered meetings, and nobody decided proposals', async () => {
   const tabs = new OfferedTabs(viewsWith([]));
-  expect(await tabsOf(tabs, member, 'decisions', '/proposals')).toEqual(['open', 'rules', 'charter']);
-  expect(await tabsOf(tabs, steward, 'decisions', '/proposals')).toEqual(['open', 'rules', 'meetings', 'charter']);
+  expect(await tabsOf(tabs, member, 'decisions', '/proposals')).toEqual(['open', 'rules', 'polls', 'charter']);
+  expect(await tabsOf(tabs, steward, 'decisions', '/proposals')).toEqual([
+    'open',
+    'rules',
+    'meetings',
+    'polls',
+    'charter',
+  ]);
 });
 
 test('the first lot brings handovers and the books', async () => {

@@ -95,7 +95,7 @@ export const pollDecider = decider<PollEvent, Poll>()({
 export const pollExpiryDecider = decider<PollEvent, Poll>()({
   ...pollFold,
   decide: {
-    ExpirePoll: ({ poll }: ExpirePoll, { state }, _: Act): Decision<PollEvent> =>
+    ExpirePoll: ({ poll }: ExpirePoll, { state }): Decision<PollEvent> =>
       state === 'open' ? accept({ type: 'PollEnded', data: { poll } }) : accept(),
   },
 });

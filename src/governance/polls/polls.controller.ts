@@ -1,6 +1,5 @@
 // Routes for polls.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { IsIn } from 'class-validator';
 import { mapPage, toListOptions } from '#community';
 import {
   Acting,
@@ -23,20 +22,12 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { Doc, Optional } from '#validation';
 import { assertMembersOnly } from '../protocol-status/protocol-status.queries.ts';
 import { EndPoll, OpenPoll, ReplyToPoll } from './poll.commands.ts';
 import { POLL_KINDS } from './poll.events.ts';
-import { POLL_STATES, type PollState } from './poll.ts';
+import { POLL_STATES } from './poll.ts';
 import { withTally } from './polls.queries.ts';
 import { pollsView } from './polls.view.ts';
-
-class PollFilter extends Paging {
-  @Doc('Only polls in this state.')
-  @Optional()
-  @IsIn(POLL_STATES)
-  readonly state?: PollState;
-}
 
 const pollRow = rowOf(
   pollsView.tables.poll,
@@ -103,15 +94,12 @@ export class PollsController {
   @Describes('List polls', 'For members. The newest first.')
   @Answers('Poll', pollRow, 'page')
   @Rejects('MembersOnly')
-  async list(@Reading() at: Reading, @Listing(PollFilter) filter: PollFilter, @Viewing() viewer: Viewer) {
+  async list(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {
     assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(pollsView, at);
-    const { state, ...page } = toListOptions(filter);
-    const polls = tables.poll.list({ ...page, ...(state && { where: { state } }), order: 'newest' });
-    return answer(
-      position,
-      mapPage(polls, (row) => withTally(tables, row)),
-    );
+    const page = tables.poll.list({ ...toListOptions(paging), order: 'newest' });
+    const polls = mapPage(page, (row) => withTally(tables, row));
+    return answer(position, polls);
   }
 
   @Get(':poll')

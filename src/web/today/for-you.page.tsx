@@ -45,17 +45,15 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
   // An all-clear must never stand above an alarm that is still on.
   const hasAlarm = toDos.some(({ task }) => task.urgency === 'alarm');
   const isIdle = !sentence && visit.viewer.member && count === 0;
-  const actions = visit.viewer.member && !hasAlarm && (
-    <>
-      {isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}
-      <ButtonLink variant="secondary" href="/polls/new">
-        {polls.ask}
-      </ButtonLink>
-    </>
+  const propose = isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
+  const ask = visit.viewer.member && (
+    <ButtonLink variant="secondary" href="/polls/new">
+      {polls.ask}
+    </ButtonLink>
   );
   return (
     <>
-      <Headline actions={actions}>
+      <Headline actions={ask && count === 0 && [propose, ask]}>
         {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
       </Headline>
       <ErrorSummary visit={visit} labels={{}} />
@@ -65,6 +63,7 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
           !hasAlarm && allClearSection,
           toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} notes={notes} />,
           hasAlarm && allClearSection,
+          ask && count > 0 && <p class="ask-the-group">{ask}</p>,
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
           isNewsFirst && newsSection,

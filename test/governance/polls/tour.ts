@@ -15,7 +15,7 @@ export const polls: CastTour = {
     await does(kaito, `PUT ${path}/reply`, { ticked: [0, 1] });
     await does(mira, `PUT ${path}/reply`, {});
     await refuses('NoSuchPollAnswer', kaito, `PUT ${path}/reply`, { ticked: [2] });
-    const reads = ['/polls', '/polls?state=open', path, `${path}/replies`];
+    const reads = ['/polls', path, `${path}/replies`];
     await readsAll(kaito, ...reads);
     for (const read of reads) await refuses('MembersOnly', merle, `GET ${read}`);
     await refuses('MayNotClosePoll', kaito, `POST ${path}/closure`);

@@ -1,7 +1,7 @@
 // A poll's page: one list in which the reader ticks answers and sees who else did.
 import type { Page } from '#runtime';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { ButtonLink, buttonClass } from '#web/kit/button-link.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -60,8 +60,8 @@ function Answers({ visit, poll, replies, own, canTick }: Props & { readonly canT
   );
 }
 
-function ReplyForm(props: Props) {
-  const { visit, poll, own } = props;
+function ReplyForm(props: Props & { readonly isMain: boolean }) {
+  const { visit, poll, own, isMain } = props;
   const { polls } = visit.words;
   return (
     <section>
@@ -74,7 +74,7 @@ function ReplyForm(props: Props) {
           <Answers {...props} canTick />
         </fieldset>
         <div class="acts">
-          <button class={buttonClass({ variant: own && 'secondary' })}>{own ? polls.change : polls.send}</button>
+          <button class={isMain ? 'btn' : 'btn line'}>{own ? polls.change : polls.send}</button>
         </div>
       </PostForm>
     </section>
@@ -132,14 +132,14 @@ export function PollPage(props: Props) {
       </Headline>
       <ErrorSummary visit={visit} />
       {canReply ? (
-        <ReplyForm {...props} />
+        <ReplyForm {...props} isMain={!own && !isUnheard} />
       ) : (
         <Section title={polls.result}>
           <Answers {...props} canTick={false} />
         </Section>
       )}
-      <ShareSection visit={visit} message={message} isMain={isUnheard} isOnlyNotice={isUnheard && !isPosted} />
       {isSteward && <BestDates {...props} isMain={!canReply || (own !== undefined && !isUnheard)} />}
+      <ShareSection visit={visit} message={message} isMain={isUnheard} isOnlyNotice={isUnheard && !isPosted} />
       {canReply && (isAuthor || isSteward) && <CloseForm {...props} />}
     </div>
   );

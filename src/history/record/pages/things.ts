@@ -27,37 +27,26 @@ const thingAt = (path: string, name: string | undefined | false): Thing | undefi
 /** Each key is the property under which events carry the thing's id. */
 export async function loadThings(visit: Visit) {
   const { viewer, words } = visit;
-  const [
-    calls,
-    containers,
-    custody,
-    defence,
-    documentaries,
-    gatherings,
-    incidents,
-    mandates,
-    polls,
-    sessions,
-    stories,
-  ] = await Promise.all([
-    visit.read(callsView),
-    visit.read(containersView),
-    visit.read(materialCustodyView),
-    visit.read(defenceLogView),
-    visit.read(documentariesView),
-    visit.read(gatheringsView),
-    visit.read(incidentsView),
-    visit.read(mandatesView),
-    visit.read(pollsView),
-    visit.read(sessionsView),
-    visit.read(storiesView),
-  ]);
+  const [calls, containers, custody, defence, documentaries, gatherings, incidents, mandates, sessions, stories] =
+    await Promise.all([
+      visit.read(callsView),
+      visit.read(containersView),
+      visit.read(materialCustodyView),
+      visit.read(defenceLogView),
+      visit.read(documentariesView),
+      visit.read(gatheringsView),
+      visit.read(incidentsView),
+      visit.read(mandatesView),
+      visit.read(sessionsView),
+      visit.read(storiesView),
+    ]);
+  const { poll } = await visit.read(pollsView);
   return {
     barrier: (id) => thingAt(`/barriers/${id}`, mandates.barrier.get(id)?.title),
     call: (id) => thingAt(`/calls-for-help/${id}`, maySee(viewer, ['community']) && calls.call.get(id)?.title),
     documentary: (id) => thingAt(`/documentaries/${id}`, documentaries.documentary.get(id)?.title),
     gathering: (id) => thingAt(`/gatherings/${id}`, gatherings.gathering.get(id)?.title),
-    poll: (id) => thingAt(`/polls/${id}`, maySee(viewer, ['community']) && polls.poll.get(id)?.question),
+    poll: (id) => thingAt(`/polls/${id}`, maySee(viewer, ['community']) && poll.get(id)?.question),
     session: (id) => thingAt(`/sessions/${id}`, maySee(viewer, [{ decision: id }]) && sessions.session.get(id)?.title),
     container(id) {
       const row = containers.container.get(id);

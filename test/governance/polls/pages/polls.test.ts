@@ -34,7 +34,6 @@ const ticks = (browser: Browser, poll: string, ticked: readonly number[], key = 
     ...ticked.map((index): [string, string] => ['ticked[]:number', String(index)]),
   ]);
 
-const evening = (days: number): string => `${town.in({ days }).slice(0, 10)}T19:00`;
 const meetingLinks = ({ html }: PageSeen) =>
   [...html.matchAll(/\/sessions\/new\?beginsAt=([^"]+)/g)].map(([, at]) => at);
 
@@ -104,8 +103,11 @@ describe('a poll', () => {
 });
 
 test('a poll of dates leads a steward to calling the meeting, on each of the best dates in local time', async () => {
-  const [first, second] = [evening(2), evening(3)];
+  const [first, second] = ['2147-07-03T19:00', '2147-07-04T19:00'];
   const poll = await asks('When do we meet?', { 'dates.0': second, 'dates.1': '', 'dates.7': first });
+  // Lisbon is an hour ahead of UTC in summer.
+  const answers = ['2147-07-03T18:00:00.000Z', '2147-07-04T18:00:00.000Z'];
+  expect(await town.reads(town.mira, poll)).toMatchObject({ kind: 'dates', answers });
   expect(meetingLinks(await zara.open(poll))).toEqual([]);
   ledTo(await ticks(kaito, poll, [0, 1]));
   expect(meetingLinks(await zara.open(poll))).toEqual([first, second]);
