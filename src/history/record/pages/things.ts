@@ -7,7 +7,7 @@ import { defenceLogView, findSabotageReport } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
 import { incidentById, incidentsView } from '#defence/incidents';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
-import { mandatesView, sessionsView } from '#governance';
+import { mandatesView, pollsView, sessionsView } from '#governance';
 import { maySee } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
@@ -41,11 +41,13 @@ export async function loadThings(visit: Visit) {
       visit.read(sessionsView),
       visit.read(storiesView),
     ]);
+  const { poll } = await visit.read(pollsView);
   return {
     barrier: (id) => thingAt(`/barriers/${id}`, mandates.barrier.get(id)?.title),
     call: (id) => thingAt(`/calls-for-help/${id}`, maySee(viewer, ['community']) && calls.call.get(id)?.title),
     documentary: (id) => thingAt(`/documentaries/${id}`, documentaries.documentary.get(id)?.title),
     gathering: (id) => thingAt(`/gatherings/${id}`, gatherings.gathering.get(id)?.title),
+    poll: (id) => thingAt(`/polls/${id}`, maySee(viewer, ['community']) && poll.get(id)?.question),
     session: (id) => thingAt(`/sessions/${id}`, maySee(viewer, [{ decision: id }]) && sessions.session.get(id)?.title),
     agreement(id) {
       const row = sessions.agreement.get(id);
