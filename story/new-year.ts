@@ -211,6 +211,14 @@ function council(s: Script): void {
   });
 }
 
+function poll(s: Script): void {
+  const dates = ['2148-01-20T10:00:00Z', '2148-01-21T10:00:00Z', '2148-01-27T10:00:00Z'];
+  s.send('oren', 'POST /polls', { question: 'When do we clear the eel run?', dates }, { save: { 'eel-run': 'id' } });
+  const replies = [[0, 1], [1], [1, 2], [0, 1, 2], [2]];
+  for (const [i, ticked] of replies.entries()) s.send(nameOf(40 + i), 'PUT /polls/{eel-run}/reply', { ticked });
+  s.tell('Oren asks the group when to clear the eel run.');
+}
+
 /** A text and a newcomer, both for a steward to let in. */
 function atTheDoor(s: Script): void {
   const proposer = nameOf(32);
@@ -307,6 +315,7 @@ export function newYear(s: Script): void {
   atTheDoor(s);
   underWay(s);
   council(s);
+  poll(s);
   repairFair(s);
   openCase(s);
   for (const [name, outcome] of [

@@ -4,19 +4,9 @@ import { after, instantOf } from '#kernel';
 import { inBrowser } from '../support/browser.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { admit, follow, found, submit, turnTo } from './founders.ts';
+import { admit, found } from './founders.ts';
 import type { Group } from './week/group.ts';
-import { enterOldDecision, holdFirstMeeting, MEETING, moveAndHoldSecondMeeting } from './weekly/meetings.ts';
-
-async function findDate({ zara }: Group) {
-  await turnTo(zara, 'Decisions', 'Meetings');
-  await follow(zara, 'Call a meeting');
-  await zara.getByLabel('What is it called?').fill(MEETING);
-  await zara.getByLabel('When does it begin?').fill('2147-03-07T19:00');
-  await zara.getByLabel('Does it repeat?').selectOption('Every week');
-  await zara.getByLabel('Where?').fill('The shed');
-  await submit(zara, 'Call the meeting');
-}
+import { enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting } from './weekly/meetings.ts';
 
 /** Each job goes on from where the one before it left off. */
 const JOBS = [enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting];

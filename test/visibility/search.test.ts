@@ -67,6 +67,8 @@ async function addDecisions(): Promise<void> {
   await town.passes({ days: 1 });
   await does(zara, `POST /sessions/${session}/opening`);
   await does(zara, `POST /sessions/${session}/notes`, { item: 1, note: 'Oren brings the Quibblenote.' });
+  const agreed = { text: 'Quibbleagreed: no more soup.' };
+  pages['agreed'] = `/agreements/${await makes(zara, `POST /sessions/${session}/agreements`, agreed)}`;
   pages['meeting'] = pages['item'] = pages['note'] = pages['struck'] = `/sessions/${session}`;
 }
 
@@ -173,7 +175,7 @@ async function marksOnOwnPages(reader: string, moment = ''): Promise<string[]> {
 
 const marks = (...lists: readonly string[]): string[] => lists.join(' ').split(' ').toSorted();
 const PUBLIC = 'barrier material party protocol story';
-const DECISIONS = 'admitted ally decided item later meeting note';
+const DECISIONS = 'admitted agreed ally decided item later meeting note';
 const INTERNAL = 'depot draft incident lot offered person place poll prose';
 
 function testReaders(expected: Readonly<Record<string, readonly string[]>>): void {

@@ -1,10 +1,10 @@
-// Two weekly meetings: an old decision, an agreement, a move, and the approval of the first one's minutes.
+// Two weekly meetings: an old decision, a poll for the date, an agreement, a move, and the approval of the first one's minutes.
 import { expect } from '@jest/globals';
 import { barriers } from '../../support/browser.ts';
 import { follow, home, sees, submit, turnTo } from '../founders.ts';
 import type { Group } from '../week/group.ts';
 
-export const MEETING = 'Tuesday meeting';
+const MEETING = 'Tuesday meeting';
 
 export async function enterOldDecision({ zara, mara }: Group): Promise<void> {
   await turnTo(zara, 'Decisions', 'Meetings');
@@ -23,6 +23,32 @@ export async function enterOldDecision({ zara, mara }: Group): Promise<void> {
   await follow(mara, 'No dogs in the yard');
   await sees(mara, 'This is an agreement, not a vote.');
   expect(await barriers(mara)).toEqual([]);
+}
+
+export async function findDate({ zara, oren, mara }: Group): Promise<void> {
+  // Two taps from Today, by a member without a role.
+  await home(mara);
+  await follow(mara, 'Ask the group');
+  await mara.getByLabel('Your question').fill('Which evening suits you?');
+  await mara.getByLabel('Date 1', { exact: true }).fill('2147-03-06T19:00');
+  await mara.getByLabel('Date 2', { exact: true }).fill('2147-03-07T19:00');
+  expect(await barriers(mara)).toEqual([]);
+  await submit(mara, 'Start the poll');
+
+  for (const member of [oren, zara]) {
+    await home(member);
+    await follow(member, 'Which evening suits you?');
+    await member.getByRole('checkbox', { name: 'Tuesday 7 March' }).check();
+    await submit(member, 'Send my answer');
+  }
+  expect(await barriers(zara)).toEqual([]);
+  await follow(zara, 'Call a meeting for Tuesday 7 March, 19:00');
+  await zara.getByLabel('What is it called?').fill(MEETING);
+  await zara.getByLabel('Does it repeat?').selectOption('Every week');
+  await zara.getByLabel('Where?').fill('The shed');
+  expect(await barriers(zara)).toEqual([]);
+  await submit(zara, 'Call the meeting');
+  await sees(zara, 'Every Tuesday');
 }
 
 export async function holdFirstMeeting({ zara, mara, passes }: Group): Promise<void> {
