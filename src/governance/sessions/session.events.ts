@@ -117,7 +117,7 @@ export interface Session {
   readonly missed?: number;
 }
 
-export interface EndedSession extends Session {
+interface EndedSession extends Session {
   /** The log position at which it ended. */
   readonly position: number;
   readonly wasCalledOff: boolean;
