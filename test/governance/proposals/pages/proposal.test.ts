@@ -142,8 +142,11 @@ describe('the state of the vote', () => {
 describe('a proposal’s list of next steps', () => {
   const ahead = (events: readonly object[]) => listUpcomingSteps(reader({ now: OPENS }), seen(...events).row);
 
-  test('shows when the late-swing period starts, and then when the vote closes', () => {
-    expect(ahead(inVoting).map((step) => step.text)).toEqual([
+  test('shows when the vote closes, and when the late-swing period starts once that is less than a day away', () => {
+    const { row } = seen(...inVoting);
+    expect(ahead(inVoting)).toHaveLength(1);
+    const steps = listUpcomingSteps(reader({ now: after(row.swingFrom ?? '', { hours: -23 }) }), row);
+    expect(steps.map((step) => step.text)).toEqual([
       'From this time on, a ballot that turns the result extends the vote.',
       'The vote closes. If it passes, it takes effect as soon as it is counted.',
     ]);
