@@ -321,7 +321,6 @@ export const joining = {
     nowhere: 'Emails are not being sent',
     so: 'They are only saved as files, so people do not hear about votes by email. Somebody who loses their phone has to ask a steward to let them back in.',
     operator: 'Whoever runs the service can set up a mail server with the --mail option.',
-    try: 'Send a test email',
     test: 'Is email working?',
     testHow: message<{ address: string }>('Send yourself a test email at {address}.'),
     sendTest: 'Send a test email',
@@ -329,7 +328,6 @@ export const joining = {
     sent: message<{ address: string }>(
       'The mail server has accepted an email to {address}. Check your inbox and your spam folder.',
     ),
-    filed: 'The email was not sent. It was saved as a file in the service’s “mail” directory.',
     said: 'The server replied:',
   },
   letters: {

@@ -7,9 +7,7 @@ export function NoEmailWarning({ visit }: { readonly visit: Visit }) {
   return (
     <Section class="yours" title={post.nowhere}>
       <p>{post.so}</p>
-      <p>
-        {post.operator} <a href="/my-page/notices#test">{post.try}</a>
-      </p>
+      <p>{post.operator}</p>
     </Section>
   );
 }

@@ -71,12 +71,5 @@ export function renderChecklist(visit: Visit, steps: readonly NextStep[], isMain
 
 export function renderNoEmailHint(visit: Visit) {
   const { post } = visit.words.joining;
-  return renderHint(
-    visit,
-    'no-email',
-    post.nowhere,
-    <p>
-      {post.so} <a href="/my-page/notices#test">{post.try}</a>
-    </p>,
-  );
+  return renderHint(visit, 'no-email', post.nowhere, <p>{post.so}</p>);
 }

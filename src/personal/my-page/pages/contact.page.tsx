@@ -93,11 +93,7 @@ interface LettersProps {
 }
 
 /** Lets a steward send a test email and see the mail server's response. */
-function TestLetterSection({
-  visit,
-  notices: { address, awaiting },
-  isPosted,
-}: LettersProps & { readonly isPosted: boolean }) {
+function TestLetterSection({ visit, notices: { address, awaiting } }: LettersProps) {
   const { post } = visit.words.joining;
   const to = address ?? awaiting?.address;
   const cause =
@@ -106,7 +102,7 @@ function TestLetterSection({
     <Section id="test" title={post.test}>
       {visit.query['tested'] !== undefined && (
         <p>
-          <b>{isPosted ? post.sent({ address: to ?? '' }) : post.filed}</b>
+          <b>{post.sent({ address: to ?? '' })}</b>
         </p>
       )}
       {cause !== undefined && (
@@ -203,8 +199,8 @@ export function EmailSettingsPage({
                 </ActionButton>
               )}
             </Section>
-            {visit.viewer.roles.includes('steward') && (
-              <TestLetterSection visit={visit} notices={notices} isPosted={isPosted} />
+            {isPosted && visit.viewer.roles.includes('steward') && (
+              <TestLetterSection visit={visit} notices={notices} />
             )}
           </div>
         )}

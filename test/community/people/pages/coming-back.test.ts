@@ -210,6 +210,7 @@ test('while letters go only to files, stewards are told, and others are not', as
     for (const path of ['/', '/my-page/notices']) {
       expect((await steward.open(path)).text).toContain('Emails are not being sent');
       expect((await member.open(path)).text).not.toContain('Emails are not being sent');
+      expect((await steward.open(path)).text).not.toContain('test email');
     }
     expect((await zara.open('/')).text).not.toContain('Emails are not being sent');
   } finally {
