@@ -13,6 +13,7 @@ import {
   type Counted,
   type Election,
   type ElectionMethod,
+  winnersOf,
   type Extended,
   type Recount,
   type RecountQuery,
@@ -133,7 +134,11 @@ async function printRecount(command: Command, proposal: string, options: Recount
     if (otherwise) {
       const { rule: asked, outcome, election } = otherwise;
       printLine(
-        `By ${describeRule(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${outcome}${election?.elected === undefined ? '' : `, ${election.elected}`}`,
+        `By ${describeRule(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${outcome}${winnersOf(
+          election ?? {},
+        )
+          .map((code) => `, ${code}`)
+          .join('')}`,
       );
     }
     if (!agrees) throw new Failure('RecountDiffers', 'the certificate does not say what the ballots on record say');
@@ -176,7 +181,7 @@ function toTableCells(found: Counted & { readonly roll: number; readonly outcome
   const { abstain } = found;
   const rest = { abstain: formatNumber(abstain), roll: formatNumber(roll), outcome };
   if (!('election' in found)) return { yes: formatNumber(found.yes), no: formatNumber(found.no), ...rest };
-  return { ballots: formatNumber(found.ballots), ...rest, elected: found.election.elected ?? '—' };
+  return { ballots: formatNumber(found.ballots), ...rest, elected: winnersOf(found.election).join(', ') || '—' };
 }
 
 const METHODS: Readonly<Record<ElectionMethod, string>> = { approval: 'by approval', ranked: 'as a ranking' };

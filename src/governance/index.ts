@@ -113,6 +113,7 @@ export {
   type ProposedText,
   type SingleMeasure,
 } from './proposal-state/measure.ts';
+export { winnersOf } from './proposal-state/seats.ts';
 export type { ProposalEvent } from './proposal-state/proposal.events.ts';
 export { lastCertifiedVote, proposalFold, proposalStream, type CertifiedVote } from './proposal-state/proposal.ts';
 export { proposalRejections } from './proposal-state/rejections.ts';

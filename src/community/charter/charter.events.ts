@@ -5,7 +5,7 @@ import { barrierEvents, type BarrierEvent } from './barrier.ts';
 import type { Clause } from './clause.ts';
 import { emergencyEvents, type EmergencyEvent, type Unratified } from './emergency.ts';
 import { holdEvents, type HoldEvent } from './hold.ts';
-import type { Order } from './order.ts';
+import type { Order, OrderOnRole } from './order.ts';
 import type { Rules } from './rules.ts';
 import { proposalReaders } from './publicity.ts';
 
@@ -172,7 +172,15 @@ export type CharterEvent =
    * A vote has decided something about a person or a party. The order is carried out later, on the stream of that
    * person or party. The charter does not change.
    */
-  | Event<'MeasureOrdered', { readonly proposal: string; readonly order: Order }>
+  | Event<
+      'MeasureOrdered',
+      {
+        readonly proposal: string;
+        readonly order: Order;
+        /** All that an election to a role orders: its grants, starting with `order`, and then its recalls. */
+        readonly orders?: readonly OrderOnRole[];
+      }
+    >
   /**
    * A proposal passed but was not enacted, because the part of the charter that it would change was changed after its
    * text was frozen. `clauses` lists the clauses that changed. If another proposal left nothing to enact, `by` is that

@@ -8,7 +8,7 @@ import type { CharterEvent, FounderInvitation, CharterPart, TrackedPart } from '
 import { coversMaterial, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';
 import { applyClauseSuspensionEvent, isSuspensionActive, type Suspension } from './clause-suspension.ts';
 import { applyHoldEvent, type Hold } from './hold.ts';
-import type { Order } from './order.ts';
+import type { Order, OrderOnRole } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
 import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
@@ -51,6 +51,8 @@ interface EnactmentResult {
   readonly frozenAt?: number;
   /** The order to carry out on a person's or a party's stream. */
   readonly ordered?: Order;
+  /** All the orders of an election to a role. */
+  readonly orders?: readonly OrderOnRole[];
   /** The name of the rejection, if the measure could not be carried out. */
   readonly cause?: string;
 }
@@ -374,8 +376,10 @@ function applyResultEvent(state: FoundedCharter, event: Recorded<CharterEvent>):
     case 'RallyMandated':
     case 'ResolutionAdopted':
       return settleProposal(state, event.data.proposal);
-    case 'MeasureOrdered':
-      return settleProposal(state, event.data.proposal, { ordered: event.data.order });
+    case 'MeasureOrdered': {
+      const { proposal, order, orders } = event.data;
+      return settleProposal(state, proposal, { ordered: order, ...(orders && { orders }) });
+    }
     case 'EnactmentRefused': {
       const { proposal, touched, frozenAt, movedTo, reason, clauses, by } = event.data;
       const why = {

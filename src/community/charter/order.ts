@@ -5,7 +5,7 @@ import type { Office } from './offices.ts';
 import type { PartyId, PartyKind } from '../directory/party.ts';
 import type { PersonId } from '../directory/person.ts';
 
-type OrderOnRole =
+export type OrderOnRole =
   /** `until` is when the term of office expires. */
   | { readonly kind: 'grant-role'; readonly person: PersonId; readonly role: Office; readonly until?: Instant }
   | { readonly kind: 'recall-role'; readonly person: PersonId; readonly role: Office };

@@ -25,7 +25,7 @@ export const standing = {
     layDown: 'Step down',
     layDownOf: message<{ role: string }>('Step down: {role}'),
     indispensable: 'You cannot step down yet, because the community would have too few people in this role.',
-    successor: 'Propose a successor',
+    successor: 'Propose a successor first',
     actsFor: message<{ party: string }>('Acts for {party}'),
     story: 'Membership',
     asked: 'Asked to join',

@@ -10,9 +10,11 @@ import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { isUnsealingComplete, unsealingDecider, unsealingStream } from '../privacy/unsealing.ts';
 import { toTally } from '../voting/ballots.rows.ts';
 import { voteKey } from '../voting/vote-key.ts';
+import { replacedRoleOf } from '../proposal-state/measure.ts';
 import {
   currentElectionOf,
   closingPositionOf,
+  frozenTermsOf,
   type ExistingProposal,
   type RollSummary,
 } from '../proposal-state/proposal.ts';
@@ -26,12 +28,20 @@ import { computeRollSeal } from '../voting/roll.ts';
 import type { CloseVotingContext, Swing } from './certifying.ts';
 import { loadVoters } from '../voting/voting.context.ts';
 
-/** Seals the roll: the members at the log position where the proposal was frozen. */
-export async function loadRollSeal(
-  { proposal: id, round, frozen }: ExistingProposal,
-  load: Load,
-): Promise<RollSummary | undefined> {
-  if (!frozen) return undefined;
+/** Seals the roll, and notes whom an election would replace, both at the log position of the freeze. */
+export async function loadRollSeal(state: ExistingProposal, load: Load): Promise<RollSummary> {
+  const seal = await sealVoters(state, load);
+  const role = replacedRoleOf(state.text.measure);
+  if (!role) return seal;
+  const holders = await load.closedSet(communityView, frozenTermsOf(state).at.position, (tables) =>
+    [...tables.role.scan({ role })].map(({ person }) => person).toSorted(),
+  );
+  return { ...seal, holders };
+}
+
+async function sealVoters(state: ExistingProposal, load: Load): Promise<RollSummary> {
+  const { proposal: id, round } = state;
+  const frozen = frozenTermsOf(state);
   const { at } = frozen;
   const isLarge = await load.closedSet(communityView, at.position, ({ member }) => member.count() >= LARGE_ROLL);
   if (isLarge) return load.inquire(rollSealInquiry, { proposal: id, key: load.key('roll') }, at.position);

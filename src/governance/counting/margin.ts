@@ -2,6 +2,7 @@
 import { decideApproval, hasQuorum, decideVoteOutcome, type Counts } from '#community';
 import { STATUS_QUO } from '../proposal-state/choice.ts';
 import type { RollCorrections } from '../proposal-state/on-roll.ts';
+import { winnersOf } from '../proposal-state/seats.ts';
 import type { Certified, Counted, ElectionCounts } from '../proposal-state/certificate.ts';
 
 /** A vote's counts, with the roll and rule that decided its outcome. */
@@ -16,7 +17,7 @@ interface SwitchedToYes {
 
 /**
  * Whether changing, adding or removing the ballots of `affected` voters could flip the vote between passing and
- * failing. All ways of failing count as one. For an election, returns true unless the same option provably still wins.
+ * failing. All ways of failing count as one. For an election, returns true unless the same options provably still win.
  */
 export function couldChangeOutcome(judgement: Judgement, affected: number): boolean {
   // The ballots were never opened, so a different outcome cannot be ruled out.
@@ -37,30 +38,33 @@ const maxVotesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>
 type Elected = Pick<Certified, 'roll' | 'rule' | 'outcome'> & ElectionCounts;
 
 /**
- * Whether `affected` changed votes could stop the winner from being elected. Returns false only if the winner would
- * still meet the quorum and threshold, and still beat every rival, with all those votes cast against it.
+ * Whether `affected` changed votes could change who is elected. Returns false only if, with all those votes cast
+ * against them, each winner would still meet the quorum and threshold and still beat every loser. While a seat is
+ * empty, no loser may be within reach of the threshold either.
  */
 function couldElectAnother({ ballots, abstain, election, roll, rule, outcome }: Elected, affected: number): boolean {
-  const { elected } = election;
-  if (outcome !== 'passed' || elected === undefined) return true;
+  if (outcome !== 'passed') return true;
   if (!hasQuorum(rule, { decisive: ballots - affected, any: ballots + abstain - affected, roll })) return true;
-  const couldMissThreshold = (yes: number, no: number): boolean =>
-    yes <= affected || decideApproval(rule, { yes: yes - affected, no: no + affected, roll }) !== 'passed';
-  const first = election.options.indexOf(elected);
-  const others = [...election.options.keys()].filter((option) => option !== first);
-  if (election.method === 'approval') {
-    const approvalsFor = (option: number): number => election.approvals[option] ?? 0;
+  const { options, seats = 1 } = election;
+  const quo = options.indexOf(STATUS_QUO);
+  const winners = winnersOf(election).map((code) => options.indexOf(code));
+  const losers = [...options.keys()].filter((option) => !winners.includes(option));
+  const supportOver = (option: number, rival: number): number =>
+    (election.method === 'approval' ? election.approvals[option] : election.pairwise[option]?.[rival]) ?? 0;
+  const meetsThreshold = (option: number, gained: number): boolean => {
+    const yes = supportOver(option, quo);
+    const no = election.method === 'approval' ? ballots - yes : supportOver(quo, option);
     return (
-      couldMissThreshold(approvalsFor(first), ballots - approvalsFor(first)) ||
-      others.some((option) => approvalsFor(first) - affected <= approvalsFor(option) + affected)
+      yes + gained > 0 && decideApproval(rule, { yes: yes + gained, no: Math.max(0, no - gained), roll }) === 'passed'
     );
-  }
-  const countRankedAbove = (a: number, b: number): number => election.pairwise[a]?.[b] ?? 0;
-  const quo = election.options.indexOf(STATUS_QUO);
-  // An option that wins every head-to-head comparison comes first under the Schulze method.
+  };
+  // Options that win every head-to-head comparison with the rest come before them under the Schulze method.
+  const couldLose = (winner: number): boolean =>
+    !meetsThreshold(winner, -affected) ||
+    losers.some((loser) => supportOver(winner, loser) - affected <= supportOver(loser, winner) + affected);
   return (
-    couldMissThreshold(countRankedAbove(first, quo), countRankedAbove(quo, first)) ||
-    others.some((option) => countRankedAbove(first, option) - affected <= countRankedAbove(option, first) + affected)
+    winners.some(couldLose) ||
+    (winners.length < seats && losers.some((loser) => loser !== quo && meetsThreshold(loser, affected)))
   );
 }
 

@@ -3,7 +3,7 @@ import { accept, after, decider, defineRejections, refuse, type Act, type Decisi
 import { holdsRole, type Membership } from '#community';
 import type { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
 import { blockingDisputes, type Disputes } from '../disputes/dispute.ts';
-import { decidedTextOf, type SingleMeasure } from '../proposal-state/measure.ts';
+import { decidedTextOf, replacedRoleOf, type SingleMeasure } from '../proposal-state/measure.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { electedOptionOf, hasConflictOfInterest, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
@@ -124,6 +124,7 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
         if (
           !veto ||
           vetoUntil === undefined ||
+          replacedRoleOf(text.measure) === 'guardian' ||
           targetsGuardians(decidedTextOf(text, electedOptionOf(present)).measure, membershipOf)
         )
           return refuse(vetoRejections.NoVeto());

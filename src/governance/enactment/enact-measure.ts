@@ -38,6 +38,7 @@ import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
 import { checkEmergencyMeasure } from './emergency-limits.ts';
+import { seatOrdersOf } from './seating.ts';
 
 const NOT_IN_TIME = 'NotEnactedInTime';
 
@@ -251,6 +252,8 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
       // Two emergency sessions may have passed the same measure. The first to reach the charter wins.
       const fault = frozen.emergency && checkEmergencyMeasure(measure, state);
       if (fault) return giveUp(fault.name);
+      const orders = seatOrdersOf(proposal);
+      if (orders[0]) return accept({ type: 'MeasureOrdered', data: { proposal: id, order: orders[0], orders } });
       return accept(toCharterEvent(decided, id, state, act, frozen.emergency?.effect));
     },
   },

@@ -9,6 +9,7 @@ import { overrideVoteSealing } from '../privacy/privacy.context.ts';
 import {
   CarryOutOnParty,
   CarryOutOnPerson,
+  CarryOutOnSeat,
   ConcludeEnactment,
   EnactMeasure,
   EndContest,
@@ -21,6 +22,7 @@ import { loadDirectRequirements } from './requirements.ts';
 import { preEnactmentDecider } from './contest.ts';
 import { enactMeasureDecider, enactmentConclusionDecider, enactmentResultOf } from './enact-measure.ts';
 import { findOrderTarget, loadOrderTarget, orderOutcomeOf, partyOrderDecider, personOrderDecider } from './orders.ts';
+import { loadSeating, seatingDecider, seatingOutcomeOf } from './seating.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
 const loadOrderContext = ({ proposal: id }: { readonly proposal: string }, load: Load) => ({
@@ -65,14 +67,25 @@ export const serviceCommands = [
       found:
         state.status === 'absent'
           ? {}
-          : enactmentResultOf(load(charter, CHARTER_STREAM), command.proposal, (order) =>
-              orderOutcomeOf(loadOrderTarget(order, load), command.proposal, { now, since: state.passedAt ?? now }),
-            ),
+          : enactmentResultOf(load(charter, CHARTER_STREAM), command.proposal, (order) => {
+              const times = { now, since: state.passedAt ?? now };
+              const seating = loadSeating(command.proposal, load);
+              return seating
+                ? seatingOutcomeOf(seating, command.proposal, times)
+                : orderOutcomeOf(loadOrderTarget(order, load), command.proposal, times);
+            }),
     }),
   }),
   handles(personOrderDecider, [CarryOutOnPerson], {
     stream: (command) => memberStream(command.person),
     context: loadOrderContext,
+  }),
+  handles(seatingDecider, [CarryOutOnSeat], {
+    stream: (command) => memberStream(command.person),
+    context: ({ proposal }, load) => ({
+      proposal: load(proposalFold, proposalStream(proposal)),
+      seating: loadSeating(proposal, load),
+    }),
   }),
   handles(partyOrderDecider, [CarryOutOnParty], {
     stream: (command) => partyStream(command.party),

@@ -30,6 +30,7 @@ import {
   type Order,
   type OrderOnParty,
   type OrderOnPerson,
+  type OrderOnRole,
   type Party,
   type PartyEvent,
 } from '#community';
@@ -84,14 +85,20 @@ export function checkOrderOnPerson(order: OrderOnPerson, standing: Membership, n
   const { role } = order;
   if (order.kind === 'recall-role')
     return standing.roles.includes(role) ? undefined : communityRejections.RoleNotHeld({ role });
-  const { until } = order;
+  const isHeld = standing.roles.includes(role) && standing.terms?.[role] === order.until;
+  return checkCandidate(order, standing, now) ?? (isHeld ? communityRejections.RoleHeldAlready({ role }) : undefined);
+}
+
+/** Why a person cannot be elected to a role. In an election, its present holders may stand. */
+export function checkCandidate(
+  { until }: { readonly until?: Instant },
+  standing: Membership,
+  now: Instant,
+): Rejection | undefined {
   // A suspended member can be elected, and takes office when the suspension ends. Otherwise a steward could undo a vote
   // by suspending the winner.
   if (!isMemberOrSuspended(standing)) return communityRejections.NotAMember();
-  if (until !== undefined && until <= now) return proposalRejections.SunsetTooEarly({ until, earliest: now });
-  return standing.roles.includes(role) && standing.terms?.[role] === until
-    ? communityRejections.RoleHeldAlready({ role })
-    : undefined;
+  return until !== undefined && until <= now ? proposalRejections.SunsetTooEarly({ until, earliest: now }) : undefined;
 }
 
 export function checkOrderOnParty(order: OrderOnParty, state: Party): Rejection | undefined {
@@ -123,7 +130,7 @@ function isCarriedOut(proposal: string, concerned: OrderTarget): boolean {
 export type OrderOutcome = 'carried-out' | 'pending' | Rejection;
 
 /** How long to retry an order that is blocked for a temporary reason, such as too few other holders of a role. */
-const RETRY_PERIOD = { days: 30 };
+export const RETRY_PERIOD = { days: 30 };
 const TEMPORARY_REJECTIONS: readonly string[] = ['RoleMinimum'];
 
 /**
@@ -162,6 +169,10 @@ function toMembershipEvent(concerned: OrderTarget, proposal: string): Membership
   const { order, membership: standing } = concerned;
   if (order.kind === 'expel-member')
     return { type: 'MemberExpelled', data: { person: order.person, roles: standing.roles, proposal } };
+  return toRoleEvent(order, proposal);
+}
+
+export function toRoleEvent(order: OrderOnRole, proposal: string): MembershipEvent {
   const { person, role } = order;
   if (order.kind === 'recall-role') return { type: 'RoleRecalled', data: { person, role, proposal } };
   return {

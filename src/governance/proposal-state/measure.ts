@@ -10,6 +10,7 @@ import {
   type Clause,
   type DecisionClass,
   type DecisionRule,
+  type Office,
   type OrderOnParty,
   type OrderOnPerson,
   type Privacy,
@@ -70,12 +71,18 @@ export type ElectionMethod = (typeof ELECTION_METHODS)[number];
 export const ELECTION_TIES = ['lot', 'status-quo'] as const;
 export type ElectionTie = (typeof ELECTION_TIES)[number];
 
+export const MAX_OPTIONS = 100;
+
 /** An election between several options. */
 export interface ChooseOne {
   readonly kind: 'choose-one';
   readonly method: ElectionMethod;
   readonly tie: ElectionTie;
   readonly options: readonly Option[];
+  /** How many candidates are elected to the role. Unset for one. */
+  readonly seats?: number;
+  /** Set if those who hold the role when the vote is called lose it, unless they are elected. */
+  readonly replacesHolders?: boolean;
 }
 
 export interface Option extends ProposedText<SingleMeasure> {
@@ -140,6 +147,17 @@ export const isElection = (measure: Measure): measure is ChooseOne => measure.ki
 /** The single measures that could be enacted: the measure itself, or each option of an election. */
 export const singleMeasuresOf = (measure: Measure): readonly SingleMeasure[] =>
   isElection(measure) ? measure.options.map((option) => option.measure) : [measure];
+
+/** The role that every option of an election grants. Undefined for any other measure. */
+export function contestedRoleOf(measure: Measure): Office | undefined {
+  if (!isElection(measure)) return undefined;
+  const roles = new Set(singleMeasuresOf(measure).map((way) => (way.kind === 'grant-role' ? way.role : undefined)));
+  return roles.size === 1 ? [...roles][0] : undefined;
+}
+
+/** The role whose present holders an election replaces, if it does. */
+export const replacedRoleOf = (measure: Measure): Office | undefined =>
+  isElection(measure) && measure.replacesHolders ? contestedRoleOf(measure) : undefined;
 
 /**
  * The text to enact: the proposal's own, or the elected option's.
@@ -243,7 +261,7 @@ const explicitEntriesOf = (some: readonly string[] | string): readonly string[] 
 
 /**
  * A string that identifies a measure's subject: its kind, the charter parts and roles it affects, and (except in an
- * election) the people and parties it is about.
+ * election) the people and parties it is about. Removing a role's holders is another subject than adding some.
  */
 export const measureSubjectOf = (measure: Measure): string =>
   [
@@ -254,6 +272,7 @@ export const measureSubjectOf = (measure: Measure): string =>
       ),
     ),
     ...(isElection(measure) ? [] : [...personsConcernedBy(measure), ...partiesConcernedBy(measure)]),
+    ...(replacedRoleOf(measure) ? ['replacing its holders'] : []),
   ].join(', ');
 
 /** Whether the measure, or any of its options, would have expired by `instant`. */

@@ -95,6 +95,8 @@ export type ProposalEvent =
         /** Set if the proposal is decided by a show of hands, so that no online vote is opened. */
         readonly byHands?: true;
         /** In an emergency vote, the number of people who could vote in an ordinary one. */ readonly eligible?: number;
+        /** In an election that replaces a role’s holders, the ids of those who held it at the freeze. */
+        readonly holders?: readonly string[];
       }
     >
   | Event<

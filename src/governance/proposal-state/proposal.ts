@@ -7,6 +7,7 @@ import type { RollCorrections } from './on-roll.ts';
 import type { ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
 import type { Certificate, Extended, FrozenTerms } from './certificate.ts';
 import { shiftLateSwing, addExtensionReason } from './extensions.ts';
+import { winnersOf } from './seats.ts';
 
 export const proposalStream = (proposal: string): string => `proposal-${proposal}`;
 
@@ -21,6 +22,8 @@ export interface RollSummary {
   readonly root: string;
   /** In an emergency vote, the number of people who could vote in an ordinary one. */
   readonly eligible?: number;
+  /** In an election that replaces a role's holders, who held it at the freeze. */
+  readonly holders?: readonly string[];
 }
 
 export type Proposal =
@@ -83,13 +86,14 @@ export type ExistingProposal = Exclude<Proposal, { status: 'absent' }>;
 
 /**
  * Whether a person is too involved to judge a proposal: they proposed it, it is about them, or they represent a party
- * that it is about.
+ * that it is about. From the freeze on, an election is also about the holders whom it would replace.
  */
 export const hasConflictOfInterest = (
-  { proposer, text }: ExistingProposal,
+  { proposer, text, roll }: ExistingProposal,
   person: string,
   representatives: readonly string[],
-): boolean => proposer === person || measureConcerns(text.measure, person, representatives);
+): boolean =>
+  proposer === person || measureConcerns(text.measure, person, [...representatives, ...(roll?.holders ?? [])]);
 
 /** How long an admitted text waits for a steward before its proposer may freeze it. */
 const PROPOSER_FREEZE_DELAY = { days: 30 };
@@ -135,11 +139,13 @@ export function closingPositionOf({ proposal, pollsClosedAt }: ExistingProposal)
 export const currentElectionOf = ({ text: { measure }, rollRound }: ExistingProposal): ChooseOne | undefined =>
   rollRound === undefined && isElection(measure) ? measure : undefined;
 
-/** The winning option, if there was an election. An override vote keeps the winner of the vote that was vetoed. */
-export function electedOptionOf({ certificate, lastVote }: ExistingProposal): string | undefined {
+/** The winning options, if there was an election. An override vote keeps the winners of the vote that was vetoed. */
+export function electedOptionsOf({ certificate, lastVote }: ExistingProposal): readonly string[] {
   const decided = certificate?.override ? lastVote?.certificate : certificate;
-  return decided && 'election' in decided ? decided.election.elected : undefined;
+  return decided && 'election' in decided ? winnersOf(decided.election) : [];
 }
+
+export const electedOptionOf = (state: ExistingProposal): string | undefined => electedOptionsOf(state)[0];
 
 /** A vote on overriding a veto, held on the same roll. */
 type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['data'];
@@ -283,8 +289,8 @@ function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>)
       };
     }
     case 'RollSealed': {
-      const { size, root, eligible } = event.data;
-      return { ...state, roll: { size, root, ...defined({ eligible }) } };
+      const { size, root, eligible, holders } = event.data;
+      return { ...state, roll: { size, root, ...defined({ eligible, holders }) } };
     }
     case 'ProposalReturned':
       return unfreeze(state);

@@ -42,6 +42,17 @@ export const proposalRejections = defineRejections({
     'two options have the same name',
     'Voters could not tell them apart. Rename one, or remove it.',
   ],
+  SeatsNeedOneRole: [
+    422,
+    'only an election of different people to the same role can have several seats, or replace its holders',
+    'Make each option give that role to another member.',
+  ],
+  TooFewCandidates: [422, 'there are more seats than candidates', 'Add candidates, or elect fewer people.'],
+  TooFewSeats: [
+    422,
+    'the charter requires more people in this role than the election has seats',
+    'Elect more people, or let the present holders stay.',
+  ],
   NeedsRebase: [
     409,
     'another decision has changed the same protocol or part of the charter',

@@ -41,7 +41,7 @@ export function toProposedText({ title, prose, measure, topic, requires = [], pr
     ...(privacy === undefined ? {} : { privacy }),
   };
   if (measure.kind !== 'choose-one') return { ...toSingleMeasureText({ title, prose, measure }), ...about };
-  const { kind, method, tie, options } = measure;
+  const { kind, method, tie, options, seats = 1, replacesHolders } = measure;
   return {
     title,
     prose,
@@ -51,6 +51,8 @@ export function toProposedText({ title, prose, measure, topic, requires = [], pr
       method,
       tie,
       options: options.map(({ option, ...text }) => ({ option, ...toSingleMeasureText(text) })),
+      ...(seats > 1 && { seats }),
+      ...(replacesHolders && { replacesHolders }),
     },
   };
 }

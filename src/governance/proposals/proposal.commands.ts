@@ -5,6 +5,7 @@ import {
   ArrayUnique,
   Equals,
   IsArray,
+  IsBoolean,
   IsIn,
   IsInt,
   IsUUID,
@@ -16,7 +17,13 @@ import { MAX_REQUIRED_TRUSTEES, MAX_TRUSTEES, PRIVACIES, type Privacy } from '#c
 import { CHOICES, NONE, STATUS_QUO } from '../proposal-state/choice.ts';
 import { CODE } from '../proposal-state/clause.commands.ts';
 import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
-import { ELECTION_METHODS, ELECTION_TIES, type ElectionMethod, type ElectionTie } from '../proposal-state/measure.ts';
+import {
+  ELECTION_METHODS,
+  ELECTION_TIES,
+  MAX_OPTIONS,
+  type ElectionMethod,
+  type ElectionTie,
+} from '../proposal-state/measure.ts';
 import { Doc, IsInstant, IsText, ListOf, OneOf, Optional, PublicText } from '#validation';
 import { OnProposal, OnText } from '../proposal-state/on-proposal.commands.ts';
 
@@ -63,9 +70,24 @@ export class ChooseOne {
   readonly tie: ElectionTie = 'status-quo';
 
   @Doc('The options. Do not list the status quo: it is always available.')
-  @ListOf(() => StatedOption, 100)
+  @ListOf(() => StatedOption, MAX_OPTIONS)
   @ArrayMinSize(2)
   readonly options!: readonly StatedOption[];
+
+  @Doc('How many candidates are elected, if every option grants the same role to another person. Default: 1.')
+  @Optional()
+  @IsInt()
+  @Min(1)
+  @Max(MAX_OPTIONS)
+  readonly seats?: number;
+
+  @Doc(
+    'Whether those who hold the role when the vote is called lose it, unless they are elected. ' +
+      'Nobody loses it unless every seat is filled.',
+  )
+  @Optional()
+  @IsBoolean()
+  readonly replacesHolders?: boolean;
 }
 
 /** A proposal's wording, with the measure that is enacted if it passes. */

@@ -119,12 +119,16 @@ export const carryOutOrderProcess = process<
   CarryOutOnPerson | CarryOutOnParty
 >()({
   name: 'carrying-out',
-  version: 3,
+  version: 4,
   opens: {
-    MeasureOrdered: ({ data: { proposal, order } }) => ({
-      key: proposal,
-      data: { proposal, ...('person' in order ? { person: order.person } : { party: order.party }) },
-    }),
+    // The several orders of an election have a process of their own.
+    MeasureOrdered: ({ data: { proposal, order, orders } }) =>
+      orders
+        ? undefined
+        : {
+            key: proposal,
+            data: { proposal, ...('person' in order ? { person: order.person } : { party: order.party }) },
+          },
   },
   discharges: {
     RoleGranted: proposalIdOf,

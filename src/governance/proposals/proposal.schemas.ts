@@ -162,7 +162,17 @@ export const proposalPage = rowOf(
     rollRoot: root,
     extended,
     outcome: { ...outcome, description: 'The outcome of the vote; null until there is one.' },
-    elected: 'The code of the winning option, if any.',
+    elected: 'The code of the winning option, or of the first of several, if any.',
+    winners: {
+      type: 'array',
+      items: { type: 'string' },
+      description: 'The codes of all winning options, best first; null until an election is counted.',
+    },
+    holders: {
+      type: 'array',
+      items: { type: 'string', format: 'uuid' },
+      description: 'Ids of those whom an election would replace, as of the freeze; otherwise null.',
+    },
     certificate: { ...certificate, description: 'The certified result of the vote.' },
     aftermath: enactmentDelaysSchema,
     sealing: {

@@ -9,6 +9,7 @@ import {
   isBarrierLiftable,
   isCharterText,
   membership as standing,
+  minimumHoldersOf,
   party,
   areRulesEquivalent,
   suspensionOf,
@@ -18,10 +19,12 @@ import {
 } from '#community';
 import { delegationRejections } from '../delegation/delegation.ts';
 import { regenerateTitles } from '../proposal-state/generated-titles.ts';
-import { checkOrderOnParty, checkOrderOnPerson } from '../enactment/orders.ts';
+import { checkCandidate, checkOrderOnParty, checkOrderOnPerson } from '../enactment/orders.ts';
 import {
+  contestedRoleOf,
   expiresBy,
   isElection,
+  personsConcernedBy,
   singleMeasuresOf,
   type ChooseOne,
   type Option,
@@ -67,6 +70,9 @@ export const TEXT_REJECTIONS = [
   'PrivacyNotAllowed',
   'OptionTwice',
   'OptionNameTwice',
+  'SeatsNeedOneRole',
+  'TooFewCandidates',
+  'TooFewSeats',
   'ClauseIdTwice',
   'SunsetTooEarly',
   'NotInTheCatalogue',
@@ -100,12 +106,16 @@ export function checkProposedText(
     return proposalRejections.TooManyNamed({ named: context.tooManyNamed, most: MAX_REFERENCES });
   if (topic !== undefined && !topics.includes(topic)) return delegationRejections.NoSuchTopic({ topic, topics });
   if (!privacyOf(text, charter.rules)) return privacyNotAllowedRejection(text, charter.rules);
-  const repeated = isElection(measure) ? checkOptionsDiffer(measure) : undefined;
-  if (repeated) return repeated;
+  const unsound = isElection(measure) ? (checkOptionsDiffer(measure) ?? checkSeats(measure, charter)) : undefined;
+  if (unsound) return unsound;
   const requirement = checkRequirements(text, context.required ?? {}, context.now, ownId);
   if (requirement) return requirement;
+  const isForRole = contestedRoleOf(measure) !== undefined;
   for (const way of singleMeasuresOf(measure)) {
-    const fault = checkSingleMeasure(way, charter, context);
+    const fault =
+      isForRole && way.kind === 'grant-role'
+        ? checkCandidate(way, context.concerned.persons[way.person] ?? standing.initial, context.now)
+        : checkSingleMeasure(way, charter, context);
     if (fault) return fault;
   }
   return undefined;
@@ -125,6 +135,16 @@ function checkOptionsDiffer({ options }: ChooseOne): Rejection | undefined {
   if (new Set(options.map(({ option }) => option)).size < options.length) return proposalRejections.OptionTwice();
   const alike = [...Map.groupBy(options, comparableNameOf).values()].find(({ length }) => length > 1);
   return alike && proposalRejections.OptionNameTwice({ options: alike.map(({ option }) => option) });
+}
+
+function checkSeats(election: ChooseOne, { rules }: CharterInForce): Rejection | undefined {
+  const { options, seats = 1, replacesHolders } = election;
+  if (seats === 1 && !replacesHolders) return undefined;
+  const role = contestedRoleOf(election);
+  if (!role || personsConcernedBy(election).length < options.length) return proposalRejections.SeatsNeedOneRole();
+  if (seats > options.length) return proposalRejections.TooFewCandidates({ seats, candidates: options.length });
+  const minimum = minimumHoldersOf(rules, role);
+  return replacesHolders && seats < minimum ? proposalRejections.TooFewSeats({ seats, minimum }) : undefined;
 }
 
 function checkSingleMeasure(

@@ -1,6 +1,7 @@
 // Texts for proposals, votes and protocols.
 import { message, pair } from '#messages';
 import { moderation } from '../deliberation/texts.ts';
+import { elections } from './election.texts.ts';
 import { ideas } from './idea.texts.ts';
 import { proposal } from './proposal.texts.ts';
 import { writing } from './writing.texts.ts';
@@ -44,6 +45,7 @@ export const decisions = {
   ...proposal,
   moderation,
   ideas,
+  elections,
   title: 'Decisions',
   headline: {
     open: message<{ count: number }>(

@@ -34,7 +34,7 @@ export const writing = {
       ),
       'raise-barrier': told('Raise a barrier', 'Stop materials from leaving for a limited time.'),
       'lift-barrier': told('Lift a barrier', 'Let materials leave again before the barrier runs out.'),
-      election: told('Hold an election', 'Choose one of several candidates for a role.'),
+      election: told('Hold an election', 'Elect one person to a role, or a whole board in one vote.'),
       'recall-role': told('Take a role away', 'The person loses the role and stays a member.'),
       'expel-member': told('Expel a member', 'This needs the same majority as a change to the charter.'),
       'register-party': told(
@@ -64,6 +64,7 @@ export const writing = {
     questionHint: 'The question that members answer.',
     why: 'What and why?',
     whyAlone: 'Why?',
+    whyIfAny: 'Anything to add? (optional)',
     whyHint: 'One or two sentences are enough.',
     act: 'See what it would do',
     next: 'It is not announced until you submit it, but members can find it.',
@@ -153,11 +154,18 @@ export const writing = {
       purpose: 'What is the help needed for?',
       place: 'Where do people gather?',
     },
-    candidates: {
-      title: message<{ number: number }>('Candidate {number}'),
-      about: 'Say something about them',
-      add: 'Add a candidate',
-      remove: 'Remove this candidate',
+    urgent: {
+      question: 'What should the meeting decide?',
+      protocol: told('Adopt a protocol for a limited time', 'A new protocol with an end date.'),
+      waiting: 'Waiting to be admitted',
+      barrier: message<{ materials: string }>('Barrier on {materials}'),
+      allMaterials: 'all materials',
+      rally: message<{ place: string }>('Call for help: {place}'),
+      act: 'Submit it for an emergency meeting',
+      next: 'Next, a steward other than you admits it. The meeting can then be called.',
+      ask: message<{ names: string; button: string }>(
+        'To call a meeting, ask {names} to open this proposal and tap “{button}”.',
+      ),
     },
     options: {
       title: message<{ number: number }>('Option {number}'),

@@ -117,6 +117,9 @@ export const tables = {
       outcome: nullable(oneOf<Outcome>()),
       /** The winning option of an election. */
       elected: 'text?',
+      winners: nullable(json<readonly string[]>()),
+      /** In an election that replaces a role's holders, who held it at the freeze. */
+      holders: nullable(json<readonly string[]>()),
       certificate: nullable(json<Certificate>()),
       /** The waiting periods and veto rules before enactment, as fixed at the freeze. */
       aftermath: nullable(json<EnactmentDelays>()),

@@ -14,6 +14,7 @@ import {
   type Measure,
   type ProposedText,
 } from '../proposal-state/measure.ts';
+import { winnersOf } from '../proposal-state/seats.ts';
 import { addMilestone, tables } from './protocol-status.tables.ts';
 import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.rows.ts';
 import { withoutNames } from '../proposal-state/generated-titles.ts';
@@ -63,6 +64,8 @@ const UNFROZEN_COLUMNS = {
   extended: null,
   outcome: null,
   elected: null,
+  winners: null,
+  holders: null,
   certificate: null,
   touched: null,
   movedClauses: null,
@@ -122,7 +125,7 @@ export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 30,
+  version: 31,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {
@@ -201,7 +204,8 @@ export const protocolStatusView = view<
         ...frozen,
       });
     },
-    RollSealed: ({ data }, rows) => rows.proposal.change(data.proposal, { rollSize: data.size, rollRoot: data.root }),
+    RollSealed: ({ data }, rows) =>
+      rows.proposal.change(data.proposal, { rollSize: data.size, rollRoot: data.root, holders: data.holders ?? null }),
     VotingOpened: setState('voting'),
     ProposalLapsed: setState('lapsed'),
     ProposalReturned: ({ data: { proposal } }, rows) =>
@@ -247,7 +251,9 @@ export const protocolStatusView = view<
         state,
         outcome: certificate.outcome,
         certificate,
-        ...('election' in certificate ? { elected: certificate.election.elected ?? null } : {}),
+        ...('election' in certificate
+          ? { elected: certificate.election.elected ?? null, winners: winnersOf(certificate.election) }
+          : {}),
       });
     },
     ProposalContestable({ data: { proposal, until, outcome } }, rows) {

@@ -69,7 +69,7 @@ function describeCounts(certificate: Certificate, { counts }: PaperWords): strin
     return counts.election({
       ballots: certificate.ballots,
       abstain: certificate.abstain,
-      elected: certificate.election.elected,
+      elected: certificate.election.winners?.join(', ') || certificate.election.elected,
     });
   if (!('yes' in certificate)) return counts.none;
   const plain = counts.plain({ yes: certificate.yes, no: certificate.no, abstain: certificate.abstain });

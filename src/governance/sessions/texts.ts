@@ -109,8 +109,6 @@ export const sessions = {
     proposals: 'Which proposals are on the agenda?',
     proposalsHint: 'The agenda links to each one and shows its status.',
     handsHint: 'If the meeting is more than three days away, you can then have it decide them by a show of hands.',
-    propose: 'Make a proposal',
-    admit: 'See what is waiting to be admitted',
     urgent: 'What is to be decided?',
     urgentHint: 'An emergency meeting can only decide on barriers, calls for help and protocols with an end date.',
     noneUrgent:

@@ -1,9 +1,10 @@
-// Counts elections. One of several options is chosen by approval or ranking, and must beat the status quo under the
-// decision rule.
+// Counts elections. Options are chosen by approval or ranking, one for each seat, and each must beat the status quo
+// under the decision rule.
 import { hash } from 'node:crypto';
 import { decideApproval, hasQuorum, type DecisionRule, type Outcome } from '#community';
 import { ABSTAIN, parseApprovals, parseRanking, STATUS_QUO } from '../proposal-state/choice.ts';
 import type { ChooseOne, ElectionMethod } from '../proposal-state/measure.ts';
+import { winnersOf } from '../proposal-state/seats.ts';
 import { beats, rankBySchulze, unbeatenOptions, type EqualLinks, type PreferenceMatrix } from './schulze.ts';
 
 /**
@@ -21,9 +22,14 @@ export type Election = {
   readonly options: readonly string[];
   /** The options that have enough support against the status quo to meet the decision rule's threshold and floor. */
   readonly eligible: readonly string[];
-  /** The eligible options tied for first place, if there is a tie. */
+  /** The eligible options tied for the last seat, if there is a tie. */
   readonly tied?: readonly string[];
+  /** The winner, or the first of several. */
   readonly elected?: string;
+  /** The number of seats, if there are several. */
+  readonly seats?: number;
+  /** Those who fill the seats, best first, if there are several seats. */
+  readonly winners?: readonly string[];
 } & (
   | { readonly method: 'approval'; readonly approvals: readonly number[] }
   /** The status quo is last in `options`. `paths`, `opposed` and `order` come from the Schulze method. */
@@ -136,35 +142,56 @@ export interface ElectionTerms {
 }
 
 /**
- * Elects the best eligible option: the one with the most approvals, or the highest in the Schulze order. If none is
- * eligible, nothing changes. An option is eligible if its support meets the threshold and the floor. In an approval
- * vote, support is its share of the non-abstaining ballots. In a ranking, it is measured head to head against the
- * status quo, which the option must also beat by strongest paths.
+ * Fills the seats with the best eligible options: those with the most approvals, or the highest in the Schulze order.
+ * If none is eligible, nothing changes. An option is eligible if its support meets the threshold and the floor. In an
+ * approval vote, support is its share of the non-abstaining ballots. In a ranking, it is measured head to head against
+ * the status quo, which the option must also beat by strongest paths.
  */
 export function decideElection(
-  { options, tie }: ChooseOne,
+  { options, tie, seats = 1 }: ChooseOne,
   count: ElectionCount,
   { rule, roll, rollRoot, equalLinks }: ElectionTerms,
 ): { readonly outcome: Outcome; readonly election: Election } {
   const codes = options.map(({ option }) => option);
-  const { result, eligible, best } =
+  const { result, eligible, bestOf } =
     count.method === 'approval'
-      ? findBestByApproval(codes, count, rule, roll)
-      : findBestByRanking(codes, count, { rule, roll, equalLinks });
-  const election = { ...result, eligible: codes.filter((_, i) => eligible.includes(i)) };
-  const leaders = best.map((i) => codes[i] as string);
-  const tied = leaders.length > 1 ? { tied: leaders } : {};
-  const elected = leaders.length <= 1 ? leaders[0] : tie === 'lot' ? drawTieWinner(leaders, rollRoot) : undefined;
+      ? compareByApproval(codes, count, rule, roll)
+      : compareByRanking(codes, count, { rule, roll, equalLinks });
+  const codesOf = (some: readonly number[]): string[] => codes.filter((_, i) => some.includes(i));
+  const election = { ...result, eligible: codesOf(eligible), ...(seats > 1 && { seats, winners: [] }) };
   if (!hasQuorum(rule, { decisive: count.ballots, any: count.ballots + count.abstain, roll }))
     return { outcome: 'NoQuorum', election };
-  if (best.length === 0) return { outcome: 'NotApproved', election };
-  if (elected === undefined) return { outcome: 'Tied', election: { ...election, ...tied } };
-  return { outcome: 'passed', election: { ...election, ...tied, elected } };
+  if (eligible.length === 0) return { outcome: 'NotApproved', election };
+  const { seated, contenders } = fillSeats(seats, eligible, bestOf);
+  const tied = codesOf(contenders);
+  const drawn = tie === 'lot' ? drawOrder(tied, rollRoot).slice(0, seats - seated.flat().length) : [];
+  // Equals are listed by code, so that the order of the options decides nothing.
+  const winners = [...seated.flatMap((equals) => codesOf(equals).toSorted()), ...drawn];
+  const [elected] = winners;
+  const settled = { ...election, ...(tied.length > 0 && { tied }) };
+  if (elected === undefined) return { outcome: 'Tied', election: settled };
+  return { outcome: 'passed', election: { ...settled, elected, ...(seats > 1 && { winners }) } };
+}
+
+/**
+ * Seats the best options, a group of equals at a time. `contenders` is the first group that is too large for the seats
+ * that are left. Nobody behind them gets a seat.
+ */
+function fillSeats(seats: number, eligible: readonly number[], bestOf: (among: readonly number[]) => number[]) {
+  const seated: number[][] = [];
+  for (let [left, free] = [eligible, seats]; left.length > 0 && free > 0;) {
+    const best = bestOf(left);
+    if (best.length > free) return { seated, contenders: best };
+    seated.push(best);
+    left = left.filter((i) => !best.includes(i));
+    free -= best.length;
+  }
+  return { seated, contenders: [] };
 }
 
 type Counted<M extends ElectionMethod> = Extract<ElectionCount, { readonly method: M }>;
 
-function findBestByApproval(
+function compareByApproval(
   codes: readonly string[],
   { method, approvals, ballots }: Counted<'approval'>,
   rule: DecisionRule,
@@ -174,15 +201,14 @@ function findBestByApproval(
   const eligible = codes
     .map((_, i) => i)
     .filter((i) => decideApproval(rule, { yes: approvalsFor(i), no: ballots - approvalsFor(i), roll }) === 'passed');
-  const most = Math.max(...eligible.map(approvalsFor));
   return {
     result: { method, options: codes, approvals },
     eligible,
-    best: eligible.filter((i) => approvalsFor(i) === most),
+    bestOf: (among: readonly number[]) => among.filter((i) => among.every((j) => approvalsFor(i) >= approvalsFor(j))),
   };
 }
 
-function findBestByRanking(
+function compareByRanking(
   codes: readonly string[],
   { method, pairwise }: Counted<'ranked'>,
   { rule, roll, equalLinks }: Omit<ElectionTerms, 'rollRoot'>,
@@ -202,16 +228,16 @@ function findBestByRanking(
     ...(opposed ? { opposed } : {}),
     order: order.map((group) => group.map((i) => all[i] as string)),
   };
-  return { result, eligible, best: unbeatenOptions(strengths, eligible) };
+  return { result, eligible, bestOf: (among: readonly number[]) => unbeatenOptions(strengths, among) };
 }
 
 /**
- * Breaks a tie by a draw: the code with the lowest SHA-256 of the roll's root and that code wins. Anyone who knows the
- * root can repeat it, and list order does not matter.
+ * Breaks a tie by a draw: the codes are ordered by the SHA-256 of the roll's root and that code, lowest first. Anyone
+ * who knows the root can repeat it, and list order does not matter.
  */
-function drawTieWinner(tied: readonly string[], rollRoot: string): string {
-  const tickets = tied.map((code) => ({ code, lot: hash('sha256', `${rollRoot}\n${code}`) }));
-  return tickets.reduce((least, one) => (one.lot < least.lot ? one : least)).code;
+function drawOrder(tied: readonly string[], rollRoot: string): string[] {
+  const ticketOf = (code: string): string => hash('sha256', `${rollRoot}\n${code}`);
+  return tied.toSorted((a, b) => (ticketOf(a) < ticketOf(b) ? -1 : 1));
 }
 
 /** A comparable key for a result's effect: what is enacted, or nothing. All ways of failing give the same key. */
@@ -221,4 +247,9 @@ export const effectOfResult = ({
 }: {
   readonly outcome: Outcome;
   readonly election?: Election;
-}): string => (outcome === 'passed' ? `passed ${election?.elected ?? ''}` : 'nothing');
+}): string =>
+  outcome === 'passed'
+    ? `passed ${winnersOf(election ?? {})
+        .toSorted()
+        .join()}`
+    : 'nothing';

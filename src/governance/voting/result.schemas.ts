@@ -53,12 +53,14 @@ const elected = {
   options: { ...codes, description: 'The option codes, in the order used by the counts.' },
 } satisfies Record<Shared, object>;
 const settled = {
-  tied: { ...codes, description: 'The eligible options tied for first place, if there is a tie.' },
-  elected: { type: 'string', description: 'The code of the winning option, if any.' },
+  tied: { ...codes, description: 'The eligible options tied for the last seat, if there is a tie.' },
+  elected: { type: 'string', description: 'The code of the winning option, or of the first of several, if any.' },
+  seats: count('The number of seats. Only if there are several.'),
+  winners: { ...codes, description: 'The options that fill the seats, best first. Only if there are several seats.' },
 };
 export const election = {
   oneOf: [
-    objectOf<Result<'approval'>, 'tied' | 'elected'>(
+    objectOf<Result<'approval'>, keyof typeof settled>(
       {
         method: { type: 'string', const: 'approval', description: 'Voters approved any number of options.' },
         ...elected,
@@ -66,7 +68,7 @@ export const election = {
       },
       settled,
     ),
-    objectOf<Result<'ranked'>, 'tied' | 'elected' | 'opposed'>(
+    objectOf<Result<'ranked'>, keyof typeof settled | 'opposed'>(
       {
         method: { type: 'string', const: 'ranked', description: 'Voters ranked the options.' },
         ...elected,

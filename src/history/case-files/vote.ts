@@ -30,6 +30,8 @@ export interface VoteFound {
   readonly certificate: Certificate;
   /** The title of the winning option, if the file contains it. */
   readonly elected?: string;
+  /** In an election for several seats, the winning options' titles by code, if the file contains them. */
+  readonly winners?: Readonly<Record<string, string>>;
   readonly isAnnulled: boolean;
   /**
    * How much of the vote could be checked:
@@ -83,6 +85,14 @@ function turnoutMatchesCertificate({ ballots, carried }: BallotBox, certificate:
 const outcomeMatchesVotingRule = (certificate: Certificate): boolean =>
   !('yes' in certificate) || decideVoteOutcome(certificate.rule, certificate) === certificate.outcome;
 
+/** Secret ballots cannot be recounted, but the winners must follow from the certified totals. */
+function winnersMatchTotals({ certificate, election, frozen: { equalLinks } }: CertifiedVote): boolean {
+  if (!election || !('election' in certificate)) return true;
+  const { ballots, abstain, rule, roll, rollRoot } = certificate;
+  const totals = { ...certificate.election, ballots, abstain };
+  return matchesCertificate(certificate, toCertificateCounts({ election, rule, roll, rollRoot, equalLinks }, totals));
+}
+
 function recountVote(log: WholeLog, proposal: string, vote: CertifiedVote, loads: Loads = []) {
   const { certificate, election } = vote;
   const { delegation, ...frozen } = vote.frozen;
@@ -94,7 +104,11 @@ function recountVote(log: WholeLog, proposal: string, vote: CertifiedVote, loads
     ...(delegation ? { delegation: summariseDelegatedVotes(carried) } : {}),
   });
   if ('unopened' in certificate || !areBallotsReadable(log, proposal, vote)) {
-    const agrees = isRollRight && turnoutMatchesCertificate(box, certificate) && outcomeMatchesVotingRule(certificate);
+    const agrees =
+      isRollRight &&
+      turnoutMatchesCertificate(box, certificate) &&
+      outcomeMatchesVotingRule(certificate) &&
+      winnersMatchTotals(vote);
     return { checked: 'turnout', agrees } as const;
   }
   decryptBallotBox(box, vote, { proposal }, log);
@@ -119,7 +133,10 @@ export function deriveVoteFindings(log: WholeLog, proposal: string, { view, load
     if (!vote) return { ...found, checked: 'ballots', agrees: false };
     const winner = 'election' in certificate ? certificate.election.elected : undefined;
     const elected = vote.election?.options.find(({ option }) => option === winner)?.title;
-    return { ...found, ...defined({ elected }), ...recountVote(then, proposal, vote, loads[position]) };
+    const codes = 'election' in certificate ? certificate.election.winners : undefined;
+    const seated = vote.election?.options.filter(({ option }) => codes?.includes(option)) ?? [];
+    const winners = codes && Object.fromEntries(seated.map(({ option, title }) => [option, title]));
+    return { ...found, ...defined({ elected, winners }), ...recountVote(then, proposal, vote, loads[position]) };
   });
 }
 

@@ -159,6 +159,7 @@ export const faults: Readonly<Record<string, string> & Record<'missing' | 'other
   restrictedAlready: 'A protocol already restricts this for that party. Put the quota into that protocol.',
   noResponse: 'Enter a number of refusals, tick a role, or do both.',
   candidateTwice: 'This person is already a candidate. Choose somebody else, or remove this option.',
+  fewCandidates: 'Tick a candidate for every seat, and at least two if the present holders are replaced.',
   isLasting: 'Choose a time between one minute and 366 days.',
   isPhoneNumber:
     'Enter a phone number in digits, such as 112 or +44 20 7946 0123. If there are two, write each in full, with a slash between them.',

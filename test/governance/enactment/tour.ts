@@ -1,4 +1,5 @@
 // A tour of what holds back a proposal that has passed: the contest period, the timelock and the guardian's veto.
+// It ends with an election that replaces the guardian.
 import { LASTING_EMERGENCY } from '../../support/town-with-cast.ts';
 import { AUDITORS, DECISION_READERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
@@ -52,5 +53,20 @@ export const enactment: CastTour = {
 
     await votes(await vetoed(), 'no');
     await town.passes({ days: 2 });
+
+    const options = [iva, town.chio, town.mira].map(({ id: person }, n) => ({
+      option: `candidate-${n}`,
+      title: `Candidate ${n}`,
+      prose: 'As told.',
+      measure: { kind: 'grant-role', person, role: 'guardian' },
+    }));
+    const board = { kind: 'choose-one', method: 'ranked', seats: 2, replacesHolders: true, options };
+    const election = await town.frozen('Two new guardians', board);
+    await votes(election, 'candidate-2>candidate-0>candidate-1');
+    for (const days of [1, 1]) await town.passes({ days });
+    await refuses('NoVeto', goro, `POST /proposals/${election}/veto`, { ground: 'unlawful', reasons: 'I stay.' });
+    await town.passes({ days: 1 });
+    await expectState(election, 'enacted');
+    await readsAll(iva, `/proposals/${election}`, `/proposals/${election}/recount`);
   },
 };

@@ -11,6 +11,8 @@ export const inOrderOfOffice = (roles: readonly HolderShown[]): readonly HolderS
 
 export const roleTitleOf = ({ words }: Visit, role: Office): string => capitalise(words.joining.mine.roles[role]);
 
+export const successorPath = (role: Office): string => `/proposals/new?kind=election&role=${role}`;
+
 interface Props {
   readonly visit: Visit;
   readonly role: HolderShown;

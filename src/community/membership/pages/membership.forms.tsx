@@ -2,11 +2,13 @@
 import { ApplyAnew, LeaveCommunity, MoveStriking } from '../standing.commands.ts';
 import { CorrectName } from '../../people/naming.commands.ts';
 import { LayDownRole } from '../office.commands.ts';
-import { OFFICES, readPersonName } from '#community';
+import { OFFICES, officesAmongRoles, readPersonName, type Office } from '#community';
 import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import { roleTitleOf, successorPath } from './held-role.tsx';
 
 const myPageSubject = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
 
@@ -18,11 +20,26 @@ function loadPersonSubject({ people, viewer, open, params: { person = '' } }: Vi
 const renderLoansOfLeaver = (visit: Visit, person = '') =>
   renderLoansOf(visit, person, visit.words.custody.loans.list.leaving);
 
+/** Offers an election for each role that the reader is about to give up. */
+function renderSuccessorOffers(visit: Visit, roles: readonly Office[]) {
+  const { successor } = visit.words.standing.member;
+  return roles.map((role) => (
+    <p class="acts">
+      <ButtonLink variant="secondary" href={successorPath(role)}>
+        {roles.length === 1 ? successor : `${successor}: ${roleTitleOf(visit, role)}`}
+      </ButtonLink>
+    </p>
+  ));
+}
+
 const resignationForm = commandForm(LeaveCommunity, {
   path: 'membership/resignation',
   subject: async (visit) => ({
     ...myPageSubject(visit),
-    details: await renderLoansOfLeaver(visit, visit.viewer.person),
+    details: [
+      renderSuccessorOffers(visit, officesAmongRoles(visit.viewer)),
+      await renderLoansOfLeaver(visit, visit.viewer.person),
+    ],
   }),
   text: (words) => words.membership.resign,
 });
@@ -34,7 +51,7 @@ function loadOwnRoleSubject(visit: Visit) {
   } = visit;
   const role = OFFICES.find((one) => one === asked) ?? notFound('role', asked);
   const which = words.membership.stepDown.which({ role: words.joining.mine.roles[role] });
-  return { ...myPageSubject(visit), details: <p class="big">{which}</p> };
+  return { ...myPageSubject(visit), details: [<p class="big">{which}</p>, renderSuccessorOffers(visit, [role])] };
 }
 
 const steppingDownForm = commandForm(LayDownRole, {

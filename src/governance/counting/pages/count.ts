@@ -7,6 +7,7 @@ import type { Certificate } from '../../proposal-state/certificate.ts';
 import { isElection } from '../../proposal-state/measure.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { Election } from '../../voting/election.ts';
+import { describeSeats } from './winners.ts';
 
 export interface CountStep {
   readonly title: string;
@@ -120,16 +121,11 @@ export function explainCount(
 ): readonly CountStep[] {
   const {
     words: {
-      decisions: { count: words, outcome, elected },
+      decisions: { count: words },
     },
     say,
   } = visit;
   const found = ruleTotalsOf(vote);
-  const chosen = 'election' in vote ? vote.election.elected : undefined;
-  const result =
-    chosen === undefined || !('election' in vote)
-      ? outcome[vote.outcome]
-      : elected[vote.election.method]({ title: optionTitleLookup(visit, row)(chosen) });
   return [
     {
       title: words.roll,
@@ -143,8 +139,17 @@ export function explainCount(
     ...(found
       ? [{ title: words.takes, sentences: describeRequirements(visit, certificate.rule, vote.roll, found) }]
       : []),
-    { title: words.result, sentences: [result] },
+    { title: words.result, sentences: [describeOutcome(visit, row, vote)] },
   ];
+}
+
+/** Says whether the vote passed, or who won it. */
+export function describeOutcome(visit: Visit, row: ProposalRow, vote: RecountedVote | Certificate): string {
+  const { outcome, elected } = visit.words.decisions;
+  if (!('election' in vote) || vote.election.elected === undefined) return outcome[vote.outcome];
+  return vote.election.winners
+    ? describeSeats(visit, row.measure, vote.election)
+    : elected[vote.election.method]({ title: optionTitleLookup(visit, row)(vote.election.elected) });
 }
 
 /** Returns a function that gives an option's title for its code. Unknown codes get the title of the status quo. */

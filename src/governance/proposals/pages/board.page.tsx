@@ -19,6 +19,7 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { optionTitleLookup } from '../../counting/pages/count.ts';
+import { nameWinners } from '../../counting/pages/winners.ts';
 import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type Group } from './board.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState, proposalStageOf } from './state.ts';
 
@@ -32,7 +33,7 @@ const describeIdea = (visit: Visit, { proposer, draftedAt }: ProposalRow): strin
 function describeResult(visit: Visit, row: ProposalRow): string {
   const { say } = visit;
   const { decisions } = visit.words;
-  const { state, elected, certificate } = row;
+  const { state, elected, winners, certificate } = row;
   if (!certificate) return '';
   const { outcome } = certificate;
   const counts = certifiedCountsOf(certificate);
@@ -40,7 +41,9 @@ function describeResult(visit: Visit, row: ProposalRow): string {
     state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome],
     'yes' in counts
       ? `${decisions.counted({ yes: say.number(counts.yes), no: say.number(counts.no) })}.`
-      : elected !== null && decisions.winner({ title: optionTitleLookup(visit, row)(elected) }),
+      : winners && winners.length > 1
+        ? nameWinners(visit, row.measure, winners)
+        : elected !== null && decisions.winner({ title: optionTitleLookup(visit, row)(elected) }),
     describeDisputeStatus(visit, row),
   ]
     .filter(Boolean)

@@ -23,6 +23,7 @@ import { emergencyRuleOf } from '../session.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { toReviseAgenda, FilledAgenda, FilledSession, toConveneSession } from './calling.form.ts';
 import { CallSessionPage, ReviseAgendaPage } from './calling.page.tsx';
+import { renderEmergencyStarts } from './emergency-starts.page.tsx';
 
 /** The states of proposals that can go on an agenda, because they are still undecided. */
 const UNDECIDED: readonly ProposalState[] = [
@@ -65,6 +66,7 @@ export class CallingPages {
       kind,
       kinds,
       limits,
+      starts: kind === 'emergency' && kinds.includes(kind) && (await renderEmergencyStarts(visit)),
       proposals:
         kind === 'ordinary'
           ? all

@@ -1,7 +1,7 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
+import type { ComponentChildren } from 'preact';
 import type { EmergencyRule } from '#community';
 import { msOfDuration } from '#kernel';
-import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -23,6 +23,8 @@ export interface CallSessionData {
   /** undefined if the charter does not allow emergency sessions. */
   readonly limits: EmergencyRule | undefined;
   readonly away: EmergencyObstacles;
+  /** The ways to propose something that an emergency session can decide. */
+  readonly starts: ComponentChildren;
 }
 
 const MINUTE = 60_000;
@@ -229,16 +231,11 @@ export function CallSessionPage({ visit, calling }: { readonly visit: Visit; rea
         }}
       />
       {why === undefined ? (
-        <CallSessionForm visit={visit} calling={calling} />
+        [<CallSessionForm visit={visit} calling={calling} />, !visit.query['proposal'] && calling.starts]
       ) : (
         <>
-          <p class="big">{why}</p>
-          {why === words.noneUrgent && (
-            <div class="acts">
-              <ButtonLink href="/proposals/new">{words.propose}</ButtonLink>
-              <a href="/proposals">{words.admit}</a>
-            </div>
-          )}
+          {why === words.noneUrgent && calling.starts}
+          <p class={why === words.noneUrgent ? 'soft apart' : 'big'}>{why}</p>
           {kind === 'emergency' && (
             <div class="lead proposing">
               <SessionRules visit={visit} calling={calling} />

@@ -3,6 +3,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { admittersOf } from '../../proposals/pages/admitters.ts';
 import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -49,6 +50,17 @@ export async function renderRevisionWarning(visit: Visit, row: ProposalRow) {
   );
 }
 
+function describeNextStep(visit: Visit, row: ProposalRow): string {
+  const { sessions, decisions } = visit.words;
+  const names = admittersOf(visit, row).map((one) => visit.name(one));
+  return names.length === 0
+    ? sessions.urgent.admitFirst
+    : decisions.proposing.urgent.ask({
+        names: visit.say.list(names.toSorted(), 'disjunction'),
+        button: sessions.urgent.admitForIt,
+      });
+}
+
 /** A steward who can admit the proposal is told in that form instead, before they open an ordinary vote. */
 export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possible: AllowedProposalActions) {
   const { community, viewer, say, isPast } = visit;
@@ -75,13 +87,16 @@ export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possi
   const conveners = limits.conveners.map((role) => clauses.roles[role]);
   return (
     <Section title={urgent.title}>
+      {row.state === 'submitted' && (
+        <p>
+          <b>{describeNextStep(visit, row)}</b>
+        </p>
+      )}
       <p>
         {urgent.means({ time: formatDuration(visit, limits.effect) })}{' '}
         {until !== undefined && until > visit.now && words.calling.until({ when: visit.formatDayAndTime(until) })}
       </p>
-      {row.state === 'submitted' ? (
-        <p>{urgent.admitFirst}</p>
-      ) : mayConvene ? (
+      {row.state === 'submitted' ? null : mayConvene ? (
         <div class="acts">
           <ButtonLink variant="secondary" href={`/sessions/new?kind=emergency&proposal=${row.key}`}>
             {urgent.call}

@@ -48,18 +48,19 @@ function YesNoFields({ visit, chosen }: { readonly visit: Visit; readonly chosen
 /** Voters tick as many options as they like. Ticking none is a valid answer. */
 function ApprovalFields({
   visit,
-  options,
+  election: { options, seats },
   chosen,
 }: {
   readonly visit: Visit;
-  readonly options: ChooseOne['options'];
+  readonly election: ChooseOne;
   readonly chosen: string | null | undefined;
 }) {
+  const { approveHint, elections } = visit.words.decisions;
   const approved = chosen?.split(',') ?? [];
   return (
     <>
       <input type="hidden" name="method" value="approval" />
-      <p>{visit.words.decisions.approveHint}</p>
+      <p>{seats === undefined ? approveHint : elections.approveHint({ seats })}</p>
       {options.map(({ option, title }) => (
         <label class="c plain">
           <span>{title}</span>
@@ -123,7 +124,7 @@ export function BallotFields({
   if (!election) return <YesNoFields visit={visit} chosen={chosen} />;
   const { method, options } = election;
   return method === 'approval' ? (
-    <ApprovalFields visit={visit} options={options} chosen={chosen} />
+    <ApprovalFields visit={visit} election={election} chosen={chosen} />
   ) : (
     <RankingFields visit={visit} options={options} chosen={chosen} />
   );

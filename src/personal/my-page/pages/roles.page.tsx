@@ -1,6 +1,6 @@
 // The reader's roles on My page, each with the way to step down.
 import { listRoleHolders, needsSuccessor, type Office } from '#community';
-import { HeldRoleItem, inOrderOfOffice, roleTitleOf } from '#community/membership/pages/held-role.tsx';
+import { HeldRoleItem, inOrderOfOffice, roleTitleOf, successorPath } from '#community/membership/pages/held-role.tsx';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -25,7 +25,7 @@ export function OwnRolesSection({ visit }: { readonly visit: Visit }) {
           if (isIndispensable(visit, role)) {
             const note = (
               <>
-                {words.indispensable} <a href={`/proposals/new?kind=grant-role&role=${role}`}>{words.successor}</a>
+                {words.indispensable} <a href={successorPath(role)}>{words.successor}</a>
               </>
             );
             return <HeldRoleItem visit={visit} role={held} note={note} />;

@@ -394,39 +394,79 @@ describe('a choice between options', () => {
     });
   });
 
+  const standing = (...people: readonly Person[]): Fields =>
+    Object.fromEntries(people.map(({ id }) => [`candidates.${id}`, 'true']));
+
   test('elects one of several candidates, asks for the role once, and stores none of their names', async () => {
-    const page = await send(await form('kind=election'), {}, 'Add a candidate');
+    const page = await form('kind=election');
     expect(page.text.match(/Which role\?/g)).toHaveLength(1);
-    const { proposal } = await proposed(page, {
-      ...WORDS,
-      role: 'auditor',
-      'options.0.person': mara.id,
-      'options.1.person': town.zara.id,
-      'options.2.person': town.iva.id,
-    });
+    const { proposal, title } = await proposed(page, { role: 'auditor', ...standing(mara, town.zara, town.iva) });
     const { body, text } = await town.zara.reads(`/proposals/${proposal}/revisions/2`);
+    expect(title).toBe('Elect an auditor');
+    expect(Object.keys(body.measure).toSorted()).toEqual(['kind', 'method', 'options', 'tie']);
     expect(body.measure.options[0].measure).toEqual({ kind: 'grant-role', person: mara.id, role: 'auditor' });
     expect(text).not.toMatch(/mara/i);
   });
 
-  test('changes the role for all candidates when an election is rewritten', async () => {
-    const candidates = { 'options.0.person': mara.id, 'options.1.person': town.zara.id };
-    const { proposal } = await proposed(await form('kind=election'), { ...WORDS, ...candidates, role: 'auditor' });
+  test('changes the role for all candidates when an election is rewritten, and lets one be introduced', async () => {
+    const candidates = standing(mara, town.zara);
+    const { proposal } = await proposed(await form('kind=election'), { ...candidates, role: 'auditor' });
     const path = `/proposals/${proposal}/revisions`;
     expect(fieldsOn((await steward.open(path)).html, path)).toMatchObject({ ...candidates, role: 'auditor' });
-    const { measure } = await revised(proposal, { role: 'arbiter' });
+    await revised(proposal, { [`about.${mara.id}`]: 'She keeps our books.' });
+    const { title, measure } = await revised(proposal, { role: 'arbiter', seats: '2' });
+    expect(title).toBe('Elect two arbiters');
     expect(measure.options).toMatchObject([
-      { title: 'Mara becomes an arbiter', measure: { person: mara.id, role: 'arbiter' } },
+      { title: 'Mara becomes an arbiter', prose: 'She keeps our books.', measure: { role: 'arbiter' } },
       { title: 'Zara becomes an arbiter', measure: { person: town.zara.id, role: 'arbiter' } },
     ]);
   });
 
-  test('refuses the same candidate twice, and keeps what was typed', async () => {
-    const typed = { ...WORDS, role: 'auditor', 'options.0.person': mara.id, 'options.1.person': mara.id };
+  test('says whom a board would replace, and warns if no steward is left to open its election', async () => {
+    const board = { role: 'steward', seats: '3', replacesHolders: 'true' };
+    const previewOf = async (...people: readonly Person[]) =>
+      (
+        await steward.open(
+          (await send(await form('kind=election'), { ...board, ...standing(...people) })).location ?? '',
+        )
+      ).text;
+    const text = await previewOf(mara, town.zara, town.iva);
+    expect(text).toContain('The present holders (Iva, Oren and Zara) lose the role unless they are elected.');
+    expect(text).not.toContain('Every steward stands');
+    expect(await previewOf(mara, ...town.founders)).toContain('Every steward stands');
+  });
+
+  test('refuses fewer candidates than seats, and keeps what was typed', async () => {
+    const typed = { role: 'auditor', seats: '3', ...standing(mara, town.zara) };
     const { status, text, html } = await send(await form('kind=election'), typed);
-    expect([status, text]).toEqual([400, expect.stringContaining('This person is already a candidate.')]);
+    expect([status, text]).toEqual([400, expect.stringContaining('Tick a candidate for every seat')]);
     expect(fieldsOn(html, '/proposals')).toMatchObject(typed);
   });
+
+  test('is offered to somebody who steps down or leaves, and with one candidate becomes a yes-or-no vote', async () => {
+    const offer = 'href="/proposals/new?kind=election&amp;role=steward"';
+    for (const path of ['/roles/steward/resignation', '/membership/resignation'])
+      expect((await steward.open(path)).html).toContain(offer);
+    expect((await member.open('/membership/resignation')).text).not.toContain('successor');
+    const { measure } = await proposed(await form('kind=election&role=steward'), standing(mara));
+    expect(measure).toEqual({ kind: 'grant-role', person: mara.id, role: 'steward' });
+  });
+
+  test('refuses the same candidate twice among other options', async () => {
+    const grant = (n: number) => ({
+      [`options.${n}.kind`]: 'grant-role',
+      [`options.${n}.person`]: mara.id,
+      [`options.${n}.role`]: 'auditor',
+    });
+    const { status, text } = await send(await form('kind=choose-one'), { ...WORDS, ...grant(0), ...grant(1) });
+    expect([status, text]).toEqual([400, expect.stringContaining('This person is already a candidate.')]);
+  });
+});
+
+test('a plain proposal keeps sealed ballots and dependencies under More', async () => {
+  await town.proposal('pending', []);
+  const { text } = await form('kind=resolution');
+  expect(text).toMatch(/Open ballot .* Secret ballot .* More Sealed ballot .* Does it depend on other proposals\?/);
 });
 
 test('a rule shows a material by its current name in the catalogue, and a protocol by its title', async () => {

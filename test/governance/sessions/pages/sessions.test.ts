@@ -231,6 +231,24 @@ describe('an emergency session', () => {
     );
   });
 
+  test('leads to a short form that submits its proposal once, and leaves admitting it to another steward', async () => {
+    const chair = steward as Browser;
+    const start = '/proposals/new?kind=mandate-rally&urgent=true';
+    const { html, text } = await chair.open(start);
+    expect(text).not.toMatch(/Title|Settings for the vote/);
+    const fields = { ...fieldsOn(html, '/proposals'), purpose: 'Lorries are coming.', place: 'The gate' };
+    const { location } = await chair.send('/proposals', fields);
+    expect((await chair.send('/proposals', fields)).location).toBe(location);
+    expect(await town.reads(town.zara, location ?? '')).toMatchObject({
+      state: 'submitted',
+      title: 'Call for help: The gate',
+      prose: 'Lorries are coming.',
+    });
+    const calling = await chair.open('/sessions/new?kind=emergency');
+    expect(calling.text).toContain('Waiting to be admitted Call for help: The gate');
+    expect(calling.html).toContain(start.replace('&', '&amp;'));
+  });
+
   test('does not offer a second vote on what it has turned down', async () => {
     const chair = steward as Browser;
     await town.passes({ days: 2 });
@@ -278,7 +296,7 @@ describe('an urgent proposal', () => {
     const measure = { kind: 'mandate-rally', purpose: 'Pumps', place: 'The cellar', until: town.in({ days: 50 }) };
     const { id } = (await town.oren.posts('/proposals', { title: 'Pumps', prose: 'Now.', measure })).body;
     await town.oren.posts(`/proposals/${id}/submission`);
-    expect(await textFor(member, id)).toContain('A steward must admit it first.');
+    expect(await textFor(member, id)).toMatch(/To call a meeting, ask .* to open this proposal and tap “Urgent/);
     expect(await textFor(steward, id)).toMatch(
       /What would change .* Urgent: admit it for an emergency meeting Admit it Decline it/,
     );

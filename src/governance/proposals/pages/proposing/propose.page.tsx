@@ -9,6 +9,7 @@ import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPo
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
 import { CannotProposeNotice, NewMeasureErrorSummary, ProposalForm } from './text.page.tsx';
+import { isUrgentSheet, skipsPreview } from './urgent.ts';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
 
@@ -104,9 +105,11 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
         <ProposalForm sheet={sheet} form={form} action="/proposals">
           <input type="hidden" name="writtenAgainst" value={visit.community?.charterRevision} />
           <div class="acts">
-            <button class="btn">{words.act}</button>
+            <button class="btn">{skipsPreview(sheet) ? words.urgent.act : words.act}</button>
           </div>
-          <p class="soft">{start === 'resolution' ? words.nextForResolution : words.next}</p>
+          <p class="soft">
+            {isUrgentSheet(sheet) ? words.urgent.next : start === 'resolution' ? words.nextForResolution : words.next}
+          </p>
         </ProposalForm>
       )}
     </>

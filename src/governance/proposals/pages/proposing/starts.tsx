@@ -42,10 +42,8 @@ function initialFieldsOf(start: StartingPoint): readonly Entry[] {
   const kind: Entry = ['kind', measureKindOfStart(start)];
   if (start === 'keep') return [kind, ['clauses.0.kind', 'untouchable']];
   if (start === 'quota') return [kind, ['clauses.0.kind', QUOTA], ['clauses.0.window.amount', '30']];
-  if (measureKindOfStart(start) !== 'choose-one') return [kind];
-  const option = start === 'election' ? 'grant-role' : 'resolution';
-  const options: Entry[] = [kind, ['options.0.kind', option], ['options.1.kind', option]];
-  return start === 'election' ? [...options, [ELECTION, 'true']] : options;
+  if (start === 'election') return [kind, [ELECTION, 'true'], ['seats', '1']];
+  return start === 'choose-one' ? [kind, ['options.0.kind', 'resolution'], ['options.1.kind', 'resolution']] : [kind];
 }
 
 const PRESELECTED = ['person', 'role', 'party', 'protocol', 'clause', 'barrier', 'decision', 'hold'];

@@ -1,6 +1,7 @@
 // The fields of a whole proposal: what it does, its title and reasons, and how it is voted on.
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import type { ComponentChildren } from 'preact';
 import { PRIVACIES, type Privacy } from '#community';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { slugify } from '#web/kit/slugify.ts';
@@ -11,18 +12,19 @@ import {
   type Measure,
   type Option,
   type ProposedText,
-  type SingleMeasure,
 } from '../../../proposal-state/measure.ts';
 import { privacyOf } from '../../../proposal-state/privacy.ts';
-import { candidatesInput, isElectionSheet, isForOneRole } from './election.fields.tsx';
+import { sharedTermOf } from '../../../proposal-state/seats.ts';
+import { assignOptionCodes, electionInput, isElectionSheet } from './election.fields.tsx';
 import { EditButton, groupInput, listInput, TitledFieldset } from './fields/groups.tsx';
 import { requirementsInput } from './fields/named.tsx';
 import { fieldPath, type Entry, type Input, type Sheet } from './fields/sheet.ts';
-import { selectInput, radioInput, textInput } from './fields/values.tsx';
+import { selectInput, radioInput, RadioOption, textInput } from './fields/values.tsx';
 import { singleMeasureInput, type EditMode } from './measures.fields.tsx';
 import { KindSwitcher } from './starts.tsx';
 import { MemberSearch } from './subjects.fields.tsx';
 import { isAboutPerson, hasGeneratedTitle, needsTitle, generateProposalTitle } from './titles.ts';
+import { isUrgentSheet, reasonsOf, statesItsReasons, URGENT } from './urgent.ts';
 
 type Wording = Pick<ProposedText, 'title' | 'prose'>;
 
@@ -42,15 +44,21 @@ function wordingInput(sheet: Sheet, at: string): Input<Wording> {
     { label: words.title, hint, isOptional, publicWhen: kind === 'raise-barrier' ? 'enacted' : publicWhen },
     200,
   );
+  const why = { label: isOptional ? words.whyAlone : words.why, hint: words.whyHint };
   const prose =
     at === ''
-      ? textInput(sheet, { label: isOptional ? words.whyAlone : words.why, hint: words.whyHint, publicWhen }, 50_000, 4)
+      ? textInput(
+          sheet,
+          { ...(isElectionSheet(sheet) ? { label: words.whyIfAny, isOptional } : why), publicWhen },
+          50_000,
+          4,
+        )
       : textInput(sheet, { label: words.options.details, isOptional: true, publicWhen }, 50_000, 2);
   const isHidden = isOptional && sheet.isBlank(fieldPath(at, 'title'));
-  const shownTitle = isHidden ? { ...title, show: () => null } : title;
-  return at !== '' && isElectionSheet(sheet)
-    ? groupInput(sheet, { title: shownTitle }, { label: words.candidates.about, inputs: { prose } })
-    : groupInput(sheet, { title: shownTitle, prose });
+  return groupInput(sheet, {
+    title: isHidden ? { ...title, show: () => null } : title,
+    ...(!statesItsReasons(sheet) && { prose }),
+  });
 }
 
 /** Derives a new protocol's code from its title, never reusing an earlier protocol's code. */
@@ -72,7 +80,8 @@ function measureWithWordingInput<M extends Measure>(sheet: Sheet, measure: Input
   return {
     fill(value, at) {
       const title: Entry[] = hasGeneratedTitle(sheet, value) ? [] : [[fieldPath(at, 'title'), value.title]];
-      const prose: Entry[] = at !== '' && value.prose === value.title ? [] : [[fieldPath(at, 'prose'), value.prose]];
+      const mayBeEmpty = at !== '' || sharedTermOf(value.measure) !== undefined;
+      const prose: Entry[] = mayBeEmpty && value.prose === value.title ? [] : [[fieldPath(at, 'prose'), value.prose]];
       return [...measure.fill(value.measure, at), ...title, ...prose];
     },
     read(at, before) {
@@ -82,26 +91,19 @@ function measureWithWordingInput<M extends Measure>(sheet: Sheet, measure: Input
       // If the measure is unchanged, keep its generated title, so that the title does not switch language.
       const isSame = before && hasGeneratedTitle(sheet, before) && isDeepStrictEqual(does, before.measure);
       const title = (typed?.title ?? (isSame ? before.title : generateProposalTitle(sheet, does))) as string;
-      return { ...before, title, prose: typed?.prose ?? title, measure: assignProtocolCode(sheet, does, title) };
+      return {
+        ...before,
+        title,
+        prose: typed?.prose ?? (statesItsReasons(sheet) ? reasonsOf(does) : title),
+        measure: assignProtocolCode(sheet, does, title),
+      };
     },
     show(at, before) {
       const parts = [measure.show(at, before?.measure), wordingInput(sheet, at).show(at)];
       // In a vote between options, show the question above the options.
-      return sheet.get(fieldPath(at, 'kind')) === 'choose-one' ? parts.toReversed() : parts;
+      return sheet.get(fieldPath(at, 'kind')) === 'choose-one' && !isElectionSheet(sheet) ? parts.toReversed() : parts;
     },
   };
-}
-
-/** Gives new options numbered codes, because a code made from a title could contain a member's name. */
-function assignOptionCodes(options: readonly Option[], before: readonly Option[]): readonly Option[] {
-  const taken = new Set(before.map(({ option }) => option));
-  return options.map((one) => {
-    if (taken.has(one.option)) return one;
-    let n = 1;
-    while (taken.has(`option-${n}`)) n += 1;
-    taken.add(`option-${n}`);
-    return { ...one, option: `option-${n}` };
-  });
 }
 
 /** Whether an earlier option gives the same person the same role, for the same term. */
@@ -119,8 +121,8 @@ function isDuplicateCandidate(sheet: Sheet, at: string): boolean {
   );
 }
 
-function optionInput(sheet: Sheet, measure: Input<SingleMeasure>): Input<Option> {
-  const one = measureWithWordingInput(sheet, measure) as Input<Option>;
+function optionInput(sheet: Sheet): Input<Option> {
+  const one = measureWithWordingInput(sheet, singleMeasureInput(sheet, 'option')) as Input<Option>;
   return {
     ...one,
     read: (at, before) =>
@@ -132,7 +134,7 @@ function optionInput(sheet: Sheet, measure: Input<SingleMeasure>): Input<Option>
 
 function optionsInput(sheet: Sheet): Input<readonly Option[]> {
   const words = sheet.words.options;
-  const one = optionInput(sheet, singleMeasureInput(sheet, 'option'));
+  const one = optionInput(sheet);
   return listInput<Option>(sheet, {
     item: {
       ...one,
@@ -179,9 +181,9 @@ function optionsInput(sheet: Sheet): Input<readonly Option[]> {
   });
 }
 
-function chooseOneInput(sheet: Sheet, isElection: boolean): Input<ChooseOne> {
+function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
   const words = sheet.words.options;
-  const all = isElection ? candidatesInput(sheet, (measure) => optionInput(sheet, measure)) : optionsInput(sheet);
+  const all = optionsInput(sheet);
   const methods = ELECTION_METHODS.map((method) => [method, ...words.method[method]] as const);
   const ties = ELECTION_TIES.map((tie) => [tie, words.tie[tie]] as const);
   return groupInput(sheet, {
@@ -192,15 +194,21 @@ function chooseOneInput(sheet: Sheet, isElection: boolean): Input<ChooseOne> {
 }
 
 function anyMeasureInput(sheet: Sheet, standing: EditMode): Input<Measure> {
-  const [single, several] = [singleMeasureInput(sheet, standing), chooseOneInput(sheet, isElectionSheet(sheet))];
+  const [single, several, election] = [
+    singleMeasureInput(sheet, standing),
+    chooseOneInput(sheet),
+    electionInput(sheet),
+  ];
   const isChoice = sheet.get('kind') === 'choose-one';
   const asChoice = (before?: Measure) => (before?.kind === 'choose-one' ? before : undefined);
   const asSingle = (before?: Measure) => (before?.kind === 'choose-one' ? undefined : before);
-  return {
-    fill: (measure, at) =>
-      measure.kind === 'choose-one'
-        ? [['kind', measure.kind], ...chooseOneInput(sheet, isForOneRole(measure)).fill(measure, at)]
-        : single.fill(measure, at),
+  const other: Input<Measure> = {
+    fill(measure, at) {
+      if (measure.kind !== 'choose-one') return single.fill(measure, at);
+      return sharedTermOf(measure)
+        ? election.fill(measure, at)
+        : [['kind', measure.kind], ...several.fill(measure, at)];
+    },
     read: (at, before) =>
       isChoice
         ? { ...(several.read(at, asChoice(before)) as ChooseOne), kind: 'choose-one' }
@@ -210,19 +218,21 @@ function anyMeasureInput(sheet: Sheet, standing: EditMode): Input<Measure> {
         ? [<input type="hidden" name="kind" value="choose-one" />, several.show(at, asChoice(before))]
         : single.show(at, asSingle(before)),
   };
+  return isElectionSheet(sheet) ? { ...election, fill: other.fill } : other;
 }
 
 /** The measure kinds of the proposal and of each of its options. */
 const measureKindsOf = (sheet: Sheet): string[] => [
   sheet.get('kind'),
+  ...(isElectionSheet(sheet) ? ['grant-role'] : []),
   ...sheet.keysUnder('options').map((n) => sheet.get(`options.${n}.kind`)),
 ];
 
 /**
  * The input for ballot privacy, offering the levels that the charter allows. If the writer keeps the charter's default,
- * the proposal stores no level.
+ * the proposal stores no level. Sealed ballots are rare, so unless they are the default, `sealed` shows that choice apart.
  */
-function privacyInput(sheet: Sheet): Input<Privacy> {
+function privacyInput(sheet: Sheet): Input<Privacy> & { readonly sealed: ComponentChildren } {
   const words = sheet.words.voting;
   const rules = sheet.visit.community?.rules ?? {};
   const measure: Measure = measureKindsOf(sheet).some(isAboutPerson)
@@ -234,7 +244,14 @@ function privacyInput(sheet: Sheet): Input<Privacy> {
   );
   const isImplicitDefault = (one: Privacy): boolean => one === privacyOf(like, rules) && one !== sheet.get('privacy');
   const options = allowed.map((one) => [isImplicitDefault(one) ? '' : one, ...words.privacy[one]] as const);
-  return radioInput(sheet, { label: words.privacy.label, isOptional: true }, options) as Input<Privacy>;
+  const asked = { label: words.privacy.label, isOptional: true };
+  const usual = options.filter(([value]) => value !== 'sealed');
+  const sealed = options.find(([value]) => value === 'sealed');
+  return {
+    ...(radioInput(sheet, asked, options) as Input<Privacy>),
+    show: (at) => radioInput(sheet, asked, usual).show(at),
+    sealed: sealed && <RadioOption name="privacy" option={sealed} checked={sheet.get('privacy') === 'sealed'} />,
+  };
 }
 
 function votingSettingsInput(sheet: Sheet): Input<Pick<ProposedText, 'privacy' | 'topic' | 'requires'>> {
@@ -243,10 +260,22 @@ function votingSettingsInput(sheet: Sheet): Input<Pick<ProposedText, 'privacy' |
     (one) => [one, humaniseCode(one)] as const,
   );
   const topic = selectInput(sheet, { ...words.topic, isOptional: true }, topics);
+  const [privacy, requires] = [privacyInput(sheet), requirementsInput(sheet)];
+  const renderRare = (at: string) => {
+    const rare = [privacy.sealed, requires.show(at)];
+    return (
+      rare.some(Boolean) && (
+        <details class="rare" open={sheet.get('privacy') === 'sealed' || !sheet.isBlank(at)}>
+          <summary>{sheet.visit.words.frame.more}</summary>
+          {rare}
+        </details>
+      )
+    );
+  };
   return groupInput(sheet, {
-    privacy: privacyInput(sheet),
+    privacy,
     topic: { ...topic, show: (at, before) => (topics.length > 0 || before) && topic.show(at, before) },
-    requires: requirementsInput(sheet),
+    requires: { ...requires, show: renderRare },
   });
 }
 
@@ -273,6 +302,8 @@ export function proposalTextForm(standing: EditMode, before?: ProposedText) {
     show(sheet: Sheet) {
       const { main, vote } = buildInputs(sheet);
       const kinds = measureKindsOf(sheet);
+      // An emergency vote is always open and cannot wait for other proposals, so it has no settings.
+      if (isUrgentSheet(sheet)) return [<input type="hidden" name={URGENT} value="true" />, main.show('', before)];
       const listsMembers = standing === 'open' || kinds[0] === 'choose-one';
       return (
         <>

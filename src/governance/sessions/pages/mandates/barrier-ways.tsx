@@ -9,6 +9,7 @@ import {
   newProposalPath,
   type BarrierDraft,
 } from '#governance/enactment/pages/guardian.ts';
+import { URGENT } from '../../../proposals/pages/proposing/urgent.ts';
 import { sessionKindsCallableBy } from '../../possible.ts';
 import { emergencyRuleOf } from '../../session.ts';
 
@@ -47,7 +48,10 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
           {barriers.propose}
         </ButtonLink>
         {mayCall && (
-          <ButtonLink variant="secondary" href="/sessions/new?kind=emergency">
+          <ButtonLink
+            variant="secondary"
+            href={newProposalPath({ kind: 'raise-barrier', [URGENT]: 'true', ...draftAsQuery(draft) })}
+          >
             {words.network.protect.callMeeting}
           </ButtonLink>
         )}

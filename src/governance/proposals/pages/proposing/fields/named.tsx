@@ -26,7 +26,7 @@ interface CheckboxListOptions {
   readonly last?: (at: string) => ComponentChildren;
 }
 
-function checkboxListInput(
+export function checkboxListInput(
   sheet: Sheet,
   asked: FieldSpec,
   { of, adding, last }: CheckboxListOptions,

@@ -80,13 +80,15 @@ export const lastDayInput = (sheet: Sheet, asked: FieldSpec): Input<Instant> => 
   show: (at) => <Field {...fieldPropsOf(sheet, asked, at)} type="date" />,
 });
 
-export const checkboxInput = (sheet: Sheet, label: string): Input<boolean> => ({
+export const checkboxInput = (sheet: Sheet, label: string, hint?: string): Input<boolean> => ({
   fill: (value, at) => (value ? [[at, 'true']] : []),
   read: (at) => sheet.get(at) !== '' || undefined,
   show: (at) => (
     <label class="tick-box option flag">
       <input type="checkbox" name={at} value="true" checked={sheet.get(at) !== ''} />
-      {label}
+      <span>
+        {label} {hint && <span class="hint">{hint}</span>}
+      </span>
     </label>
   ),
 });
@@ -114,6 +116,22 @@ export const selectInput = <T extends string>(
   },
 });
 
+interface RadioOptionProps {
+  readonly name: string;
+  readonly option: Options[number];
+  readonly checked: boolean;
+  readonly required?: boolean;
+}
+
+export const RadioOption = ({ option: [value, label, hint], ...input }: RadioOptionProps) => (
+  <label class="tick-box option">
+    <input type="radio" name={input.name} value={value} checked={input.checked} required={input.required} />
+    <span>
+      {label} {hint && <span class="hint">{hint}</span>}
+    </span>
+  </label>
+);
+
 /** Radio buttons for choosing one option, with room for a hint beside each. */
 export const radioInput = <T extends string>(
   sheet: Sheet,
@@ -124,19 +142,13 @@ export const radioInput = <T extends string>(
   ...selectInput(sheet, asked, options, usual),
   show: (at) => (
     <FieldGroup visit={sheet.visit} name={at} label={asked.label} hint={asked.hint}>
-      {options.map(([value, label, hint]) => (
-        <label class="tick-box option">
-          <input
-            type="radio"
-            name={at}
-            value={value}
-            checked={value === (sheet.get(at) || (usual ?? ''))}
-            required={!asked.isOptional}
-          />
-          <span>
-            {label} {hint && <span class="hint">{hint}</span>}
-          </span>
-        </label>
+      {options.map((option) => (
+        <RadioOption
+          name={at}
+          option={option}
+          checked={option[0] === (sheet.get(at) || (usual ?? ''))}
+          required={!asked.isOptional}
+        />
       ))}
     </FieldGroup>
   ),

@@ -1,0 +1,48 @@
+// Texts for an election to a role: its form, its terms and its result.
+import { message } from '#messages';
+
+export const elections = {
+  posts: {
+    steward: message<{ count: number }>('{count, plural, =1 {a steward} other {<spelled>{count}</spelled> stewards}}'),
+    keeper: message<{ count: number }>('{count, plural, =1 {a keeper} other {<spelled>{count}</spelled> keepers}}'),
+    guardian: message<{ count: number }>(
+      '{count, plural, =1 {a guardian} other {<spelled>{count}</spelled> guardians}}',
+    ),
+    chronicler: message<{ count: number }>(
+      '{count, plural, =1 {a chronicler} other {<spelled>{count}</spelled> chroniclers}}',
+    ),
+    auditor: message<{ count: number }>('{count, plural, =1 {an auditor} other {<spelled>{count}</spelled> auditors}}'),
+    arbiter: message<{ count: number }>('{count, plural, =1 {an arbiter} other {<spelled>{count}</spelled> arbiters}}'),
+  },
+  title: message<{ posts: string }>('Elect {posts}'),
+  form: {
+    seats: 'How many people are elected?',
+    candidates: { label: 'Who stands?', hint: 'Those who hold the role now can stand again.' },
+    replaces: 'Replace the present holders',
+    replacesHint: 'Whoever holds the role now loses it, unless they are elected.',
+    about: 'Say something about the candidates',
+    rare: 'Term, ranking and ties',
+    method: { approval: 'Tick every candidate they accept', ranked: 'Rank the candidates' },
+    tie: { label: 'What if there is a tie for the last seat?', 'status-quo': 'The seat stays empty' },
+  },
+  elect: message<{ posts: string }>('Members elect {posts}.'),
+  candidates: message<{ names: string }>('Candidates: {names}.'),
+  replaces: message<{ names: string }>(
+    'The present holders {hasNames, select, true {({names}) } other {}}lose the role unless they are elected. If a seat stays empty, nobody loses it.',
+  ),
+  keeps: 'Those who hold the role now keep it.',
+  allStand: message<{ day: string }>(
+    'Every steward stands, and candidates cannot open their own election. You could open it yourself, but not before {day}. To vote sooner, leave one steward out.',
+  ),
+  approveHint: message<{ seats: number }>(
+    'Tick every candidate you would accept, as many as you like. The <spelled>{seats}</spelled> with the most ticks are elected, if enough voters tick them.',
+  ),
+  elected: message<{ names: string }>('Elected: {names}.'),
+  tied: message<{ names: string }>('{names} were tied.'),
+  drawn: message<{ names: string }>('A random draw decided between {names}.'),
+  tooLittleSupport: 'No other candidate had enough support.',
+  empty: message<{ count: number; isReplacing: boolean }>(
+    '{count, plural, =1 {One seat stays} other {<capital><spelled>{count}</spelled></capital> seats stay}} empty{isReplacing, select, true {, so nobody loses the role} other {}}.',
+  ),
+  inPart: 'Part of it may have been carried out. See under People who holds the role now.',
+};

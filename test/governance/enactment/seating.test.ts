@@ -1,0 +1,183 @@
+// An election to a role, from its draft to its winners taking their seats and the replaced holders losing theirs.
+import { afterEach, describe, expect, test } from '@jest/globals';
+import { roundsChecked } from '../../support/case-file.ts';
+import type { Townsperson } from '../../support/person.ts';
+import { browserOf } from '../../support/plain-browser.ts';
+import { openTown } from '../../support/town-builders.ts';
+import type { TestTown } from '../../support/town.ts';
+
+const opened: TestTown[] = [];
+afterEach(() => Promise.all(opened.splice(0).map((town) => town.close())));
+
+const NAMES = ['zara', 'oren', 'iva', 'mara', 'nils', 'pia'] as const;
+type Name = (typeof NAMES)[number];
+
+/** Zara, Oren and Iva are the stewards. An option's code is its candidate's name. */
+async function openVillage(rules: object = {}, guardians: readonly Name[] = []) {
+  const town = await openTown({ rules: { token: { days: 365 }, reading: {}, voting: { days: 1 }, ...rules } });
+  opened.push(town);
+  const { zara, oren, iva, does, makes, reads } = town;
+  const [mara, nils, pia] = [await town.member('Mara'), await town.member('Nils'), await town.member('Pia')];
+  const people: Record<Name, Townsperson> = { zara, oren, iva, mara, nils, pia };
+  await town.elects({ guardian: guardians.map((name) => people[name].id) });
+
+  const textOf = (candidates: readonly Name[], terms: object, role = 'steward') => ({
+    title: 'A new board',
+    prose: 'It is time.',
+    measure: {
+      kind: 'choose-one',
+      method: 'approval',
+      options: candidates.map((option) => ({
+        option,
+        title: option,
+        prose: option,
+        measure: { kind: 'grant-role', person: people[option].id, role },
+      })),
+      ...terms,
+    },
+  });
+  return {
+    town,
+    ...people,
+    textOf,
+    /** Opens the vote, in which Zara, Mara and Iva all make the same choice. */
+    async votes(text: object, choice: string): Promise<string> {
+      const path = `/proposals/${await makes(zara, 'POST /proposals', text)}`;
+      await does(zara, `POST ${path}/submission`);
+      for (const step of ['admission', 'freeze']) await does(oren, `POST ${path}/${step}`);
+      await town.passes({});
+      for (const voter of [zara, mara, iva]) await does(voter, `PUT ${path}/ballot`, { choice });
+      return path;
+    },
+    async closes(path: string) {
+      await town.passes({ days: 1 });
+      return reads(zara, path);
+    },
+    async holders(role = 'steward'): Promise<Name[]> {
+      const { rows } = await reads<{ rows: { person: string }[] }>(zara, `/roles?role=${role}`);
+      return NAMES.filter((name) => rows.some(({ person }) => person === people[name].id));
+    },
+    textAt: async (path: string) => (await (await browserOf(town.service, zara.id)).open(path)).text,
+  };
+}
+
+const BOARD = { seats: 3, replacesHolders: true };
+
+describe('an election that replaces the present holders', () => {
+  test('is secret, seats the winners and then recalls the others, and can be checked afterwards', async () => {
+    const { town, zara, textOf, votes, closes, holders, textAt } = await openVillage({ roleMinimum: { steward: 3 } });
+    const path = await votes(textOf(['zara', 'iva', 'mara', 'nils'], BOARD), 'zara,mara,nils');
+    const before = await town.head();
+    expect(await closes(path)).toMatchObject({
+      state: 'enacted',
+      privacy: 'secret',
+      elected: 'mara',
+      winners: ['mara', 'nils', 'zara'],
+    });
+    expect(await holders()).toEqual(['zara', 'mara', 'nils']);
+    const types = town.service.service.stores.log.readAll(before).map(({ type }) => /role-(\w+)/.exec(type)?.[1]);
+    expect(types.filter(Boolean)).toEqual(['granted', 'granted', 'granted', 'recalled', 'recalled']);
+
+    expect(await town.reads(zara, `${path}/recount`)).toMatchObject({ agrees: true });
+    const id = path.slice('/proposals/'.length);
+    expect(await roundsChecked(zara, id)).toEqual(['turnout']);
+    expect(await textAt(`/case-files/vote/${id}`)).toContain('Elected: mara (mara), nils (nils) and zara (zara).');
+    for (const page of [`${path}/recount`, '/proposals?show=decided'])
+      expect(await textAt(page)).toContain('Elected: Mara, Nils and Zara.');
+  });
+
+  test('removes nobody if a tie leaves the last seat empty, and says so', async () => {
+    const { town, nils, textOf, votes, closes, holders, textAt } = await openVillage();
+    const path = await votes(textOf(['zara', 'iva', 'mara', 'nils'], BOARD), 'zara,iva,mara,nils');
+    await town.does(nils, `PUT ${path}/ballot`, { choice: 'mara,nils' });
+    expect(await closes(path)).toMatchObject({ state: 'enacted', winners: ['mara', 'nils'] });
+    expect(await holders()).toEqual(['zara', 'oren', 'iva', 'mara', 'nils']);
+    expect(await textAt(path)).toContain('Zara and Iva were tied. One seat stays empty, so nobody loses the role.');
+  });
+
+  test('removes nobody if a winner has left, but seats the other winners', async () => {
+    const { town, nils, textOf, votes, closes, holders } = await openVillage();
+    const path = await votes(textOf(['mara', 'nils', 'pia'], BOARD), 'mara,nils,pia');
+    await town.does(nils, 'POST /membership/resignation');
+    expect(await closes(path)).toMatchObject({ state: 'enactment-failed', failure: 'NotAMember' });
+    expect(await holders()).toEqual(['zara', 'oren', 'iva', 'mara', 'pia']);
+  });
+
+  test('spares whoever got the role after the vote was called, and owes nothing for a holder who stepped down', async () => {
+    const { town, iva, pia, textOf, votes, closes, holders } = await openVillage({
+      timelock: { ordinary: { days: 3 } },
+    });
+    const earlier = await votes(
+      { ...textOf([], {}), measure: { kind: 'grant-role', person: pia.id, role: 'steward' } },
+      'yes',
+    );
+    await closes(earlier);
+    const path = await votes(textOf(['mara', 'nils'], { replacesHolders: true }), 'mara');
+    await town.does(iva, 'POST /roles/steward/resignation');
+    for (let day = 0; day < 4; day += 1) await closes(path);
+    expect(await closes(path)).toMatchObject({ state: 'enacted', winners: ['mara'] });
+    expect(await holders()).toEqual(['mara', 'pia']);
+    expect(town.service.service.obligations.status().aside).toEqual([]);
+  });
+
+  test('keeps as many holders as the charter requires while a winner is suspended', async () => {
+    const { town, zara, oren, nils, textOf, votes, closes, holders } = await openVillage({
+      roleMinimum: { steward: 3 },
+    });
+    const path = await votes(textOf(['mara', 'nils', 'pia'], BOARD), 'mara,nils,pia');
+    await town.does(zara, `POST /members/${nils.id}/suspension`, {
+      ground: 'threat-or-violence',
+      reasons: 'A quarrel.',
+      until: town.in({ days: 5 }),
+    });
+    const { motions } = await town.reads<{ motions: { motion: number }[] }>(oren, `/members/${nils.id}/suspension`);
+    await town.does(oren, `POST /members/${nils.id}/suspension/confirmation`, { motion: motions[0]?.motion });
+    expect(await closes(path)).toMatchObject({ state: 'passed' });
+    expect(await holders()).toHaveLength(4);
+    await town.passes({ days: 7 });
+    await closes(path);
+    expect(await closes(path)).toMatchObject({ state: 'enacted' });
+    expect(await holders()).toEqual(['mara', 'nils', 'pia']);
+  });
+
+  test('cannot be vetoed by the guardians whom it replaces, unlike one that only adds guardians', async () => {
+    const override = { quorum: { n: 1, d: 3 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } };
+    const veto = { guardians: 1, grounds: ['unlawful'], window: { days: 2 }, override };
+    const { town, pia, textOf, votes, closes } = await openVillage({ veto }, ['pia']);
+    const adding = await votes(textOf(['mara', 'nils'], { seats: 2 }, 'guardian'), 'mara,nils');
+    const replacing = await votes(
+      textOf(['mara', 'nils'], { seats: 2, replacesHolders: true }, 'guardian'),
+      'mara,nils',
+    );
+    await closes(replacing);
+    const reasons = { ground: 'unlawful', reasons: 'No.' };
+    await town.refuses('NoVeto', pia, `POST ${replacing}/veto`, reasons);
+    await town.does(pia, `POST ${adding}/veto`, reasons);
+    for (const voter of town.founders) await town.does(voter, `PUT ${adding}/ballot`, { choice: 'yes' });
+    await closes(adding);
+    expect(await closes(adding)).toMatchObject({ state: 'enacted', winners: ['mara', 'nils'] });
+  });
+});
+
+test('an election that does not replace the holders only adds to them, and a holder can win it', async () => {
+  const { textOf, votes, closes, holders } = await openVillage();
+  const path = await votes(textOf(['zara', 'mara', 'nils'], { seats: 2 }), 'zara,mara');
+  expect(await closes(path)).toMatchObject({ state: 'enacted', holders: null });
+  expect(await holders()).toEqual(['zara', 'oren', 'iva', 'mara']);
+});
+
+test('seats need one role, enough candidates, and as many successors as the charter requires', async () => {
+  const { town, zara, textOf } = await openVillage({ roleMinimum: { steward: 3 } });
+  const refuses = (name: string, text: object) => town.refuses(name, zara, 'POST /proposals', text);
+  const options = ['a', 'b'].map((option) => ({
+    option,
+    title: option,
+    prose: option,
+    measure: { kind: 'resolution' },
+  }));
+  await refuses('SeatsNeedOneRole', textOf([], { options, seats: 2 }));
+  await refuses('SeatsNeedOneRole', textOf([], { options, replacesHolders: true }));
+  await refuses('TooFewCandidates', textOf(['mara', 'nils'], { seats: 3 }));
+  await refuses('TooFewSeats', textOf(['mara', 'nils'], { seats: 2, replacesHolders: true }));
+  await refuses('MalformedRequest', textOf(['mara', 'nils'], { seats: 0 }));
+});
