@@ -6,10 +6,11 @@ import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { admit, found } from './founders.ts';
 import type { Group } from './week/group.ts';
+import { electBoard } from './weekly/board.ts';
 import { enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting } from './weekly/meetings.ts';
 
 /** Each job goes on from where the one before it left off. */
-const JOBS = [enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting];
+const JOBS = [enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting, electBoard];
 
 inBrowser('a group that meets every week', (browser) => {
   let here: ServiceHere;

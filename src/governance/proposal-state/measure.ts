@@ -235,6 +235,12 @@ export const partiesConcernedBy = (measure: Measure): readonly string[] => [
 export const measureConcerns = (measure: Measure, person: string, representatives: readonly string[]): boolean =>
   [...personsConcernedBy(measure), ...representatives].includes(person);
 
+/**
+ * Candidates may admit and call an election for several seats, with the charter's periods. In a small group every
+ * steward usually stands, and the board's election would otherwise wait 30 days for its proposer.
+ */
+export const candidatesMayCall = (measure: Measure): boolean => isElection(measure) && (measure.seats ?? 1) > 1;
+
 /** The PartyIds and material codes named in a measure's clauses or barrier scope. */
 export function partiesAndMaterialsIn(measure: Measure): {
   readonly parties: readonly string[];

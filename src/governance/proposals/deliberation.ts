@@ -8,6 +8,7 @@ import {
   measureConcerns,
   measureSubjectOf,
   withAttachments,
+  candidatesMayCall,
   type ProposedText,
   type SingleMeasure,
 } from '../proposal-state/measure.ts';
@@ -137,7 +138,8 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
       return withProposalInPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (proposer === actor) return refuse(proposalRejections.OwnProposal());
-        if (measureConcerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (measureConcerns(text.measure, actor, representatives) && !candidatesMayCall(text.measure))
+          return refuse(proposalRejections.OwnCase());
         if (revisionRead !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
         return accept({ type: 'ProposalAdmitted', data: { proposal: id, by: actor } });
       });

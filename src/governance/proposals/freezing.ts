@@ -48,6 +48,7 @@ import {
   expiresBy,
   isElection,
   measureConcerns,
+  candidatesMayCall,
   type Measure,
   type ProposedText,
 } from '../proposal-state/measure.ts';
@@ -206,7 +207,7 @@ export function decideFreeze(
     const mayFreezeOwn = isMember(membership) && mayProposerFreeze(present, actor, now);
     if (!mayFreezeOwn && !holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
     const isOwnCase = measureConcerns(text.measure, actor, representatives);
-    if (!mayFreezeOwn && isOwnCase) return refuse(proposalRejections.OwnCase());
+    if (!mayFreezeOwn && isOwnCase && !candidatesMayCall(text.measure)) return refuse(proposalRejections.OwnCase());
     if (read.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
     if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
     if (isImportTakingEffect(register, now)) return refuse(registerRejections.RegisterBeingEntered());

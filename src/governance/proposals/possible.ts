@@ -9,7 +9,7 @@ import {
   type OwnBallot,
   type ProposalRow,
 } from '../protocol-status/protocol-status.queries.ts';
-import { awaitsBallot, isAboutViewer } from '../protocol-status/awaiting.queries.ts';
+import { awaitsBallot, mustStandAside } from '../protocol-status/awaiting.queries.ts';
 import { proposerMayFreezeFrom } from '../proposal-state/proposal.ts';
 import { REVISABLE } from './revising.ts';
 import { SPONSORABLE } from '../proposal-state/machine.ts';
@@ -63,7 +63,7 @@ export function proposalActionsFor(
   if (person === undefined || !maySee(viewer, ['community', { person }])) return NO_ACTIONS;
   const ballot = ownBallotOf(tables, row, person, admissions);
   const isProposer = row.proposer === person;
-  const isOwnCase = isAboutViewer(row, { person, parties });
+  const isOwnCase = mustStandAside(row, { person, parties });
   const isSteward = roles.includes('steward');
   const isInDeliberation = row.state === 'deliberation';
   const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isBasedOnOutdatedCharter(tables, row));

@@ -1,7 +1,7 @@
 // Queries for the proposals, votes and protocols that need a person's attention.
 import type { Admission, Somebody } from '#community';
 import { mayVoteOnline } from '../proposal-state/on-roll.ts';
-import { measureConcerns, partiesConcernedBy } from '../proposal-state/measure.ts';
+import { measureConcerns, partiesConcernedBy, candidatesMayCall } from '../proposal-state/measure.ts';
 import { isBasedOnOutdatedCharter } from './charter-changes.rows.ts';
 import {
   ballotOf,
@@ -49,6 +49,10 @@ type PersonWithParties = Pick<Somebody, 'person' | 'parties'>;
 export const isAboutViewer = ({ measure }: ProposalRow, { person, parties }: PersonWithParties): boolean =>
   measureConcerns(measure, person, []) || partiesConcernedBy(measure).some((one) => parties.includes(one));
 
+/** Whether a steward may neither admit a proposal nor call its vote, because it is about them. */
+export const mustStandAside = (row: ProposalRow, viewer: PersonWithParties): boolean =>
+  isAboutViewer(row, viewer) && !candidatesMayCall(row.measure);
+
 /** A proposal that is waiting to be frozen. Its proposer may freeze it from the time in `from`. */
 export interface OwnFreeze {
   readonly proposal: string;
@@ -70,7 +74,7 @@ export function ownProposalsAwaitingFreeze(
     if (
       row.state !== 'deliberation' ||
       isBasedOnOutdatedCharter(tables, row) ||
-      (viewer.roles.includes('steward') && !isAboutViewer(row, viewer))
+      (viewer.roles.includes('steward') && !mustStandAside(row, viewer))
     )
       continue;
     if (waiting.push({ proposal: row.key, title: row.title, from: proposerMayFreezeFrom(row.standsSince) }) === limit)
@@ -115,7 +119,7 @@ export function proposalsAwaitingAdmission(
     .list({ where: { state: 'submitted' }, order: 'newest', limit })
     .rows.filter(({ key }) => !first.has(key));
   return [...[...first].flatMap((key) => tables.proposal.get(key) ?? []), ...rest]
-    .filter((row) => row.proposer !== viewer.person && !isAboutViewer(row, viewer))
+    .filter((row) => row.proposer !== viewer.person && !mustStandAside(row, viewer))
     .slice(0, limit);
 }
 

@@ -37,6 +37,7 @@ import {
   submitted,
   text,
   ZARA,
+  NOOR,
 } from '../village.ts';
 
 const byMember = { charter: living, membership: member, unregistered: [], uncatalogued: [] };
@@ -363,6 +364,29 @@ describe('calling the vote (a freeze)', () => {
     freezes(ILMARI, 29, bySteward).thenRefused('OwnCase');
     freezes(ILMARI, 30, bySteward, { opensAt: after(OPENS, { days: 31 }) }).thenRefused('VotingTooFar');
     expect(freezes(ILMARI, 30, bySteward).decision.accepted).toBe(true);
+  });
+
+  test('is open to a steward who stands for one of several seats, but only with the charter’s periods', () => {
+    const options = [ZARA, ILMARI, NOOR].map((person, n) => ({
+      option: `c${n}`,
+      title: 'One',
+      prose: 'Of us.',
+      measure: { kind: 'grant-role', person, role: 'steward' } as const,
+    }));
+    const measure: Measure = { kind: 'choose-one', method: 'approval', tie: 'status-quo', seats: 2, options };
+    const board = [drafted(ILMARI, 1, { ...text, measure }), submitted];
+    const admits = (actor: string) =>
+      given(deliberationDecider, board, bySteward).when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor });
+    const freezes = (how: object = {}) =>
+      given(deliberationDecider, board, admittedBy(), bySteward).when(
+        'FreezeProposal',
+        { ...freeze, ...how },
+        { actor: ZARA },
+      );
+    admits(ZARA).then({ type: 'ProposalAdmitted', data: { proposal: P, by: ZARA } });
+    admits(ILMARI).thenRefused('OwnProposal');
+    expect(freezes().decision.accepted).toBe(true);
+    freezes({ opensAt: after(OPENS, { days: 1 }) }).thenRefused('VotingTooFar');
   });
 
   test('is refused if the protocol has changed since the text was written, so nothing is silently overwritten', () => {

@@ -422,18 +422,18 @@ describe('a choice between options', () => {
     ]);
   });
 
-  test('says whom a board would replace, and warns if no steward is left to open its election', async () => {
-    const board = { role: 'steward', seats: '3', replacesHolders: 'true' };
-    const previewOf = async (...people: readonly Person[]) =>
+  test('says whom a board would replace, and warns if no steward is left to open an election for one seat', async () => {
+    const board = { role: 'steward', replacesHolders: 'true' };
+    const previewOf = async (seats: string, ...people: readonly Person[]) =>
       (
         await steward.open(
-          (await send(await form('kind=election'), { ...board, ...standing(...people) })).location ?? '',
+          (await send(await form('kind=election'), { ...board, seats, ...standing(...people) })).location ?? '',
         )
       ).text;
-    const text = await previewOf(mara, town.zara, town.iva);
+    const text = await previewOf('3', mara, ...town.founders);
     expect(text).toContain('The present holders (Iva, Oren and Zara) lose the role unless they are elected.');
     expect(text).not.toContain('Every steward stands');
-    expect(await previewOf(mara, ...town.founders)).toContain('Every steward stands');
+    expect(await previewOf('1', mara, ...town.founders)).toContain('Every steward stands');
   });
 
   test('refuses fewer candidates than seats, and keeps what was typed', async () => {
