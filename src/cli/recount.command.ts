@@ -143,12 +143,13 @@ async function printRecount(command: Command, proposal: string, options: Recount
   }
 }
 
-function* describePaperAndProvisional({ paper, provisional }: Recount['recounted']): Generator<string> {
+function* describePaperAndProvisional({ paper, entered, provisional }: Recount['recounted']): Generator<string> {
   if (paper) {
     yield `On paper    ${formatNumber(paper.papers)} of ${formatNumber(paper.marked)} who were marked as having voted so, and ${formatNumber(paper.invalid)} invalid`;
     for (const { station, marked, papers, drawn } of paper.differences)
       yield `            ${station}: ${formatNumber(marked)} marked, ${formatNumber(papers)} papers, ${formatNumber(drawn)} more drawn by lot`;
   }
+  if (entered) yield `Entered     ${formatNumber(entered)} by stewards, for members without a sign-in`;
   if (provisional)
     yield `Provisional ${formatNumber(provisional.upheld)} of ${formatNumber(provisional.claimed)} claims upheld`;
 }

@@ -13,6 +13,6 @@ export class FeatureTasks implements TaskSource {
 
   async tasksFor(request: FastifyRequest, position: number, now: Instant, waiting: Waiting): Promise<readonly Task[]> {
     const tasks = await this.read(await this.visits.beginForApiRoute(request, position, now), waiting);
-    return tasks.map(({ partOf: _partOf, ...task }: JoinableTask) => task);
+    return tasks.map(({ partOf: _partOf, sends: _sends, ...task }: JoinableTask) => task);
   }
 }

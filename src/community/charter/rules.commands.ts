@@ -365,6 +365,11 @@ export class StatedRules {
   @IsBoolean()
   readonly showOfHands?: boolean;
 
+  @Doc('Whether two stewards may enter the ballot of a member without a sign-in, in an open vote. Off by default.')
+  @Optional()
+  @IsBoolean()
+  readonly enteredBallots?: boolean;
+
   @Doc(
     'Whether a keeper or guardian may put the lots at an incident’s place on hold for up to 72 hours. Off by default.',
   )

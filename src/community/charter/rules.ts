@@ -101,6 +101,8 @@ export interface Rules extends EnactmentRules {
   readonly earlyClose?: boolean;
   /** Whether a show of hands at a session may decide an ordinary proposal. Off by default. */
   readonly showOfHands?: boolean;
+  /** Whether two stewards may enter the ballot of a member without a sign-in, in an open vote. Off by default. */
+  readonly enteredBallots?: boolean;
   /** Whether a keeper or guardian may put the lots at an incident's place on hold. Off by default. */
   readonly holds?: boolean;
   /** What may be shown to the public. By default, nothing. */
@@ -200,6 +202,7 @@ function normaliseRules({
   largeDifference = USUAL_LARGE_DIFFERENCE,
   earlyClose = false,
   showOfHands = false,
+  enteredBallots = false,
   holds = false,
   publicity = NOTHING_PUBLIC,
   privateDecisions = false,
@@ -242,6 +245,7 @@ function normaliseRules({
     largeDifference,
     earlyClose,
     showOfHands,
+    enteredBallots,
     holds,
     publicity: { ...publicity },
     privateDecisions,
@@ -285,6 +289,7 @@ type DurationRuleName = keyof Omit<
   | 'largeDifference'
   | 'earlyClose'
   | 'showOfHands'
+  | 'enteredBallots'
   | 'holds'
   | 'publicity'
   | 'privateDecisions'

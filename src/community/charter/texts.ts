@@ -73,6 +73,9 @@ export const charter = {
     showOfHands: message<{ isOn: boolean }>(
       '{isOn, select, true {A meeting can decide an ordinary proposal by a show of hands, if it was announced three days ahead.} other {Ordinary meetings discuss, but do not decide.}}',
     ),
+    enteredBallots: message<{ isOn: boolean }>(
+      '{isOn, select, true {In an open vote, a steward can enter the ballot of a member who has no sign-in. A second steward confirms having heard it.} other {Stewards cannot enter a ballot for anybody else.}}',
+    ),
     canvass: message<{ time: string | undefined }>(
       '{hasTime, select, true {Members can vote on paper. After the close, officers have {time} to count the papers.} other {There are no paper votes.}}',
     ),
@@ -172,6 +175,7 @@ export const charter = {
     publicity: 'What may be public',
     corroborations: 'Witnesses who confirm sabotage',
     canvass: 'Paper votes',
+    enteredBallots: 'Entering ballots for members without a sign-in',
     objections: 'Time to object to a roll',
     sponsors: 'Admitting a proposal',
     emergency: 'Emergency meetings',

@@ -7,6 +7,7 @@ import type { Appeal, DepartureReason, JudgesDraw, Misconduct } from './member-s
 import type { Admission, MembershipState } from './membership.ts';
 import type { FormerAffiliate, PartyKind, PartyStanding, Scope } from './party.ts';
 import type { Purpose } from './person.ts';
+import type { NamedPerson } from '../register/register.ts';
 
 /** A suspension is `moved` while it is only proposed. */
 export const SUSPENSION_STATES = ['moved', 'suspended', 'appealed', 'confirmed'] as const;
@@ -162,6 +163,8 @@ export const communityTables = {
     persons: 'integer',
     renamed: 'integer',
     missing: 'integer',
+    /** The person who is added by name. Null for the import of a file. */
+    named: nullable(json<NamedPerson>()),
     entersAt: 'instant?',
   }),
   party: temporal(

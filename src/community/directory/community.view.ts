@@ -66,7 +66,7 @@ export const communityView = view<
   RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
 >()({
   name: 'community',
-  version: 17,
+  version: 18,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -224,6 +224,7 @@ export const communityView = view<
         persons: data.persons,
         renamed: data.renamed ?? 0,
         missing: data.missing ?? 0,
+        named: data.named ?? null,
         entersAt: null,
       }),
     ImportSupported: ({ data }, rows) =>

@@ -26,7 +26,7 @@ export const founding = {
     small: {
       name: 'A small group',
       about:
-        'Voting begins at once and lasts three days. When everybody has voted, a steward can close the vote early. Meetings can decide by a show of hands, and emergency meetings are allowed. Only members can read proposals and minutes.',
+        'Voting begins at once and lasts three days. When everybody has voted, a steward can close the vote early. Two stewards can enter the ballot of a member without a phone. Meetings can decide by a show of hands, and emergency meetings are allowed. Only members can read proposals and minutes.',
     },
     town: {
       name: 'A town',

@@ -31,7 +31,7 @@ export const standing = {
     asked: 'Asked to join',
     founded: 'Co-founded the community',
     letInBy: message<{ name: string }>('Let in by {name}'),
-    registered: 'Became a member through the register',
+    registered: 'Added by the stewards',
     left: { left: 'Left', expelled: 'Expelled by vote' },
 
     grant: 'Propose for a role',
@@ -39,6 +39,8 @@ export const standing = {
     expel: 'Propose expelling them',
     suspend: 'Suspend them',
     isLost: 'They are waiting to be let back in',
+    noSignIn: 'They have no sign-in of their own.',
+    firstSignIn: 'Give them a sign-in',
     lostAct: 'Lost phone? Let them back in',
   },
 
@@ -141,7 +143,8 @@ export const standing = {
     /** The page that shows the steward the recovery link. */
     link: {
       title: pair<{ name: string }>('Let', '{name} back in.'),
-      when: 'Use this if they have lost every device, or are on the register and have never signed in.',
+      firstTitle: pair<{ name: string }>('Give', '{name} a sign-in.'),
+      when: 'Use this if they have lost every device, or have never signed in.',
       make: 'Make a link for them',
       subject: message<{ name: string }>('Come back to {name}'),
       how: 'Make sure that it is really them. Let them scan this with their new device, or send the link.',

@@ -230,6 +230,7 @@ export const joining = {
     one: ['Invite', 'one person.'] satisfies [string, string],
     subject: message<{ name: string }>('Join {name}'),
     oneUse: message<{ day: string }>('One person can use it to apply, until {day}. Then a steward lets them in.'),
+    sharedPhone: 'Do two people share a phone? Invite one of them, and add the other by name.',
     revoke: 'Cancel this invitation',
     join: pair<{ name: string }>('Join', '{name}.'),
     scan: 'Scan the code with your phone.',

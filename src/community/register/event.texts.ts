@@ -3,12 +3,13 @@
 export const registerEvents = {
   recordSentences: {
     ImportBegun: '{by} uploaded a register of members.',
-    ImportConfirmed: '{by} confirmed the import of the register.',
+    ImportConfirmed: '{by} confirmed a change to the list of members.',
+    'ImportProposed named': '{by} proposed adding a member by name.',
     'ImportProposed persons=1': '{by} proposed importing one person from the register.',
     ImportProposed: '{by} proposed importing {persons} people from the register.',
-    ImportRejected: '{by} rejected the import of the register.',
-    ImportSupported: '{by} supported the import of the register.',
-    'MembersEntered members_length=1': 'One member was imported from the register.',
+    ImportRejected: '{by} rejected a change to the list of members.',
+    ImportSupported: '{by} supported a change to the list of members.',
+    'MembersEntered members_length=1': '{members_0_person} was added as a member.',
     MembersEntered: '{members_length} members were imported from the register.',
   },
 };

@@ -2,13 +2,25 @@
 // a dry run or stages and proposes the import.
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import { Commands, Inquiries, runInSteps, LogReader, notFound, Secrets, ServiceClock, Views, type Acting } from '#http';
+import {
+  Commands,
+  Inquiries,
+  runInSteps,
+  LogReader,
+  notFound,
+  Secrets,
+  ServiceClock,
+  Views,
+  type Acknowledgement,
+  type Acting,
+} from '#http';
 import { assertSteward } from '../directory/viewer.ts';
 import { Disclosures } from '../people/disclosures.service.ts';
 import { defined, derivedId, Rejection, type Viewer } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import { communityView, SELF } from '../directory/community.view.ts';
 import { communityRejections } from '../directory/rejections.ts';
+import { cleanCellText } from './card-number.ts';
 import { computeImportEffect, findPendingImport, type ImportCounts } from './import.queries.ts';
 import { registerLayoutsView } from './layouts.view.ts';
 import { openRegister, type RegisterTable } from './register-table.ts';
@@ -23,7 +35,7 @@ import {
   type Change,
   type ChangeKind,
 } from './register-changes.ts';
-import { BeginImport, ProposeImport, StageRows } from './register.commands.ts';
+import { BeginImport, ProposeImport, ProposePerson, StageRows, type AddByName } from './register.commands.ts';
 import {
   MAX_FAULTS_REPORTED,
   readRegister,
@@ -177,6 +189,18 @@ export class RegisterImports {
       ...computeImportEffect(tables, changed),
       names: null,
     };
+  }
+
+  /** Proposes an import of one person to the other stewards. @throws Rejection such as NamesakeExists or ImportUnderWay */
+  async addByName({ name: typed, somebodyElse }: AddByName, acting: Acting, viewer: Viewer): Promise<Acknowledgement> {
+    assertSteward(viewer);
+    const row = { person: derivedId(acting.commandId, 'person'), name: cleanCellText(typed) };
+    // A retry would find the person whom it has added.
+    if (!somebodyElse && this.log.findCommand(acting.commandId) === undefined) {
+      const [namesake] = await this.findAmbiguousLines([{ ...row, line: 1 }]);
+      if (namesake) throw registerRejections.NamesakeExists({ persons: namesake.persons });
+    }
+    return this.commands.run(Object.assign(new ProposePerson(), row), acting);
   }
 
   /**

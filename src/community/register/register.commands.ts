@@ -1,6 +1,7 @@
 // Commands for importing a register of residents. Those without a route are sent by the upload code or by a process.
-import { IsUUID } from 'class-validator';
-import { Doc, IsText } from '#validation';
+import { IsBoolean, IsUUID } from 'class-validator';
+import { Personal, type Encrypted } from '#runtime';
+import { Doc, IsText, Optional } from '#validation';
 import type { ColumnLayout } from '../sheets/index.ts';
 import type { StagedRow } from './register.ts';
 
@@ -9,6 +10,25 @@ export class BeginImport {
   readonly digest!: string;
   readonly layout?: ColumnLayout;
   readonly skipped?: number;
+}
+
+export class AddByName {
+  @Doc('The person’s name. Stored encrypted.')
+  @IsText(100)
+  readonly name!: string;
+
+  @Doc('Confirms that this is not the member or applicant who has the same name.')
+  @Optional()
+  @IsBoolean()
+  readonly somebodyElse?: boolean;
+}
+
+/** The service builds this from `AddByName`, with an id for the person. */
+export class ProposePerson {
+  readonly person!: string;
+
+  @Personal({ about: 'person' })
+  readonly name!: Encrypted;
 }
 
 class OnImport {

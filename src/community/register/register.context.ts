@@ -14,6 +14,7 @@ const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended
  */
 export async function loadNextImportRows({ last }: Register, load: Load): Promise<readonly StagedRow[]> {
   if (last?.confirmedAt === undefined) return [];
+  if (last.named) return [last.named];
   const staged = load(importStagingFold, partStream(last.import, last.entered));
   // A missing member may have left while the import waited for objections.
   const hasLeftCommunity = (person: string): boolean =>

@@ -8,6 +8,7 @@ import {
   answer,
   Command,
   Commands,
+  Creates,
   Describes,
   FileContent,
   ForLinkedPersons,
@@ -33,7 +34,7 @@ import { RegisterImports } from './register-imports.service.ts';
 import { possibleStoredNumbers } from './card-number.ts';
 import { findPendingImport } from './import.queries.ts';
 import { findMemberByRegisterId } from './namesakes.ts';
-import { ConfirmImport, RejectImport } from './register.commands.ts';
+import { AddByName, ConfirmImport, RejectImport } from './register.commands.ts';
 import { TableAnswers } from '../sheets/table.commands.ts';
 import { REGISTER_MEANINGS } from './columns.ts';
 import { MAX_PERSONS, REGISTER_UPLOAD } from './register-file.ts';
@@ -111,6 +112,19 @@ export class RegisterController {
     const table = await this.imports.openFile(await readUploadBytes(file.content, REGISTER_UPLOAD), answers);
     const brought = { table, isWhole: missing === 'strike-off' };
     return acting.dryRun ? this.imports.dryRun(brought, viewer) : this.imports.stageAndPropose(brought, acting, viewer);
+  }
+
+  @Post('persons')
+  @ForLinkedPersons()
+  @Creates()
+  @Describes(
+    'Add a member by name',
+    'For stewards. Proposes an import of one person, who needs neither a number nor a sign-in. The `id` is the ' +
+      'import’s, which other stewards confirm like any other.',
+  )
+  @Rejects('CommunityNotInForce', 'StewardRequired', 'NamesakeExists', 'ImportUnderWay')
+  add(@Command(AddByName) asked: AddByName, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
+    return this.imports.addByName(asked, acting, viewer);
   }
 
   @Get('imports/:import')

@@ -8,6 +8,7 @@ import {
   ConfirmImport,
   EnterMembers,
   ProposeImport,
+  ProposePerson,
   RejectImport,
   StageRows,
 } from './register.commands.ts';
@@ -49,5 +50,5 @@ export const serviceCommands = [
       register: load(registerFold, REGISTER_STREAM),
     }),
   }),
-  handles(registerImportDecider, [ProposeImport, EnterMembers], registerImportStreams),
+  handles(registerImportDecider, [ProposeImport, ProposePerson, EnterMembers], registerImportStreams),
 ];

@@ -3,6 +3,7 @@
 import {
   accept,
   after,
+  contentHash,
   decider,
   defined,
   defineRejections,
@@ -28,6 +29,7 @@ import type {
   ConfirmImport,
   EnterMembers,
   ProposeImport,
+  ProposePerson,
   RejectImport,
   StageRows,
 } from './register.commands.ts';
@@ -75,6 +77,9 @@ interface OfImport {
   readonly import: string;
 }
 
+/** A person who is added by name. Their id is not derived from any number. */
+export type NamedPerson = Pick<StagedRow, 'person' | 'name'>;
+
 export type ImportEvent =
   /**
    * A steward has started uploading a register. `digest` is a keyed hash of the file's contents. `layout` is the column
@@ -102,6 +107,8 @@ export type RegisterEvent =
         readonly digest: string;
         readonly renamed?: number;
         readonly missing?: number;
+        /** Set if a steward adds one person by name. Such an import has no file and no staged rows. */
+        readonly named?: NamedPerson;
       }
     >
   /** Another steward has backed the import, but more are needed. */
@@ -168,6 +175,11 @@ export const registerRejections = defineRejections({
     'this register would change nothing',
     'Everyone on it is or was a member under the same name, and an import does not readmit former members. ' +
       'Check that it is the right file.',
+  ],
+  NamesakeExists: [
+    409,
+    'a member or an applicant already has this name',
+    'Nobody should have two votes. If this is somebody else, say so and add them again.',
   ],
   ImportUnderWay: [
     409,
@@ -255,6 +267,7 @@ export interface Register {
     /** The steward who uploaded it, and those who have backed it. */
     readonly by: readonly PersonId[];
     readonly parts: number;
+    readonly named?: NamedPerson;
     readonly status: 'proposed' | 'confirmed' | 'settled';
     readonly entersAt?: Instant;
     /** The log position at which it was confirmed. */
@@ -268,8 +281,8 @@ export interface Register {
 
 function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
   if (event.type === 'ImportProposed') {
-    const { import: id, by, parts } = event.data;
-    return { ...state, last: { import: id, by: [by], parts, status: 'proposed', entered: 0 } };
+    const { import: id, by, parts, named } = event.data;
+    return { ...state, last: { import: id, by: [by], parts, status: 'proposed', entered: 0, ...defined({ named }) } };
   }
   const { last } = state;
   if (!last) return state;
@@ -342,6 +355,16 @@ export const registerImportDecider = decider<RegisterEvent, Register>()({
           ...(renamed ? { renamed } : {}),
           ...(missing ? { missing } : {}),
         },
+      });
+    },
+
+    ProposePerson({ person, name }: ProposePerson, state, context: Context & Act): Decision<RegisterEvent> {
+      const barred = whyCannotImport(context) ?? rejectIfImportPending(state);
+      if (barred) return refuse(barred);
+      const named = { person, name };
+      return accept({
+        type: 'ImportProposed',
+        data: { import: context.newId(), by: context.actor, persons: 1, parts: 1, digest: contentHash(named), named },
       });
     },
 

@@ -109,7 +109,7 @@ export const register = {
   members: 'Members',
   quorum: 'Quorum',
   tooFewOnline: message<{ formatted: string; count: number }>(
-    'Only {formatted} {count, plural, =1 {person} other {people}} can vote online so far. Votes will fail until enough others have their letters, or vote on paper. So send the letters at once.',
+    'Only {formatted} {count, plural, =1 {person} other {people}} can vote online so far. Votes may fail until enough others have their letters. So send the letters at once.',
   ),
   ask: 'Ask the other stewards to confirm it',
   saved: 'The register is saved',
@@ -133,8 +133,31 @@ export const register = {
   reject: 'Reject it',
   rejectReason: 'Why? All members can read this.',
   takeBack: 'Withdraw it',
-  over: ['This register', 'has been dealt with.'] satisfies [string, string],
+  over: ['This', 'has been dealt with.'] satisfies [string, string],
   overWhy: 'It has taken effect, or was rejected.',
+
+  byName: {
+    title: 'Add by name',
+    headline: ['Add a member', 'by name.'] satisfies [string, string],
+    what: 'For somebody without a phone or computer of their own. They can be given a sign-in later.',
+    name: 'Their name',
+    namesakes: message<{ names: string }>('You already have {names}. Nobody should have two votes.'),
+    ask: 'Ask the other stewards to confirm',
+    needs: message<{ count: number }>(
+      '<capital><spelled>{count}</spelled></capital> more stewards confirm it on Today, so that nobody can invent voters.',
+    ),
+    entered: 'In an open vote, two stewards can enter their ballot for them.',
+    tooFewStewards: 'Adding a member by name takes three stewards, and there are not that many.',
+    oneAtATime: 'You can add the next person once this is settled.',
+    waits: pair<{ name: string }>('{name}', 'is waiting to be confirmed as a member.'),
+    confirmed: pair<{ name: string }>('{name}', 'is confirmed as a member.'),
+    bringer: message<{ name: string; count: number }>(
+      '{name} added them by name. <capital><spelled>{count}</spelled></capital> more {count, plural, =1 {steward has} other {stewards have}} to confirm it.',
+    ),
+    task: message<{ steward: string; name: string }>('{steward} wants to add {name} as a member'),
+    confirm: 'Confirm',
+    check: 'Confirm only if you know this person, and they want to be a member.',
+  },
 
   fromPeople: 'Import the town’s register',
   fromPeopleHow: 'If you have a list of everybody who lives here, you do not need to invite them one by one.',
@@ -146,7 +169,8 @@ export const register = {
       '{count, plural, =0 {Everybody} =1 {{formatted} person} other {{formatted} people}}',
       '{count, plural, =0 {can vote online.} other {cannot vote online yet.}}',
     ),
-    how: 'Each of them gets a letter with a code. It lets them in on their own phone, once another steward has confirmed who they are. They can already vote on paper.',
+    how: 'Each of them gets a letter with a code. It lets them in on their own phone, once another steward has confirmed who they are.',
+    paper: 'They can already vote on paper.',
     contact: 'Who can people ask?',
     contactHint: 'This appears in each letter: a name, and a phone number or an office.',
     make: message<{ formatted: string; count: number }>(

@@ -43,6 +43,8 @@ export class Ballots {
   private readonly late: number[] = [];
   /** Maps each person who voted on paper to their polling station. */
   readonly marks = new Map<string, string>();
+  /** The voters whose ballots were entered by stewards. */
+  readonly entered = new Set<string>();
   /** The log position up to which ballots have been read. */
   asOf = 0;
 
@@ -62,6 +64,7 @@ export class Ballots {
 
   remove(voter: string): void {
     this.changed.set(voter, NONE);
+    this.entered.delete(voter);
   }
 
   /** The log positions of ballots timestamped at or after the closing time. */

@@ -188,7 +188,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
         const { proposal: id, rollRound, canvassedAt, extended, closedEarly } = present;
         const { rule, at, emergency } = frozenTermsOf(present);
         const { size, root, eligible = size } = sealedRollOf(present);
-        const { stampedLater, delegation, paper, hands, provisional, spoiled } = tally;
+        const { stampedLater, delegation, paper, entered, hands, provisional, spoiled } = tally;
         // Voters whose claims were upheld should have been on the roll, so add them to its size.
         const voters = size + (provisional?.upheld ?? 0);
         const { outcome, ...counts } = toCertificateCounts({ ...outcomeTermsOf(present), roll: voters }, tally);
@@ -206,6 +206,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           ...(delegation ? { delegation } : {}),
           ...(canvassedAt === undefined ? {} : { canvassedAt }),
           ...(paper ? { paper } : {}),
+          ...(entered ? { entered } : {}),
           ...(hands ? { hands } : {}),
           ...(provisional ? { provisional } : {}),
           ...(spoiled === undefined ? {} : { spoiled }),

@@ -30,6 +30,7 @@ import {
   election,
   electionCounts,
   hands,
+  entered,
   outcome,
   paper,
   provisional,
@@ -67,16 +68,19 @@ import type { Counted } from '../proposal-state/certificate.ts';
 const hash = { type: 'string', pattern: '^[0-9a-f]{64}$' };
 const recountedRoll = count('The number of people on the roll, rebuilt from the recorded admissions.');
 export const recountedVote = withCounts(
-  objectOf<Omit<RecountedVote, keyof Counted>, 'delegation' | 'paper' | 'hands' | 'provisional' | 'spoiled'>(
+  objectOf<
+    Omit<RecountedVote, keyof Counted>,
+    'delegation' | 'paper' | 'entered' | 'hands' | 'provisional' | 'spoiled'
+  >(
     {
       roll: recountedRoll,
       outcome: { ...outcome, description: 'The outcome according to the recount.' },
     },
-    { delegation, paper, hands, provisional, spoiled },
+    { delegation, paper, entered, hands, provisional, spoiled },
   ),
 );
 const recounted = withCounts(
-  objectOf<Omit<Recounted, keyof Counted>, 'delegation' | 'paper' | 'hands' | 'provisional' | 'spoiled'>(
+  objectOf<Omit<Recounted, keyof Counted>, 'delegation' | 'paper' | 'entered' | 'hands' | 'provisional' | 'spoiled'>(
     {
       roll: recountedRoll,
       ballotsHash: {
@@ -86,7 +90,7 @@ const recounted = withCounts(
       },
       outcome: { ...outcome, description: 'The outcome according to the recount.' },
     },
-    { delegation, paper, hands, provisional, spoiled },
+    { delegation, paper, entered, hands, provisional, spoiled },
   ),
 );
 const recountAnswer = objectOf<Recount, 'leftOut' | 'otherwise'>(

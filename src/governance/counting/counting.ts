@@ -36,6 +36,7 @@ export function readBallots(
     upTo,
   )) {
     if (data.proposal !== proposal || data.round !== round) continue;
+    if (type === 'BallotCast' && data.enteredBy) ballots.entered.add(data.voter);
     // Each voter has one stream per proposal, so revision 0 is their first ballot.
     if (type === 'BallotCast')
       ballots.put(data.voter, data.choice, position, { late: time >= closes, first: revision === 0 });
@@ -144,6 +145,7 @@ export function tallyBallotBox(election: ChooseOne | undefined, box: BallotBox, 
     stampedLater: ballots.stampedLater,
     ...(carried ? { delegation: summariseDelegatedVotes(carried) } : {}),
     ...(papers ? { paper: papers.votes } : {}),
+    ...(ballots.entered.size > 0 ? { entered: ballots.entered.size } : {}),
     ...(hands ? { hands: hands.shown } : {}),
     ...(provisional ? { provisional } : {}),
     ...(isSealed ? { spoiled: ballots.countSpoiled(carried) } : {}),

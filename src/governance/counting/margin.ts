@@ -107,16 +107,16 @@ function couldFlipYesNoVote(
 
 /**
  * Counts the votes that cannot be verified from the log, because only two officials vouch for them: paper ballots,
- * shows of hands, provisional ballots and roll corrections.
+ * entered ballots, shows of hands, provisional ballots and roll corrections.
  */
 function countAttestedVotes(
-  { paper, hands, provisional }: Pick<Certified, 'paper' | 'hands' | 'provisional'>,
+  { paper, entered = 0, hands, provisional }: Pick<Certified, 'paper' | 'entered' | 'hands' | 'provisional'>,
   { added, struck }: RollCorrections,
 ): number {
   // Include surplus ballot papers. If a box holds more papers than there are voters marked off, the excess is removed
   // at random.
   const onPaper = paper ? paper.differences.reduce((sum, { drawn }) => sum + drawn, paper.marked) : 0;
-  return onPaper + (hands?.present ?? 0) + (provisional?.claimed ?? 0) + added.length + struck.length;
+  return onPaper + entered + (hands?.present ?? 0) + (provisional?.claimed ?? 0) + added.length + struck.length;
 }
 
 /**
@@ -124,7 +124,7 @@ function countAttestedVotes(
  * officials vouch for. Including those votes stops officials from faking a margin too wide to dispute.
  */
 export const isCloseResult = (
-  counted: Judgement & Pick<Certified, 'paper' | 'hands' | 'provisional'>,
+  counted: Judgement & Pick<Certified, 'paper' | 'entered' | 'hands' | 'provisional'>,
   corrections: RollCorrections = { added: [], struck: [] },
 ): boolean =>
   couldChangeOutcome(counted, Math.max(1, Math.floor(counted.roll / 20)) + countAttestedVotes(counted, corrections));

@@ -46,6 +46,7 @@ export type RecountedVote = Counted & {
   readonly roll: number;
   readonly delegation?: DelegatedVotes;
   readonly paper?: PaperVotes;
+  readonly entered?: number;
   readonly hands?: ShowOfHands;
   readonly spoiled?: number;
   readonly provisional?: ProvisionalVotes;
@@ -88,6 +89,7 @@ export interface Recount {
 /** The fields on which a certificate and a recount are compared. */
 function comparableFieldsOf(result: Recounted | Certificate): object {
   const { roll, outcome, delegation = null, paper = null, hands = null, provisional = null, spoiled = null } = result;
+  const entered = result.entered ?? 0;
   if ('unopened' in result) return { unopened: result.unopened, roll, outcome };
   if ('election' in result)
     return {
@@ -98,6 +100,7 @@ function comparableFieldsOf(result: Recounted | Certificate): object {
       outcome,
       delegation,
       paper,
+      entered,
       provisional,
       spoiled,
     };
@@ -109,6 +112,7 @@ function comparableFieldsOf(result: Recounted | Certificate): object {
     outcome,
     delegation,
     paper,
+    entered,
     hands,
     provisional,
     spoiled,
@@ -155,6 +159,7 @@ export const recountInquiry: Inquiry<RecountQuery, Promise<Recount>> = {
       ballotsHash,
       ...(tally.delegation ? { delegation: tally.delegation } : {}),
       ...(tally.paper ? { paper: tally.paper } : {}),
+      ...(tally.entered ? { entered: tally.entered } : {}),
       ...(tally.hands ? { hands: tally.hands } : {}),
       ...(tally.spoiled === undefined ? {} : { spoiled: tally.spoiled }),
       ...(tally.provisional ? { provisional: tally.provisional } : {}),

@@ -2,6 +2,7 @@
 
 export const pollingEvents = {
   acts: {
+    BallotEntered: 'Entered a member’s ballot',
     BatchEntered: 'Entered a count of votes',
     ClaimJudged: 'Decided on a claim to vote',
     ObjectionMade: 'Objected to a roll',
@@ -9,6 +10,7 @@ export const pollingEvents = {
     TrusteeKeyReleased: 'Released a key',
   },
   recordSentences: {
+    BallotEntered: '{steward} entered a ballot for {voter} on {proposal}, for a second steward to confirm.',
     BatchEntered: '{officer} entered a count of the votes on {proposal}.',
     ClaimJudged: '{steward} gave an opinion on whether {voter} may vote on {proposal}.',
     ObjectionMade: '{by} objected to the roll for {proposal}.',

@@ -1,5 +1,6 @@
 // Texts for paper votes, mistakes in the roll, and trustees.
 import { message } from '#messages';
+import { entering } from './entering.texts.ts';
 import { pollingEvents } from './event.texts.ts';
 
 const stations = {
@@ -262,4 +263,16 @@ const tasks = {
   count: 'Count the papers',
 };
 
-export const polling = { stations, search, desk, batches, count, roll, provisional, trustees, tasks, ...pollingEvents };
+export const polling = {
+  stations,
+  search,
+  desk,
+  batches,
+  count,
+  roll,
+  provisional,
+  trustees,
+  entering,
+  tasks,
+  ...pollingEvents,
+};

@@ -51,6 +51,8 @@ export interface FrozenTerms {
    * The time after the close for counting paper ballots and deciding provisional ones. Unset if the vote takes neither.
    */
   readonly canvass?: Duration;
+  /** Set if two stewards can enter the ballot of a member who has no sign-in. */
+  readonly enteredBallots?: true;
   /** Unset if ballots are open. */
   readonly privacy?: ClosedPrivacy;
   /** For a sealed vote: the trustees' keys, and how long they have to release them. */
@@ -157,6 +159,8 @@ export interface Certified {
   readonly canvassedAt?: number;
   /** Paper votes, which are included in the counts. Unset if there was no polling station. */
   readonly paper?: PaperVotes;
+  /** The number of ballots that stewards entered, which are included in the counts. Unset if there were none. */
+  readonly entered?: number;
   /** Present if the counts are those of a show of hands. */
   readonly hands?: ShowOfHands;
   /** Provisional ballots, if any. Upheld ones are included in the counts and the roll. */

@@ -28,6 +28,7 @@ export const decisionsEvents = {
     ProposalFrozen: 'The text of {proposal} was fixed and a vote was called.',
     VotingOpened: 'Voting opened on {proposal}.',
     BallotCast: '{voter} cast a ballot on {proposal}.',
+    'BallotCast enteredBy': '{enteredBy_1} confirmed the ballot that {enteredBy_0} entered for {voter} on {proposal}.',
     'BallotCast choice=yes': '{voter} voted yes on {proposal}.',
     'BallotCast choice=no': '{voter} voted no on {proposal}.',
     'BallotCast choice=abstain': '{voter} abstained on {proposal}.',

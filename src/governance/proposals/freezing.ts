@@ -91,6 +91,7 @@ export type VotingTerms = Pick<
   | 'outage'
   | 'delegation'
   | 'canvass'
+  | 'enteredBallots'
   | 'privacy'
   | 'sealing'
   | 'meeting'
@@ -169,6 +170,7 @@ export function ballotTermsFor(
     ...outageTermsFor(rules, opensAt, closesAt),
     ...(delegation ? { delegation } : {}),
     ...(rules.canvass && msOfDuration(rules.canvass) > 0 ? { canvass: rules.canvass } : {}),
+    ...(rules.enteredBallots && privacy === 'open' ? { enteredBallots: true } : {}),
     ...(privacy === 'open' ? {} : { privacy }),
     ...(sealing ? { sealing } : {}),
   };

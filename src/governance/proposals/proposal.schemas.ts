@@ -227,6 +227,7 @@ export const proposalPage = rowOf(
     pollsClosedAt: 'The log position at which the polls closed; null until then.',
     canvass: { ...duration, description: 'The time allowed for counting paper ballots; null if the vote takes none.' },
     canvassUntil: 'The deadline for counting paper ballots, if any.',
+    enteredBallots: 'True if stewards can enter ballots for members without a sign-in; otherwise null.',
   },
   {
     names: namesSchema(PROPOSAL_NAME_FIELDS),

@@ -177,6 +177,9 @@ export const proposal = {
     others: 'Votes on paper, by a show of hands or through a delegate are not listed here.',
     voted: 'Voted',
     onPaper: 'Voted on paper',
+    entered: message<{ choice: string; first: string; second: string }>(
+      '{choice} (entered by {first}, confirmed by {second})',
+    ),
     unreadable: 'Could not be read',
     approvedNone: 'None of them',
     noBallots: 'There are no ballots.',

@@ -345,6 +345,9 @@ export const decisions = {
     paper: message<{ papers: string; marked: string; invalid: string }>(
       '{papers} of them are on paper. {marked} people voted that way; {invalid} papers were invalid.',
     ),
+    entered: message<{ count: number; formatted: string }>(
+      '{formatted} of them {count, plural, =1 {was entered by two stewards, for a member} other {were entered by two stewards each, for members}} without a sign-in.',
+    ),
     provisional: message<{ claimed: string; upheld: string }>(
       '{claimed} people said that they were missing from the roll. {upheld} of them were right, and their votes count.',
     ),

@@ -110,6 +110,8 @@ export const tables = {
       canvass: nullable(json<Duration>()),
       /** The deadline for counting paper ballots. */
       canvassUntil: 'instant?',
+      /** True if stewards can enter ballots for members without a sign-in. */
+      enteredBallots: 'boolean?',
       /** An outage longer than this extends the vote. */
       outage: nullable(json<Duration>()),
       /** Why the vote was extended, if it was. */

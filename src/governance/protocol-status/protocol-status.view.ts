@@ -2,6 +2,7 @@
 import { instantOf, msOf, type Instant } from '#kernel';
 import type { CharterEvent } from '#community';
 import { view, type RowsOf } from '#runtime';
+import type { EntryEvent } from '../voting/entered-ballot.ts';
 import type { MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
@@ -43,6 +44,7 @@ const UNFROZEN_COLUMNS = {
   swingFrom: null,
   earlyClose: null,
   canvass: null,
+  enteredBallots: null,
   outage: null,
   delegation: null,
   emergency: null,
@@ -119,10 +121,18 @@ const adjustDisputeCount =
     rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.require(proposal).disputes ?? 0) + delta) });
 
 export const protocolStatusView = view<
-  CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
+  | CharterEvent
+  | ProposalEvent
+  | SponsorEvent
+  | BallotEvent
+  | MarkEvent
+  | EntryEvent
+  | DisputeEvent
+  | UnsealingEvent
+  | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 30,
+  version: 31,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {

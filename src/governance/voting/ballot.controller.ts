@@ -19,6 +19,7 @@ import {
   answer,
   notFound,
   rowOf,
+  uuid,
 } from '#http';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { assertMembersOnly, currentVoteKey, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
@@ -28,6 +29,11 @@ import { RemindVoters } from './reminder.commands.ts';
 const ballotRow = rowOf(protocolStatusView.tables.ballot, {
   choice: 'The choice in canonical form; null if the ballot is still sealed, spoiled or secret.',
   castAt: 'When the ballot was cast.',
+  enteredBy: {
+    type: 'array',
+    items: uuid(),
+    description: 'The two stewards who entered the ballot for a member without a sign-in; otherwise null.',
+  },
   key: '`<vote>/<voter>`.',
 });
 

@@ -23,12 +23,16 @@ import { proposalRejections } from '../proposal-state/rejections.ts';
 export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
 
 export type BallotEvent =
-  | Event<'BallotCast', BallotCastV1 & InRound>
+  | Event<'BallotCast', BallotCastV1 & InRound & Entered>
   | Event<'BallotWithdrawn', BallotWithdrawnV1 & InRound>;
 
 type InRound = {
   /** The round of voting, from 1. A proposal can be voted on more than once. */
   readonly round: number;
+};
+type Entered = {
+  /** Set if the voter has no sign-in: the steward who entered the ballot, and the one who confirmed it. */
+  readonly enteredBy?: readonly [string, string];
 };
 type BallotWithdrawnV1 = {
   readonly proposal: string;
@@ -75,7 +79,7 @@ export const ballotRejections = defineRejections({
   VotesOnPaper: [
     403,
     'you cannot vote online this time',
-    'Your account was not yet confirmed when the vote was called. Ask a steward whether this vote takes paper ballots.',
+    'Your account was not yet confirmed when the vote was called. You can vote online in every vote that is called from now on.',
   ],
   VotesInOwnName: [403, 'you cannot vote on behalf of a party', 'Cast your ballot in your own name.'],
   SameChoice: [
@@ -120,7 +124,7 @@ export const ballotRejections = defineRejections({
  * The most ballots that one voter can cast in a round. Without a limit, one voter could slow down the count for
  * everybody.
  */
-const MAX_CASTS = 1_000;
+export const MAX_CASTS = 1_000;
 
 /** `casts` counts every ballot cast in the round, including withdrawn ones. */
 export type Ballot =
@@ -176,7 +180,7 @@ function whyCannotVote({ proposal, membership, votedAt, presence = [], actor, no
 }
 
 /** The voter's ballot in this round. Ballots from earlier rounds no longer count. */
-const ballotInRound = (state: Ballot, round: number) =>
+export const ballotInRound = (state: Ballot, round: number) =>
   state.status === 'cast' && state.round === round ? state : undefined;
 
 const countCastsInRound = ({ round: last, casts = 0 }: Ballot, round: number): number => (last === round ? casts : 0);
@@ -241,7 +245,7 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
     },
   },
   evolve(state: Ballot, event: Recorded<BallotEvent>): Ballot {
-    // This stream also holds the marks that record a vote on paper.
+    // This stream also holds the marks that record a vote on paper, and entries that wait for a second steward.
     if (event.type !== 'BallotCast' && event.type !== 'BallotWithdrawn') return state;
     const { round, choice } = event.data;
     const casts = countCastsInRound(state, round);

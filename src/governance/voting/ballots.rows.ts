@@ -1,10 +1,11 @@
 // Ballots and running tallies, as rows of the protocol status view. They change with every ballot cast.
 import { instantOf, msOf } from '#kernel';
-import { temporal, json, type RowsOf, type Projection, type Row } from '#runtime';
+import { temporal, json, nullable, type RowsOf, type Projection, type Row } from '#runtime';
 import { isConcealed } from './secrecy.ts';
 import { isChoice, type Choice } from '../proposal-state/choice.ts';
 import type { Tally } from './result.ts';
 import type { BallotEvent } from './ballot.ts';
+import type { EntryEvent } from './entered-ballot.ts';
 import type { MarkEvent } from './paper-mark.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
@@ -14,9 +15,15 @@ import { voteKey, ballotKey } from './vote-key.ts';
 export const ballotTables = {
   /**
    * Current ballots, keyed by `ballotKey`. `vote` is the round's `voteKey`. `choice` is null for secret and spoiled
-   * ballots, and for sealed ones until they are opened.
+   * ballots, and for sealed ones until they are opened. `enteredBy` names the two stewards who entered the ballot
+   * of a member without a sign-in.
    */
-  ballot: temporal({ vote: 'text', voter: 'text', choice: 'text?', castAt: 'instant' }, [['vote']]),
+  ballot: temporal(
+    { vote: 'text', voter: 'text', choice: 'text?', castAt: 'instant', enteredBy: nullable(json<readonly string[]>()) },
+    [['vote']],
+  ),
+  /** Ballots that one steward has entered and a second has yet to confirm, keyed by `ballotKey`. */
+  unconfirmedBallot: temporal({ vote: 'text', voter: 'text', choice: 'text', steward: 'text' }, [['vote']]),
   /** The people who voted on paper, keyed by `ballotKey`. `station` is the polling station's code. */
   onPaper: temporal({ vote: 'text', voter: 'text', station: 'text', assisted: 'boolean', markedAt: 'instant' }, [
     ['vote'],
@@ -32,6 +39,8 @@ export const ballotTables = {
      * encrypted ones.
      */
     marked: 'integer',
+    /** How many of all these ballots were entered by stewards. */
+    entered: 'integer',
     closesAt: 'instant',
     /** The log positions of ballots timestamped at or after the closing time, by voter. */
     stampedLater: json<Readonly<Record<string, number>>>(),
@@ -46,25 +55,34 @@ interface BallotRef {
   readonly proposal: string;
   readonly round: number;
   readonly voter: string;
+  readonly enteredBy?: readonly string[];
+}
+
+function closeUnconfirmedBallot({ unconfirmedBallot }: Rows, { proposal, round, voter }: BallotRef): void {
+  const key = ballotKey(voteKey(proposal, round), voter);
+  if (unconfirmedBallot.current(key)) unconfirmedBallot.close(key);
 }
 
 /** Stores a voter's ballot, replacing any earlier one, and updates the tally. Without `cast`, removes the ballot. */
 function projectBallot(
   rows: Rows,
-  { proposal, round, voter }: BallotRef,
+  { proposal, round, voter, enteredBy }: BallotRef,
   cast?: { readonly choice: string; readonly time: number; readonly position: number },
 ): void {
   const vote = voteKey(proposal, round);
   const key = ballotKey(vote, voter);
   const before = rows.ballot.current(key);
   const tally = rows.tally.require(vote);
-  const { yes, no, abstain, marked } = tally;
-  const counts = { yes, no, abstain, marked };
+  const { yes, no, abstain, marked, entered } = tally;
+  const counts = { yes, no, abstain, marked, entered };
   if (before) counts[tallyColumnOf(before.choice)] -= 1;
   if (cast) counts[tallyColumnOf(cast.choice)] += 1;
+  if (before?.enteredBy) counts.entered -= 1;
+  if (enteredBy) counts.entered += 1;
   rows.tally.change(vote, { ...counts, ...updateLateBallots(tally, voter, cast) });
   if (cast) {
-    const row = { vote, voter, choice: isConcealed(cast.choice) ? null : cast.choice, castAt: instantOf(cast.time) };
+    const choice = isConcealed(cast.choice) ? null : cast.choice;
+    const row = { vote, voter, choice, castAt: instantOf(cast.time), enteredBy: enteredBy ?? null };
     if (before) rows.ballot.change(key, row);
     else rows.ballot.open(key, row);
   } else if (before) rows.ballot.close(key);
@@ -90,14 +108,26 @@ function updateLateBallots(
 }
 
 const openTally = (rows: Rows, vote: string, closesAt: string): void =>
-  rows.tally.open(vote, { yes: 0, no: 0, abstain: 0, marked: 0, closesAt, stampedLater: {} });
+  rows.tally.open(vote, { yes: 0, no: 0, abstain: 0, marked: 0, entered: 0, closesAt, stampedLater: {} });
 
-export const ballotProjection: Projection<ProposalEvent | BallotEvent | MarkEvent | UnsealingEvent, typeof tables> = {
+export const ballotProjection: Projection<
+  ProposalEvent | BallotEvent | MarkEvent | EntryEvent | UnsealingEvent,
+  typeof tables
+> = {
   VotingOpened: ({ data: { proposal, closesAt } }, rows) =>
     openTally(rows, voteKey(proposal, rows.proposal.require(proposal).round), closesAt),
   OverrideVotingOpened: ({ data: { proposal, round, closesAt } }, rows) =>
     openTally(rows, voteKey(proposal, round), closesAt),
-  BallotCast: ({ data, time, position }, rows) => projectBallot(rows, data, { choice: data.choice, time, position }),
+  BallotCast({ data, time, position }, rows) {
+    projectBallot(rows, data, { choice: data.choice, time, position });
+    if (data.enteredBy) closeUnconfirmedBallot(rows, data);
+  },
+  BallotEntered({ data: { proposal, round, voter, choice, steward } }, { unconfirmedBallot }) {
+    const vote = voteKey(proposal, round);
+    const key = ballotKey(vote, voter);
+    if (unconfirmedBallot.current(key)) unconfirmedBallot.change(key, { choice, steward });
+    else unconfirmedBallot.open(key, { vote, voter, choice, steward });
+  },
   BallotWithdrawn: ({ data }, rows) => projectBallot(rows, data),
   // Ballots that were late are no longer late under the new closing time.
   VotingExtended: ({ data: { proposal, closesAt } }, rows) =>
@@ -105,6 +135,7 @@ export const ballotProjection: Projection<ProposalEvent | BallotEvent | MarkEven
   VoterMarked({ data: { proposal, round, voter, station, assisted = false }, time }, rows) {
     const vote = voteKey(proposal, round);
     rows.onPaper.open(ballotKey(vote, voter), { vote, voter, station, assisted, markedAt: instantOf(time) });
+    closeUnconfirmedBallot(rows, { proposal, round, voter });
   },
   VoterMarkStruck: ({ data: { proposal, round, voter } }, rows) =>
     rows.onPaper.close(ballotKey(voteKey(proposal, round), voter)),

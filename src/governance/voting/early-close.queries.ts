@@ -24,7 +24,7 @@ export function earlyCloseOutlookOf(tables: GovernanceTables, row: ProposalRow):
   const { earlyClose, rollSize, closesAt, privacy } = row;
   const vote = currentVoteKey(row);
   const tally = earlyClose !== null && isVotingOpen(row) ? tables.tally.get(vote) : undefined;
-  if (!tally || !earlyClose || rollSize === null || closesAt === null) return undefined;
+  if (!tally || tally.entered > 0 || !earlyClose || rollSize === null || closesAt === null) return undefined;
   const missing = countMissingBallots(tables, row);
   if (missing > 0) return { missing };
   const papers = [...tables.onPaper.scan({ vote })].map(({ markedAt }) => ({ castAt: markedAt, choice: null }));

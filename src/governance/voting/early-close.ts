@@ -56,6 +56,8 @@ export interface LastBallot {
   readonly castAt: Instant;
   /** Null for a paper ballot, which cannot be read yet. */
   readonly choice: string | null;
+  /** Set if stewards entered it. They must not be able to end a vote with ballots that only they vouch for. */
+  readonly isEntered?: true;
 }
 
 /** When a vote in which everybody has voted can be closed. */
@@ -70,7 +72,10 @@ export const lastBallotFold: Fold<BallotEvent | MarkEvent, (LastBallot & { reado
   name: 'last-ballot',
   initial: null,
   evolve(state, { type, data, time }) {
-    if (type === 'BallotCast') return { round: data.round, castAt: instantOf(time), choice: data.choice };
+    if (type === 'BallotCast') {
+      const cast = { round: data.round, castAt: instantOf(time), choice: data.choice };
+      return data.enteredBy ? { ...cast, isEntered: true } : cast;
+    }
     if (type === 'VoterMarked') return { round: data.round, castAt: instantOf(time), choice: null };
     // A withdrawal removes only an online ballot. A paper ballot, whose choice is null, still counts.
     if (type === 'BallotWithdrawn') return state?.choice === null ? state : null;
@@ -94,7 +99,8 @@ export const earlyCloseDecider = decider<ProposalEvent, Proposal>()({
         // Once the deadline has passed, leave the vote to the normal close, which may extend it. The process may not
         // have run yet.
         if (now >= frozen.closesAt) return refuse(proposalRejections.WrongPhase({ phase: 'polls-closed' }));
-        if (!ballots) return refuse(earlyCloseRejections.BallotsMissing());
+        if (!ballots || ballots.some(({ isEntered }) => isEntered))
+          return refuse(earlyCloseRejections.BallotsMissing());
         const from = earliestCloseTime(frozen.earlyClose, frozen.privacy === undefined, ballots);
         if (now < from) return refuse(earlyCloseRejections.BallotsTooRecent({ from }));
         return accept({ type: 'PollsClosed', data: { proposal: id, early: true } });

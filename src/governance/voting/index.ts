@@ -1,10 +1,11 @@
 import type { Registered } from '#runtime';
 import { ballotEvents } from './ballot.ts';
+import { entryEvents } from './entered-ballot.ts';
 import { reminderEvents } from './reminder.ts';
 import { rollTreeInquiry } from './roll-entry.ts';
 import { rollSealInquiry } from './roll-seal.ts';
 
 export const votingRegistry: Registered = {
-  events: [ballotEvents, reminderEvents],
+  events: [ballotEvents, entryEvents, reminderEvents],
   inquiries: [rollSealInquiry, rollTreeInquiry],
 };

@@ -151,12 +151,24 @@ export const provisional = {
   }),
   description: 'Provisional ballots. Upheld ones are included in the counts and the roll.',
 };
+export const entered = count(
+  'How many ballots stewards entered for members without a sign-in, if any. They are included in the counts.',
+);
 export const spoiled = count(
   'How many sealed ballots could not be opened or held no valid choice. They are not counted.',
 );
 const certified = objectOf<
   Certified,
-  'extended' | 'closedEarly' | 'override' | 'delegation' | 'canvassedAt' | 'paper' | 'hands' | 'provisional' | 'spoiled'
+  | 'extended'
+  | 'closedEarly'
+  | 'override'
+  | 'delegation'
+  | 'canvassedAt'
+  | 'paper'
+  | 'entered'
+  | 'hands'
+  | 'provisional'
+  | 'spoiled'
 >(
   {
     roll: count('The number of people on the roll, including upheld claims.'),
@@ -175,6 +187,7 @@ const certified = objectOf<
     spoiled,
     delegation,
     paper,
+    entered,
     hands,
     provisional,
     canvassedAt: logPosition('The log position up to which paper ballots count.'),

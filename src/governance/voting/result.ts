@@ -26,6 +26,8 @@ export type Tally = Count & {
   readonly spoiled?: number;
   /** Paper votes, which are included in the counts. Unset if there was no polling station. */
   readonly paper?: PaperVotes;
+  /** The number of ballots that stewards entered, if any. They are included in the counts. */
+  readonly entered?: number;
   readonly hands?: ShowOfHands;
   /** Provisional ballots, if any. Upheld ones are included in the counts. */
   readonly provisional?: ProvisionalVotes;

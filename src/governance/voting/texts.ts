@@ -27,6 +27,8 @@ export const reminders = {
     reachable: 'Gets reminders',
     unreachable: 'Tell them yourself',
     paperOnly: 'Can vote only on paper',
+    entered: 'Two stewards can enter their ballot',
+    unable: 'Cannot vote this time',
     gone: 'Can no longer vote',
   },
   nobodyFound: 'Nobody on this list has that name.',

@@ -165,7 +165,7 @@ export const caseFiles = {
     ruling: 'The ruling. Only a member’s file has the judges’ opinions.',
   },
   notShown: {
-    truth: 'Whether weights, counts of paper or hands, and statements are true.',
+    truth: 'Whether weights, counts of paper or hands, entered ballots, and statements are true.',
     oneHistory: 'Whether everybody is shown this same history.',
     personal:
       'People’s names and statements, and attached files. The parties and judges of a dispute can download a copy with names and statements.',

@@ -101,8 +101,9 @@ function recountVote(log: WholeLog, proposal: string, vote: CertifiedVote, loads
   const tally = tallyBallotBox(election, box);
   const { rule, rollRoot } = certificate;
   const counts = toCertificateCounts({ election, rule, roll, rollRoot, equalLinks: frozen.equalLinks }, tally);
-  const { paper, hands, spoiled } = tally;
-  const agrees = isRollRight && matchesCertificate(certificate, { ...counts, ...defined({ paper, hands, spoiled }) });
+  const { paper, entered, hands, spoiled } = tally;
+  const agrees =
+    isRollRight && matchesCertificate(certificate, { ...counts, ...defined({ paper, entered, hands, spoiled }) });
   return { checked: 'ballots', agrees } as const;
 }
 

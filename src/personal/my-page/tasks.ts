@@ -26,6 +26,8 @@ export interface Task {
 export interface JoinableTask extends Task {
   /** The path of the thing whose row it joins on Today, if that is not `href`. The API leaves it out. */
   readonly partOf?: string | undefined;
+  /** The form that its button on Today sends, if one tap is enough. The API leaves it out. */
+  readonly sends?: { readonly action: string; readonly values?: Readonly<Record<string, string>> };
 }
 
 const urgencyRankOf = ({ urgency }: Task): number => URGENCIES.indexOf(urgency);

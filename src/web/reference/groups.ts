@@ -81,8 +81,9 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
     {
       page: 'polling',
       name: 'Paper votes and rolls',
-      description: 'Run polling stations, and settle who belongs on the roll.',
-      members: ['PollingController', 'ObjectionController', 'ClaimController'],
+      description:
+        'Run polling stations, enter ballots for members without a sign-in, and settle who belongs on the roll.',
+      members: ['PollingController', 'EnteredBallotController', 'ObjectionController', 'ClaimController'],
     },
   ],
   Material: [

@@ -68,9 +68,15 @@ function Rows({ visit, toDos, notes, isUrgent }: Props & { readonly isUrgent?: b
             </>
           }
         >
-          <ButtonLink variant={isUrgent ? 'primary' : 'secondary'} href={toDo.task.href}>
-            {toDo.task.action}
-          </ButtonLink>
+          {toDo.task.sends ? (
+            <ActionButton variant={isUrgent ? 'primary' : 'secondary'} {...toDo.task.sends}>
+              {toDo.task.action}
+            </ActionButton>
+          ) : (
+            <ButtonLink variant={isUrgent ? 'primary' : 'secondary'} href={toDo.task.href}>
+              {toDo.task.action}
+            </ButtonLink>
+          )}
         </ListItem>
       ))}
     </List>

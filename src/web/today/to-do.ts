@@ -5,7 +5,7 @@ export interface ToDo {
   /** The path of the thing that it is about. */
   readonly subject: string;
   /** Its most urgent task. */
-  readonly task: Task;
+  readonly task: JoinableTask;
   /** Other tasks about the same thing. */
   readonly others: readonly Task[];
   /** The report of sabotage that the reader is asked to witness. */

@@ -1,4 +1,4 @@
-// A tour of voting on paper, of provisional ballots, and of objections to the roll.
+// A tour of voting on paper, of entered and provisional ballots, and of objections to the roll.
 import { AUDITORS, DECISION_READERS, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
@@ -11,6 +11,7 @@ export const paperVotes: CastTour = {
     BatchAgreed: DECISION_READERS,
     CorrectionEntered: { ...AUDITORS, persons: ['officer'] },
     BatchCorrected: DECISION_READERS,
+    BallotEntered: MEMBERS,
     MarkStated: MEMBERS,
     VoterMarked: MEMBERS,
     VoterMarkStruck: MEMBERS,
@@ -25,10 +26,11 @@ export const paperVotes: CastTour = {
     CanvassClosed: DECISION_READERS,
   },
 
-  rules: { canvass: { days: 1 } },
+  rules: { canvass: { days: 1 }, enteredBallots: true },
 
   async walk(town) {
     await onPaper(town);
+    await enteredBallots(town);
     await objections(town);
   },
 };
@@ -62,6 +64,22 @@ async function onPaper(town: WatchedTown): Promise<void> {
     ...['', '/stations', '/batches', '/voters-on-paper', '/claims', '/recount'].map((part) => path + part),
   );
   await readsAll(apollo, `${path}/provisional-ballot`);
+}
+
+/** A member is added by name. Her ballot is first entered wrongly, and then rightly. */
+async function enteredBallots(town: WatchedTown): Promise<void> {
+  const { zara, oren, iva, does, makes, reads, readsAll } = town;
+  const added = await makes(zara, 'POST /register/persons', { name: town.personal('Philippa Dunlin') });
+  const { rows } = await reads<{ rows: { person: string }[] }>(oren, `/register/imports/${added}/persons`);
+  for (const steward of [oren, iva]) await does(steward, `POST /register/imports/${added}/confirmation`);
+  await town.passes({ minutes: 1 });
+  const path = `/proposals/${await town.frozen('By word of mouth')}`;
+  const entry = `${path}/ballot-entries/${rows[0]?.person}`;
+  await does(zara, `PUT ${entry}`, { choice: 'no' });
+  await readsAll(iva, '/my-page');
+  for (const steward of [zara, iva]) await does(steward, `PUT ${entry}`, { choice: 'yes' });
+  await town.passes({ days: 7 });
+  await readsAll(zara, path, `${path}/ballots`, `${path}/recount`);
 }
 
 /** Two people are said to be missing from the roll, and one of them is put on it. */

@@ -9,7 +9,7 @@ import { describeCharterRule, isRuleOff } from './sentences.ts';
 
 export const RULE_GROUPS = {
   deciding: ['sponsors', 'reading', 'voting', 'decision', 'earlyClose', 'showOfHands', 'emergency'],
-  ballots: ['privacy', 'canvass', 'delegation', 'objections', 'lateSwing', 'outage'],
+  ballots: ['privacy', 'canvass', 'enteredBallots', 'delegation', 'objections', 'lateSwing', 'outage'],
   aftermath: ['contest', 'disputes', 'timelock', 'veto'],
   members: ['admission', 'membershipBeforeFreeze', 'roleMinimum', 'invitation', 'token', 'recovery'],
   yard: ['largeDifference', 'corroborations', 'holds'],

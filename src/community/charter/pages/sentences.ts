@@ -62,6 +62,7 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
     says.decision({ ordinary: says.needs(decision.ordinary), charter: says.needs(decision.charter) }),
   earlyClose: ({ earlyClose = false }, says) => says.earlyClose({ isOn: earlyClose }),
   showOfHands: ({ showOfHands = false }, says) => says.showOfHands({ isOn: showOfHands }),
+  enteredBallots: ({ enteredBallots = false }, says) => says.enteredBallots({ isOn: enteredBallots }),
   canvass: ({ canvass }, says) => says.canvass({ time: says.time(canvass) }),
   privacy({ privacy = USUAL_PRIVACY }, says, { words, say }) {
     const { privacies } = words.charter;
@@ -153,6 +154,7 @@ const IS_OFF: Readonly<Partial<Record<keyof Rules, (rules: Rules) => boolean>>> 
   showOfHands: ({ showOfHands }) => !showOfHands,
   emergency: ({ emergency }) => !emergency?.conveners.length,
   canvass: ({ canvass }) => isZero(canvass),
+  enteredBallots: ({ enteredBallots }) => !enteredBallots,
   delegation: ({ delegation }) => !delegation?.allowed,
   objections: ({ objections }) => isZero(objections),
   lateSwing: ({ lateSwing }) => lateSwing.n === 0,

@@ -52,6 +52,7 @@ export const SETTINGS = {
   earlyClose: input.onOffInput,
   showOfHands: input.onOffInput,
   canvass: waitingPeriodInput,
+  enteredBallots: input.onOffInput,
   'privacy.usual': input.singleChoiceInput(PRIVACIES, privacyName),
   'privacy.persons': input.singleChoiceInput(PRIVACIES, privacyName),
   'privacy.allowed': input.multipleChoiceInput(PRIVACIES, privacyName, 0),

@@ -11,6 +11,7 @@ const settings: readonly Setting[] = [
   'canvass',
   'earlyClose',
   'showOfHands',
+  'enteredBallots',
   'privateDecisions',
 ];
 
@@ -25,6 +26,7 @@ export const PRESETS = [
       recovery: { days: 1 },
       earlyClose: true,
       showOfHands: true,
+      enteredBallots: true,
       holds: true,
       privateDecisions: true,
       emergency: { ...USUAL_EMERGENCY, notice: { hours: 1 } },

@@ -1,12 +1,13 @@
 // A member's page: their status, roles and history, and the actions that the reader can take.
 import type { VNode } from 'preact';
-import type {
-  AppointmentShown,
-  HolderShown,
-  MemberShown,
-  AvailableMemberActions,
-  StrikingShown,
-  SuspensionShown,
+import {
+  awaitsFirstIdentity,
+  type AppointmentShown,
+  type HolderShown,
+  type MemberShown,
+  type AvailableMemberActions,
+  type StrikingShown,
+  type SuspensionShown,
 } from '#community';
 import type { Instant } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
@@ -133,7 +134,11 @@ function MemberActions({ visit, member: { person }, roles, possible }: MemberPag
         </ButtonLink>
       )}
       <More visit={visit}>
-        {possible.relink && !visit.isPast && <a href={`/persons/${person}/relinking`}>{words.lostAct}</a>}
+        {possible.relink && !visit.isPast && (
+          <a href={`/persons/${person}/relinking`}>
+            {awaitsFirstIdentity(visit.people, person) ? words.firstSignIn : words.lostAct}
+          </a>
+        )}
         {mayCorrectName(visit, person) && <a href={`/persons/${person}/name`}>{membership.rename.title}</a>}
         {possible.propose &&
           roles.map(({ role }) => (
@@ -171,8 +176,10 @@ export function MemberPage(props: MemberPageProps) {
       <>
         {words.you} <a href="/my-page">{words.yourPage}</a>
       </>
+    ) : isErased ? (
+      erasure.wasErased
     ) : (
-      isErased && erasure.wasErased
+      status === 'member' && awaitsFirstIdentity(visit.people, person) && words.noSignIn
     );
   return (
     <>

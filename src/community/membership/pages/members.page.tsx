@@ -88,6 +88,11 @@ function MembersHeadline({ visit, shown: { total, applicants, hasLeft } }: Props
   const actions = (
     <>
       {mayInvite && <ActionButton action="/invitations">{members.inviteOne}</ActionButton>}
+      {mayInvite && (
+        <ButtonLink variant="secondary" href="/register/persons">
+          {visit.words.register.byName.title}
+        </ButtonLink>
+      )}
       <More visit={visit}>
         {hasLeft && <a href={visit.to('/members?status=left')}>{members.left}</a>}
         {visit.viewer.roles.some((role) => role === 'steward' || role === 'auditor') && (

@@ -1,4 +1,5 @@
 // The pages that show a steward an invitation they have issued: a link for one person, or a poster to hang up.
+import type { ComponentChildren } from 'preact';
 import type { InvitationShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
@@ -16,6 +17,13 @@ function RevokeInvitationForm({ visit, invitation }: { readonly visit: Visit; re
   );
 }
 
+/** A device is signed in as one person, so the other one needs the stewards to enter their ballots. */
+const SharedPhoneNote = ({ visit: { words } }: { readonly visit: Visit }) => (
+  <p class="soft">
+    {words.joining.invitation.sharedPhone} <a href="/register/persons">{words.register.byName.title}</a>
+  </p>
+);
+
 interface Invitation {
   readonly visit: Visit;
   readonly shown: InvitationShown;
@@ -27,6 +35,7 @@ interface SingleUseInvitation extends Invitation {
   readonly subject: string;
   readonly oneUse: string;
   readonly back: readonly [to: string, text: string];
+  readonly children?: ComponentChildren;
 }
 
 function SingleUseInvitation({
@@ -37,6 +46,7 @@ function SingleUseInvitation({
   subject,
   oneUse,
   back: [to, text],
+  children,
 }: SingleUseInvitation) {
   const { link } = visit.words.joining;
   return (
@@ -52,6 +62,7 @@ function SingleUseInvitation({
         <ShareableLink visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
       </section>
       <p class="soft">{oneUse}</p>
+      {children}
       <RevokeInvitationForm visit={visit} invitation={invitation} />
     </div>
   );
@@ -70,7 +81,9 @@ export function MemberInvitationPage(one: Invitation) {
       subject={words.subject({ name: visit.community?.name ?? '' })}
       oneUse={words.oneUse({ day: visit.say.end.day(expiresAt) })}
       back={['/invitations', invitations.back]}
-    />
+    >
+      <SharedPhoneNote visit={visit} />
+    </SingleUseInvitation>
   );
 }
 
@@ -115,6 +128,7 @@ export function InvitationPosterPage({ visit, shown: { invitation, expiresAt }, 
         <h2>{words.hangUp}</h2>
         <p>{words.print}</p>
         <p class="soft">{words.anybody({ day: visit.say.end.day(expiresAt) })}</p>
+        <SharedPhoneNote visit={visit} />
         <div class="hand">
           <LinkAsText visit={visit} url={url} />
         </div>

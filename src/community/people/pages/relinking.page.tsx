@@ -128,7 +128,7 @@ export function StartRelinkingPage({ visit, person }: { readonly visit: Visit; r
   const { suspension } = visit.words.standing;
   const { link: words } = visit.words.standing.relinking;
   const name = visit.name(person);
-  const [give, back] = words.title({ name });
+  const [give, back] = words[awaitsFirstIdentity(visit.people, person) ? 'firstTitle' : 'title']({ name });
   return (
     <div class="slim">
       <p class="when">
@@ -158,7 +158,7 @@ export function RelinkingLinkPage({
   const { link: words } = visit.words.standing.relinking;
   const { link } = visit.words.joining;
   const name = visit.name(person);
-  const [give, back] = words.title({ name });
+  const [give, back] = words[awaitsFirstIdentity(visit.people, person) ? 'firstTitle' : 'title']({ name });
   return (
     <div class="slim">
       <p class="when">

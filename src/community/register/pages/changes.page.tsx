@@ -8,6 +8,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { AffectedPerson, ImportResult } from '../register.schemas.ts';
+import { nameBeingAdded } from './by-name.page.tsx';
 import { HiddenRegisterFields, ColumnSummary, ColumnSummaryForm, type UploadState } from './start.page.tsx';
 
 interface NamedChanges {
@@ -265,23 +266,24 @@ function ImportDecisionForms({
   const [bringer = ''] = shown.by;
   const isOwn = shown.by.includes(visit.viewer.person ?? '');
   const to = `/register/imports/${shown.import}`;
+  const {
+    tooFewStewards,
+    bringer: describeWait,
+    confirm,
+  } = nameBeingAdded(visit) === undefined ? register : register.byName;
   return (
     <div class="yours">
       {shown.entersAt !== null && <p>{register.entersAt({ when: visit.formatDayAndTime(shown.entersAt) })}</p>}
       {shown.entersAt === null && (
-        <p>
-          {wanting === undefined
-            ? register.tooFewStewards
-            : register.bringer({ name: visit.name(bringer), count: wanting })}
-        </p>
+        <p>{wanting === undefined ? tooFewStewards : describeWait({ name: visit.name(bringer), count: wanting })}</p>
       )}
       {shown.entersAt === null && isOwn && bringer !== visit.viewer.person && <p>{register.done}</p>}
       {shown.entersAt === null && !isOwn && (
         <ActionButton action={`${to}/confirmation`} wide>
-          {register.confirm}
+          {confirm}
         </ActionButton>
       )}
-      <details open={visit.refused !== undefined}>
+      <details class="apart" open={visit.refused !== undefined}>
         <summary>{bringer === visit.viewer.person ? register.takeBack : register.reject}</summary>
         <PostForm action={`${to}/rejection`}>
           <Field visit={visit} name="reason" label={register.rejectReason} rows={2} required />
@@ -294,10 +296,36 @@ function ImportDecisionForms({
   );
 }
 
+function AddedByNamePage({
+  visit,
+  seen,
+  name,
+}: {
+  readonly visit: Visit;
+  readonly seen: ImportPageData;
+  readonly name: string;
+}) {
+  const { byName, rejectReason } = visit.words.register;
+  const { entersAt, by } = seen.shown;
+  const [who, waits] = byName[entersAt === null ? 'waits' : 'confirmed']({ name });
+  const isAsked = entersAt === null && !by.includes(visit.viewer.person ?? '');
+  return (
+    <div class="slim">
+      <Headline detail={isAsked ? byName.check : byName.oneAtATime}>
+        <b>{who}</b> {waits}
+      </Headline>
+      <ErrorSummary visit={visit} labels={{ reason: rejectReason }} />
+      {!visit.isPast && <ImportDecisionForms visit={visit} seen={seen} />}
+    </div>
+  );
+}
+
 export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ImportPageData }) {
   const { isPast, say } = visit;
   const { register } = visit.words;
   const { shown, rows, next } = seen;
+  const name = nameBeingAdded(visit);
+  if (name !== undefined) return <AddedByNamePage visit={visit} seen={seen} name={name} />;
   const [it, waits] = shown.entersAt === null ? register.waits : register.confirmed;
   const [who, become] = register.says({ formatted: say.number(shown.persons), count: shown.persons });
   return (

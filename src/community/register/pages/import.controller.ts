@@ -10,6 +10,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { nameBeingAdded } from './by-name.page.tsx';
 import { ImportClosedPage, ImportPage } from './changes.page.tsx';
 import { ImportSavedPage } from './start.page.tsx';
 
@@ -31,7 +32,7 @@ export class ImportPages {
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
     const shown = findPendingImport(people);
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
-      this.pages.show(visit, { title: words.register.title, main });
+      this.pages.show(visit, { title: nameBeingAdded(visit) ?? words.register.title, main });
     if (shown === undefined || shown.import !== params['import']) return renderPage(ImportClosedPage({ visit }));
     const part = /^\d{1,3}$/.test(query['part'] ?? '') ? Number(query['part']) : 0;
     const names = await this.imports.listAffectedPeople(shown.import, part, viewer, position);
@@ -43,7 +44,7 @@ export class ImportPages {
 
   /**
    * Confirms the import. If that makes it take effect at once, the steward is redirected to the page that creates
-   * letters for the new members.
+   * letters for the new members, or to the page of the member who was added by name.
    */
   @Form('confirmation', 'persons')
   @ForLinkedPersons()
@@ -61,14 +62,22 @@ export class ImportPages {
 
         main: ImportSavedPage({ visit }),
       });
-    return new SeeOther(
-      findPendingImport(now.tables) ? `/register/imports/${command.import}/persons` : '/register/letters',
-    );
+    if (findPendingImport(now.tables)) return new SeeOther(`/register/imports/${command.import}/persons`);
+    const named = visit.people.import.get(command.import)?.named;
+    return new SeeOther(named ? `/members/${named.person}` : '/register/letters');
   }
 
   @Form('rejection', 'persons')
   @ForLinkedPersons()
-  reject(@Command(RejectImport) command: RejectImport, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, '/register');
+  reject(
+    @Command(RejectImport) command: RejectImport,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(
+      command,
+      acting,
+      visit.people.import.get(command.import)?.named ? '/members' : '/register',
+    );
   }
 }

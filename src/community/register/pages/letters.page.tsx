@@ -1,5 +1,6 @@
 // The page that shows who still needs a letter, and the printable letters.
 import { pickNoticeLanguage } from '#community';
+import { msOfDuration } from '#kernel';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
@@ -9,6 +10,8 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { wordsIn } from '#web/words';
 import type { LetterMade, Letters } from './letters.ts';
+
+const hasPaperVotes = ({ community }: Visit): boolean => msOfDuration(community?.rules.canvass ?? {}) > 0;
 
 export function LettersPage({
   visit,
@@ -26,7 +29,7 @@ export function LettersPage({
   const asked = contact ?? '';
   return (
     <div class="slim">
-      <Headline detail={letters.waiting > 0 && words.how}>
+      <Headline detail={letters.waiting > 0 && (hasPaperVotes(visit) ? `${words.how} ${words.paper}` : words.how)}>
         <b>{who}</b> {cannot}
       </Headline>
       <ErrorSummary visit={visit} labels={{ contact: words.contact }} />
@@ -106,7 +109,7 @@ function PrintableLetter({
       </div>
       <p>{words.afterwards}</p>
       <p>
-        {words.until({ day: say.end.date(until) })} {words.paper}
+        {words.until({ day: say.end.date(until) })} {hasPaperVotes(visit) && words.paper}
       </p>
       <p class="ask">
         <b>{words.questions}</b> {contact}

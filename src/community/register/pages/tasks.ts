@@ -1,8 +1,17 @@
-// The reader's tasks that come from importing a register.
-import { createTaskListMapper, type ReadTasks } from '#web/tasks.ts';
+// The reader's tasks that come from importing a register, or from adding a member by name.
+import type { JoinableTask } from '#personal/my-page';
+import type { ReadTasks } from '#web/tasks.ts';
+import { nameBeingAdded } from './by-name.page.tsx';
 
-export const registerTasks: ReadTasks = (visit, waiting) =>
-  createTaskListMapper(visit, waiting)('imports', 'normal', ({ import: id, persons }) => ({
-    href: `/register/imports/${id}/persons`,
-    title: visit.words.today.waits.imports.title({ count: persons }),
-  }));
+export const registerTasks: ReadTasks = (visit, { imports }) =>
+  imports.map(({ import: id, persons }): JoinableTask => {
+    const { today, register } = visit.words;
+    const path = `/register/imports/${id}`;
+    const task = { kind: 'imports', urgency: 'normal', href: `${path}/persons` } as const;
+    const name = nameBeingAdded(visit);
+    if (name === undefined)
+      return { ...task, title: today.waits.imports.title({ count: persons }), action: today.waits.imports.act };
+    const steward = visit.capitalisedName(visit.people.import.get(id)?.by[0] ?? '');
+    const { task: title, confirm: action } = register.byName;
+    return { ...task, title: title({ steward, name }), action, sends: { action: `${path}/confirmation` } };
+  });

@@ -30,7 +30,7 @@ function ruleTotalsOf(vote: RecountedVote | Certificate): RuleTotals | undefined
   return { decisive: vote.yes + vote.no, all: vote.yes + vote.no + vote.abstain, yes: vote.yes };
 }
 
-/** Says how many votes were cast, and how many were delegated, on paper, provisional or spoiled. */
+/** Says how many votes were cast, and how many were delegated, on paper, entered, provisional or spoiled. */
 function describeVotesCast(
   {
     words: {
@@ -40,7 +40,7 @@ function describeVotesCast(
   }: Visit,
   vote: RecountedVote | Certificate,
 ): string[] {
-  const { delegation, paper, provisional, spoiled = 0 } = vote;
+  const { delegation, paper, entered, provisional, spoiled = 0 } = vote;
   const found = ruleTotalsOf(vote);
   if (!found) return [words.unopened({ count: 'unopened' in vote ? say.number(vote.unopened) : '' })];
   const formatNumber = (of: number): string => say.number(of);
@@ -58,6 +58,7 @@ function describeVotesCast(
           }),
         ]
       : []),
+    ...(entered ? [words.entered({ count: entered, formatted: formatNumber(entered) })] : []),
     ...(provisional && provisional.claimed > 0
       ? [words.provisional({ claimed: formatNumber(provisional.claimed), upheld: formatNumber(provisional.upheld) })]
       : []),

@@ -8,6 +8,7 @@ import { CloseEarly } from '../../voting/ballot.commands.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { closableVotes, earlyCloseOutlookOf } from '../../voting/early-close.queries.ts';
+import { explainFullTime } from '../../paper-votes/pages/entering/entering.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
 export const earlyCloseForm = commandForm(CloseEarly, {
@@ -19,8 +20,11 @@ export const earlyCloseForm = commandForm(CloseEarly, {
 export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, variant?: ButtonStyle['variant']) {
   const { viewer, say, now } = visit;
   const words = visit.words.sessions.earlyClose;
-  const outlook =
-    viewer.member && !visit.isPast ? earlyCloseOutlookOf(await visit.read(protocolStatusView), row) : undefined;
+  if (!viewer.member || visit.isPast) return null;
+  const tables = await visit.read(protocolStatusView);
+  const fullTime = explainFullTime(visit, tables, row);
+  if (fullTime) return <p class="soft">{fullTime}</p>;
+  const outlook = earlyCloseOutlookOf(tables, row);
   if (!outlook) return null;
   if ('missing' in outlook)
     return <p class="soft">{words.missing({ count: outlook.missing, formatted: say.number(outlook.missing) })}</p>;

@@ -21,7 +21,7 @@ interface Channels {
   readonly emails: NoticesTables | undefined;
 }
 
-type Reach = 'you' | 'reachable' | 'unreachable' | 'paperOnly' | 'gone';
+type Reach = 'you' | 'reachable' | 'unreachable' | 'paperOnly' | 'entered' | 'unable' | 'gone';
 type Reaches = (person: string) => boolean;
 
 /** Returns a test of whether a person would get a reminder that the reader sent now. */
@@ -59,8 +59,10 @@ export function reachOf({ viewer, people }: Visit, row: ProposalRow, reaches: Re
   if (reaches(person)) return 'reachable';
   const admissions = admissionsOf(people, person);
   if (!isOnProposalRoll(row, person, admissions)) return 'gone';
-  const votesOnline = !people.member.get(person)?.onPaper && mayVoteOnline(row.frozenAt ?? 0, admissions);
-  return votesOnline ? 'unreachable' : 'paperOnly';
+  const hasSignIn = !people.member.get(person)?.onPaper;
+  if (hasSignIn && mayVoteOnline(row.frozenAt ?? 0, admissions)) return 'unreachable';
+  if (!hasSignIn && row.enteredBallots) return 'entered';
+  return row.canvass === null ? 'unable' : 'paperOnly';
 }
 
-export const mustBeTold = (reach: Reach): boolean => reach === 'unreachable' || reach === 'paperOnly';
+export const mustBeTold = (reach: Reach): boolean => ['unreachable', 'paperOnly', 'entered'].includes(reach);

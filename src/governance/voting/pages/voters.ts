@@ -21,6 +21,8 @@ interface Voter {
   readonly name: string;
   /** Whether the person voted, how they voted, or how they can be reminded. */
   readonly note: string | undefined;
+  /** Where the name leads, if not to the member's page. */
+  readonly href?: string;
 }
 
 export interface Voters {
@@ -82,7 +84,7 @@ export function loadRollPage(
   );
 }
 
-function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, choice: string | null): string {
+export function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, choice: string | null): string {
   if (choice === null) return decisions.voters.unreadable;
   if (isChoice(choice)) return decisions.choice[choice];
   const election = electionOf(row);
@@ -98,6 +100,13 @@ function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, c
     .join(' ');
 }
 
+/** A ballot's choice, with the stewards who entered it, if any did. */
+export function describeBallot(visit: Visit, row: ProposalRow, ballot: ReturnType<typeof ballotOf>): string {
+  const choice = choiceInWords(visit, row, ballot?.choice ?? null);
+  const [first, second] = (ballot?.enteredBy ?? []).map((steward) => visit.name(steward));
+  return first && second ? visit.words.decisions.voters.entered({ choice, first, second }) : choice;
+}
+
 export async function loadBallotsPage(visit: Visit, tables: GovernanceTables, row: ProposalRow): Promise<Voters> {
   const cast = { vote: currentVoteKey(row) };
   const few =
@@ -106,6 +115,6 @@ export async function loadBallotsPage(visit: Visit, tables: GovernanceTables, ro
   return loadVotersPage(
     visit,
     (person) => (few ? few.has(person) : ballotOf(tables, row, person) !== undefined),
-    (person) => choiceInWords(visit, row, ballotOf(tables, row, person)?.choice ?? null),
+    (person) => describeBallot(visit, row, ballotOf(tables, row, person)),
   );
 }

@@ -35,6 +35,12 @@ function ActSubjectLink({ visit, status, stream }: Omit<Props, 'acts'> & { reado
   return viewer.member && people.member.get(id) ? link('/members', visit.name(id)) : null;
 }
 
+/** A steward who confirms an entered ballot casts it on the voter's stream, and has not voted by that. */
+const nameAct = ({ words, viewer }: Visit, { what, stream }: Pick<ActShown, 'what' | 'stream'>) =>
+  what === 'BallotCast' && !stream.endsWith(viewer.person ?? '')
+    ? words.polling.entering.confirmed
+    : actName(words, what);
+
 function ActList({ visit, acts, status }: Props) {
   const { mine } = visit.words.joining;
   return (
@@ -43,7 +49,7 @@ function ActList({ visit, acts, status }: Props) {
         <ListItem
           title={
             <>
-              {actName(visit.words, what)}
+              {nameAct(visit, { what, stream })}
               {onBehalfOf !== null && ` ${mine.inNameOf({ party: visit.name(onBehalfOf) })}`}
               <ActSubjectLink visit={visit} status={status} stream={stream} />
             </>

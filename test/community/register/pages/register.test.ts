@@ -63,7 +63,7 @@ test('a large file is carried to the next step in the page, and the service stor
   const before = (await zara?.open('/register'))?.status;
   const looked = await sends(zara, '/register/look', {}, many);
   expect([before, looked.status]).toEqual([200, 200]);
-  expect(looked.html).toContain('Votes will fail until enough others have their letters');
+  expect(looked.html).toContain('Votes may fail until enough others have their letters');
   expect((await oren?.open('/'))?.text).not.toContain('A register of');
   const key = randomUUID();
   const [once, twice] = [

@@ -1,0 +1,103 @@
+// Two stewards enter the ballot of a member who has no sign-in. It is cast once both have given the same choice. All of
+// it happens on the voter's ballot stream, so it cannot race with a vote on paper.
+import { accept, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
+import { communityRejections, holdsRole, type Membership } from '#community';
+import { allowedChoicesFor, canonicalChoice } from '../proposal-state/choice.ts';
+import {
+  currentElectionOf,
+  hasConflictOfInterest,
+  VOTING_STATES,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposal-state/proposal.ts';
+import { ballotInRound, ballotRejections, MAX_CASTS, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
+import { unconfirmedBallotFold, type EntryEvent, type UnconfirmedBallot } from '../voting/entered-ballot.ts';
+import type { OfVoter } from '../voting/paper-mark.ts';
+import type { EnterBallot } from './entering.commands.ts';
+
+const enteringRejections = defineRejections({
+  NoEnteredBallots: [
+    409,
+    'stewards cannot enter ballots in this vote',
+    'That takes an open vote outside an emergency meeting, and a charter that allowed it when the vote was called.',
+  ],
+  StewardInvolved: [
+    403,
+    'you cannot enter or confirm ballots on a proposal that is yours or is about you',
+    'Ask two other stewards.',
+  ],
+  VoterHasSignIn: [
+    409,
+    'this member has a sign-in, so nobody can enter a ballot for them',
+    'Members with a sign-in cast their own ballots.',
+  ],
+  SecondStewardNeeded: [409, 'you have already entered this ballot', 'Another steward has to confirm it.'],
+  AlreadyEntered: [409, 'two stewards have already entered this ballot, and it counts', 'There is nothing more to do.'],
+});
+
+interface Context extends Act {
+  readonly proposal: Proposal;
+  /** The sender's membership. */
+  readonly membership: Membership;
+  /** The representatives of the parties that the proposal is about. */
+  readonly representatives: readonly string[];
+  readonly isOnRoll: boolean;
+  /** Whether the voter has ever had a sign-in. If not, no ballot on their stream can be their own. */
+  readonly hasSignIn: boolean;
+  readonly ballot: Ballot;
+  /** The polling station at which the voter voted on paper. */
+  readonly votedAt: string | undefined;
+  /** The membership of whoever entered the unconfirmed ballot. */
+  readonly enteredBy: Membership | undefined;
+}
+
+type Entering = Decision<OfVoter | EntryEvent>;
+
+/** Runs `decide` if the vote is open and takes entered ballots, and the sender is a steward with no stake in it. */
+function withImpartialSteward(
+  { proposal, membership, representatives, actor, now }: Context,
+  decide: (voted: ExistingProposal) => Entering,
+): Entering {
+  if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+  if (proposal.status === 'absent' || !VOTING_STATES.includes(proposal.status) || !proposal.frozen)
+    return refuse(votingNotOpenRejection(proposal));
+  const { closesAt, enteredBallots } = proposal.frozen;
+  if (now >= closesAt) return refuse(ballotRejections.VotingNotOpen({ closesAt }));
+  if (!enteredBallots) return refuse(enteringRejections.NoEnteredBallots());
+  return hasConflictOfInterest(proposal, actor, representatives)
+    ? refuse(enteringRejections.StewardInvolved())
+    : decide(proposal);
+}
+
+export const enteringDecider = decider<OfVoter | EntryEvent, UnconfirmedBallot>()({
+  ...unconfirmedBallotFold,
+  decide: {
+    EnterBallot({ proposal, voter, choice: said }: EnterBallot, waiting, context: Context): Entering {
+      return withImpartialSteward(context, (voted) => {
+        const { actor, isOnRoll, hasSignIn, ballot, votedAt, enteredBy } = context;
+        if (!isOnRoll) return refuse(ballotRejections.NotOnRoll());
+        if (hasSignIn) return refuse(enteringRejections.VoterHasSignIn());
+        if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
+        const election = currentElectionOf(voted);
+        const choice = canonicalChoice(election, said);
+        if (choice === undefined)
+          return refuse(ballotRejections.InvalidChoice({ choice: said, ...allowedChoicesFor(election) }));
+        const { round } = voted;
+        const before = ballotInRound(ballot, round);
+        if (before?.choice === choice) return refuse(enteringRejections.AlreadyEntered());
+        if (before && before.casts >= MAX_CASTS)
+          return refuse(ballotRejections.BallotCastTooOften({ most: MAX_CASTS }));
+        const data = { proposal, round, voter, choice };
+        const agrees = waiting?.round === round && waiting.choice === choice;
+        // An entry by somebody who has since stopped being a steward vouches for nothing.
+        if (!agrees || !enteredBy || !holdsRole(enteredBy, 'steward'))
+          return accept({ type: 'BallotEntered', data: { ...data, steward: actor } });
+        if (waiting.steward === actor) return refuse(enteringRejections.SecondStewardNeeded());
+        return accept({
+          type: 'BallotCast',
+          data: { ...data, enteredBy: [waiting.steward, actor], ...(before ? { replaces: before.revision } : {}) },
+        });
+      });
+    },
+  },
+});
