@@ -2,6 +2,7 @@
 import { instantOf, msOf, type Instant } from '#kernel';
 import type { CharterEvent } from '#community';
 import { view, type RowsOf } from '#runtime';
+import type { EntryEvent } from '../voting/entered-ballot.ts';
 import type { MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
@@ -44,6 +45,7 @@ const UNFROZEN_COLUMNS = {
   swingFrom: null,
   earlyClose: null,
   canvass: null,
+  enteredBallots: null,
   outage: null,
   delegation: null,
   emergency: null,
@@ -122,7 +124,15 @@ const adjustDisputeCount =
     rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.require(proposal).disputes ?? 0) + delta) });
 
 export const protocolStatusView = view<
-  CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
+  | CharterEvent
+  | ProposalEvent
+  | SponsorEvent
+  | BallotEvent
+  | MarkEvent
+  | EntryEvent
+  | DisputeEvent
+  | UnsealingEvent
+  | PresenceEvent
 >()({
   name: 'protocol-status',
   version: 31,
