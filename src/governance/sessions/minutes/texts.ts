@@ -38,7 +38,6 @@ export const minutes = {
     underWay: message<{ title: string }>('“{title}” is under way'),
     take: 'Take the minutes',
     yours: message<{ text: string }>('Yours to do: {text}'),
-    open: 'See the agreement',
     due: message<{ day: string; isLate: boolean }>('{isLate, select, true {It was due on {day}} other {By {day}}}'),
   },
   lastTime: {

@@ -1,6 +1,6 @@
 // The reader's tasks that come from sessions.
 import { addDays, after, instantOf, msOfLocalTime } from '#kernel';
-import type { Task, Waiting } from '#personal/my-page';
+import type { JoinableTask, Task, Waiting } from '#personal/my-page';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { ReadTasks } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
@@ -42,13 +42,17 @@ function minutesTasks({ viewer, community, words }: Visit, { session }: SessionT
     }));
 }
 
-function agreementTasks({ viewer: { person: who, member }, words, say }: Visit, { agreement }: SessionTables): Task[] {
+function agreementTasks(
+  { viewer: { person: who, member }, words, say }: Visit,
+  { agreement }: SessionTables,
+): JoinableTask[] {
   if (who === undefined || !member) return [];
   return agreement.list({ where: { who, state: 'to-do' }, limit: MAX_TASKS }).rows.map(({ key, text, due }) => ({
     kind: 'agreements',
     urgency: 'normal',
     title: words.minutes.task.yours({ text: shortenToExcerpt(text, 120) }),
-    action: words.minutes.task.open,
+    action: words.minutes.tick,
+    sends: { action: `/agreements/${key}/done`, values: { 'done:boolean': 'true' } },
     href: `/agreements/${key}`,
     deadline: due === null ? undefined : instantOf(msOfLocalTime(`${addDays(due, 1)}T00:00`, say.timeZone)),
   }));
