@@ -598,6 +598,17 @@ const EXAMPLES: readonly (
     data: { party: 'party', lot: 'lot', transfer: 't', material: 'm', mass: { amount: '1', unit: 'KGM' }, until: NOON },
   },
   {
+    type: 'RationReserved',
+    data: {
+      party: 'party',
+      lot: 'lot',
+      transfer: 't',
+      material: 'm',
+      quantity: { amount: '1', unit: 'H87' },
+      until: NOON,
+    },
+  },
+  {
     type: 'TakingCorrected',
     data: { party: 'party', lot: 'lot', transfer: 't', change: { amount: '-1', unit: 'KGM' } },
   },

@@ -68,6 +68,7 @@ export function replaceParties(clause: Clause, replace: Replace): Clause {
       return { ...clause, shares };
     }
     case 'two-person':
+    case 'ration':
     case 'barrier-response':
       return clause;
   }

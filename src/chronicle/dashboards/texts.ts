@@ -99,6 +99,7 @@ const protocols = {
     'two-person': message<{ materials: string }>('Two people sign for {materials}'),
     dwell: message<{ materials: string }>('Limits how long {materials} may be held'),
     allocation: message<{ materials: string }>('Shares out {materials}'),
+    ration: message<{ materials: string }>('Rations {materials}'),
     reporting: message<{ materials: string }>('Requires reports on {materials}'),
   },
   allMaterials: 'all materials',

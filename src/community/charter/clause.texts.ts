@@ -38,6 +38,9 @@ export const clauses = {
     'Any {materials} received within {time} is shared out: {shares}. Nobody else gets any.',
   ),
   share: message<{ recipient: string; share: string }>('{share} to {recipient}'),
+  ration: message<{ amount: string; materials: string; time: string }>(
+    'Each member may take at most {amount} of {materials} for their own within {time}. Borrowing does not count.',
+  ),
   closes: message<{ attempts: string; within: string; materials: string; lasting: string }>(
     'Whoever is refused {attempts} times within {within} gets no {materials} for {lasting}.',
   ),

@@ -83,6 +83,16 @@ export interface Allocation extends ClauseOfKind<'allocation'>, OnMaterials {
 }
 
 /**
+ * Limits how much of the materials each member may take for their own within any rolling `window`. It counts what the
+ * community or one of its facilities gives or sells to them, and not what they borrow.
+ */
+export interface Ration extends ClauseOfKind<'ration'>, OnMaterials {
+  /** A mass, a volume or a number of pieces, for all the materials together. */
+  readonly quantity: Quantity;
+  readonly window: Duration;
+}
+
+/**
  * A party is locked out if its requests are refused `attempts` times in a period of the length `within`. The lockout
  * begins at the last refusal, and `lasting` is its length.
  */
@@ -110,7 +120,15 @@ export interface Reporting extends ClauseOfKind<'reporting'>, OnMaterials {
   readonly exceptions?: readonly string[];
 }
 
-export type Clause = Untouchable | CertifiedKeeper | TwoPerson | Dwell | Allocation | BarrierResponse | Reporting;
+export type Clause =
+  | Untouchable
+  | CertifiedKeeper
+  | TwoPerson
+  | Dwell
+  | Allocation
+  | Ration
+  | BarrierResponse
+  | Reporting;
 export type ClauseKind = Clause['kind'];
 
 /** A protocol in force, in the form needed to evaluate its clauses. */
@@ -161,8 +179,8 @@ export function soleQuotaOf(clause: Clause): Quota | undefined {
 }
 
 /**
- * The kinds of clause that also apply to products made from the materials. The other kinds (time limits, reports and
- * allocations) stop applying once the material is used up.
+ * The kinds of clause that also apply to products made from the materials. The other kinds (time limits, reports,
+ * allocations and rations) stop applying once the material is used up.
  */
 const KINDS_COVERING_PRODUCTS: readonly ClauseKind[] = [
   'untouchable',
@@ -190,6 +208,9 @@ export const quotasIn = (clauses: readonly Clause[], material: string): readonly
   clauses.flatMap((clause) =>
     clause.kind === 'untouchable' && coversMaterial(clause, material) ? (clause.quotas ?? []) : [],
   );
+
+export const rationsIn = (clauses: readonly Clause[], material: string): readonly Ration[] =>
+  clauses.flatMap((clause) => (clause.kind === 'ration' && coversMaterial(clause, material) ? clause : []));
 
 export const materialsNamedIn = ({ materials }: Clause): readonly string[] => (materials === 'all' ? [] : materials);
 
@@ -219,6 +240,8 @@ function describeClauseRule(clause: Clause): string {
         clause.shares.map(({ to, share }) => `${to} (${share.n}/${share.d})`),
         'and',
       )}, and to nobody else`;
+    case 'ration':
+      return `Each member may take at most ${clause.quantity.amount} ${clause.quantity.unit} of ${materials} for their own within ${describeDuration(clause.window)}`;
     case 'barrier-response':
       return [
         ...(clause.closes

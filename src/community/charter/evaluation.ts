@@ -24,8 +24,10 @@ import {
   type Closure,
   type Composition,
   type Quota,
+  type Ration,
   type Untouchable,
 } from './clause.ts';
+import { isMeasuredLikeRation, rationBalanceOf, type RationTaking } from './ration.ts';
 
 /** What a party acquires: custody (responsibility for the material), ownership (the right to it), or both. */
 export type Acquired = 'custody' | 'ownership' | 'ownership-and-custody';
@@ -76,6 +78,8 @@ export interface Movement extends Composition {
   readonly keptIn?: boolean;
   /** Set when the community is giving the material away, so that allocation clauses apply. */
   readonly allotted?: AllocationUsage;
+  /** Set when a member would take the community's material for their own: how much, and what they took before. */
+  readonly rationed?: { readonly quantity: Quantity; readonly earlier: readonly RationTaking[] };
   readonly at: Instant;
 }
 
@@ -172,6 +176,18 @@ function isExemptFromUntouchable(clause: Untouchable, movement: Movement, protoc
   return isWithinQuotas(clause, movement);
 }
 
+function exceedsRation(ration: Ration, { rationed, at }: Movement): boolean {
+  if (!rationed) return false;
+  const { quantity, earlier } = rationed;
+  return !isMeasuredLikeRation(ration, quantity) || compare(quantity, rationBalanceOf(ration, earlier, at).left) > 0;
+}
+
+function describeRationLeft(ration: Ration, { rationed, at }: Movement): string {
+  if (!rationed || !isMeasuredLikeRation(ration, rationed.quantity)) return 'This lot is not measured in that way.';
+  const { left, next } = rationBalanceOf(ration, rationed.earlier, at);
+  return `The member has ${left.amount} ${left.unit} left${next ? `, and ${next.left.amount} from ${next.at}` : ''}.`;
+}
+
 /** Explains a denial: the clause itself, plus details such as the remaining quota or the end of a lockout. */
 function explainDenial(subject: EvaluationSubject, clause: Clause, { protocol, title }: Binding): string {
   const inherited =
@@ -193,6 +209,7 @@ function explainDenial(subject: EvaluationSubject, clause: Clause, { protocol, t
       ? `${words} Of ${yielded.amount} ${yielded.unit} that came in, ${taken.amount} have gone there.`
       : words;
   }
+  if (clause.kind === 'ration' && 'external' in subject) return `${words} ${describeRationLeft(clause, subject)}`;
   if (clause.kind !== 'untouchable' || !('external' in subject)) return words;
   const left = applicableQuotas(clause, subject).map((quota) => {
     const { amount, unit } = subtract(
@@ -287,6 +304,8 @@ function clauseDeniesMovement(
       const usage = allotted?.of[clauseKey(protocol, clause.id)];
       return allotted !== undefined && usage !== undefined && exceedsShare(clause, allotted, usage, mass);
     }
+    case 'ration':
+      return exceedsRation(clause, movement);
     case 'reporting':
       return (
         clause.closes === true &&

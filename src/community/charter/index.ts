@@ -20,6 +20,7 @@ export * from './order.ts';
 export * from './privacy.ts';
 export * from './publicity.ts';
 export * from './ratification.ts';
+export * from './ration.ts';
 export * from './rule-changes.ts';
 export * from './rules.ts';
 export * from './stays.ts';

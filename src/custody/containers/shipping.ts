@@ -9,7 +9,7 @@ import { custodyRejections } from '../lot-state/rejections.ts';
 import type { AcceptContainer, DeclineContainer, OfferContainer, WithdrawContainer } from './container.commands.ts';
 import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';
-import { countsTowardsQuotaOrShare } from '../lots/leaving.ts';
+import { countsTowardsLimit } from '../lots/leaving.ts';
 
 type ShippingEvent = ContainerEvent | AnyLotEvent;
 
@@ -57,7 +57,7 @@ export const containerOfferDecider = decider<ShippingEvent, Container>()({
       if (from === undefined) return refuse(rejections.ContainerIsEmpty());
       const all = decideAllOrNone(contents, ({ lot, context }) => {
         const decision = decideOffer(lot, { to, passes }, context, newId(lot.lot));
-        return decision.accepted && countsTowardsQuotaOrShare(lot, passes, context)
+        return decision.accepted && countsTowardsLimit(lot, passes, context)
           ? refuse(custodyRejections.LotMustTravelAlone())
           : decision;
       });

@@ -5,7 +5,7 @@ import {
   defined,
   isNegative,
   isPositive,
-  massOf,
+  inBaseUnit,
   negated,
   subtract,
   type Instant,
@@ -124,20 +124,18 @@ export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boo
   return compare(add(arrival.arrived, change), offered) <= 0;
 }
 
-/** Lists each affected handover once for every quota or share account that it counted against. */
+/** Lists each affected handover once for every quota, ration or share account that it counted against. */
 export const affectedHandoversByAccount = (trail: Trail) =>
   affectedHandovers(trail).flatMap(({ lot, transfer, accounts }) =>
     accounts.map((party) => ({ party, lot, transfer })),
   );
 
 export function takingCorrectionEvents(trail: Trail, change: Quantity): AccountEvent[] {
-  const mass = massOf(amountCarriedForward(trail, change));
-  return mass
-    ? affectedHandoversByAccount(trail).map((taking) => ({
-        type: 'TakingCorrected',
-        data: { ...taking, change: mass },
-      }))
-    : [];
+  const carried = inBaseUnit(amountCarriedForward(trail, change));
+  return affectedHandoversByAccount(trail).map((taking) => ({
+    type: 'TakingCorrected',
+    data: { ...taking, change: carried },
+  }));
 }
 
 /** The steps that have taken material out of the lot since the entry, except those that were struck out. */

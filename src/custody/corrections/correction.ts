@@ -87,8 +87,8 @@ function whyConfirmationIsNeeded(
 }
 
 /**
- * Checks an increase against the protocols. If the holder took the lot under a quota, the increase must fit that quota.
- * Otherwise it is checked like an intake.
+ * Checks an increase against the protocols. If the holder took the lot under a quota or ration, the increase must fit
+ * it. Otherwise it is checked like an intake.
  */
 function checkIncrease(quantity: Quantity, context: TrailContext): Violations | undefined {
   const {
@@ -98,7 +98,7 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
     now,
     custodian: holder,
     owner,
-    reckoning: { takings },
+    reckoning: { takings, rationed },
   } = context;
   const isUnderQuota =
     affectedHandoversByAccount(trail).some(({ party }) => party === holder.id) &&
@@ -116,6 +116,7 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
     holder,
     gets,
     takings,
+    rationed: gets === 'custody' ? undefined : rationed,
     remedies: [],
   } as const;
   return checkTransferLimits(charter, now, isOutside(holder) ? { ...check, leaves: {} } : check);

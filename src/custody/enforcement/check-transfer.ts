@@ -14,6 +14,7 @@ import {
   materialAndInputs,
   barrierBlocks,
   describeBarrier,
+  rationBalanceOf,
   type AllocationUsage,
   type BarrierResponse,
   type Binding,
@@ -24,6 +25,8 @@ import {
   type Denial,
   type Membership,
   type Movement,
+  type RationBalance,
+  type RationTaking,
   type Takings,
 } from '#community';
 import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
@@ -34,6 +37,9 @@ import type { HeldLot } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { findRemedies, type Remedy } from './remedies.ts';
 
+/** What a member has left of a ration that refused them. */
+export type RationLeft = RationBalance & Pick<Denial, 'protocol' | 'clause'> & { readonly member: string };
+
 export interface Violations {
   /** Every clause that forbids the transfer, with its wording. */
   readonly clauses: readonly Denial[];
@@ -43,6 +49,7 @@ export interface Violations {
   readonly charterRevision: number;
   /** What would get the transfer past each of the clauses, by `clauseKey`. */
   readonly remedies: ReadonlyMap<string, readonly Remedy[]>;
+  readonly rations: readonly RationLeft[];
 }
 
 /** The violations as they are stored in events and reported in rejections. */
@@ -59,7 +66,7 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
   readonly taker?: Membership;
   /** The membership of each other person who has confirmed the transfer. */
   readonly seconds?: readonly Membership[];
-  /** The amount, if a quota or an allocation clause could limit it. */
+  /** The amount, if a quota, a ration or an allocation clause could limit it. */
   readonly quantity?: Quantity;
   /** The amounts already taken under the quotas that the receiver can use. */
   readonly takings?: Takings;
@@ -72,6 +79,8 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
    * transfer would count against, and how much of it is used.
    */
   readonly allotted?: AllocationUsage | undefined;
+  /** If a member would take the community's material for their own: what they have taken under rations so far. */
+  readonly rationed?: readonly RationTaking[] | undefined;
   /**
    * Set only if the material would leave the community. `inTransitSince` is the log position at which a carrier took it
    * over.
@@ -112,6 +121,7 @@ export function toClauseInput(
     overdue,
     attempts = [],
     allotted,
+    rationed,
   }: TransferCheck,
   at: Instant,
   keptIn = false,
@@ -122,6 +132,7 @@ export function toClauseInput(
     ...(takings ? { takings } : {}),
     ...(overdue ? { overdue } : {}),
     ...(allotted ? { allotted } : {}),
+    ...(rationed && quantity ? { rationed: { quantity, earlier: rationed } } : {}),
   };
   return {
     act,
@@ -139,13 +150,17 @@ export function toClauseInput(
   };
 }
 
+const findClause = (bindings: readonly Binding[], { protocol, clause }: Denial): Clause | undefined =>
+  bindings.find((one) => one.protocol === protocol)?.clauses.find(({ id }) => id === clause);
+
 function remediesFor(
-  { protocol, clause: id }: Denial,
+  denial: Denial,
   bindings: readonly Binding[],
   check: TransferCheck,
   movement: Movement,
 ): readonly Remedy[] {
-  const clause = bindings.find((one) => one.protocol === protocol)?.clauses.find((one) => one.id === id);
+  const { protocol, clause: id } = denial;
+  const clause = findClause(bindings, denial);
   const allows = (change: Partial<Movement>): boolean => {
     const verdict = evaluateClauses(bindings, { ...movement, ...change });
     return verdict.allowed || !verdict.denied.some((one) => one.protocol === protocol && one.clause === id);
@@ -162,6 +177,7 @@ function findViolations(
   if (charter.status === 'absent') return undefined;
   const brokenClauses = new Map<string, Denial>();
   const remedies = new Map<string, readonly Remedy[]>();
+  const rations = new Map<string, RationLeft>();
   const raised = activeBarriersOf(charter, at);
   for (const check of checks) {
     const keptIn = raised.some((barrier) =>
@@ -174,6 +190,10 @@ function findViolations(
       brokenClauses.set(key, denial);
       // The giver is checked after the recipient. If the clause bars both, only the advice for the giver helps.
       remedies.set(key, remediesFor(denial, bindings, check, movement));
+      const clause = findClause(bindings, denial);
+      if (clause?.kind !== 'ration') continue;
+      const balance = rationBalanceOf(clause, check.rationed ?? [], at);
+      rations.set(key, { protocol: denial.protocol, clause: clause.id, member: check.holder.id, ...balance });
     }
   }
   const barriers = raised.filter((barrier) =>
@@ -192,6 +212,7 @@ function findViolations(
     ...(blockingBarriers.length > 0 ? { barriers: blockingBarriers } : {}),
     charterRevision: charter.revision,
     remedies,
+    rations: [...rations.values()],
   };
 }
 
@@ -205,7 +226,7 @@ export const checkTransfer = (
 ): Violations | undefined => findViolations(protocolBindingsAt(charter, at), charter, at, checks);
 
 /** The kinds of clause that limit how much a party may take. */
-const LIMITING_CLAUSE_KINDS: readonly ClauseKind[] = ['untouchable', 'allocation'];
+const LIMITING_CLAUSE_KINDS: readonly ClauseKind[] = ['untouchable', 'allocation', 'ration'];
 
 /** Like `checkTransfer`, but applies only the clauses that limit how much a party may take. Barriers still apply. */
 export const checkTransferLimits = (charter: Charter, at: Instant, check: TransferCheck): Violations | undefined =>
@@ -237,12 +258,17 @@ export const isPartyBarred = (charter: Charter, { clauses, barriers }: Violation
  * `attempt`.
  */
 export function toRejection(violations: Violations, attempt?: string): Rejection {
-  const { clauses, barriers } = violations;
+  const { clauses, barriers, rations } = violations;
   const remedies = new Set(
     clauses.flatMap(({ protocol, clause }) => violations.remedies.get(clauseKey(protocol, clause)) ?? []),
   );
   if (barriers) remedies.add('wait-for-barrier');
-  const details = { ...violationFields(violations), remedies: [...remedies], ...defined({ attempt }) };
+  const details = {
+    ...violationFields(violations),
+    remedies: [...remedies],
+    ...defined({ attempt }),
+    ...(rations.length > 0 ? { rations } : {}),
+  };
   return custodyRejections[clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier'](details);
 }
 

@@ -1,12 +1,34 @@
 // The details of a refusal by a protocol or a barrier, for the OpenAPI document.
-import { count, listOf, logPosition, objectOf, text, uuid } from '#http';
+import { count, instant, listOf, logPosition, objectOf, text, uuid } from '#http';
 import type { DecidingBarrier, DecidingClause } from './attempt.events.ts';
+import type { RationLeft } from './check-transfer.ts';
 import { TRANSFER_REMEDIES } from './remedies.ts';
 
 const clause = objectOf<DecidingClause>({ protocol: text(), clause: text(), words: text() });
 const barrier = objectOf<DecidingBarrier>({ barrier: uuid(), words: text() });
 
-type Sometimes = 'barriers' | 'attempt' | 'lot' | 'line' | 'material';
+const amount = (description: string) => ({ $ref: '#/components/schemas/StatedRation', description });
+
+export const rationLeftSchema = objectOf<RationLeft, 'next'>(
+  {
+    protocol: text(),
+    clause: text(),
+    member: uuid('Id of the member whose ration it is.'),
+    taken: amount('How much the member has taken in the current window.'),
+    left: amount('How much they can still take.'),
+  },
+  {
+    next: {
+      ...objectOf<NonNullable<RationLeft['next']>>({
+        at: instant('When it grows.'),
+        left: amount('What is left then.'),
+      }),
+      description: 'When more is free. Left out if the whole ration is left.',
+    },
+  },
+);
+
+type Sometimes = 'barriers' | 'rations' | 'attempt' | 'lot' | 'line' | 'material';
 
 export const DENIAL_DETAILS = {
   refusals: ['DeniedByProtocol', 'DeniedByBarrier'],
@@ -19,6 +41,7 @@ export const DENIAL_DETAILS = {
     },
     {
       barriers: listOf(barrier, 'Every barrier that blocked it, if there are any.'),
+      rations: listOf(rationLeftSchema, 'What is left of each ration that denied it, if there are any.'),
       attempt: uuid('Id of the refusal’s record, if it was recorded.'),
       lot: uuid('For a container: the lot in it that was refused.'),
       line: count('For a ticket file: the line that was refused.'),

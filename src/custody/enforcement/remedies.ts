@@ -1,7 +1,16 @@
 // Works out what would get a refused movement past a clause. The answer depends on more than the kind of clause: a
 // smaller amount helps only while some of a quota or share is left.
-import type { Allocation, BarrierResponse, Clause, Movement, Untouchable } from '#community';
-import { isUuid, quantity } from '#kernel';
+import {
+  isMeasuredLikeRation,
+  rationBalanceOf,
+  type Allocation,
+  type BarrierResponse,
+  type Clause,
+  type Movement,
+  type Ration,
+  type Untouchable,
+} from '#community';
+import { isPositive, isUuid, quantity } from '#kernel';
 import type { Holder } from '../lot-state/holder.ts';
 
 export const TRANSFER_REMEDIES = [
@@ -12,6 +21,8 @@ export const TRANSFER_REMEDIES = [
   'name-purpose',
   'smaller-amount',
   'wait-for-quota',
+  'wait-for-ration',
+  'other-measure',
   'wait-for-yield',
   'actor-with-role',
   'recipient-with-role',
@@ -64,6 +75,15 @@ function remediesForShares({ shares }: Allocation, refused: Refused): readonly R
   ];
 }
 
+function remediesForRation(ration: Ration, { movement: { rationed, at }, allows }: Refused): readonly Remedy[] {
+  if (!rationed || !isMeasuredLikeRation(ration, rationed.quantity)) return ['other-measure', 'custody-only'];
+  return [
+    ...only(isPositive(rationBalanceOf(ration, rationed.earlier, at).left), 'smaller-amount'),
+    ...only(allows({ rationed: { ...rationed, earlier: [] } }), 'wait-for-ration'),
+    'custody-only',
+  ];
+}
+
 /** Several people act for the community and its facilities. Anybody else accepts for themselves. */
 function remedyForRole({ movement, recipient: { kind } }: Refused): Remedy {
   const canDelegate = movement.act === 'intake' || kind === 'community' || kind === 'facility';
@@ -82,6 +102,8 @@ export function findRemedies(clause: Clause, refused: Refused): readonly Remedy[
       return remediesForBan(clause, refused);
     case 'allocation':
       return remediesForShares(clause, refused);
+    case 'ration':
+      return remediesForRation(clause, refused);
     case 'barrier-response':
       return remediesForResponse(clause, refused);
     case 'certified-keeper':

@@ -23,14 +23,16 @@ import {
   type HeldMaterial,
   type Party,
   type PartyEvent,
+  type RationTaking,
   type Taking,
 } from '#community';
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
 import { instantOf, massOf, type Event, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import { collectQuotaTakings } from '../limits/account.ts';
 import type { TransferCheck } from '../enforcement/check-transfer.ts';
-import { classifyHolder } from '../lot-state/holder.ts';
+import { classifyHolder, isTakenFromCommunity } from '../lot-state/holder.ts';
 import type { LotEvent } from '../lot-state/lot.events.ts';
+import type { OfferEnds } from '../lot-state/lot.ts';
 import type { RequestEvent } from '../lot-state/request.events.ts';
 import { quantitiesAfter, QUANTITY_EVENTS, type QuantityEvent } from '../lot-state/quantities.ts';
 import type { Previewed } from './preview.ts';
@@ -116,6 +118,8 @@ export class ReplayState {
   readonly stays = new Map<string, HeldMaterial>();
   /** The amounts that each party would have taken under the proposed quotas, keyed by party id. */
   private readonly taken = new Map<string, Taking[]>();
+  /** The amounts that each member would have taken under the proposed rations, keyed by person id. */
+  private readonly rationed = new Map<string, readonly RationTaking[]>();
   /** The times of each party's siphon attempts, keyed by party id. */
   private readonly attempts = new Map<string, Instant[]>();
 
@@ -187,6 +191,17 @@ export class ReplayState {
     if (mass) this.taken.set(holder.id, [...(this.taken.get(holder.id) ?? []), { material, mass, at }]);
   }
 
+  /** Counts a transfer against the member's proposed rations, if they apply to it. */
+  recordRationTaking({ holder, material, quantity, rationed }: TransferCheck, at: Instant): void {
+    if (rationed && quantity) this.rationed.set(holder.id, [...rationed, { material, quantity, at }]);
+  }
+
+  /** What the recipient has taken so far, if a member is taking the community's material for their own. */
+  private rationedBefore({ to, owner, passes }: Pick<OfferEnds, 'to' | 'owner' | 'passes'>) {
+    const isRationed = this.holderById(to).kind === 'member' && isTakenFromCommunity(this.holderById(owner), passes);
+    return isRationed ? (this.rationed.get(to) ?? []) : undefined;
+  }
+
   private applyQuantityChange(event: Recorded<QuantityEvent>): void {
     const { material, custodian: party } = event.data;
     if (event.type !== 'QuantityBooked')
@@ -230,7 +245,13 @@ export class ReplayState {
       case 'CustodyOffered': {
         const { to, passes } = event.data;
         const goods = this.materialAndQuantityOf(event.data);
-        const asked = { act: 'offer', ...goods, gets: passes, holder: this.holderById(to) } as const;
+        const asked = {
+          act: 'offer',
+          ...goods,
+          gets: passes,
+          holder: this.holderById(to),
+          rationed: this.rationedBefore(event.data),
+        } as const;
         return { act: asked.act, moves: event, asked: [asked] };
       }
       case 'OfferAccepted': {
@@ -248,6 +269,7 @@ export class ReplayState {
           holder: this.holderById(to),
           ...(entered?.for.includes(to) ? {} : { taker: this.membershipOf(taker) }),
           seconds,
+          rationed: this.rationedBefore(event.data),
         };
         return { act: 'acceptance' as const, moves: event, asked: [asked] };
       }

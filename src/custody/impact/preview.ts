@@ -153,8 +153,10 @@ function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: 
     const isAllowed = violations.clauses.length === 0;
     if (event.type === 'OfferAccepted') shares.recordGivenAway(event, isAllowed);
     if (isAllowed && act === 'acceptance')
-      for (const one of asked)
+      for (const one of asked) {
         if (!evaluateClauses(bindings, toClauseInput(one, at)).allowed) replay.recordTaking(one, at);
+        replay.recordRationTaking(one, at);
+      }
     const { lot = null, material } = moves.data;
     tally.add({ position: event.position, at, act, lot, material, ...violations });
   }

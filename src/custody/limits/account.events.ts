@@ -1,6 +1,13 @@
-// The events and state of a party's account: the amounts it has taken under quotas and shares, its overdue lots, and
-// its siphon attempts.
-import { keepRelevantAttempts, clauseKey, type Closure, type PartyId, type Taking } from '#community';
+// The events and state of a party's account: the amounts it has taken under quotas, shares and rations, its overdue
+// lots, and its siphon attempts.
+import {
+  keepRelevantAttempts,
+  clauseKey,
+  type Closure,
+  type PartyId,
+  type RationTaking,
+  type Taking,
+} from '#community';
 import {
   add,
   defineRejections,
@@ -34,6 +41,14 @@ export type AccountEvent =
       'TakingReserved',
       TakingRef & { readonly material: string; readonly mass: Quantity; readonly until: Instant; readonly owned?: true }
     >
+  /**
+   * Reserves an amount under the rations of the member `party`. `quantity` is in kilograms, litres or pieces. It is
+   * settled and corrected like any other taking.
+   */
+  | Event<
+      'RationReserved',
+      TakingRef & { readonly material: string; readonly quantity: Quantity; readonly until: Instant }
+    >
   /** `at` is when the party accepted the lot. If it is missing, the reservation was released and nothing was taken. */
   | Event<'TakingSettled', TakingRef & { readonly at?: Instant }>
   /**
@@ -58,6 +73,7 @@ const whoMaySeeAccount = ({ party: of }: { readonly party: PartyId }) => ['commu
 
 export const accountEvents = describeEvents<AccountEvent>({
   TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: whoMaySeeAccount },
+  RationReserved: { wire: 'custody.ration-reserved.v1', visibility: whoMaySeeAccount },
   TakingSettled: { wire: 'custody.taking-settled.v1', visibility: whoMaySeeAccount },
   TakingCorrected: {
     wire: 'custody.taking-corrected.v1',
@@ -71,7 +87,7 @@ export const accountEvents = describeEvents<AccountEvent>({
 export const accountRejections = defineRejections({
   TakingNotReserved: [
     409,
-    'this amount could not be reserved within the recipient’s quota',
+    'this amount could not be reserved within the recipient’s quota or ration',
     'Another transfer may have used it first. Check what is left and try again.',
   ],
   NothingToReserve: [
@@ -81,12 +97,15 @@ export const accountRejections = defineRejections({
   ],
 });
 
-export interface AccountTaking extends Taking {
+interface Reservation extends Pick<Taking, 'at'> {
   readonly transfer: TransferId;
+  /** When the reservation expires. Removed once the taking is settled. */
+  readonly until?: Instant | undefined;
+}
+
+export interface AccountTaking extends Taking, Reservation {
   /** The community owned the material and gave it away. */
   readonly owned?: true;
-  /** When the reservation expires. Removed once the taking is settled. */
-  readonly until?: Instant;
 }
 
 /** A party's overdue lots. They are split into buckets, so that updates stay fast with tens of thousands of lots. */
@@ -99,32 +118,24 @@ interface Overdue {
 
 export interface Account {
   readonly takings: readonly AccountTaking[];
+  /** What a member has taken under rations. */
+  readonly rationed: readonly (RationTaking & Reservation)[];
   readonly overdue: Overdue;
   /** The times of the party's siphon attempts, oldest first. Only those that a clause could still count are kept. */
   readonly attempts: readonly Instant[];
 }
 
-/** The longest period that a quota can cover. Amounts taken before that no longer matter and can be dropped. */
+/** The longest period that a quota or ration can cover. Amounts taken before that no longer matter and can be dropped. */
 const MAX_WINDOW = msOfDuration({ days: 366 });
 
-function reserveOrSettleTaking(
-  takings: readonly AccountTaking[],
-  event: Recorded<Extract<AccountEvent, { type: 'TakingReserved' | 'TakingSettled' }>>,
-): readonly AccountTaking[] {
-  const { transfer } = event.data;
-  if (event.type === 'TakingReserved') {
-    const { material, mass, until, owned } = event.data;
-    const isWithinLongestWindow = ({ at }: AccountTaking): boolean =>
-      at === undefined || msOf(at) + MAX_WINDOW > event.time;
-    return [...takings.filter(isWithinLongestWindow), { transfer, material, mass, until, ...(owned ? { owned } : {}) }];
-  }
-  const { at } = event.data;
-  const settleReservation = (reserved: AccountTaking): AccountTaking[] => {
-    const { until: _, ...taking } = reserved;
-    return at === undefined ? [] : [{ ...taking, at }];
-  };
-  return takings.flatMap((one) => (one.transfer === transfer ? settleReservation(one) : [one]));
-}
+const withoutOutdated = <T extends Reservation>(takings: readonly T[], time: number): readonly T[] =>
+  takings.filter(({ at }) => at === undefined || msOf(at) + MAX_WINDOW > time);
+
+const settle = <T extends Reservation>(takings: readonly T[], { transfer, at }: Reservation): readonly T[] =>
+  takings.flatMap((one) => {
+    if (one.transfer !== transfer) return one;
+    return at === undefined ? [] : { ...one, at, until: undefined };
+  });
 
 /**
  * The length of the id prefix that selects a bucket. With two hex digits, 100,000 lots make a few hundred per bucket.
@@ -147,31 +158,49 @@ function applyOverdueNote(
   };
 }
 
-/** Applies a correction to a taking's mass, without going below zero. */
-export function correctedMass(mass: Quantity, change: Quantity): Quantity {
-  const corrected = add(mass, change);
-  return isNegative(corrected) ? { ...mass, amount: '0' } : corrected;
+/** Applies a correction to the amount of a taking, without going below zero. */
+export function correctedAmount(taken: Quantity, change: Quantity): Quantity {
+  const corrected = add(taken, change);
+  return isNegative(corrected) ? { ...taken, amount: '0' } : corrected;
 }
 
 function evolve(state: Account, event: Recorded<AccountEvent>): Account {
-  if (event.type === 'TakingCorrected') {
-    const { transfer, change } = event.data;
-    const takings = state.takings.map((one) =>
-      one.transfer === transfer ? { ...one, mass: correctedMass(one.mass, change) } : one,
-    );
-    return { ...state, takings };
+  const { takings, rationed } = state;
+  switch (event.type) {
+    case 'TakingReserved': {
+      const { party: _, lot: _lot, ...taking } = event.data;
+      return { ...state, takings: [...withoutOutdated(takings, event.time), taking] };
+    }
+    case 'RationReserved': {
+      const { party: _, lot: _lot, ...taking } = event.data;
+      return { ...state, rationed: [...withoutOutdated(rationed, event.time), taking] };
+    }
+    case 'TakingSettled':
+      return { ...state, takings: settle(takings, event.data), rationed: settle(rationed, event.data) };
+    case 'TakingCorrected': {
+      const { transfer, change } = event.data;
+      return {
+        ...state,
+        takings: takings.map((one) =>
+          one.transfer === transfer ? { ...one, mass: correctedAmount(one.mass, change) } : one,
+        ),
+        rationed: rationed.map((one) =>
+          one.transfer === transfer ? { ...one, quantity: correctedAmount(one.quantity, change) } : one,
+        ),
+      };
+    }
+    case 'AttemptNoted': {
+      const { at, counted } = event.data;
+      const attempts = [...state.attempts, at].toSorted();
+      return { ...state, attempts: counted ? keepRelevantAttempts(attempts, counted) : attempts };
+    }
+    case 'OverdueNoted':
+      return { ...state, overdue: applyOverdueNote(state.overdue, event.data) };
   }
-  if (event.type === 'AttemptNoted') {
-    const { at, counted } = event.data;
-    const attempts = [...state.attempts, at].toSorted();
-    return { ...state, attempts: counted ? keepRelevantAttempts(attempts, counted) : attempts };
-  }
-  if (event.type !== 'OverdueNoted') return { ...state, takings: reserveOrSettleTaking(state.takings, event) };
-  return { ...state, overdue: applyOverdueNote(state.overdue, event.data) };
 }
 
 export const accountFold: Fold<AccountEvent, Account> = {
   name: 'account',
-  initial: { takings: [], overdue: { clauses: {}, parts: {} }, attempts: [] },
+  initial: { takings: [], rationed: [], overdue: { clauses: {}, parts: {} }, attempts: [] },
   evolve,
 };

@@ -8,14 +8,18 @@ import type { LotEvent } from '../lot-state/lot.events.ts';
 
 const settlementTask = (data: SettleTaking) => ({ key: `${data.party} ${data.transfer}`, data });
 
+type Reserved = Extract<AccountEvent, { type: 'TakingReserved' | 'RationReserved' }>;
+const releaseTask = ({ data: { party, lot, transfer, until } }: Reserved) => ({
+  ...settlementTask({ party, lot, transfer }),
+  due: until,
+});
+
 export const takingSettlementProcess = process<AccountEvent | LotEvent, SettleTaking>()({
   name: 'settling-takings',
   version: 1,
   opens: {
-    TakingReserved: ({ data: { party, lot, transfer, until } }) => ({
-      ...settlementTask({ party, lot, transfer }),
-      due: until,
-    }),
+    TakingReserved: releaseTask,
+    RationReserved: releaseTask,
     OfferAccepted: ({ data: { lot, transfer, reserved = [] } }) =>
       reserved.map((party) => settlementTask({ party, lot, transfer })),
   },

@@ -1,4 +1,4 @@
-// A party's account tracks how much material it takes under quotas and under its shares of the community's intake. An
+// A party's account tracks how much material it takes under quotas, rations and its shares of the community's intake. An
 // amount is first reserved here, then the lot is accepted, and then the reservation is settled. So two transfers can
 // never use the same remaining allowance.
 // There is one stream per party, not per clause. So all of a transfer's limits are reserved in one append, and a
@@ -10,12 +10,14 @@ import {
   party,
   partyStream,
   quotasOnMaterial,
+  rationsIn,
   type AllocationUsage,
   type Charter,
   type Closure,
   type FormerAffiliate,
   type PartyId,
   type Quota,
+  type RationTaking,
   type Taking,
   type Takings,
 } from '#community';
@@ -24,6 +26,7 @@ import {
   after,
   compare,
   decider,
+  inBaseUnit,
   massOf,
   refuse,
   SYSTEM_ACTOR,
@@ -61,6 +64,8 @@ export interface ReservingContext {
   readonly denied?: Violations | undefined;
   /** The community is giving the lot away. */
   readonly owned?: true;
+  /** The account is that of a member who is taking the lot under a ration. */
+  readonly isRationed?: boolean;
   /** The rules in force for counting siphon attempts. */
   readonly closures?: readonly Closure[];
 }
@@ -78,8 +83,8 @@ export const accountDecider = decider<AccountEvent, Account>()({
   decide: {
     ReserveTaking(
       { party: accountId, transfer, quantity }: ReserveTaking,
-      { takings },
-      { lot, denied, owned, actor, now }: ReservingContext & Act,
+      { takings, rationed },
+      { lot, denied, owned, isRationed, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
       if (
         actor !== SYSTEM_ACTOR ||
@@ -88,21 +93,21 @@ export const accountDecider = decider<AccountEvent, Account>()({
         ![lot.offer.to, lot.offer.purpose].includes(accountId)
       )
         return refuse(accountRejections.NothingToReserve());
-      const mass = massOf(quantity ?? lot.quantity);
-      const earlier = takings.find((one) => one.transfer === transfer);
-      if (earlier && mass && compare(earlier.mass, mass) === 0) return refuse(accountRejections.NothingToReserve());
-      if (denied || !mass) return refuse(accountRejections.TakingNotReserved());
+      const amount = (isRationed ? inBaseUnit : massOf)(quantity ?? lot.quantity);
+      const isThis = (one: { readonly transfer: TransferId }): boolean => one.transfer === transfer;
+      const earlier = isRationed ? rationed.find(isThis)?.quantity : takings.find(isThis)?.mass;
+      if (earlier && amount && compare(earlier, amount) === 0) return refuse(accountRejections.NothingToReserve());
+      if (denied || !amount) return refuse(accountRejections.TakingNotReserved());
       const drawing = { party: accountId, lot: lot.lot, transfer };
       // An earlier attempt to accept may have left a reservation for a different amount.
       const released: AccountEvent[] = earlier ? [{ type: 'TakingSettled', data: drawing }] : [];
-      const reservation = {
-        ...drawing,
-        material: lot.material,
-        mass,
-        until: after(now, RESERVATION_LIFETIME),
-        ...(owned ? { owned } : {}),
-      };
-      return accept<AccountEvent>(...released, { type: 'TakingReserved', data: reservation });
+      const reservation = { ...drawing, material: lot.material, until: after(now, RESERVATION_LIFETIME) };
+      return accept<AccountEvent>(
+        ...released,
+        isRationed
+          ? { type: 'RationReserved', data: { ...reservation, quantity: amount } }
+          : { type: 'TakingReserved', data: { ...reservation, mass: amount, ...(owned ? { owned } : {}) } },
+      );
     },
 
     /**
@@ -111,10 +116,10 @@ export const accountDecider = decider<AccountEvent, Account>()({
      */
     SettleTaking(
       { party: accountId, lot: id, transfer }: SettleTaking,
-      { takings },
+      { takings, rationed },
       { lot, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
-      const reserved = takings.find((one) => one.transfer === transfer && one.until !== undefined);
+      const reserved = [...takings, ...rationed].find((one) => one.transfer === transfer && one.until !== undefined);
       if (actor !== SYSTEM_ACTOR || !reserved?.until) return refuse(accountRejections.NothingToReserve());
       const at = lot.status === 'held' ? lot.drawn?.[transfer] : undefined;
       const drawing = { party: accountId, lot: id, transfer };
@@ -165,7 +170,9 @@ export interface AccountSummary {
    * fraction the transfer would count against, and how much of it is used. Left out if no such clause applies.
    */
   readonly allotted?: AllocationUsage;
-  /** The mass already reserved for this transfer, by account. It is not included in `takings`. */
+  /** What the party has taken under rations. Left out unless it is a member and the material is rationed. */
+  readonly rationed?: readonly RationTaking[];
+  /** The amount already reserved for this transfer, by account. It is not included in `takings` or `rationed`. */
   readonly reserved: ReadonlyMap<string, Quantity>;
 }
 
@@ -281,7 +288,12 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
     allotTo === undefined || shares.length === 0 ? {} : { allotted: { to: allotTo, of: Object.fromEntries(shares) } };
   const attempts =
     isOutside(to) && canBarAfterAttempts(charter, material) ? load(accountDecider, accountStream(to.id)).attempts : [];
-  return { takings, attempts, ...loadOverdueDuties(to, query, load), ...allotted, reserved };
+  const summary = { takings, attempts, ...loadOverdueDuties(to, query, load), ...allotted, reserved };
+  if (to.kind !== 'member' || rationsIn(clausesOnMaterial(charter, material), material).length === 0) return summary;
+  const { rationed } = load(accountDecider, accountStream(to.id));
+  const own = rationed.find((one) => one.transfer === transfer);
+  if (own) reserved.set(to.id, own.quantity);
+  return { ...summary, rationed: rationed.filter((one) => one !== own) };
 }
 
 /** The same quotas, as if nothing had been taken. */

@@ -1,8 +1,8 @@
-// The accounts view: the amounts taken or reserved under quotas and shares, and the reports that are due or filed.
+// The accounts view: the amounts taken or reserved under quotas, shares and rations, and the reports that are due or filed.
 import { clauseKey } from '#community';
-import { instantOf, type Instant } from '#kernel';
+import { instantOf, type Instant, type Quantity } from '#kernel';
 import { facts, json, temporal, view, type RowsOf } from '#runtime';
-import { correctedMass, type AccountEvent } from './account.events.ts';
+import { correctedAmount, type AccountEvent } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
 import { yieldDecider, type YieldEvent, type Yields } from './yield.ts';
 
@@ -22,6 +22,8 @@ const tables = {
     },
     [['party']],
   ),
+  /** What members have taken under rations, keyed by member and transfer id. `at` is null while it is only reserved. */
+  ration: temporal({ member: 'text', material: 'text', quantity: json<Quantity>(), at: 'instant?' }, [['member']]),
   /** The intake of the materials that a clause shares out, keyed by protocol and clause. */
   yield: temporal({
     /** The charter revision that introduced the clause's current wording. */
@@ -61,21 +63,26 @@ function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: I
 
 export const accountsView = view<AccountEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
-  version: 2,
+  version: 3,
   tables,
   project: {
     TakingReserved: ({ data: { transfer, party, lot, material, mass, owned = false } }, rows) =>
       rows.taking.open(`${party} ${transfer}`, { party, lot, material, amount: mass.amount, owned, at: null }),
+    RationReserved: ({ data: { transfer, party: member, material, quantity } }, rows) =>
+      rows.ration.open(`${member} ${transfer}`, { member, material, quantity, at: null }),
     TakingSettled({ data: { party, transfer, at } }, rows) {
       const key = `${party} ${transfer}`;
-      if (at === undefined) rows.taking.close(key);
-      else rows.taking.change(key, { at });
+      for (const table of [rows.taking, rows.ration].filter((one) => one.current(key))) {
+        if (at === undefined) table.close(key);
+        else table.change(key, { at });
+      }
     },
     TakingCorrected({ data: { party, transfer, change } }, rows) {
       const key = `${party} ${transfer}`;
-      const before = rows.taking.current(key);
+      const [before, ration] = [rows.taking.current(key), rows.ration.current(key)];
+      if (ration) rows.ration.change(key, { quantity: correctedAmount(ration.quantity, change) });
       if (before)
-        rows.taking.change(key, { amount: correctedMass({ amount: before.amount, unit: 'KGM' }, change).amount });
+        rows.taking.change(key, { amount: correctedAmount({ amount: before.amount, unit: 'KGM' }, change).amount });
     },
     YieldEntered(event, rows) {
       const key = clauseKey(event.data.protocol, event.data.clause);

@@ -5,7 +5,7 @@ import { DeciderHandler } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';
 import { handles, runInSteps, type Load, type StreamsOf } from '#runtime';
 import { checkTransferLimits, attemptLimitsInForce } from '../enforcement/check-transfer.ts';
-import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { isTakenFromCommunity, loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { lotFold, type Lot } from '../lot-state/lot.ts';
 import { holdsOrReceivedSince } from '../material-custody/lots.queries.ts';
@@ -81,11 +81,13 @@ export const serviceCommands = [
       const { quantity = lot.quantity }: ReserveTaking = command;
       const holder = loadHolder(offer.to, charterState, load);
       const allotTo = shareRecipientOf(lot, offer, charterState);
-      const { takings, allotted } = loadAccountSummary(
+      const { takings, allotted, rationed } = loadAccountSummary(
         holder,
         { charter: charterState, material, now, transfer: command.transfer, allotTo },
         load,
       );
+      const isRationed =
+        rationed !== undefined && isTakenFromCommunity(loadHolder(lot.owner, charterState, load), offer.passes);
       const check = {
         act: 'acceptance',
         material,
@@ -95,9 +97,15 @@ export const serviceCommands = [
         gets: offer.passes,
         takings,
         allotted,
+        rationed: isRationed ? rationed : undefined,
       } as const;
       const owned = allotTo === command.party ? { owned: true as const } : {};
-      return { lot, ...owned, denied: checkTransferLimits(charterState, now, check) };
+      return {
+        lot,
+        ...owned,
+        isRationed: isRationed && command.party === holder.id,
+        denied: checkTransferLimits(charterState, now, check),
+      };
     },
   }),
   handles(reportDecider, [OweReport, DueReport, JudgeReport], reportStreams),

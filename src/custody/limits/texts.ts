@@ -1,6 +1,21 @@
-// Texts for the reports that reporting clauses require.
+// Texts for rations, and for the reports that reporting clauses require.
 import { message, sentence } from '#messages';
 import { reportsEvents } from './event.texts.ts';
+
+export const rations = {
+  title: message<{ materials: string }>('Rations of {materials}'),
+  left: message<{ name: string; isYou: boolean; amount: string }>(
+    '{isYou, select, true {You have {amount} of your} other {{name} has {amount} of their}} ration left.',
+  ),
+  usedUp: message<{ name: string; isYou: boolean }>(
+    '{isYou, select, true {You have used up your} other {{name} has used up their}} ration.',
+  ),
+  next: message<{ when: string; amount: string }>('More is free on {when}: {amount} in all.'),
+  whole: message<{ areOthers: boolean; amount: string }>(
+    '{areOthers, select, true {Everybody else} other {Everybody}} has their whole ration left: {amount}.',
+  ),
+  option: message<{ name: string; amount: string }>('{name} (may keep {amount})'),
+};
 
 export const reports = {
   ...reportsEvents,

@@ -25,6 +25,7 @@ import {
 import type { Act, Instant, Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { facilityFold, facilityStream, whyFacilityCannotTake, type Facility } from './facility.ts';
+import type { Passes } from './lot.events.ts';
 
 /** A party's current status, as loaded for deciding a command. */
 export type Holder =
@@ -82,6 +83,10 @@ export const isReclaimingOwnLot = (
 /** Carriers, external parties and former members are outside the community. Its facilities are inside. */
 export const isOutside = (holder: Holder): boolean =>
   holder.kind === 'former' || ('party' in holder && isExternal(holder.party));
+
+/** Whether a handover passes on ownership of what the community, or one of its facilities, owns. Rations count these. */
+export const isTakenFromCommunity = (owner: Holder, passes: Passes): boolean =>
+  passes !== 'custody' && (owner.kind === 'community' || ('party' in owner && !isOutside(owner)));
 
 /**
  * Whether the actor represents the holder. Members represent themselves, and keepers represent the community. A

@@ -131,7 +131,7 @@ interface AcceptanceFields extends TransferEnds {
   readonly occurredAt?: Instant;
   /** Set if the receiver recorded how much arrived. */
   readonly arrival?: Arrival;
-  /** The accounts whose quota or share this transfer counts against. */
+  /** The accounts whose quota, ration or share this transfer counts against. */
   readonly reserved?: readonly string[];
   /** Set if the giver kept the lot past the deadline for passing it on. */
   readonly overdue?: true;

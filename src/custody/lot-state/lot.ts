@@ -71,7 +71,7 @@ export interface HeldLot {
   readonly trust?: { readonly for: PartyId; readonly ended: boolean };
   /** The requests that were fulfilled by accepting an offer of this lot. */
   readonly met: readonly RequestId[];
-  /** The acceptance time of each transfer that was reserved against a quota or share. */
+  /** The acceptance time of each transfer that was reserved against a quota, ration or share. */
   readonly drawn?: Readonly<Record<TransferId, Instant>>;
   /** The differences booked by recent stock counts, oldest first. Cleared when the lot changes hands. */
   readonly differences?: readonly CountDifference[];

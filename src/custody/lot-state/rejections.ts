@@ -134,7 +134,7 @@ export const custodyRejections = defineRejections({
   ],
   LotMustTravelAlone: [
     422,
-    'this lot would count towards a quota or a share, so it cannot be handed over in a container',
+    'this lot would count towards a quota, a ration or a share, so it cannot be handed over in a container',
     'The holder can take it out and offer it separately, after withdrawing any offer of the container.',
   ],
   FacilityNotInUse: [

@@ -12,7 +12,7 @@ import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, t
 import type { Inquiry, Load, WholeLog } from '#runtime';
 import { checkTransfer, leavesCommunity, toRejection } from '../enforcement/check-transfer.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
-import { isOutside, type Holder } from '../lot-state/holder.ts';
+import { isOutside, isTakenFromCommunity, type Holder } from '../lot-state/holder.ts';
 import { lotStream, type Passes } from '../lot-state/lot.events.ts';
 import { isEmpty, lotFold, type HeldLot } from '../lot-state/lot.ts';
 import { buildRecipientCheck } from './receiving.ts';
@@ -78,7 +78,7 @@ function whyHandoverWouldFail(lot: HeldLot, to: string, passes: Passes, load: Lo
 
   const offering = decideAuthorisedOffer(open ? unoffered : lot, terms, context, transfer);
   if (!offering.accepted) return offering.rejection;
-  if (lot.container !== undefined && countsTowardsQuotaOrShare(lot, terms.passes, context))
+  if (lot.container !== undefined && countsTowardsLimit(lot, terms.passes, context))
     return custodyRejections.LotMustTravelAlone();
   const seconds = loadAnswerContext(lot, { transfer }, load, act).seconds.map(({ standing }) => standing);
   const violations = checkTransfer(context.charter, act.now, {
@@ -176,16 +176,17 @@ export const mayLeaveInquiry: Inquiry<LeavingQuery, readonly LotLeaving[]> = {
 };
 
 /**
- * Whether the lot would count towards a limit on what the recipient may take (a quota or an allotted share). If so, it
+ * Whether the lot would count towards a limit on what the recipient may take (a quota, a ration or a share). If so, it
  * cannot travel in a container, because limits are reserved for one transfer at a time, not atomically for several
  * lots.
  */
-export function countsTowardsQuotaOrShare(
+export function countsTowardsLimit(
   { material, madeOf, quantity }: HeldLot,
   gets: Passes,
-  { charter, now, recipient, reckonings }: OfferContext,
+  { charter, now, owner, recipient, reckonings }: OfferContext,
 ): boolean {
-  const { allotted, overdue, attempts } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
+  const { allotted, rationed, overdue, attempts } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
+  if (rationed && isTakenFromCommunity(owner, gets)) return true;
   const withoutQuota = {
     act: 'offer',
     material,

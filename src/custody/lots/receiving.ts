@@ -10,7 +10,7 @@ import { loanAfterHandover } from '../loans/loan.ts';
 import { findHome, putBack } from '../loans/putting-back.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { isOutside, type Holder } from '../lot-state/holder.ts';
+import { isOutside, isTakenFromCommunity, type Holder } from '../lot-state/holder.ts';
 import type { Arrival, KeeperEntry, Passes } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent, HeldLot, OfferEnds, OpenOffer } from '../lot-state/lot.ts';
 import type { AcceptanceTerms, AnswerContext, TransferContext } from './transfer.context.ts';
@@ -42,7 +42,7 @@ export const transferFieldsOf = (
 export function buildRecipientCheck(lot: HeldLot, gets: Passes, context: TransferContext): Omit<TransferCheck, 'act'> {
   const { material, madeOf, quantity } = lot;
   const { recipient: holder, reckonings } = context;
-  const { takings, overdue, attempts, allotted } = reckonings[holder.id] ?? EMPTY_ACCOUNT_SUMMARY;
+  const { takings, overdue, attempts, allotted, rationed } = reckonings[holder.id] ?? EMPTY_ACCOUNT_SUMMARY;
   return {
     material,
     madeOf,
@@ -53,6 +53,7 @@ export function buildRecipientCheck(lot: HeldLot, gets: Passes, context: Transfe
     overdue,
     attempts,
     allotted,
+    rationed: isTakenFromCommunity(context.owner, gets) ? rationed : undefined,
     ...leavesCommunity(lot, context, holder),
   };
 }
@@ -105,8 +106,8 @@ export function buildSurplusChecks(
 }
 
 /**
- * Returns the quota and allocation accounts that an acceptance counts against (`reserved`). `missing` is the first of
- * them on which this exact amount is not reserved yet.
+ * Returns the quota, ration and allocation accounts that an acceptance counts against (`reserved`). `missing` is the
+ * first of them on which this exact amount is not reserved yet.
  */
 function findReservations(
   lot: HeldLot,
@@ -114,13 +115,14 @@ function findReservations(
   { charter, now, recipient, reckonings }: TransferContext,
 ) {
   const { allotted, reserved } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
-  const needsQuota = checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
+  const isLimited =
+    check.rationed !== undefined || checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
   const accounts = [
-    ...new Set([...reserved.keys(), ...(needsQuota ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])]),
+    ...new Set([...reserved.keys(), ...(isLimited ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])]),
   ];
   const missing = accounts.find((account) => {
-    const mass = reserved.get(account);
-    return !mass || compare(mass, lot.quantity) !== 0;
+    const amount = reserved.get(account);
+    return !amount || compare(amount, lot.quantity) !== 0;
   });
   return { reserved: accounts.length === 0 ? undefined : accounts, missing };
 }
@@ -166,7 +168,7 @@ interface Handover extends LotWithOffer {
 }
 
 /**
- * The last step of every handover. If the amount counts against a quota or an allocation, it is reserved there first.
+ * The last step of every handover. If the amount counts against a limit, it is reserved there first.
  */
 export function completeHandover(handover: Handover, context: HandoverContext): Decision<AnyLotEvent> {
   const { lot, offer, terms, asked, before, arrival, entered, unoffered } = handover;

@@ -17,6 +17,23 @@ export const materials = {
   lots: message<{ count: number; formatted: string }>('{formatted} {count, plural, =1 {lot} other {lots}}'),
   severalLoads: 'several loads',
 
+  mayITake: {
+    title: 'May I take it?',
+    keepTitle: 'May I keep it?',
+    all: 'Yes, if a keeper agrees.',
+    upTo: message<{ amount: string }>('Yes, up to {amount}, if a keeper agrees.'),
+    ask: message<{ names: string }>('Ask {names} to hand it over to you.'),
+    noKeeper: 'Nobody is a keeper at the moment. Any member can propose one under Decisions.',
+    notNow: 'Not now.',
+    onHold: 'Not while it is on hold.',
+    onOffer: 'Not now: it is on offer to somebody else.',
+    elsewhere: message<{ name: string }>('Not now: {name} has it.'),
+    notOurs: message<{ name: string }>('It is not the community’s to give. Ask its owner, {name}.'),
+    forbidden: message<{ title: string }>('No, “{title}” does not let you.'),
+    forPurpose: message<{ title: string }>('Only for a purpose that has a share under “{title}”.'),
+    otherMeasure: 'No. It is not measured like the ration, so it cannot be counted towards it.',
+  },
+
   stock: {
     has: { us: message('We have '), you: message('Yours, or on offer to you: ') },
     noneLeft: sentence('We have <b>none left.</b>'),

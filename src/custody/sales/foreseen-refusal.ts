@@ -2,13 +2,15 @@
 // for a buyer who is not registered yet.
 import { defined, type Instant, type Quantity, type Rejection } from '#kernel';
 import type { StreamCache } from '#runtime';
+import { checkTransfer, type Violations } from '../enforcement/check-transfer.ts';
+import { buildRecipientCheck } from '../lots/receiving.ts';
 import { ANY_OUTSIDER, createCachingLoader, dryRunAct, STRANGER } from '../lots/leaving.ts';
 import { isUnrepresented } from '../lot-state/holder.ts';
 import { lotStream, type Passes } from '../lot-state/lot.events.ts';
 import { lotFold } from '../lot-state/lot.ts';
 import { loadOfferContext } from '../lots/transfer.context.ts';
 import { decideAuthorisedOffer } from '../lots/transfer.ts';
-import { recordBothSides } from './recorded-handover.ts';
+import { recordBothSides, withoutTwoPersonClauses } from './recorded-handover.ts';
 
 interface PlannedHandover {
   readonly lot: string;
@@ -40,4 +42,20 @@ export function foreseeRefusal(
     ? recordBothSides(lot, terms, { absent: [recipient], taker: context.membership }, context)
     : decideAuthorisedOffer(lot, terms, context, transfer);
   return decision.accepted ? undefined : decision.rejection;
+}
+
+/** The clauses that would stop a member from accepting this much of a lot as their own, once it is confirmed. */
+export function foreseeTaking(
+  { lot: id, to, quantity, now }: Required<Pick<PlannedHandover, 'lot' | 'to' | 'quantity' | 'now'>>,
+  folds: Pick<StreamCache, 'load'>,
+): Violations | undefined {
+  const load = createCachingLoader({ fold: (fold, stream) => folds.load(fold, stream).state });
+  const act = { ...dryRunAct(now), actor: to };
+  const lot = load(lotFold, lotStream(id));
+  if (lot.status === 'absent') return undefined;
+  const passes = 'ownership-and-custody';
+  const context = { ...act, ...loadOfferContext(lot, { to, passes }, load, act) };
+  const { charter, membership: taker } = context;
+  const check = buildRecipientCheck({ ...lot, quantity }, passes, context);
+  return withoutTwoPersonClauses(charter, checkTransfer(charter, now, { ...check, act: 'acceptance', taker }));
 }

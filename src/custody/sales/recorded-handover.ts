@@ -116,7 +116,7 @@ function checkRecordedHandover(
  * Drops the two-person clauses from the violations. Returns undefined if only a second person's confirmation is
  * missing.
  */
-function withoutTwoPersonClauses(charter: Charter, violations: Violations | undefined): Violations | undefined {
+export function withoutTwoPersonClauses(charter: Charter, violations: Violations | undefined): Violations | undefined {
   const clauses = (violations?.clauses ?? []).filter(
     ({ protocol, clause }) =>
       findProtocolInForce(charter, protocol)?.clauses.find(({ id }) => id === clause)?.kind !== 'two-person',

@@ -24,12 +24,13 @@ import type {
   Dwell,
   Mandate,
   Quota,
+  Ration,
   Reporting,
   TwoPerson,
   Untouchable,
 } from '#community';
 import { StatedDuration, StatedFraction } from '#community/charter/rule-values.commands.ts';
-import { AMOUNT, isUuid, msOfDuration, ROLES, type Quantity, type Role } from '#kernel';
+import { AMOUNT, isUuid, msOfDuration, ROLES, UNITS, type Quantity, type Role, type Unit } from '#kernel';
 import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
 
 export const CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
@@ -107,11 +108,13 @@ class StatedMandate implements Mandate {
 
 const MASSES = ['KGM', 'TNE', 'GRM'] as const;
 
-class StatedMass implements Quantity {
+class StatedAmount {
   @Doc('A decimal number in a string, such as `"120.5"`, with up to 15 digits before the point and 9 after.')
   @Matches(AMOUNT, { message: 'amount must be a decimal number in a string, such as "120.5"' })
   readonly amount!: string;
+}
 
+class StatedMass extends StatedAmount implements Quantity {
   @Doc('Kilogram, tonne or gram.')
   @IsIn(MASSES)
   readonly unit!: (typeof MASSES)[number];
@@ -275,6 +278,41 @@ class AllocationClause extends OnMaterials implements Allocation {
   readonly days!: number;
 }
 
+const HasWholePieces = (): PropertyDecorator =>
+  ValidateBy({
+    name: 'hasWholePieces',
+    validator: {
+      validate: (unit, args) => {
+        const object = args?.object ?? {};
+        return (
+          unit !== 'H87' || !('amount' in object) || typeof object.amount !== 'string' || !object.amount.includes('.')
+        );
+      },
+      defaultMessage: () => 'pieces must be a whole number',
+    },
+  });
+
+class StatedRation extends StatedAmount implements Quantity {
+  @Doc('Kilogram, tonne, gram, litre, cubic metre or piece.')
+  @IsIn(UNITS)
+  @HasWholePieces()
+  readonly unit!: Unit;
+}
+
+class RationClause extends OnMaterials implements Ration {
+  @Doc('Limits how much each member may take from the community for their own. Loans do not count.')
+  @Equals('ration')
+  readonly kind!: 'ration';
+
+  @Doc('The most a member may take within the window, of all the materials together.')
+  @Nested(() => StatedRation)
+  readonly quantity!: StatedRation;
+
+  @Doc('The length of the rolling window.')
+  @IsClauseDuration()
+  readonly window!: StatedDuration;
+}
+
 class StatedClosure {
   @Doc('How many refused requests get a party barred.')
   @IsInt()
@@ -329,6 +367,7 @@ export const CLAUSES: Readonly<Record<ClauseKind, new () => object>> = {
   'barrier-response': BarrierResponseClause,
   'certified-keeper': CertifiedKeeperClause,
   dwell: DwellClause,
+  ration: RationClause,
   reporting: ReportingClause,
   'two-person': TwoPersonClause,
   untouchable: UntouchableClause,

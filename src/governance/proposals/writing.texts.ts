@@ -18,6 +18,7 @@ export const writing = {
         'Keep a material here',
         'Nobody from outside can buy it or be given it. Biolithic refuses every attempt.',
       ),
+      ration: told('Ration a material', 'Limit what each member may take, such as 5 kg of firewood a month.'),
       quota: told('Limit how much a buyer gets', 'A quota for one buyer, such as 200 kg of copper within 30 days.'),
       'grant-role': told('Give somebody a role', 'Give one member an office, such as steward or keeper.'),
       resolution: told('Adopt a resolution', 'Put an opinion or a plan on record. Nothing is enforced.'),
@@ -204,6 +205,7 @@ export const writing = {
     clauses: {
       name: {
         untouchable: 'Materials stay with us',
+        ration: 'Each member takes only so much',
         'certified-keeper': 'Only certain roles may receive a material',
         'two-person': 'Nobody hands a material over alone',
         dwell: 'Nobody keeps a material for too long',
@@ -234,6 +236,10 @@ export const writing = {
         ),
         change: message<{ title: string }>('Change “{title}”'),
         putInto: message<{ title: string }>('Put the quota into “{title}”'),
+      },
+      ration: {
+        label: 'How much may each member take?',
+        hint: 'Of all these materials together, and measured as you take them in. Borrowing does not count.',
       },
       mandate: {
         remove: 'Remove this mandate',

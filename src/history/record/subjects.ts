@@ -20,6 +20,7 @@ const ROUTINE = new Set([
   'NoticeServed',
   'NoticesSent',
   'OverdueNoted',
+  'RationReserved',
   'RowsStaged',
   'SignedIn',
   'SignedOut',

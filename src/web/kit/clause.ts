@@ -3,6 +3,7 @@ import { freesProducts, coversMaterial, soleQuotaOf, type Clause, type Quota, ty
 import { generateTitle, type SingleMeasure } from '#governance';
 import { isUuid, type Duration } from '#kernel';
 import type { Visit } from '../visit.ts';
+import { formatExactQuantity } from './amount.tsx';
 
 /** Control characters that mark the start and end of newly added words. */
 export const NEW_TEXT_MARKERS = ['\u0002', '\u0003'] as const;
@@ -151,6 +152,12 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
         shares: say.list(shares),
       });
     }
+    case 'ration':
+      return clauses.ration({
+        amount: formatExactQuantity(visit, clause.quantity),
+        materials,
+        time: formatDuration(visit, clause.window),
+      });
     case 'barrier-response': {
       const { closes, hands } = clause;
       return [

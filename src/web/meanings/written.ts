@@ -78,9 +78,10 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   TrustSettled: 'The service checked that `lot` is held in trust only if the membership of `person` requires it.',
   HoldingsListed: 'The membership of `person` changed, and the service listed the lots that this affects.',
   TakingReserved: '`mass` of `material` was reserved against a quota or share, until `until`.',
+  RationReserved: '`quantity` of `material` was reserved against a member’s ration, until `until`.',
   TakingSettled:
-    'A reservation against a quota or share ended. With `at`, the material was taken; without, it was not.',
-  TakingCorrected: 'The amount counted against a quota or share was corrected by `change`.',
+    'A reservation against a quota, ration or share ended. With `at`, the material was taken; without, it was not.',
+  TakingCorrected: 'The amount counted against a quota, ration or share was corrected by `change`.',
   OverdueNoted:
     '`party` has kept `lot` for longer than `clauses` allow. With no clauses, the lot is no longer overdue.',
   AttemptNoted: 'A refused attempt was counted against `party`, for clauses that limit such attempts.',

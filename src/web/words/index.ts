@@ -24,7 +24,7 @@ import { heaps } from '#custody/heaps/texts.ts';
 import { holds } from '#custody/holds/texts.ts';
 import { intake } from '#custody/intake/texts.ts';
 import { ledger } from '#custody/ledger/texts.ts';
-import { reports } from '#custody/limits/texts.ts';
+import { rations, reports } from '#custody/limits/texts.ts';
 import { materials } from '#custody/lots/texts.ts';
 import { lateEntries } from '#custody/movements/texts.ts';
 import { names } from '#custody/names/texts.ts';
@@ -99,6 +99,7 @@ const textsIn = translatable('', {
     runs,
     ledger,
     names,
+    rations,
     reports,
   },
   defence,

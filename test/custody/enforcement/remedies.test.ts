@@ -16,7 +16,7 @@ import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#cust
 import type { Passes } from '#custody/lot-state/lot.events.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { RecordHandover } from '#custody/sales/sale.commands.ts';
-import { after, instantOf, quantity, type Duration } from '#kernel';
+import { after, instantOf, quantity, type Duration, type Unit } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, refusal, silkStays } from '../in-memory-town.ts';
 
 const kg = (amount: number) => quantity(String(amount), 'KGM');
@@ -40,6 +40,7 @@ interface Attempt {
   from?: Name;
   by?: string;
   amount?: number;
+  unit?: Unit;
   passes?: Passes;
   purpose?: string;
   confirmedBy?: string;
@@ -88,7 +89,13 @@ class Trial {
     const wanted = { material: 'biosilk', quantity: kg(amount) };
     if (act === 'intake') return town.lot({ ...wanted, owner: to, custodian: to }, attempt.by);
     if (act === 'request') return town.makes(receiver, RequestMaterial, { party: to, ...wanted, purpose: 'Trade' });
-    const terms = { lot, to, passes, quantity: kg(amount), ...(purpose && { purpose }) };
+    const terms = {
+      lot,
+      to,
+      passes,
+      quantity: quantity(String(amount), attempt.unit ?? 'KGM'),
+      ...(purpose && { purpose }),
+    };
     const isSale = act === 'sale' && attempt.to === 'dealer';
     const transfer = await town.makes(AGENTS[from], isSale ? RecordHandover : OfferCustody, terms);
     const offer = { lot: (town.events('CustodyOffered').at(-1)!.data as { lot: string }).lot, transfer };
@@ -135,6 +142,11 @@ const FOLLOW: Record<Remedy, (trial: Trial) => Partial<Attempt> | Promise<unknow
   'recipient-with-role': () => ({ to: 'ari' }),
   'second-person': () => ({ confirmedBy: 'ari' }),
   'wait-for-quota': (trial) => trial.passes({ days: 30 }),
+  'wait-for-ration': (trial) => trial.passes({ days: 30 }),
+  async 'other-measure'(trial) {
+    trial.attempt.unit = 'LTR';
+    trial.lot = await trial.town.lot({ quantity: quantity('100', 'LTR'), method: 'estimated' });
+  },
   'wait-for-lockout': (trial) => trial.passes({ days: 7 }),
   'wait-for-barrier': (trial) => trial.passes({ days: 1 }),
   async 'wait-for-yield'(trial) {
@@ -174,6 +186,12 @@ const each = (attempts: readonly Attempt[], ...remedies: Remedy[]) =>
   attempts.map((one) => [one, ...remedies] as const);
 const quota = (amount: number) => (party: string) =>
   silkStays({ quotas: [{ party, quantity: kg(amount), window: { days: 30 } }] });
+const ration = (amount: string, unit: Unit) => (): Clause => ({
+  ...on,
+  kind: 'ration',
+  quantity: quantity(amount, unit),
+  window: { days: 30 },
+});
 const sharedAmong = (...recipients: string[]): Clause => ({
   ...on,
   kind: 'allocation',
@@ -225,6 +243,19 @@ const SITUATIONS: Record<string, Situation> = {
     clause: quota(30),
     before: (trial) => trial.gives(30),
     refuses: [[request, 'wait-for-quota'], ...each([handover, sale], 'wait-for-quota', 'offer-inside')],
+  },
+  'a ration that is too small': {
+    clause: ration('10', 'KGM'),
+    refuses: [[{ ...handover, to: 'mo' }, 'smaller-amount', 'custody-only']],
+  },
+  'a ration that is used up': {
+    clause: ration('30', 'KGM'),
+    before: (trial) => trial.gives(30),
+    refuses: [[{ ...handover, to: 'mo' }, 'wait-for-ration', 'custody-only']],
+  },
+  'a ration in litres': {
+    clause: ration('30', 'LTR'),
+    refuses: [[{ ...handover, to: 'mo' }, 'other-measure', 'custody-only']],
   },
   'shares for purposes': {
     clause: () => sharedAmong('repairs'),
@@ -294,7 +325,7 @@ test.each(cases)(
   'under $name, the advice on a refused $act for $to works',
   async ({ situation, attempt, remedies }) => {
     async function refused() {
-      const trial = new Trial(attempt);
+      const trial = new Trial({ ...attempt });
       await trial.open(situation.clause?.(idOf(attempt.to)));
       await situation.before?.(trial);
       const { details } = await refusal(trial.tries());

@@ -1,4 +1,4 @@
-// A tour of quotas, shares, reports, and lots that stay too long.
+// A tour of quotas, rations, shares, reports, and lots that stay too long.
 import { expect } from '@jest/globals';
 import { kg } from '../../support/town-builders.ts';
 import { MEMBERS } from '../../tours/sight.ts';
@@ -8,6 +8,7 @@ export const limits: CastTour = {
   sight: {
     StayJudged: { ...MEMBERS, parties: ['owner', 'custodian'] },
     TakingReserved: { ...MEMBERS, parties: ['party'] },
+    RationReserved: { ...MEMBERS, parties: ['party'] },
     TakingSettled: { ...MEMBERS, parties: ['party'] },
     TakingCorrected: { ...MEMBERS, parties: ['party'] },
     OverdueNoted: { ...MEMBERS, parties: ['party'] },
@@ -24,7 +25,7 @@ export const limits: CastTour = {
   async walk(town) {
     const { zara, kaito, carla, merle, community, works, carts, meridian, lot, does, refuses, refusesEach, readsAll } =
       town;
-    for (const material of ['thread', 'yarn']) await town.addsMaterial(material);
+    for (const material of ['thread', 'yarn', 'twine']) await town.addsMaterial(material);
     const quotas = [{ party: meridian, quantity: kg(100), window: { days: 9 } }];
     const closes = { attempts: 3, within: { hours: 1 }, lasting: { days: 1 } };
     const shares = [{ to: 'repairs', share: { n: 1, d: 2 } }];
@@ -32,6 +33,7 @@ export const limits: CastTour = {
       { kind: 'untouchable', id: 'quota', materials: ['thread'], parties: 'all-external', quotas },
       { kind: 'barrier-response', id: 'enough', materials: ['thread'], closes },
       { kind: 'allocation', id: 'harvest', materials: ['thread'], days: 9, shares },
+      { kind: 'ration', id: 'each', materials: ['twine'], quantity: kg(500), window: { days: 9 } },
       { kind: 'dwell', id: 'moves-on', materials: ['yarn'], longest: { days: 3 } },
       { kind: 'reporting', id: 'daily', materials: ['yarn'], report: 'How much is left.', every: { days: 1 } },
     ];
@@ -58,6 +60,13 @@ export const limits: CastTour = {
     await does(merle, `POST /lots/${taken}/offers/${await town.offer(kaito, taken, meridian)}/acceptance`, {});
     const more = { party: meridian, lot: await lot('thread', community), purpose: 'More' };
     await refuses('DeniedByProtocol', merle, 'POST /requests', more);
+    const twine = await lot('twine', community);
+    const gift = await town.makes(kaito, `POST /lots/${twine}/offers`, {
+      to: zara.id,
+      passes: 'ownership-and-custody',
+    });
+    await does(zara, `POST /lots/${twine}/offers/${gift}/acceptance`, {});
+    for (const reader of [zara, kaito]) await readsAll(reader, `/members/${zara.id}/rations`);
     await town.passes({ days: 3 });
     for (const reader of [merle, zara]) await readsAll(reader, '/quotas', '/shares', '/lots/overdue');
   },

@@ -27,6 +27,8 @@ export interface LotParts {
   readonly isMixed?: boolean;
   /** If true, the page must not claim that the lot is free of restrictions. */
   readonly isOnHold?: boolean;
+  /** True if the lot or one of its handovers is, or was, the subject of a dispute. */
+  readonly isDisputed?: boolean;
 }
 
 export interface StockParts {

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol, StandingBarrier } from '#governance';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
@@ -33,6 +34,7 @@ export interface LotPageProps {
   readonly tables: CustodyTables;
   readonly row: LotRow;
   readonly parts: readonly LotParts[];
+  readonly mayITake: VNode | undefined;
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly BindingProtocol[];
   readonly barriers: readonly StandingBarrier[];
@@ -156,7 +158,7 @@ function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: V
 }
 
 /** One main button, and the rest under More. */
-function LotHeadlineActions({ seen: { visit, row, parts, acts } }: { readonly seen: LotPageProps }) {
+function LotHeadlineActions({ seen: { visit, row, chain, parts, acts } }: { readonly seen: LotPageProps }) {
   const links: Link[] = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
   const handOver = { href: `/lots/${row.key}/handover`, text: visit.words.materials.offer.title, isMain: true };
   const all: Link[] = [
@@ -168,6 +170,8 @@ function LotHeadlineActions({ seen: { visit, row, parts, acts } }: { readonly se
   const [main, second] = [buttons.find(({ isMain }) => isMain), buttons.find(({ isBeside }) => isBeside)];
   // Answering a request comes first, and has its own button.
   const isAsked = acts?.may.offer.may && acts.requests.some(({ state }) => state === 'open');
+  // A lot that has never changed hands gives a mediator nothing to judge, unless somebody disputes it.
+  const hasCaseFile = visit.viewer.member && (chain.length > 1 || parts.some(({ isDisputed }) => isDisputed));
   return (
     <>
       {main && (
@@ -186,7 +190,7 @@ function LotHeadlineActions({ seen: { visit, row, parts, acts } }: { readonly se
           .map(({ href, text }) => (
             <a href={href}>{text}</a>
           ))}
-        {visit.viewer.member && <CaseFileLink visit={visit} kind="lot" id={row.key} />}
+        {hasCaseFile && <CaseFileLink visit={visit} kind="lot" id={row.key} />}
       </More>
     </>
   );
@@ -213,6 +217,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
       {parts.map(({ notice }) => notice)}
       {acts && <PendingAnswers visit={visit} row={row} acts={acts} hasOwnAnswer={hasOwnAnswer} />}
       <div class="lead">
+        {seen.mayITake}
         {isFilled && chain.length > 1 && (
           <CustodyTimeline
             visit={visit}

@@ -119,6 +119,7 @@ export const casesOnLots: StockParts = {
     const open = rows.find(({ state }) => state === 'open');
     return {
       acts: listDisputeLinks(visit, rows, things, since),
+      isDisputed: rows.length > 0,
       notice: open && (
         <p class="wait">
           <a href={visit.to(`/cases/${open.key}`)}>{words.openOnLot}</a>

@@ -76,6 +76,7 @@ export function ChooseProposalKindPage({ sheet }: { readonly sheet: Sheet }) {
 export function inferStartingPoint(sheet: Sheet): StartingPoint | undefined {
   const kind = sheet.get('kind');
   if (sheet.get('clauses.0.kind') === 'untouchable' && sheet.keysUnder('clauses').length === 1) return 'keep';
+  if (sheet.get('clauses.0.kind') === 'ration' && sheet.keysUnder('clauses').length === 1) return 'ration';
   if (sheet.get('clauses.0.kind') === QUOTA && sheet.keysUnder('clauses').length === 1) return 'quota';
   if (isElectionSheet(sheet)) return 'election';
   return Object.hasOwn(sheet.words.starts, kind) ? (kind as StartingPoint) : undefined;
@@ -97,7 +98,7 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
         <b>{name}</b>
       </Headline>
       {lack && <p class="big">{lack}</p>}
-      {sheet.get('kind') === 'adopt-protocol' && start !== 'quota' && hasNoProtocol(sheet) && (
+      {sheet.get('kind') === 'adopt-protocol' && start !== 'quota' && start !== 'ration' && hasNoProtocol(sheet) && (
         <ModelLinks visit={visit} />
       )}
       <NewMeasureErrorSummary sheet={sheet} />

@@ -10,11 +10,11 @@ import { fieldPath, type Entry, type Sheet } from './fields/sheet.ts';
 import { QUOTA } from './quota.fields.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
 
-/** Every kind of measure is a starting point. `keep`, `quota` and `election` are shortcuts for common cases. */
-export type StartingPoint = Measure['kind'] | 'keep' | 'quota' | 'election';
+/** Every kind of measure is a starting point. `keep`, `ration`, `quota` and `election` are shortcuts for common cases. */
+export type StartingPoint = Measure['kind'] | 'keep' | 'ration' | 'quota' | 'election';
 
 export const STARTING_POINTS = {
-  common: ['keep', 'quota', 'grant-role', 'election', 'resolution', 'choose-one', 'change-rules'],
+  common: ['keep', 'ration', 'quota', 'grant-role', 'election', 'resolution', 'choose-one', 'change-rules'],
   materials: ['adopt-protocol', 'repeal-protocol'],
   people: ['recall-role', 'expel-member'],
   parties: ['register-party', 'ally-party', 'expel-party'],
@@ -29,7 +29,11 @@ export const STARTING_POINTS = {
 } as const satisfies Readonly<Record<string, readonly StartingPoint[]>>;
 
 export const measureKindOfStart = (start: StartingPoint): Measure['kind'] =>
-  start === 'keep' || start === 'quota' ? 'adopt-protocol' : start === 'election' ? 'choose-one' : start;
+  start === 'keep' || start === 'ration' || start === 'quota'
+    ? 'adopt-protocol'
+    : start === 'election'
+      ? 'choose-one'
+      : start;
 
 /** The form that a starting point prefills: for a new proposal, or for the idea with this id. */
 export function startingPointPath(start: StartingPoint, idea?: string): string {
@@ -41,7 +45,8 @@ export function startingPointPath(start: StartingPoint, idea?: string): string {
 function initialFieldsOf(start: StartingPoint): readonly Entry[] {
   const kind: Entry = ['kind', measureKindOfStart(start)];
   if (start === 'keep') return [kind, ['clauses.0.kind', 'untouchable']];
-  if (start === 'quota') return [kind, ['clauses.0.kind', QUOTA], ['clauses.0.window.amount', '30']];
+  if (start === 'ration' || start === 'quota')
+    return [kind, ['clauses.0.kind', start === 'quota' ? QUOTA : start], ['clauses.0.window.amount', '30']];
   if (start === 'election') return [kind, [ELECTION, 'true'], ['seats', '1']];
   return start === 'choose-one' ? [kind, ['options.0.kind', 'resolution'], ['options.1.kind', 'resolution']] : [kind];
 }
@@ -70,7 +75,9 @@ export function initialFieldsFromQuery({ query, community }: Visit): readonly En
       ['clauses.0.kind', rule],
       ...scopeFieldsFromQuery(query, 'clauses.0'),
     ];
-  const start = [...MEASURE_KINDS, 'quota' as const, 'election' as const].find((one) => one === query['kind']);
+  const start = [...MEASURE_KINDS, 'ration' as const, 'quota' as const, 'election' as const].find(
+    (one) => one === query['kind'],
+  );
   if (!start || start === 'change-rules') return [];
   if (start === 'change-charter-text') return [...initialFieldsOf(start), ['text', community?.charterText ?? '']];
   if (start === 'raise-barrier') return [...initialFieldsOf(start), ...scopeFieldsFromQuery(query, 'scope')];

@@ -112,7 +112,12 @@ export function AdditionFields({
         publicWhen="always"
         autofocus={sheet.isJustAdded(fields)}
       />
-      {what === 'material' && <Field {...field('wasteCode')} label={wasteCode} hint={wasteCodeHint} class="f few" />}
+      {what === 'material' && (
+        <details class="add-one" open={field('wasteCode').value !== ''}>
+          <summary>{visit.words.frame.more}</summary>
+          <Field {...field('wasteCode')} label={wasteCode} hint={wasteCodeHint} class="f few" />
+        </details>
+      )}
       <div class="acts">
         <EditButton edit={[[fieldPath(fields, 'now'), '']]}>{sheet.words.adding.now}</EditButton>
       </div>

@@ -1,5 +1,6 @@
-// Inputs for single values: text, numbers, dates, choices, durations and weights.
-import { instantOf, msOfDuration, type Duration, type Instant, type Quantity } from '#kernel';
+// Inputs for single values: text, numbers, dates, choices, durations and quantities.
+import { instantOf, msOfDuration, type Duration, type Instant, type Quantity, type Unit } from '#kernel';
+import { unitName } from '#web/kit/amount.tsx';
 import { Field, FieldGroup, Select } from '#web/kit/form.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import { parseLocalTime } from '#web/formats.ts';
@@ -209,13 +210,7 @@ export const durationInput = (sheet: Sheet, asked: FieldSpec): Input<Duration> =
   },
 });
 
-const MASSES = [
-  ['KGM', 'kg'],
-  ['TNE', 't'],
-  ['GRM', 'g'],
-] as const;
-
-export const massInput = (sheet: Sheet, asked: FieldSpec): Input<Quantity> => ({
+export const quantityInput = (sheet: Sheet, asked: FieldSpec, units: readonly Unit[]): Input<Quantity> => ({
   fill: ({ amount, unit }, at) => [
     // Use the reader's decimal mark: in German, "1.250" would mean 1250.
     [fieldPath(at, 'amount'), amount.replace('.', sheet.visit.say.number(0.5).charAt(1))],
@@ -223,10 +218,13 @@ export const massInput = (sheet: Sheet, asked: FieldSpec): Input<Quantity> => ({
   ],
   read(at) {
     const typed = sheet.get(fieldPath(at, 'amount')).trim();
-    const [unit] = MASSES.find(([one]) => one === sheet.get(fieldPath(at, 'unit'))) ?? [];
+    const unit = units.find((one) => one === sheet.get(fieldPath(at, 'unit')));
     if (typed === '' || !unit) return sheet.addError(at, asked.label, 'missing');
     const amount = parseAmount(typed, sheet.visit.say.language);
+    if (unit === 'H87' && amount?.includes('.')) return sheet.addError(at, asked.label, 'isInt');
     return amount === undefined ? sheet.addError(at, asked.label, 'amount') : { amount, unit };
   },
-  show: (at) => <AmountWithUnit sheet={sheet} asked={asked} at={at} units={MASSES} />,
+  show: (at) => (
+    <AmountWithUnit sheet={sheet} asked={asked} at={at} units={units.map((one) => [one, unitName(sheet.visit, one)])} />
+  ),
 });

@@ -1,0 +1,204 @@
+// A ration from the form to the refusal, and what a lot's page tells a member about taking it.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { told } from '../../../support/person.ts';
+import { browserOf, type Browser } from '../../../support/plain-browser.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+
+const OWN = 'ownership-and-custody';
+const pieces = (amount: number) => ({ amount: String(amount), unit: 'H87' });
+
+let town: TownWithYard;
+let kim: Browser;
+let mara: Browser;
+
+beforeAll(async () => {
+  town = await openTownWithYard({ rules: { token: { days: 365 } } });
+  [kim, mara] = [await browserOf(town.service, town.kim.id), await browserOf(town.service, town.mara.id)];
+});
+afterAll(() => town.close());
+
+const rationOf = (material: string, quantity: object = kg(5)) => ({
+  kind: 'ration',
+  id: 'each',
+  materials: [material],
+  quantity,
+  window: { days: 30 },
+});
+async function rationed(quantity?: object): Promise<string> {
+  const material = await town.material('Firewood');
+  await town.enacts(material, [rationOf(material, quantity)]);
+  return material;
+}
+async function gives(lot: string, terms: object = {}): Promise<void> {
+  const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.mara.id, passes: OWN, ...terms });
+  await town.does(town.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
+}
+const sees = async (who: Browser, lot: string) => (await who.open(`/lots/${lot}`)).text;
+const leftOf = async (protocol: string, query = '') =>
+  (await town.mara.reads(`/members/${town.mara.id}/rations${query}`, await town.head())).body.rows.find(
+    (row: { protocol: string }) => row.protocol === protocol,
+  ).left;
+
+describe('a lot’s page', () => {
+  test('tells a member whom to ask for what no protocol limits, and does not tell a keeper', async () => {
+    const lot = await town.lot(await town.material(), 20);
+    expect(await sees(mara, lot)).toContain(
+      'May I take it? Yes, if a keeper agrees. Ask Kim or Lee to hand it over to you.',
+    );
+    expect(await sees(kim, lot)).not.toContain('May I take it?');
+  });
+
+  test('says so if the lot is somebody else’s, on offer, or lent out', async () => {
+    const glass = await town.material();
+    expect(await sees(mara, await town.lot(glass, 1, { owner: town.lee.id }))).toContain('Ask its owner, Lee.');
+    expect(await sees(mara, await town.lot(glass, 1, { custodian: town.lee.id }))).toContain('Not now: Lee has it.');
+    const lot = await town.lot(glass, 1);
+    await town.does(town.kim, `POST /lots/${lot}/offers`, { to: town.lee.id, passes: OWN });
+    expect(await sees(mara, lot)).toContain('Not now: it is on offer to somebody else.');
+  });
+
+  test('names the protocol that forbids it, but takes no second signature for a ban', async () => {
+    const [acid, silk, tin] = [await town.material(), await town.material(), await town.material()];
+    await town.enacts('care', [
+      { kind: 'certified-keeper', id: 'acid', materials: [acid], roles: ['keeper'] },
+      {
+        kind: 'allocation',
+        id: 'silk',
+        materials: [silk],
+        days: 9,
+        shares: [{ to: 'repairs', share: { n: 1, d: 2 } }],
+      },
+      { kind: 'two-person', id: 'tin', materials: [tin], second: 'member' },
+    ]);
+    expect(await sees(mara, await town.lot(acid, 1))).toContain('No, “care” does not let you.');
+    expect(await sees(mara, await town.lot(silk, 1))).toContain(
+      'Only for a purpose that has a share under “care”. Ask Kim',
+    );
+    expect(await sees(mara, await town.lot(tin, 1))).toContain('Yes, if a keeper agrees.');
+  });
+
+  test('offers a mediator only once the lot has changed hands', async () => {
+    const lot = await town.lot(await town.material(), 20);
+    expect(await sees(mara, lot)).not.toContain('Take it to a mediator');
+    await gives(lot);
+    expect(await sees(mara, lot)).toContain('Take it to a mediator');
+  });
+});
+
+describe('given a ration', () => {
+  test('a member sees what they have left, keepers see everybody’s, and other members do not', async () => {
+    const wood = await rationed();
+    const heap = await town.lot(wood, 100);
+    expect(await sees(mara, heap)).toContain(
+      'Yes, up to 5 kg, if a keeper agrees. You have 5 kg of your ration left. Ask',
+    );
+    const before = await town.head();
+    await gives(await town.lot(wood, 3.5));
+    expect(await sees(mara, heap)).toMatch(/Yes, up to 1.5 kg, .* More is free on [^.]+: 5 kg in all\./);
+    expect(await sees(kim, heap)).toMatch(
+      /Mara has 1.5 kg of their ration left\. .*Everybody else has their whole ration left: 5 kg\./,
+    );
+    expect((await kim.open(`/lots/${heap}/handover`)).text).toContain('Mara (may keep 1.5 kg)');
+    expect(await sees(await browserOf(town.service, town.oren.id), heap)).not.toContain('1.5 kg');
+
+    expect([await leftOf(wood), await leftOf(wood, `?asOf=${before}`)]).toEqual([kg(1.5), kg(5)]);
+    const asks = [town.kim, town.oren, town.rana].map((who) => who.reads(`/members/${town.mara.id}/rations`));
+    expect((await Promise.all(asks)).map(({ status }) => status)).toEqual([200, 404, 404]);
+  });
+
+  test('a keeper who offers too much is told when more is free, and the member sees that it is used up', async () => {
+    const wood = await rationed();
+    const heap = await town.lot(wood, 100);
+    await gives(await town.lot(wood, 5));
+    const { text } = await kim.send(`/lots/${heap}/handover`, {
+      unit: 'KGM',
+      to: town.mara.id,
+      amount: '1',
+      passes: OWN,
+    });
+    expect(text).toContain('The ration does not allow this');
+    expect(text).toMatch(/Mara has used up their ration\. More is free on [^.]+: 5 kg in all\./);
+    expect(await sees(mara, heap)).toContain('May I take it? Not now. You have used up your ration. More is free on');
+  });
+
+  test('a borrower is told whether they may keep the lot', async () => {
+    const lot = await town.lot(await rationed(), 4);
+    await gives(lot, { passes: 'custody', loan: {} });
+    expect(await sees(mara, lot)).toContain('May I keep it? Yes, if a keeper agrees.');
+  });
+
+  test('a container cannot carry a lot past it', async () => {
+    const lots = [await town.lot(await rationed(), 4)];
+    const box = await town.makes(town.kim, 'POST /containers', { name: 'Box', place: town.place, lots });
+    await town.refuses('LotMustTravelAlone', town.kim, `POST /containers/${box}/offers`, {
+      to: town.mara.id,
+      passes: OWN,
+    });
+  });
+
+  test('a corrected amount changes what is left, and cannot go beyond it', async () => {
+    const crates = await rationed(pieces(5));
+    const lot = await town.lot(crates, 0, { quantity: pieces(3), method: 'counted' });
+    await gives(lot);
+    await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${lot}/corrections`, { quantity: pieces(6) });
+    const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: pieces(4) });
+    await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
+    expect(await leftOf(crates)).toEqual(pieces(1));
+    const more = await town.lot(crates, 0, { quantity: pieces(2), method: 'counted' });
+    await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${more}/offers`, { to: town.mara.id, passes: OWN });
+  });
+
+  test('it can be shared as a file, and is named on the protocol’s page', async () => {
+    const wood = await rationed();
+    const { body } = await town.oren.reads(`/protocols/${wood}/file`, await town.head());
+    expect(body.clauses).toEqual([rationOf(wood)]);
+    expect((await mara.open(`/protocols/${wood}`)).text).toContain(
+      'Each member may take at most 5 kg of firewood for their own within 30 days.',
+    );
+  });
+});
+
+describe('proposing a ration', () => {
+  const drafts = (clause: object) =>
+    town.oren.posts('/proposals', {
+      title: 'Fair shares',
+      prose: 'Enough for all.',
+      measure: { kind: 'adopt-protocol', protocol: 'fair-shares', clauses: [clause] },
+    });
+
+  test('the form takes a material that is new, and pieces only whole', async () => {
+    expect((await kim.open('/proposals/new')).html).toContain('href="/proposals/new?kind=ration"');
+    const fields = {
+      kind: 'adopt-protocol',
+      'clauses.0.kind': 'ration',
+      'clauses.0.window.amount': '30',
+      'clauses.0.window.unit': 'days',
+      title: 'Pallets for all',
+      prose: 'So that they last.',
+      'clauses.0.materials._material.name': 'Pallets',
+      'clauses.0.quantity.unit': 'H87',
+    };
+    const wrong = await kim.send('/proposals', { ...fields, 'clauses.0.quantity.amount': '2.5' });
+    expect(wrong.status).toBe(400);
+    const { location } = await kim.send('/proposals', { ...fields, 'clauses.0.quantity.amount': '2' });
+    expect((await kim.open(location ?? '')).text).toContain(
+      'Each member may take at most 2 pieces of pallets for their own within 30 days.',
+    );
+  });
+
+  test.each([[{ quantity: pieces(2.5) }], [{ quantity: { amount: 5, unit: 'H87' } }], [{ window: { days: 367 } }]])(
+    'the API refuses %j',
+    async (wrong) => {
+      expect(told(await drafts({ ...rationOf(await town.material()), ...wrong }))).toBe('400 MalformedRequest');
+    },
+  );
+
+  test('its preview shows the gifts that would have gone beyond it, and no loans', async () => {
+    const wood = await town.material();
+    for (const amount of [3, 3, 2]) await gives(await town.lot(wood, amount));
+    await gives(await town.lot(wood, 9), { passes: 'custody', loan: {} });
+    const drafted = await drafts(rationOf(wood));
+    const { body } = await town.oren.reads(`/proposals/${drafted.body.id}/preview`, drafted);
+    expect(body.refused).toMatchObject({ offer: 1, acceptance: 1 });
+  });
+});

@@ -1,0 +1,212 @@
+// Rations: how much each member may take from the community for their own, whichever way they come to own it.
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import type { Ration } from '#community';
+import { accountsView, readRationBalance, takingSettlementProcess } from '#custody';
+import { AcceptOffer, GiveUpOwnership, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { RecordHandover } from '#custody/sales/sale.commands.ts';
+import { after, instantOf, quantity, type Duration, type Quantity } from '#kernel';
+import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal } from '../in-memory-town.ts';
+
+const kg = (amount: number | string) => quantity(String(amount), 'KGM');
+const ration = (most = kg(5), more: Partial<Ration> = {}): Ration => ({
+  kind: 'ration',
+  id: 'each',
+  materials: ['biosilk'],
+  quantity: most,
+  window: { days: 30 },
+  ...more,
+});
+const OWN = 'ownership-and-custody';
+
+let town: InMemoryTown;
+async function found(): Promise<void> {
+  town = await InMemoryTown.found();
+  for (const name of ['mo', 'ana']) await town.member(name);
+}
+beforeEach(found);
+
+const now = () => instantOf(town.clock.now());
+const lotOf = (amount: Quantity, more: object = {}) => town.lot({ quantity: amount, method: 'estimated', ...more });
+const offers = async (lot: string, to = 'mo', terms: Partial<OfferCustody> = {}, by = 'kaito') => ({
+  lot,
+  transfer: await town.makes(by, OfferCustody, { lot, to: idOf(to), passes: OWN, ...terms }),
+});
+async function takes(amount: Quantity, member = 'mo', more: object = {}): Promise<string> {
+  const lot = await lotOf(amount, more);
+  await town.does(member, AcceptOffer, await offers(lot, member));
+  return lot;
+}
+async function passes(time: Duration): Promise<void> {
+  await town.settle(takingSettlementProcess);
+  town.clock.advanceTo(after(now(), time));
+}
+const balanceOf = (member = 'mo', of = ration()) =>
+  readRationBalance(town.tables(accountsView), of, idOf(member), now());
+const isRefused = async (act: Promise<unknown>) => expect((await refusal(act)).name).toBe('DeniedByProtocol');
+
+describe('given a ration of 5 kg within 30 days', () => {
+  beforeEach(() => town.enact('rations', ration()));
+
+  test('each member may take that much, to the gram, and only of its materials', async () => {
+    await takes(kg(3));
+    await takes(quantity('1999', 'GRM'));
+    await isRefused(takes(kg('0.002')));
+    await takes(kg('0.001'));
+    await takes(kg(5), 'ana');
+    await takes(kg(50), 'mo', { material: 'pet-flakes' });
+  });
+
+  test('a refusal says what is left and when more is free, and from that moment it is', async () => {
+    await takes(kg(3));
+    await passes({ days: 10 });
+    await takes(kg(1));
+    const { details } = await refusal(takes(kg(2)));
+    const at = after(MIDSUMMER, { days: 30 });
+    expect(details).toMatchObject({
+      clauses: [{ words: expect.stringContaining(`The member has 1 KGM left, and 4 from ${at}.`) }],
+      rations: [{ member: idOf('mo'), taken: kg(4), left: kg(1), next: { at, left: kg(4) } }],
+    });
+    await passes({ days: 19, hours: 23, minutes: 59, seconds: 59 });
+    await isRefused(takes(kg(2)));
+    await passes({ seconds: 1 });
+    await takes(kg(4));
+  });
+
+  test('two handovers that are accepted at once, on two replicas, cannot both use the rest', async () => {
+    await takes(kg(2));
+    const both = [await offers(await lotOf(kg(3))), await offers(await lotOf(kg(3)))];
+    const answers = await Promise.allSettled(
+      both.map((offer) => town.does('mo', AcceptOffer, offer, { to: town.replica() })),
+    );
+    expect(answers.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
+    await passes({ minutes: 2 });
+    expect(balanceOf()).toMatchObject({ taken: kg(5), left: kg(0) });
+  });
+
+  test('being refused is no siphon attempt, whether on the offer or on accepting it', async () => {
+    const waiting = await offers(await lotOf(kg(4)));
+    await takes(kg(4));
+    await isRefused(town.does('mo', AcceptOffer, waiting));
+    await isRefused(takes(kg(4)));
+    expect(town.events('SiphonAttempted')).toEqual([]);
+    expect(town.events('OfferDenied')).toHaveLength(1);
+  });
+
+  test('a loan does not count until it becomes a gift', async () => {
+    const [small, large] = [await lotOf(kg(4)), await lotOf(kg(40))];
+    for (const lot of [small, large])
+      await town.does('mo', AcceptOffer, await offers(lot, 'mo', { passes: 'custody', loan: {} }));
+    expect(balanceOf().left).toEqual(kg(5));
+    await isRefused(offers(large));
+    await town.does('mo', AcceptOffer, await offers(small));
+    expect(balanceOf().left).toEqual(kg(1));
+  });
+
+  test('what arrives counts, and not what was offered', async () => {
+    const offer = await offers(await lotOf(kg(4)));
+    await isRefused(town.does('mo', AcceptOffer, { ...offer, arrived: kg(6) }));
+    await town.does('mo', AcceptOffer, { ...offer, arrived: kg('4.5') });
+    expect(balanceOf().left).toEqual(kg('0.5'));
+  });
+
+  test('it counts what a facility owns, what goes to a purpose, and what a keeper fetches for themselves', async () => {
+    const works = await town.party('works', 'facility');
+    await takes(kg(2), 'mo', { owner: works, custodian: works });
+    await town.does('mo', AcceptOffer, await offers(await lotOf(kg(2)), 'mo', { purpose: 'repairs' }));
+    expect(balanceOf().left).toEqual(kg(1));
+
+    const carter = await town.party('carter', 'carrier');
+    await town.remove('carter-agent', 'carter');
+    const lot = await lotOf(kg(9), { custodian: carter });
+    const fetches = (amount: number) =>
+      town.does('kaito', RecordHandover, { lot, to: idOf('kaito'), passes: OWN, quantity: kg(amount) });
+    await fetches(4);
+    await isRefused(fetches(2));
+  });
+
+  test('it does not count what members bring or give each other, and does not bind other parties', async () => {
+    const own = await lotOf(kg(50), { owner: idOf('ana'), custodian: idOf('ana') });
+    await town.does('mo', AcceptOffer, await offers(own, 'mo', {}, 'ana'));
+    await town.party('museum', 'external');
+    await town.does('museum-agent', AcceptOffer, await offers(await lotOf(kg(50)), 'museum'));
+    expect(town.events('RationReserved')).toEqual([]);
+  });
+
+  test('giving material back does not free it', async () => {
+    const lot = await takes(kg(5));
+    await town.does('mo', GiveUpOwnership, { lot });
+    await town.does(
+      'kaito',
+      AcceptOffer,
+      await offers(lot, 'the community', { to: COMMUNITY, passes: 'custody' }, 'mo'),
+    );
+    await isRefused(offers(lot));
+  });
+
+  test('rewriting the protocol resets nothing, and a lower ration is free only once enough has passed', async () => {
+    await takes(kg(1));
+    await passes({ days: 1 });
+    await takes(kg(3));
+    const lower = ration(kg(2), { id: 'less' });
+    await town.enact('rations', lower);
+    await isRefused(takes(kg(1)));
+    expect(balanceOf('mo', lower)).toEqual({
+      taken: kg(4),
+      left: kg(0),
+      next: { at: after(MIDSUMMER, { days: 31 }), left: kg(2) },
+    });
+  });
+
+  test('a lot that is not measured by weight cannot be counted, so it is refused', async () => {
+    const { details } = await refusal(takes(quantity('1', 'H87')));
+    expect(details['remedies']).toEqual(['other-measure', 'custody-only']);
+  });
+});
+
+test.each([
+  ['pieces', quantity('3', 'H87'), quantity('2', 'H87')],
+  ['volume', quantity('0.03', 'MTQ'), quantity('20', 'LTR')],
+])('a ration can be in %s, and then covers its materials together', async (_, most, some) => {
+  await town.enact('rations', ration(most, { materials: ['biosilk', 'pet-flakes'] }));
+  await takes(some);
+  await isRefused(takes(some, 'mo', { material: 'pet-flakes' }));
+  await passes({ days: 30 });
+  await takes(some, 'mo', { material: 'pet-flakes' });
+});
+
+test('whatever is accepted at once, no window holds more than the ration, and the view agrees', async () => {
+  const round = fc.record({
+    days: fc.nat(20),
+    amounts: fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 3 }),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(round, { maxLength: 6 }), async (rounds) => {
+      await found();
+      await town.enact('rations', ration());
+      const got: { day: number; amount: number }[] = [];
+      let day = 0;
+      const used = () => got.filter((one) => one.day + 30 > day).reduce((sum, one) => sum + one.amount, 0);
+      for (const { days, amounts } of rounds) {
+        await passes({ days });
+        day += days;
+        const fitting = amounts.filter((amount) => used() + amount <= 5);
+        const open = [];
+        for (const amount of fitting) open.push({ amount, offer: await offers(await lotOf(kg(amount))) });
+        const refused: number[] = [];
+        await Promise.all(
+          open.map(({ amount, offer }) =>
+            town.does('mo', AcceptOffer, offer, { to: town.replica() }).then(
+              () => got.push({ day, amount }),
+              () => refused.push(amount),
+            ),
+          ),
+        );
+        expect(used()).toBeLessThanOrEqual(5);
+        for (const amount of refused) expect(used() + amount).toBeGreaterThan(5);
+        expect(balanceOf().left).toEqual(kg(5 - used()));
+      }
+    }),
+    { numRuns: 30 },
+  );
+});
