@@ -8,18 +8,21 @@ import * as attachmentHandlers from './attachment.handlers.ts';
 import { CommentController } from './comment.controller.ts';
 import * as handlers from './deliberation.handlers.ts';
 import { deliberationRegistry } from './index.ts';
+import { TakingBackController } from './taking-back.controller.ts';
+import * as takingBackHandlers from './taking-back.handlers.ts';
 import { ProtocolHistoryController, RevisionController } from './texts.controller.ts';
 import { AmendmentPages } from './pages/amendment.controller.ts';
 import { AttachmentPages } from './pages/attachments.controller.ts';
 import { commentForms } from './pages/comment.forms.tsx';
 import { CommentPages, CommentReader } from './pages/comments.controller.ts';
+import { takeBackForm } from './pages/taking-back.tsx';
 import { sponsorshipTasks } from './pages/tasks.ts';
 
 @Global()
 @Module(
   featureModule({
     registry: deliberationRegistry,
-    handlers: [handlers, attachmentHandlers],
+    handlers: [handlers, attachmentHandlers, takingBackHandlers],
     controllers: [
       RevisionController,
       ProtocolHistoryController,
@@ -27,8 +30,9 @@ import { sponsorshipTasks } from './pages/tasks.ts';
       CommentController,
       AmendmentController,
       AttachmentController,
+      TakingBackController,
     ],
-    pages: [CommentPages, ...commentForms, AmendmentPages, AttachmentPages],
+    pages: [CommentPages, ...commentForms, AmendmentPages, AttachmentPages, takeBackForm],
     providers: [CommentReader, provideTasks(sponsorshipTasks)],
   }),
 )

@@ -25,8 +25,8 @@ export const readProposalTimeline = (
   proposal: string,
   upTo: number,
 ): PhaseChange[] =>
-  log.readStream(proposalStream(proposal), { upTo }).flatMap((event) => {
+  log.readStream(proposalStream(proposal), { upTo, touchedAfter: 0 }).flatMap((event) => {
     const type = event.void ? undefined : TYPES.get(event.type);
-    const { reason } = event.data as { readonly reason?: string };
-    return type ? [{ type, at: instantOf(event.time), by: event.metadata.actor, reason }] : [];
+    const { reason, proposal: about } = event.data as { readonly reason?: string; readonly proposal: string };
+    return type && about === proposal ? [{ type, at: instantOf(event.time), by: event.metadata.actor, reason }] : [];
   });

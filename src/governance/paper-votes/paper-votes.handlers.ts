@@ -31,7 +31,13 @@ import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeM
 import { isStillOnRoll, wasOnRollAtFreeze } from './paper-votes.context.ts';
 import { pollingStream } from './paper-votes.events.ts';
 import { officersOf, polling, pollingDecider } from './paper-votes.ts';
-import { provisionalBallotDecider, provisionalBallotFold, type Provisional } from './provisional.ts';
+import {
+  firstClaimStream,
+  hasClaimFold,
+  provisionalBallotDecider,
+  provisionalBallotFold,
+  type Provisional,
+} from './provisional.ts';
 
 const pollingStreams: StreamsOf<typeof pollingDecider> = {
   stream: (command) => pollingStream(command.proposal),
@@ -88,6 +94,7 @@ export class CastProvisionalBallotHandler extends DeciderHandler(provisionalBall
     const of = load(proposalFold, proposalStream(command.proposal));
     const stream = ballotStream(command.proposal, actor);
     const context = {
+      isFirstClaim: !load(hasClaimFold, firstClaimStream(command.proposal)),
       proposal: of,
       isOnRoll: await wasOnRollAtFreeze(of, actor, load),
       ballot: load(ballotDecider, stream),

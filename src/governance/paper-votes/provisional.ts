@@ -32,13 +32,24 @@ export type ProvisionalEvent = Event<
     readonly voter: string;
     readonly choice: string;
     readonly grounds: Encrypted;
+    /** Set on the first provisional ballot on this proposal. */
+    readonly first?: true;
   }
 >;
+
+/**
+ * Only the first provisional ballot touches this stream. A command can thus be guarded on there being none, and
+ * claimants still do not wait for each other.
+ */
+export const firstClaimStream = (proposal: string): string => `firstclaim-${proposal}`;
+
+export const hasClaimFold: Fold<ProvisionalEvent, boolean> = { name: 'has-claim', initial: false, evolve: () => true };
 
 export const provisionalEvents = describeEvents<ProvisionalEvent>({
   ProvisionalBallotCast: {
     wire: 'governance.provisional-ballot-cast.v1',
     visibility: ({ voter, choice }) => [isConcealed(choice) ? { role: 'steward' } : 'community', { person: voter }],
+    touches: ({ proposal, first }) => (first ? [firstClaimStream(proposal)] : []),
   },
 });
 
@@ -76,6 +87,7 @@ interface Context {
    */
   readonly isOnRoll: boolean;
   readonly ballot: Ballot;
+  readonly isFirstClaim?: boolean;
   /** The outcome of the claim, if it has been decided. */
   readonly finding?: ClaimFinding | undefined;
   /** The polling station at which the person was marked as having voted on paper. */
@@ -110,7 +122,14 @@ export const provisionalBallotDecider = decider<ProvisionalEvent, Provisional>()
         return refuse(ballotRejections.InvalidChoice({ choice: command.choice, ...allowedChoicesFor(election) }));
       return accept({
         type: 'ProvisionalBallotCast',
-        data: { proposal: proposal.proposal, round, voter: actor, choice: conceal(choice), grounds: command.grounds },
+        data: {
+          proposal: proposal.proposal,
+          round,
+          voter: actor,
+          choice: conceal(choice),
+          grounds: command.grounds,
+          ...(context.isFirstClaim && { first: true }),
+        },
       });
     },
   },

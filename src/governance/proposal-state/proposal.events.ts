@@ -12,6 +12,7 @@ import {
 } from '#community';
 import type { Encrypted } from '#runtime';
 import type { RollCorrections } from './on-roll.ts';
+import { proposalStream } from './proposal.ts';
 import type { ProposedText } from './measure.ts';
 import type { FrozenTerms, MissedPeriod, Extension, Certificate } from './certificate.ts';
 
@@ -36,6 +37,8 @@ export type ProposalEvent =
         readonly writtenAgainst: number;
         /** For a renewal, the proposal that enacted the text being renewed. */
         readonly renews?: string;
+        /** For a copy made to correct a text, the proposal whose vote was taken back. */
+        readonly corrects?: string;
       }
     >
   /**
@@ -78,7 +81,13 @@ export type ProposalEvent =
    */
   | Event<
       'ProposalWithdrawn',
-      { readonly proposal: string; readonly admitted: boolean; readonly because?: 'proposer-gone' }
+      {
+        readonly proposal: string;
+        readonly admitted: boolean;
+        readonly because?: 'proposer-gone';
+        /** If its proposer took the vote back, the copy that they are to correct. */
+        readonly correctedBy?: string;
+      }
     >
   /** `proposer` takes over from `before`, who is no longer a member. */
   | Event<'ProposalTakenOver', { readonly proposal: string; readonly proposer: string; readonly before: string }>
@@ -301,7 +310,12 @@ export const proposalEvents = describeEvents<ProposalEvent>({
   ProposalSubmitted: { wire: 'governance.proposal-submitted.v1', visibility: 'community' },
   ProposalAdmitted: { wire: 'governance.proposal-admitted.v1', visibility: proposalReaders },
   ProposalFoundInadmissible: { wire: 'governance.proposal-found-inadmissible.v1', visibility: 'community' },
-  ProposalWithdrawn: { wire: 'governance.proposal-withdrawn.v1', visibility: readersIfAdmitted },
+  ProposalWithdrawn: {
+    wire: 'governance.proposal-withdrawn.v1',
+    visibility: readersIfAdmitted,
+    // A vote is taken back in the stream of its copy.
+    touches: ({ proposal, correctedBy }) => (correctedBy === undefined ? [] : [proposalStream(proposal)]),
+  },
   ProposalTakenOver: { wire: 'governance.proposal-taken-over.v1', visibility: proposalReaders },
   RollCorrected: { wire: 'governance.roll-corrected.v1', visibility: 'community' },
   ProposalFrozen: {

@@ -55,6 +55,7 @@ export const decisionsEvents = {
     ProposalRebased: '{actor} rewrote {proposal} to fit the rules in force.',
     ProposalSponsored: '{sponsor} supported {proposal}.',
     ProposalWithdrawn: '{proposal} was withdrawn.',
+    'ProposalWithdrawn correctedBy': 'The vote on {proposal} was taken back, to correct the text.',
     'RollSealed size=1': 'The roll for {proposal} was fixed, with one eligible voter.',
     RollSealed: 'The roll for {proposal} was fixed, with {size} eligible voters.',
     CanvassClosed: 'The count of paper ballots on {proposal} ended.',

@@ -37,6 +37,7 @@ export const openVotingProcess = process<ProposalEvent>()({
     ProposalReturned: proposalIdOf,
     ProposalNeedsRebase: proposalIdOf,
     ProposalSuperseded: proposalIdOf,
+    ProposalWithdrawn: proposalIdOf,
   },
   run: ({ key }) => commandToRun<OpenVoting>('OpenVoting', { proposal: key }),
 });
@@ -49,7 +50,7 @@ export const closePollsProcess = process<ProposalEvent>()({
     VotingExtended: (event) => ({ key: proposalIdOf(event), due: event.data.closesAt }),
     OverrideVotingOpened: (event) => ({ key: proposalIdOf(event), due: event.data.closesAt }),
   },
-  discharges: { PollsClosed: proposalIdOf },
+  discharges: { PollsClosed: proposalIdOf, ProposalWithdrawn: proposalIdOf },
   run: ({ key }) => commandToRun<ClosePolls>('ClosePolls', { proposal: key }),
 });
 

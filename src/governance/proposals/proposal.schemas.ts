@@ -145,6 +145,8 @@ export const proposalPage = rowOf(
       description: 'If it needs a rebase, the clauses in force that have changed since the freeze.',
     },
     supersededBy: 'Id of the proposal that made this one obsolete, if any.',
+    corrects: 'For a copy made to correct a text, the id of the proposal whose vote was taken back.',
+    correctedBy: 'If its vote was taken back, the id of the copy that corrects it.',
     renews: 'For a renewal, the id of the proposal that enacted the original text.',
     requires: {
       type: 'array',

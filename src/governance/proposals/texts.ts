@@ -1,5 +1,6 @@
 // Texts for proposals, votes and protocols.
 import { message, pair } from '#messages';
+import { takingBack } from '../deliberation/taking-back.texts.ts';
 import { moderation } from '../deliberation/texts.ts';
 import { elections } from './election.texts.ts';
 import { ideas } from './idea.texts.ts';
@@ -43,6 +44,7 @@ export const turning = {
 export const decisions = {
   ...writing,
   ...proposal,
+  takingBack,
   moderation,
   ideas,
   elections,

@@ -66,6 +66,8 @@ export const tables = {
       writtenAgainst: 'integer',
       /** For a renewal: the proposal that enacted the previous text. */
       renews: 'text?',
+      corrects: 'text?',
+      correctedBy: 'text?',
       draftedAt: 'instant',
       /** When it was admitted or last rewritten. */
       standsSince: 'instant',

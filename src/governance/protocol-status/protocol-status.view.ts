@@ -140,7 +140,7 @@ export const protocolStatusView = view<
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {
     ProposalDrafted({ data, time }, rows) {
-      const { proposal, proposer, writtenAgainst, renews = null } = data;
+      const { proposal, proposer, writtenAgainst, renews = null, corrects = null } = data;
       rows.proposal.open(proposal, {
         state: 'draft',
         shown: 'community',
@@ -149,6 +149,8 @@ export const protocolStatusView = view<
         textRevision: 1,
         writtenAgainst,
         renews,
+        corrects,
+        correctedBy: null,
         draftedAt: instantOf(time),
         standsSince: instantOf(time),
         sponsors: 0,
@@ -156,6 +158,7 @@ export const protocolStatusView = view<
         round: 0,
         ...UNFROZEN_COLUMNS,
       });
+      if (corrects !== null) rows.proposal.change(corrects, { correctedBy: proposal });
       addSubjects(rows, data);
     },
     ProposalRevised({ data, time }, rows) {

@@ -89,6 +89,7 @@ export const alertingProcess = process<
     SessionCalledOff: sessionNoticeKeys,
     SessionClosed: sessionNoticeKeys,
     PollsClosed: ({ data: { proposal } }) => [noticeKey('vote-closes', proposal), reminderNoticeKey(proposal)],
+    ProposalWithdrawn: ({ data: { proposal } }) => [noticeKey('vote-closes', proposal), reminderNoticeKey(proposal)],
   },
   run: ({ data }) => ({ command: 'TakeAlertRound', body: { owed: data } }),
 });

@@ -327,7 +327,12 @@ export const noticesProcess = process<
     PollEnded: ({ data }) => noticeKey('poll-opens', data.poll),
     VotingOpened: freezeNoticeKey,
     ProposalAdmitted: ({ data: { proposal } }) => noticeKey('inadmissible', proposal),
-    ProposalWithdrawn: ({ data: { proposal } }) => [noticeKey('inadmissible', proposal), noticeKey('rebase', proposal)],
+    ProposalWithdrawn: (event) => [
+      noticeKey('inadmissible', event.data.proposal),
+      noticeKey('rebase', event.data.proposal),
+      freezeNoticeKey(event),
+      ...voteNoticeKeys(event),
+    ],
     ProposalRebased: ({ data: { proposal } }) => noticeKey('rebase', proposal),
     ProposalLapsed: freezeNoticeKey,
     ProposalReturned: freezeNoticeKey,

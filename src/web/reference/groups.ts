@@ -20,6 +20,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'ProposalController.admit',
         'ProposalController.freeze',
         'ProposalController',
+        'TakingBackController',
         'PreviewController',
         'RevisionController',
         'AdmissionController',

@@ -1,4 +1,4 @@
-// A tour of sponsoring, comments, amendments and attachments.
+// A tour of sponsoring, comments, amendments, attachments and taking a vote back.
 import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { DECISION_READERS, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
@@ -33,6 +33,12 @@ export const deliberation: CastTour = {
     await amendments(town, `/proposals/${proposal}`);
     await attachments(town, `/proposals/${proposal}/attachments`);
     await town.does(town.oren, `POST /proposals/${proposal}/withdrawal`);
+
+    const mistyped = await town.frozen('Frens');
+    await town.passes({});
+    await town.refuses('NotTheProposer', town.oren, `POST /proposals/${mistyped}/correction`, {});
+    const copy = await town.makes(town.mira, `POST /proposals/${mistyped}/correction`, {});
+    await town.readsAll(town.iva, `/proposals/${mistyped}`, `/proposals/${copy}`);
   },
 };
 

@@ -1,0 +1,138 @@
+// Decides on taking a vote back to correct its text. The proposal is withdrawn and a copy is drafted, in one append.
+// That is allowed only while nobody else has a ballot in it, because it would otherwise be a veto.
+import { isMember, type Membership } from '#community';
+import { accept, decider, defineRejections, refuse, type Act, type Decision, type Fold, type Rejection } from '#kernel';
+import type { Load } from '#runtime';
+import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
+import { pollingStream } from '../paper-votes/paper-votes.events.ts';
+import { firstClaimStream, hasClaimFold } from '../paper-votes/provisional.ts';
+import { isElection, withAttachments } from '../proposal-state/measure.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { ballotStream, type BallotEvent } from '../voting/ballot.ts';
+import { loadVoters } from '../voting/voting.context.ts';
+import { attachmentIdOf } from './attachment.ts';
+import type { TakeBackVote } from './taking-back.commands.ts';
+
+/** The append is guarded on the ballot stream of every voter, so the roll has to be small. */
+export const MAX_VOTERS_TO_TAKE_BACK = 200;
+
+const rejections = defineRejections({
+  SomebodyHasVoted: [
+    409,
+    'somebody else has already voted, so the vote cannot be taken back',
+    'Point out the mistake in a comment. You can also vote against it, and propose it anew.',
+  ],
+  TakenBackBefore: [
+    409,
+    'this proposal already corrects a vote that was taken back',
+    'That is possible only once. Point out the mistake in a comment.',
+  ],
+  VoteCannotBeTakenBack: [
+    409,
+    'this kind of vote cannot be taken back',
+    'That is possible only in a first vote by ballot, outside an emergency, with no random draw, no polling station and at most 200 voters.',
+  ],
+});
+
+type AttachedFile = Extract<ProposalEvent, { type: 'AttachmentAdded' }>['data'];
+
+interface Origin {
+  /** Whether the proposal is itself the copy of one that was taken back. */
+  readonly isCopy: boolean;
+  /** Every file that was ever attached, by its id. */
+  readonly files: Readonly<Record<string, AttachedFile>>;
+}
+
+export const originFold: Fold<ProposalEvent, Origin> = {
+  name: 'proposal-origin',
+  initial: { isCopy: false, files: {} },
+  evolve(state, { type, data }) {
+    if (type === 'ProposalDrafted') return { ...state, isCopy: data.corrects !== undefined };
+    return type === 'AttachmentAdded' ? { ...state, files: { ...state.files, [data.attachment]: data } } : state;
+  },
+};
+
+/** Anything in a voter's stream counts as their ballot, however it got there, until it is withdrawn. */
+const hasBallotFold: Fold<BallotEvent, boolean> = {
+  name: 'has-ballot',
+  initial: false,
+  evolve: (_, { type }) => type !== 'BallotWithdrawn',
+};
+
+const isOfFittingKind = ({ frozen, round, roll, text: { measure } }: ExistingProposal): boolean =>
+  round === 1 &&
+  !frozen?.emergency &&
+  !frozen?.meeting &&
+  !(isElection(measure) && measure.tie === 'lot') &&
+  (roll?.size ?? 0) <= MAX_VOTERS_TO_TAKE_BACK;
+
+/**
+ * Loads the ballots of everybody but the proposer. If one arrives before the append, the append fails and the command
+ * is decided again. One that arrives after it finds the proposal withdrawn, and is refused.
+ */
+export async function loadOthersPart(
+  vote: Proposal,
+  load: Load,
+): Promise<Pick<Context, 'hasStation' | 'hasOtherBallots'>> {
+  if (vote.status === 'absent' || !vote.frozen || !vote.roll || !isOfFittingKind(vote))
+    return { hasStation: false, hasOtherBallots: false };
+  const { proposal, proposer, frozen, round } = vote;
+  const { voters } = await loadVoters(frozen, load);
+  return {
+    hasStation: stationsInRound(load(polling, pollingStream(proposal)), round).length > 0,
+    hasOtherBallots:
+      load(hasClaimFold, firstClaimStream(proposal)) ||
+      voters.some((voter) => voter !== proposer && load(hasBallotFold, ballotStream(proposal, voter))),
+  };
+}
+
+interface Context extends Act {
+  /** The proposal whose vote is taken back. The command's own stream is that of the copy. */
+  readonly vote: Proposal;
+  readonly origin: Origin;
+  readonly membership: Membership;
+  readonly hasStation: boolean;
+  readonly hasOtherBallots: boolean;
+}
+
+function whyCannotTakeBack(vote: ExistingProposal, context: Context): Rejection | undefined {
+  const { status: phase, frozen, roll } = vote;
+  if (vote.proposer !== context.actor) return proposalRejections.NotTheProposer();
+  if (!isMember(context.membership)) return proposalRejections.MembersOnly();
+  if ((phase !== 'frozen' && phase !== 'voting') || !frozen || !roll)
+    return proposalRejections.WrongPhase({ phase, needed: 'voting' });
+  if (context.now >= frozen.closesAt) return proposalRejections.WrongPhase({ phase: 'polls-closed', needed: 'voting' });
+  if (vote.takenOver) return proposalRejections.NotOnesOwn();
+  if (context.origin.isCopy) return rejections.TakenBackBefore();
+  if (!isOfFittingKind(vote) || context.hasStation) return rejections.VoteCannotBeTakenBack();
+  return context.hasOtherBallots ? rejections.SomebodyHasVoted() : undefined;
+}
+
+export const takingBackDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
+  decide: {
+    TakeBackVote({ proposal }: TakeBackVote, _, context: Context): Decision<ProposalEvent> {
+      const { vote, origin, actor: proposer, newId } = context;
+      if (vote.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+      const rejection = whyCannotTakeBack(vote, context);
+      if (rejection) return refuse(rejection);
+      const copy = newId();
+      const files = (vote.text.attachments ?? [])
+        .flatMap((id) => origin.files[id] ?? [])
+        .map((file) => ({ ...file, proposal: copy, attachment: attachmentIdOf(copy, file.hash) }));
+      const text = withAttachments(
+        vote.text,
+        files.map(({ attachment }) => attachment),
+      );
+      const { writtenAgainst } = vote;
+      // The withdrawal must come first. The copy's fold sees it too, and ignores it only while the copy is absent.
+      return accept<ProposalEvent>(
+        { type: 'ProposalWithdrawn', data: { proposal, admitted: true, correctedBy: copy } },
+        { type: 'ProposalDrafted', data: { proposal: copy, proposer, writtenAgainst, corrects: proposal, ...text } },
+        ...files.map((data) => ({ type: 'AttachmentAdded' as const, data })),
+      );
+    },
+  },
+});
