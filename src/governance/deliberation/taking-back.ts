@@ -16,7 +16,7 @@ import { attachmentIdOf } from './attachment.ts';
 import type { TakeBackVote } from './taking-back.commands.ts';
 
 /** The append is guarded on the ballot stream of every voter, so the roll has to be small. */
-export const MAX_VOTERS_TO_TAKE_BACK = 200;
+const MAX_VOTERS_TO_TAKE_BACK = 200;
 
 const rejections = defineRejections({
   SomebodyHasVoted: [

@@ -187,6 +187,7 @@ describe('in a town', () => {
     expect(before.text).toContain('It was withdrawn.');
     expect(before.html).toContain(`href="/proposals/${copy}"`);
     expect(after.html).toContain(`href="/proposals/${old}"`);
+    expect((await his.open(`/proposals/${old}/receipt`)).location).toBe(`/proposals/${old}`);
     await called(copy);
     expect((await hers.open(`/proposals/${copy}`)).text).not.toContain('It was withdrawn.');
     expect(await differingViews(town.service.data)).toEqual([]);

@@ -8,7 +8,6 @@ import { describeMaterials } from '#web/kit/clause.ts';
 import { areManyMembers, searchMembers, type Named } from '#web/kit/members.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Recipients } from '../../lots/pages/recipients.ts';
 import { isCommunityOrFacility } from '../../sales/pages/sale-options.ts';
 
 export interface LotRation {
@@ -52,17 +51,13 @@ export function describeRationLeft(visit: Visit, member: string, { left, next }:
 }
 
 /** Adds to each member's name how much they may take, if the reader may know and it is less than the whole lot. */
-export async function withRationsLeft(visit: Visit, lot: LotRow, all: Recipients): Promise<Recipients> {
+export async function withRationsLeft(visit: Visit, lot: LotRow, members: readonly Named[]): Promise<Named[]> {
   const rations = await loadLotRations(visit, lot);
-  const withAmount = ({ id, name }: Named): Named => {
+  return members.map(({ id, name }) => {
     const most = maySeeRationsOf(visit.viewer, id) ? mostMemberMayTake(rations, lot, id) : lot;
     if (compare(most, lot) === 0) return { id, name };
     return { id, name: visit.words.custody.rations.option({ name, amount: formatExactQuantity(visit, most) }) };
-  };
-  const groups = all.groups.map((group) =>
-    group.isMembers ? { ...group, recipients: group.recipients.map(withAmount) } : group,
-  );
-  return { ...all, groups };
+  });
 }
 
 /** For keepers. If there are too many members to list, they see each one's ration when they choose a recipient. */

@@ -1,8 +1,10 @@
 // Lists who a lot can be offered to: the community's facilities first, then carriers, outside parties and members.
 import { isActiveParty } from '#community';
+import type { LotRow } from '#custody';
 import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
+import { withRationsLeft } from '../../limits/pages/rations.tsx';
 import { loadRefusedBuyerTest } from './refused-buyers.ts';
 
 interface Recipient {
@@ -21,12 +23,16 @@ export interface Recipients {
   readonly areMany: boolean;
 }
 
-/** @param closed parties that a rule bars from receiving the material, each with the rule's title */
+/**
+ * @param closed parties that a rule bars from receiving the material, each with the rule's title
+ * @param lot if given, members are listed with what their rations let them take of it
+ */
 export async function listRecipients(
   visit: Visit,
   custodian: string,
   closed: ReadonlyMap<string, string>,
   search: string | undefined,
+  lot?: LotRow,
 ): Promise<Recipients> {
   const { people, community, viewer } = visit;
   const { offer } = visit.words.materials;
@@ -39,7 +45,8 @@ export async function listRecipients(
   const allowedPartiesOfKind = (kind: string): Recipient[] =>
     sortedWithoutCustodian(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
   const areMany = viewer.member && areManyMembers(visit);
-  const members = viewer.member && (!areMany || search !== undefined) ? await searchMembers(visit, search) : [];
+  const found = viewer.member && (!areMany || search !== undefined) ? await searchMembers(visit, search) : [];
+  const members = lot ? await withRationsLeft(visit, lot, found) : found;
   const store = community ? [{ id: community.community, name: viewer.member ? offer.store : community.name }] : [];
   const groups = [
     {

@@ -1,17 +1,19 @@
 // Routes for selling or giving away a lot, and for recording a return.
 import { Controller } from '@nestjs/common';
 import { OfferCustody } from '../../lots/lot.commands.ts';
-import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
+import { lotById, materialCustodyView, viewerActsFor, type LotEvent, type LotRow } from '#custody';
 import { RecordHandover } from '../sale.commands.ts';
 import { saleRejections } from '../index.ts';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
+import { areManyMembers, searchMembers, type Named } from '#web/kit/members.ts';
 import { Pages } from '#web/pages.ts';
 import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { withRationsLeft } from '../../limits/pages/rations.tsx';
 import { allocationPurposesFor } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
@@ -32,6 +34,13 @@ export async function loadSalePageData(visit: Visit) {
   const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
   const refusal = explainRuleRefusal(visit, governance, await visit.read(mandatesView));
   return { visit, row, tables, governance, refusal };
+}
+
+/** The members who can be offered the lot. If there are too many to list, the form for handovers finds them by name. */
+async function listMembersToGiveTo(visit: Visit, row: LotRow): Promise<Named[]> {
+  if (areManyMembers(visit) || !viewerActsFor(visit, row.custodian, 'transfers')) return [];
+  const members = (await searchMembers(visit)).filter(({ id }) => id !== row.custodian && id !== row.owner);
+  return withRationsLeft(visit, row, members);
 }
 
 /** Uses the lot id from the event, because selling part of a lot creates a new one. */
@@ -63,6 +72,7 @@ export class SalePages {
       main: SalePage({
         ...seen,
         buyers,
+        members: buyers?.isOpenToAll ? await listMembersToGiveTo(visit, seen.row) : [],
         purposes,
         onHold,
         foreseen: await renderForeseenRefusal(visit, seen.row, this.executor),

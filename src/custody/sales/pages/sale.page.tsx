@@ -5,6 +5,7 @@ import { quantityOf } from '#kernel';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Radios, Select, SelectOrNew } from '#web/kit/form.tsx';
+import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
@@ -73,6 +74,7 @@ export function SubmitWithNote({
 
 interface SalePageProps extends SaleFormProps {
   readonly buyers: Buyers | undefined;
+  readonly members: readonly Named[];
   readonly purposes: readonly string[];
   /** If the lot is on hold, the notice to show instead of the form. */
   readonly onHold: ComponentChildren;
@@ -80,7 +82,7 @@ interface SalePageProps extends SaleFormProps {
 }
 
 export function SalePage(seen: SalePageProps) {
-  const { visit, row, buyers, purposes, onHold, foreseen } = seen;
+  const { visit, row, buyers, members, purposes, onHold, foreseen } = seen;
   const { sale: words } = visit.words.custody.sales;
   const { offer } = visit.words.materials;
   const listed = (buyers?.listed ?? []).map(
@@ -100,7 +102,7 @@ export function SalePage(seen: SalePageProps) {
             <SelectOrNew
               {...who}
               hint={words.toHint}
-              options={[['', offer.choose], ...listed]}
+              options={[['', offer.choose], ...listed, ...members.map(({ id, name }) => [id, name] as const)]}
               other={words.other}
               newName="newParty"
               newLabel={words.name}

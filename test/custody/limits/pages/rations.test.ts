@@ -98,7 +98,8 @@ describe('given a ration', () => {
     expect(await sees(kim, heap)).toMatch(
       /Mara has 1.5 kg of their ration left\. .*Everybody else has their whole ration left: 5 kg\./,
     );
-    expect((await kim.open(`/lots/${heap}/handover`)).text).toContain('Mara (may keep 1.5 kg)');
+    for (const form of ['handover', 'sale'])
+      expect((await kim.open(`/lots/${heap}/${form}`)).text).toContain('Mara (may keep 1.5 kg)');
     expect(await sees(await browserOf(town.service, town.oren.id), heap)).not.toContain('1.5 kg');
 
     expect([await leftOf(wood), await leftOf(wood, `?asOf=${before}`)]).toEqual([kg(1.5), kg(5)]);
@@ -119,6 +120,15 @@ describe('given a ration', () => {
     expect(text).toContain('The ration does not allow this');
     expect(text).toMatch(/Mara has used up their ration\. More is free on [^.]+: 5 kg in all\./);
     expect(await sees(mara, heap)).toContain('May I take it? Not now. You have used up your ration. More is free on');
+  });
+
+  test('a keeper gives some to a member with “Sell or give away”, and it counts once it is accepted', async () => {
+    const wood = await rationed();
+    const { location } = await kim.send(`/lots/${await town.lot(wood, 100)}/sale`, { to: town.mara.id, amount: '2' });
+    expect(await leftOf(wood)).toEqual(kg(5));
+    const [, transfer] = /\/transfers\/([^/]+)\/arrival/.exec((await mara.open(location ?? '')).html) ?? [];
+    await town.does(town.mara, `POST ${location?.split('?')[0]}/offers/${transfer}/acceptance`, {});
+    expect(await leftOf(wood)).toEqual(kg(3));
   });
 
   test('a borrower is told whether they may keep the lot', async () => {
