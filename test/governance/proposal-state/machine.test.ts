@@ -7,6 +7,7 @@ import { acceptAmendmentDecider } from '#governance/deliberation/accept-amendmen
 import { inadmissibilityDecider, sponsoredAdmissionDecider } from '#governance/deliberation/admissibility.ts';
 import { attachmentDecider } from '#governance/deliberation/attachment.ts';
 import { takeoverDecider } from '#governance/deliberation/takeover.ts';
+import { takingBackDecider } from '#governance/deliberation/taking-back.ts';
 import { annulmentDecider } from '#governance/disputes/annulment.ts';
 import type { Dispute } from '#governance/disputes/dispute.ts';
 import { preEnactmentDecider } from '#governance/enactment/contest.ts';
@@ -90,7 +91,16 @@ const trusteesFor = (chance: number): readonly string[] =>
 const MOVED = folded(charter, ...inForce, enacted('another', 1_000));
 
 type Decides = (command: object, state: Proposal, context: object) => Decision<ProposalEvent>;
+/** Taking a vote back is decided in the stream of the copy. This keeps what it does to the proposal itself. */
+const takeBack: Decides = (_, vote, context) => {
+  const found = { ...context, vote, origin: { isCopy: false, files: {} } };
+  const decision = takingBackDecider.decide.TakeBackVote({ proposal: P }, proposalFold.initial, found as never);
+  return decision.accepted
+    ? { ...decision, events: decision.events.filter(({ data }) => data.proposal === P) }
+    : decision;
+};
 const DECIDERS = [
+  { decide: { TakeBackVote: takeBack } },
   emergencyVoteDecider,
   deliberationDecider,
   revisionDecider,
@@ -255,7 +265,7 @@ function historyOf(steps: readonly Step[]): Recorded<ProposalEvent>[] {
     for (const [name, decide] of [...COMMANDS.slice(one.first), ...COMMANDS.slice(0, one.first)]) {
       // Withdrawals are rare, so that most histories get far.
       const added =
-        ['WithdrawProposal', 'EndUnpursued'].includes(name) && one.chance % 8 > 0
+        ['WithdrawProposal', 'TakeBackVote', 'EndUnpursued'].includes(name) && one.chance % 8 > 0
           ? []
           : (eventsOf(decide, state, one, now, events.length + 1) ?? []);
       if (added.length === 0) continue;
