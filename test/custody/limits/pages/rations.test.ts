@@ -158,10 +158,12 @@ describe('given a ration', () => {
     await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${more}/offers`, { to: town.mara.id, passes: OWN });
   });
 
-  test('it can be shared as a file, and is named on the protocol’s page', async () => {
+  test('it can be shared as a file and adopted from one, and is named on the protocol’s page', async () => {
     const wood = await rationed();
     const { body } = await town.oren.reads(`/protocols/${wood}/file`, await town.head());
-    expect(body.clauses).toEqual([rationOf(wood)]);
+    const ours = await town.material();
+    const matched = await town.oren.posts('/adoption/matches', { file: body, materials: [{ theirs: wood, ours }] });
+    expect(matched.body.draft.measure.clauses).toEqual([rationOf(ours)]);
     expect((await mara.open(`/protocols/${wood}`)).text).toContain(
       'Each member may take at most 5 kg of firewood for their own within 30 days.',
     );
