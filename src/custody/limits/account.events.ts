@@ -125,7 +125,7 @@ export interface Account {
   readonly attempts: readonly Instant[];
 }
 
-/** The longest period that a quota or ration can cover. Amounts taken before that no longer matter and can be dropped. */
+/** The longest period that a quota or ration can cover. Amounts taken before that can be dropped. */
 const MAX_WINDOW = msOfDuration({ days: 366 });
 
 const withoutOutdated = <T extends Reservation>(takings: readonly T[], time: number): readonly T[] =>

@@ -1,4 +1,4 @@
-// A party's account tracks how much material it takes under quotas, rations and its shares of the community's intake. An
+// A party's account tracks what it takes under quotas, rations and its shares of the community's intake. An
 // amount is first reserved here, then the lot is accepted, and then the reservation is settled. So two transfers can
 // never use the same remaining allowance.
 // There is one stream per party, not per clause. So all of a transfer's limits are reserved in one append, and a

@@ -1,4 +1,4 @@
-// The accounts view: the amounts taken or reserved under quotas, shares and rations, and the reports that are due or filed.
+// The accounts view: what is taken or reserved under quotas, shares and rations, and the reports due or filed.
 import { clauseKey } from '#community';
 import { instantOf, type Instant, type Quantity } from '#kernel';
 import { facts, json, temporal, view, type RowsOf } from '#runtime';

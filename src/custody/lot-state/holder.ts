@@ -84,7 +84,7 @@ export const isReclaimingOwnLot = (
 export const isOutside = (holder: Holder): boolean =>
   holder.kind === 'former' || ('party' in holder && isExternal(holder.party));
 
-/** Whether a handover passes on ownership of what the community, or one of its facilities, owns. Rations count these. */
+/** Whether a handover gives away or sells what the community or one of its facilities owns. Rations count these. */
 export const isTakenFromCommunity = (owner: Holder, passes: Passes): boolean =>
   passes !== 'custody' && (owner.kind === 'community' || ('party' in owner && !isOutside(owner)));
 
