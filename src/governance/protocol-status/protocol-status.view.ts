@@ -135,7 +135,7 @@ export const protocolStatusView = view<
   | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 31,
+  version: 32,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {

@@ -50,7 +50,7 @@ describe('in a town', () => {
   let oren: Townsperson;
   let iva: Townsperson;
   beforeAll(async () => {
-    town = await openTown({ rules: { canvass: { days: 1 }, token: { days: 365 } } });
+    town = await openTown({ rules: { canvass: { days: 1 }, enteredBallots: true, token: { days: 365 } } });
     ({ oren, iva } = town);
   });
   afterAll(() => town.close());
@@ -156,6 +156,16 @@ describe('in a town', () => {
           () => takesBack(proposal),
         ),
       ).toEqual(['409 VotingNotOpen', expect.stringMatching(/^200/)]);
+    });
+
+    test('stops it if a steward enters it for a member without a sign-in, even before it is confirmed', async () => {
+      const added = await town.makes(town.zara, 'POST /register/persons', { name: 'Rosa' });
+      const { body } = await oren.reads(`/register/imports/${added}/persons`, await town.head());
+      for (const steward of [oren, iva]) await town.does(steward, `POST /register/imports/${added}/confirmation`);
+      await town.passes({ days: 31 });
+      const proposal = await opened();
+      const enters = () => iva.puts(`/proposals/${proposal}/ballot-entries/${body.rows[0].person}`, { choice: 'no' });
+      expect(await race(() => takesBack(proposal), enters)).toEqual(['409 SomebodyHasVoted', '200 BallotEntered']);
     });
 
     test('stops it even if it is provisional, from somebody who is not on the roll', async () => {
