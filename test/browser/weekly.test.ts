@@ -8,9 +8,19 @@ import { admit, found } from './founders.ts';
 import type { Group } from './week/group.ts';
 import { electBoard } from './weekly/board.ts';
 import { enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting } from './weekly/meetings.ts';
+import { enforceRation } from './weekly/ration.ts';
+import { addByName } from './weekly/without-device.ts';
 
 /** Each job goes on from where the one before it left off. */
-const JOBS = [enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting, electBoard];
+const JOBS = [
+  enterOldDecision,
+  findDate,
+  holdFirstMeeting,
+  moveAndHoldSecondMeeting,
+  enforceRation,
+  addByName,
+  electBoard,
+];
 
 inBrowser('a group that meets every week', (browser) => {
   let here: ServiceHere;
