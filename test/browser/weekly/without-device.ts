@@ -1,4 +1,4 @@
-// A member without a phone is added by name, and two stewards enter her ballot.
+// A member without a phone is added by name, and each other steward confirms with one tap.
 import { expect } from '@jest/globals';
 import { barriers } from '../../support/browser.ts';
 import { follow, home, sees, submit, turnTo } from '../founders.ts';
