@@ -55,7 +55,6 @@ async function addDecisions(): Promise<void> {
     `/proposals/${await town.admitted('Quibbleally Meridian', { kind: 'ally-party', party: town.meridian })}`;
   const draft = await drafts('Quibbledraft', 'Why? Quibbleprose.');
   pages['draft'] = pages['prose'] = `/proposals/${draft}`;
-  pages['poll'] = `/polls/${await makes(zara, 'POST /polls', { question: 'Quibblepoll?', answers: ['Yes', 'No'] })}`;
   const session = await makes(zara, 'POST /sessions', {
     title: 'Quibblemeeting',
     place: 'Hall',
@@ -176,7 +175,7 @@ async function marksOnOwnPages(reader: string, moment = ''): Promise<string[]> {
 const marks = (...lists: readonly string[]): string[] => lists.join(' ').split(' ').toSorted();
 const PUBLIC = 'barrier material party protocol story';
 const DECISIONS = 'admitted agreed ally decided item later meeting note';
-const INTERNAL = 'depot draft incident lot offered person place poll prose';
+const INTERNAL = 'depot draft incident lot offered person place prose';
 
 function testReaders(expected: Readonly<Record<string, readonly string[]>>): void {
   test.each(Object.keys(expected))('the %s finds what their pages show, now and in the past', async (reader) => {

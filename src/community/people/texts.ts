@@ -349,7 +349,7 @@ export const joining = {
       ['Defence', ['alarm', 'call-for-help']],
     ] satisfies [string, OptionalNotice[]][],
     of: {
-      'vote-opens': 'A vote or a poll opens',
+      'vote-opens': 'A vote opens',
       'vote-closes': 'A vote closes soon, and you have not voted',
       result: 'The result of a vote',
       sunset: 'A protocol ends soon',

@@ -38,6 +38,19 @@ export const IsText = (most: number, { each = false } = {}): PropertyDecorator =
     Matches(NOT_BLANK, { each, message: '$property must not be blank' }),
   );
 
+export const nonEmptyLinesOf = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
+
+/** A list that is typed into a form, one entry on each line. `name` is the key of its error message. */
+export const IsLines = (name: string, most: number, longest: number): PropertyDecorator =>
+  ValidateBy({
+    name,
+    validator: {
+      validate: (text) =>
+        typeof text === 'string' && nonEmptyLinesOf(text).every((line, i) => i < most && line.length <= longest),
+      defaultMessage: () => `$property has at most ${most} lines of ${longest} characters`,
+    },
+  });
+
 export const IsSha256 = ({ each = false } = {}): PropertyDecorator =>
   Matches(/^[0-9a-f]{64}$/, {
     each,

@@ -1,5 +1,4 @@
-// Commands for polls. Like agenda items, a poll's texts are the group's business and are searched, so they are not
-// encrypted.
+// Commands for polls. Like agenda items, a poll's texts are the group's business, so they are not encrypted.
 import { ArrayMaxSize, IsArray, IsInt, IsUUID, Min } from 'class-validator';
 import { Doc, IsInstant, IsText, Optional } from '#validation';
 import { MAX_ANSWER_LENGTH, MAX_ANSWERS, MAX_QUESTION_LENGTH } from './poll.ts';

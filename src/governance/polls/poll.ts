@@ -60,8 +60,8 @@ type Context = { readonly membership: Membership } & Act;
 export const pollDecider = decider<PollEvent, Poll>()({
   ...pollFold,
   decide: {
-    OpenPoll(command: OpenPoll, _, { membership, actor, now, newId }: Context): Decision<PollEvent> {
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+    OpenPoll(command: OpenPoll, _, { membership, actor, now, newId, onBehalfOf }: Context): Decision<PollEvent> {
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
       const texts = (command.answers ?? []).map((answer) => answer.trim());
       const dates = (command.dates ?? []).map((date) => instantOf(msOf(date))).toSorted();
       const answers = [...texts, ...dates];
@@ -82,8 +82,8 @@ export const pollDecider = decider<PollEvent, Poll>()({
       });
     },
 
-    EndPoll(command: EndPoll, poll, { membership, actor, now }: Context): Decision<PollEvent> {
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+    EndPoll(command: EndPoll, poll, { membership, actor, now, onBehalfOf }: Context): Decision<PollEvent> {
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
       if (poll.state === 'absent') return refuse(pollRejections.NoSuchPoll());
       if (actor !== poll.by && !holdsRole(membership, 'steward')) return refuse(pollRejections.MayNotClosePoll());
       if (!isPollOpen(poll, now)) return refuse(pollRejections.PollIsClosed());
@@ -107,8 +107,8 @@ export const pollReplyDecider = decider<PollReplied, readonly number[] | null>()
   evolve: (_, { data }) => data.ticked,
   decide: {
     ReplyToPoll(command: ReplyToPoll, before, context: Context & { readonly poll: Poll }): Decision<PollReplied> {
-      const { membership, poll, actor, now } = context;
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      const { membership, poll, actor, now, onBehalfOf } = context;
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
       if (poll.state === 'absent') return refuse(pollRejections.NoSuchPoll());
       if (!isPollOpen(poll, now)) return refuse(pollRejections.PollIsClosed());
       const ticked = [...new Set(command.ticked)].toSorted((a, b) => a - b);

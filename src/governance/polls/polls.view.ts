@@ -19,9 +19,8 @@ const tables = {
       closedBy: 'text?',
     },
     [['state']],
-    { text: ['question', 'answers'] },
   ),
-  /** Keyed by the poll's id. It is kept apart so that a reply does not copy and index the poll's texts again. */
+  /** Keyed by the poll's id. It is kept apart so that a reply does not copy the poll's texts again. */
   tally: temporal({ replies: 'integer', ticks: json<readonly number[]>() }),
   reply: temporal({ poll: 'text', person: 'text', ticked: json<readonly number[]>() }, [['poll']]),
 };

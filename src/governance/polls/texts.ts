@@ -4,7 +4,6 @@ import { pollsEvents } from './event.texts.ts';
 
 export const polls = {
   title: 'Polls',
-  poll: 'Poll',
   ask: 'Ask the group',
   decidesNothing: 'A poll shows what suits people. It decides nothing.',
   heading: sentence<{ count: number }>(

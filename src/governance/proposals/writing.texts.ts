@@ -158,7 +158,6 @@ export const writing = {
     urgent: {
       question: 'What should the meeting decide?',
       protocol: told('Adopt a protocol for a limited time', 'A new protocol with an end date.'),
-      waiting: 'Waiting to be admitted',
       barrier: message<{ materials: string }>('Barrier on {materials}'),
       allMaterials: 'all materials',
       rally: message<{ place: string }>('Call for help: {place}'),

@@ -31,12 +31,12 @@ export const agendaItemDecider = decider<SessionEvent, Sessions>()({
     },
 
     /** Notes name an item by its number, so members cannot renumber the agenda once minutes are being taken. */
-    WithdrawAgendaItem(command: WithdrawAgendaItem, state, { actor }: Context): Decision<SessionEvent> {
+    WithdrawAgendaItem(command: WithdrawAgendaItem, state, { actor, onBehalfOf }: Context): Decision<SessionEvent> {
       const found = findActiveSession(state, command.session);
       if (!found) return refuse(sessionRejections.NoSuchSession());
       const { session, agenda, open } = found;
       const own = findItem(agenda, toOneLine(command.words));
-      if (own?.by !== actor || open) return refuse(sessionRejections.NotYourItem());
+      if (own?.by !== actor || onBehalfOf !== undefined || open) return refuse(sessionRejections.NotYourItem());
       return accept({
         type: 'AgendaRevised',
         data: { session, by: actor, agenda: agenda.filter((item) => item !== own) },

@@ -1,9 +1,9 @@
 // Rules for moving a session, and for convening the next one of a series. Only the next one ever exists.
-import { accept, decider, instantOf, msOf, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
+import { accept, decider, instantOf, msOf, refuse, SYSTEM_ACTOR, contentHash, type Act, type Decision } from '#kernel';
 import { communityRejections, isInForce, type Charter } from '#community';
 import { commandToRun, process } from '#runtime';
 import { sessionRejections } from './rejections.ts';
-import { followingSession, startSeries } from './series.ts';
+import { followingSession, moveSeries } from './series.ts';
 import type { ConveneFollowingSession, MoveSession, StopRepeating } from './session.commands.ts';
 import { sessions, type SessionEvent, type Sessions } from './session.events.ts';
 import {
@@ -33,8 +33,8 @@ export const scheduleDecider = decider<SessionEvent, Sessions>()({
         const endsAt = instantOf(msOf(command.beginsAt) + msOf(session.endsAt) - msOf(session.beginsAt));
         const time = sessionTimesFor({ kind, beginsAt: command.beginsAt, endsAt }, now, now);
         if (isRejection(time)) return refuse(time);
-        const moved = following && series ? startSeries(series.rhythm, { ...time, place }, timeZone) : undefined;
-        const movesSeries = moved && (moved.regularStart !== series?.regularStart || place !== series.place);
+        const moved = following && series ? moveSeries(series, { ...time, place }, timeZone) : undefined;
+        const movesSeries = moved && contentHash(moved) !== contentHash(series);
         if (!movesSeries && time.beginsAt === session.beginsAt && place === session.place)
           return refuse(sessionRejections.TimeAndPlaceUnchanged());
         return accept({
@@ -86,7 +86,7 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
           title,
           ...followingSession(last.series, now, charter.timeZone),
           // What members wanted to discuss is not lost with a session that did not take place.
-          agenda: open || wasAttended ? [] : last.agenda.filter((item) => 'words' in item),
+          agenda: open ? [] : last.agenda.filter((item) => 'words' in item),
           follows,
           ...(missed > 0 && { missed }),
         },

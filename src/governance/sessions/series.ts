@@ -31,6 +31,12 @@ export function startSeries(rhythm: Rhythm, { beginsAt, endsAt, place }: TimeAnd
   return { rhythm, regularStart, week: Math.ceil(Number(regularStart.slice(8, 10)) / 7), minutes, place };
 }
 
+/** While its day stays, "the last Tuesday" does not become "the fourth". */
+export function moveSeries(series: Series, to: TimeAndPlace, timeZone: string): Series {
+  const moved = startSeries(series.rhythm, to, timeZone);
+  return moved.regularStart.slice(0, 10) === series.regularStart.slice(0, 10) ? { ...moved, week: series.week } : moved;
+}
+
 function followingDay({ rhythm, week }: Series, day: Day): Day {
   if (rhythm !== 'monthly') return addDays(day, rhythm === 'weekly' ? 7 : 14);
   const { from, to } = stepAround(day, 'month', 1);

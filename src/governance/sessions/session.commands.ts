@@ -4,7 +4,7 @@ import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validatio
 import { RHYTHMS, type Rhythm } from './series.ts';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
 
-/** Of proposals, and of other items. */
+/** The most proposals, and the most other items, on an agenda. */
 export const MAX_ITEMS = 100;
 export const MAX_ITEM_LENGTH = 500;
 

@@ -74,6 +74,7 @@ const approval = {
 export const minutesRow = rowOf(tables.minutes, {
   key: { format: 'uuid', description: 'The session’s id.' },
   state: { enum: MINUTES_STATES, description: '`open` while the session is, then `unapproved`, then `approved`.' },
+  enteredAfterwards: 'Whether the session was entered afterwards.',
   revision: 'Counts the changes to notes and agreements.',
   writers: { type: 'array', items: text(), description: 'Ids of those who wrote any. They cannot confirm approval.' },
   agreements: { type: 'array', items: text(), description: 'Ids of the agreements, in order.' },

@@ -66,10 +66,6 @@ export const letterWordsIn = translatable('letters', {
       'A steward of {title} has refused your application. If you appeal, another steward will decide.',
     ),
     'vote-opens': pair<{ title: string; at: string }>('Vote open: {title}', 'You can vote on “{title}” until {at}.'),
-    'poll-opens': pair<{ title: string }>(
-      'Poll: {title}',
-      'A member asks the group: “{title}” Tick what suits you. A poll decides nothing.',
-    ),
     'vote-closes': pair<{ title: string; at: string }>(
       'You have not voted yet: {title}',
       'The vote on “{title}” closes on {at}. You have not cast a ballot yet.',
@@ -166,11 +162,11 @@ export const letterWordsIn = translatable('letters', {
     'False alarm: {alarm}',
     'The incident was closed as a false alarm on {at}. You do not need to come.',
   ),
-  /** Replaces `loan-due` once the last day has passed. */
   movedSession: pair<{ title: string; at: string; place: string }>(
     'Meeting moved: {title}',
     'The meeting “{title}” has moved. It will be held on {at}. Place: {place}',
   ),
+  /** Replaces `loan-due` once the last day has passed. */
   overdueLoan: pair<{ title: string; day: string }>(
     'Overdue: {title}',
     'What you borrowed was due back on {day}: {title}. Please give it back, or ask whoever lent it to you for more time. If it is back already, ask them to record that.',

@@ -73,7 +73,6 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'token',
   'confirmation',
   'delegate-gone',
-  'session',
   'session-off',
   'objection',
   'alarm',

@@ -20,8 +20,8 @@ import type { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts'
 export const ENDINGS = ['incident-closed', 'gathering-cancelled', 'call-ended'] as const;
 export type Ending = (typeof ENDINGS)[number];
 
-/** `confirmation` asks the owner of a new address to confirm it. `poll-opens` follows the setting of `vote-opens`. */
-export type NoticeKind = (typeof BINDING_NOTICES)[number] | OptionalNotice | Ending | 'poll-opens' | 'confirmation';
+/** `confirmation` asks the owner of a new address to confirm it. */
+export type NoticeKind = (typeof BINDING_NOTICES)[number] | OptionalNotice | Ending | 'confirmation';
 
 export const isEnding = (kind: NoticeKind): kind is Ending => ENDINGS.some((ending) => ending === kind);
 

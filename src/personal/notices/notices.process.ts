@@ -9,7 +9,6 @@ import type {
   DisputeEvent,
   MarkEvent,
   ObjectionEvent,
-  PollEvent,
   ProposalEvent,
   ReminderEvent,
   SessionEvent,
@@ -100,13 +99,15 @@ export function scheduleSessionNotice<Kind extends 'emergency' | 'session' | 'se
   return scheduleNotice(event, kind, session, { facts: { title, at, until, by } });
 }
 
-/** Each move has its own notice, or finishing the previous one would discharge it unsent. */
-function scheduleMoveNotice(
-  event: Happened & { readonly position: number } & Extract<SessionEvent, { type: 'SessionMoved' }>,
-): Scheduled {
-  const { session, title, place, beginsAt: at, endsAt: until } = event.data;
-  const notice = scheduleNotice(event, 'session', session, { facts: { title, at, until, movedTo: place } });
-  return { ...notice, key: noticeKey('session', `${session}.${event.position}`) };
+/** It has its own key, or finishing the invitation would discharge it unsent. */
+const moveNoticeKey = (session: string): string => noticeKey('session', `${session}.moved`);
+
+function scheduleMoveNotice(event: Happened & Extract<SessionEvent, { type: 'SessionMoved' }>): Scheduled {
+  const { session, title, place: movedTo, beginsAt: at, endsAt: until } = event.data;
+  return {
+    ...scheduleNotice(event, 'session', session, { facts: { title, at, until, movedTo } }),
+    key: moveNoticeKey(session),
+  };
 }
 
 const voteNoticeKeys = ({ data: { proposal } }: Naming<'proposal'>): string[] => [
@@ -142,6 +143,7 @@ const offerNoticeKey = ({ data: { transfer } }: Naming<'transfer'>): string => n
 export const sessionNoticeKeys = ({ data: { session } }: Naming<'session'>): string[] => [
   noticeKey('emergency', session),
   noticeKey('session', session),
+  moveNoticeKey(session),
 ];
 const confirmationNoticeKey = ({ data: { person } }: Naming<'person'>): string => noticeKey('confirmation', person);
 
@@ -169,7 +171,6 @@ export const noticesProcess = process<
   | ObjectionEvent
   | PartyEvent
   | PersonEvent
-  | PollEvent
   | ProposalEvent
   | ReminderEvent
   | SessionEvent
@@ -192,10 +193,6 @@ export const noticesProcess = process<
     // frozen.
     ProposalFrozen: (event) => scheduleNotice(event, event.data.meeting ? 'vote-opens' : 'freeze', event.data.proposal),
     VotingOpened: scheduleVoteNotices,
-    PollOpened: (event) =>
-      scheduleNotice(event, 'poll-opens', event.data.poll, {
-        facts: { title: event.data.question, by: event.data.by },
-      }),
     VotingExtended: scheduleVoteNotices,
     OverrideVotingOpened: scheduleVoteNotices,
     VotersReminded: scheduleReminder,
@@ -324,7 +321,6 @@ export const noticesProcess = process<
   discharges: {
     NoticesSent: ({ data }) => data.notice,
     ContactWithdrawn: confirmationNoticeKey,
-    PollEnded: ({ data }) => noticeKey('poll-opens', data.poll),
     VotingOpened: freezeNoticeKey,
     ProposalAdmitted: ({ data: { proposal } }) => noticeKey('inadmissible', proposal),
     ProposalWithdrawn: (event) => [

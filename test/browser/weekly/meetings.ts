@@ -95,6 +95,9 @@ export async function moveAndHoldSecondMeeting({ zara, mara, passes }: Group): P
   await sees(mara, 'Moved to Wednesday 15 March, 19:00');
 
   await passes({ days: 8 });
+  await home(zara);
+  await follow(zara, MEETING);
+  await submit(zara, 'Open the meeting');
   await home(mara);
   await follow(mara, MEETING);
   await submit(mara, 'I am here');
@@ -103,9 +106,6 @@ export async function moveAndHoldSecondMeeting({ zara, mara, passes }: Group): P
   await sees(mara, 'The meeting of 15 March approved the minutes, as Mara confirmed.');
   await submit(mara, /It is done.*Buy a new lock/);
 
-  await home(zara);
-  await follow(zara, MEETING);
-  await submit(zara, 'Open the meeting');
   await follow(zara, 'Close the meeting');
   await submit(zara, 'Yes, close the meeting');
   await sees(zara, 'The following meeting: Tuesday 21 March, 19:00');

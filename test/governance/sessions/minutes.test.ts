@@ -13,7 +13,7 @@ import { at, COMMAND, given, NOON, recorded, type Past } from '../../support/giv
 import { logOf } from '../../support/log-of.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 import { ILMARI, NOOR, ZARA } from '../village.ts';
-import { as, CHARTER, closed, convened, inDays, lasting, opened } from './meetings.ts';
+import { as, CHARTER, closed, convened, inDays, opened } from './meetings.ts';
 
 type History = readonly Past<SessionEvent | MinutesEvent>[];
 
@@ -172,6 +172,11 @@ describe('an agreement', () => {
     tick([...underWay, agreed('a')], NOOR, 'steward').thenRefused('NothingToTick');
   });
 
+  test('is to do again when a correction gives it to another member', () => {
+    const stateAfter = (who: string) => tablesOf([...task, ticked(ZARA), corrected({ who })]).agreement.get('a')?.state;
+    expect([stateAfter(ZARA), stateAfter(ILMARI)]).toEqual(['done', 'to-do']);
+  });
+
   describe('that replaces another', () => {
     const earlier = [
       convened('before', inDays(-14)),
@@ -205,7 +210,9 @@ describe('an agreement', () => {
 describe('minutes', () => {
   const written = [...underWay, noted('Hot'), agreed('a', { who: ZARA }), ended];
   const approve = (history: History, { actor = ZARA, revision = 2, ...later }: Record<string, unknown> = {}) =>
-    minutesAfter(history, 'member', { later: { ...lasting(NOON), isPresent: true, ...later } }).when(
+    minutesAfter(history, 'member', {
+      later: { kind: 'ordinary', beginsAt: NOON, open: true, isPresent: true, ...later },
+    }).when(
       'ApproveMinutes',
       { session: 's', approvedIn: 'later', revision: Number(revision) },
       { actor: String(actor) },
@@ -217,11 +224,11 @@ describe('minutes', () => {
     approve(written, { isPresent: false }).thenRefused('NotAtSession');
   });
 
-  test('are not approved while they are open, by an earlier session, or by one that is not under way', () => {
+  test('are not approved while they are open, by an earlier session, by one that nobody opened, or in an emergency', () => {
     approve(written.slice(0, -1)).thenRefused('NotALaterSession');
     approve(written, { beginsAt: inDays(-8) }).thenRefused('NotALaterSession');
-    approve(written, lasting(inDays(1))).thenRefused('NotALaterSession');
-    approve(written, lasting(inDays(-1))).thenRefused('NotALaterSession');
+    approve(written, { open: false }).thenRefused('NotALaterSession');
+    approve(written, { kind: 'emergency' }).thenRefused('NotALaterSession');
   });
 
   test('are not confirmed by anybody who wrote in them, though ticking is no writing', () => {
@@ -256,13 +263,20 @@ describe('a past session', () => {
       type: 'PastSessionEntered',
       data: { session: NEW, by: NOOR, title: 'First', heldOn: '1968-05-03', beginsAt: '1968-05-03T00:00:00.000Z' },
     },
-    agreed(derivedId(COMMAND, 'agreement 0'), { session: NEW }),
+    agreed(derivedId(COMMAND, 'agreement 0'), { session: NEW, withSession: true }),
   ];
 
   test('is entered by a steward with its agreements, even from before the founding', () => {
     enter('1968-05-03').then(...entered);
     enter('1968-05-03', 'member').thenRefused('MayNotConvene');
     enter('2026-06-22').thenRefused('NotInThePast');
+  });
+
+  test('does not hide last week’s minutes from the next session, however many are entered', () => {
+    const [{ type, data }] = entered;
+    const many = Array.from({ length: 30 }, (_, n) => ({ type, data: { ...data, session: `${n}` } }) as MinutesEvent);
+    const tables = tablesOf([...underWay, ended, convened('later', NOON), ...many]);
+    expect(minutesBefore(tables, tables.session.require('later'))[0]?.row.key).toBe('s');
   });
 
   test('is marked with when it was entered, has no attendance, and waits for approval without a correction', () => {

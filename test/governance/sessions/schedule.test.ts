@@ -1,6 +1,6 @@
 // Sessions that repeat and move, and the items that members put on their agenda.
 import { describe, expect, test } from '@jest/globals';
-import { membership } from '#community';
+import { membership, communityView } from '#community';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
 import { agendaItemDecider } from '#governance/sessions/agenda-item.ts';
@@ -9,7 +9,11 @@ import type { SessionEvent } from '#governance/sessions/session.events.ts';
 import { sessionDecider, sessionEndProcess } from '#governance/sessions/session.ts';
 import { derivedId, SYSTEM_ACTOR, type Role } from '#kernel';
 import { noticesProcess } from '#personal/notices';
+import { addressSession } from '#personal/notices/addressing.ts';
+import { composeNoticeText } from '#personal/notices/letters.ts';
+import type { PendingNotice } from '#personal/notices/notice.ts';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
 import { frozen, inDeliberation, NOOR, P, ZARA } from '../village.ts';
 import { as, CHARTER, closed, convened, inDays, lasting, opened, weeklyFrom } from './meetings.ts';
 
@@ -91,6 +95,7 @@ describe('a repeating session', () => {
     follow([weekly({ agenda: [{ proposal: P, textRevision: 1 }, SOUP] }), calledOff]).then(
       nextWeek({ agenda: [SOUP] }),
     );
+    follow([weekly({ agenda: [SOUP] }), neverOpened], true).then(nextWeek({ agenda: [SOUP] }));
   });
 
   test('stops by itself after three in a row that nobody attended or opened', () => {
@@ -157,7 +162,24 @@ describe('moving a session', () => {
 
   test('moves its automatic end, and replaces an unsent invitation with a notice of the move', () => {
     expect(given(sessionEndProcess, [weekly(), moved(3)]).owed.get('s')?.due).toBe(lasting(inDays(3)).endsAt);
-    given(noticesProcess, [weekly(), moved(3), moved(4)]).thenOwed('session.s.2', 'session.s.3');
+    given(noticesProcess, [weekly(), moved(3), moved(4)]).thenOwed('session.s.moved');
+    given(noticesProcess, [weekly(), moved(3), calledOff]).thenOwed('session-off.s');
+  });
+
+  test('tells the members the new time and place', () => {
+    const [owed] = given(noticesProcess, [weekly(), moved(3), moved(4)]).owed.values();
+    const about = addressSession(owed?.data as PendingNotice, { community: tablesAfter(communityView, []) }, NOON);
+    expect(about && composeNoticeText('session', about.facts, 'en', 'UTC')).toEqual([
+      'Meeting moved: Weekly',
+      expect.stringMatching(/It will be held on Thursday, June 25, 2026 .* Place: The yard$/),
+    ]);
+  });
+
+  test('to another place keeps a series on the last Tuesday, even if that is the fourth', () => {
+    const beginsAt = '2027-01-26T19:00:00.000Z';
+    const series = { ...weeklyFrom(beginsAt), rhythm: 'monthly', week: 5 };
+    const { state } = move([convened('s', beginsAt, { series })], { beginsAt, following: true });
+    expect(state.present[0]?.series).toEqual({ ...series, place: 'The yard' });
   });
 });
 

@@ -131,23 +131,6 @@ describe('given a mail server', () => {
     await mara.puts('/my-page/notices', { off: [] });
   });
 
-  test('when somebody else opens a poll, then she is told, unless she has turned off the opening of votes', async () => {
-    const before = got(address).length;
-    const opensPoll = async (author: Person) => {
-      await town.does(author, 'POST /polls', { question: 'Which soup?', answers: ['Leek', 'Lentil'] });
-      await town.passes({ minutes: 1 });
-    };
-    await opensPoll(town.zara);
-    expect(got(address).slice(before)).toEqual(['poll-opens']);
-    expect(server.taken.at(-1)?.message).toContain('Subject: Poll: Which soup?');
-    await opensPoll(mara);
-    await mara.puts('/my-page/notices', { off: ['vote-opens'] });
-    await opensPoll(town.zara);
-    expect(got(address).slice(before)).toEqual(['poll-opens']);
-    await town.passes({ days: 14 });
-    await mara.puts('/my-page/notices', { off: [] });
-  });
-
   test('when a session is called and then called off, then she is told of both, and calendars are updated', async () => {
     const before = got(address).length;
     const called = await town.zara.posts('/sessions', {

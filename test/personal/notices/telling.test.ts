@@ -448,7 +448,7 @@ describe('a letter', () => {
     expect(['en-GB', 'de-AT', 'fi'].map(noticeLocaleOf)).toEqual(['en-GB', 'de-AT', 'en']);
   });
 
-  test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, ...ENDINGS, 'poll-opens', 'confirmation'] as const)(
+  test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, ...ENDINGS, 'confirmation'] as const)(
     'of %s has a one-line subject and a link, and says why it was sent',
     (kind) => {
       for (const language of LANGUAGES) {
@@ -463,7 +463,7 @@ describe('a letter', () => {
         expect(text).not.toMatch(/undefined|null/);
         expect(text).toMatch(kind === 'confirmation' ? /0123456789ab/ : /https:\/\/commons\.example\/proposals\/p\n/);
         expect(text.split('\n-- \n')[1]?.length).toBeGreaterThan(30);
-        const isOptional = [...OPTIONAL_NOTICES, ...ENDINGS, 'poll-opens'].some((one) => one === kind);
+        const isOptional = [...OPTIONAL_NOTICES, ...ENDINGS].some((one) => one === kind);
         expect(text.includes('/unsubscriptions/r')).toBe(isOptional);
         expect(text.includes('/my-page/notices')).toBe(isOptional);
       }

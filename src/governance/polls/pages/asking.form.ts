@@ -1,8 +1,8 @@
 // The fields of the form that opens a poll, and their conversion to its command.
-import { IsObject, IsString } from 'class-validator';
+import { IsObject } from 'class-validator';
 import { edgeRejections, toValidatedCommand } from '#http';
 import { instantOf } from '#kernel';
-import { IsText, Optional } from '#validation';
+import { IsText, Optional, IsLines, nonEmptyLinesOf } from '#validation';
 import { parseLocalTime } from '#web/formats.ts';
 import { OpenPoll } from '../poll.commands.ts';
 import { MAX_ANSWER_LENGTH, MAX_ANSWERS, MAX_QUESTION_LENGTH } from '../poll.ts';
@@ -11,9 +11,8 @@ export class FilledPoll {
   @IsText(MAX_QUESTION_LENGTH)
   readonly question!: string;
 
-  /** One per line. */
   @Optional()
-  @IsString()
+  @IsLines('pollAnswers', MAX_ANSWERS, MAX_ANSWER_LENGTH)
   readonly answers?: string;
 
   /** Local times such as `2147-09-24T13:00`, keyed by the number of their field. */
@@ -28,12 +27,9 @@ function rejectField(property: string, code: string): never {
 
 /** @throws Rejection MalformedRequest */
 export function toOpenPoll({ question, answers = '', dates = {} }: FilledPoll, timeZone: string): Promise<OpenPoll> {
-  const lines = answers.split('\n').flatMap((line) => line.trim() || []);
-  if (lines.length > MAX_ANSWERS || lines.some((line) => line.length > MAX_ANSWER_LENGTH))
-    rejectField('answers', 'pollAnswers');
   const instants = Object.entries(dates).map(([field, local]) => {
     const at = typeof local === 'string' ? parseLocalTime(local, timeZone) : undefined;
     return instantOf(at ?? rejectField(`dates.${field}`, 'isInOrder'));
   });
-  return toValidatedCommand(OpenPoll, { question, answers: lines, dates: instants });
+  return toValidatedCommand(OpenPoll, { question, answers: nonEmptyLinesOf(answers), dates: instants });
 }

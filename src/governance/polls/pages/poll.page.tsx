@@ -19,8 +19,6 @@ interface Props {
   readonly replies: Page<ReplyRow>;
   readonly own: ReplyRow | undefined;
   readonly message: ChatMessage | undefined;
-  /** Whether the service can send email. */
-  readonly isPosted: boolean;
 }
 
 function Answers({ visit, poll, replies, own, canTick }: Props & { readonly canTick: boolean }) {
@@ -112,7 +110,7 @@ const CloseForm = ({ visit: { words }, poll }: Props) => (
 );
 
 export function PollPage(props: Props) {
-  const { visit, poll, own, message, isPosted } = props;
+  const { visit, poll, own, message } = props;
   const { polls } = visit.words;
   const canReply = mayTakePart(visit) && isPollOpen(poll, visit.now);
   const isAuthor = poll.by === visit.viewer.person;
@@ -139,7 +137,7 @@ export function PollPage(props: Props) {
         </Section>
       )}
       {isSteward && <BestDates {...props} isMain={!canReply || (own !== undefined && !isUnheard)} />}
-      <ShareSection visit={visit} message={message} isMain={isUnheard} isOnlyNotice={isUnheard && !isPosted} />
+      <ShareSection visit={visit} message={message} isMain={isUnheard} />
       {canReply && (isAuthor || isSteward) && <CloseForm {...props} />}
     </div>
   );

@@ -1,7 +1,7 @@
 // Serves the pages of polls, to members only.
 import { Controller } from '@nestjs/common';
 import { toPageOptions } from '#community';
-import { Acting, Command, ForLinkedPersons, notFound, Post, PublicUrl, type Html, type SeeOther } from '#http';
+import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -25,7 +25,6 @@ export class PollPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly post: Post,
     private readonly site: PublicUrl,
   ) {}
 
@@ -75,7 +74,6 @@ export class PollPages {
       }),
       own: tables.reply.get(replyKey(id, viewer.person ?? '')),
       message: composePollMessage(visit, poll, this.site.url),
-      isPosted: this.post.means !== 'file',
     });
     return this.pages.show(visit, { title: poll.question, scripts: SHARE_SCRIPTS, main });
   }

@@ -23,8 +23,11 @@ type OnAgreement = InMinutes & { readonly agreement: string };
 export type MinutesEvent =
   /** The outcome of an agenda item. A later note replaces an earlier one. */
   | Event<'ItemNoted', InMinutes & { readonly item: AgendaItem; readonly note: string }>
-  /** Without `item`, it was agreed outside the agenda. */
-  | Event<'AgreementRecorded', OnAgreement & AgreementTerms & { readonly item?: AgendaItem }>
+  /** Without `item`, it was agreed outside the agenda. `withSession` marks those entered together with a past session. */
+  | Event<
+      'AgreementRecorded',
+      OnAgreement & AgreementTerms & { readonly item?: AgendaItem; readonly withSession?: true }
+    >
   | Event<'AgreementCorrected', OnAgreement & AgreementTerms>
   /** The agreement was recorded by mistake. */
   | Event<'AgreementStruck', OnAgreement>

@@ -8,13 +8,13 @@ import type { minutesTables } from './minutes.rows.ts';
 export type MinutesRow = Read<typeof minutesTables.minutes.columns>;
 export type AgreementRow = Read<typeof minutesTables.agreement.columns>;
 
-/** Of the minutes that wait for approval, the most that one session is offered. */
+/** How many unapproved minutes of each kind a session is offered. */
 const MAX_TO_APPROVE = 20;
 
 export const agreementsOf = ({ minutes, agreement }: SessionTables, session: string): AgreementRow[] =>
   (minutes.get(session)?.agreements ?? []).map((key) => agreement.require(key));
 
-/** The agreements under one item of a session's agenda. Without an item: those under none, also if theirs was removed. */
+/** The agreements under an agenda item. Without `item`: those that have none, or whose item was removed. */
 export function agreementsUnder(tables: SessionTables, row: SessionRow, item: AgendaItem | undefined): AgreementRow[] {
   const listed = (item ? [item] : row.agenda).map((one) => contentHash(one));
   const isListed = (one: AgreementRow): boolean => one.item !== null && listed.includes(contentHash(one.item));
@@ -34,7 +34,9 @@ export interface EarlierMinutes {
 
 /** The earlier minutes that a session has approved or still could, the latest first. */
 export function minutesBefore({ session, minutes }: SessionTables, later: SessionRow): EarlierMinutes[] {
-  return [{ approvedIn: later.key }, { state: 'unapproved' as const }]
+  // Entering many old sessions must not push last week's minutes off the list.
+  const unapproved = [false, true].map((enteredAfterwards) => ({ state: 'unapproved' as const, enteredAfterwards }));
+  return [{ approvedIn: later.key }, ...unapproved]
     .flatMap((where) => minutes.list({ where, order: 'newest', limit: MAX_TO_APPROVE }).rows)
     .map((one) => ({ row: session.require(one.key), minutes: one }))
     .filter(({ row }) => row.beginsAt < later.beginsAt)

@@ -16,6 +16,7 @@ export const minutesTables = {
   minutes: temporal(
     {
       state: oneOf<(typeof MINUTES_STATES)[number]>(),
+      enteredAfterwards: 'boolean',
       /** Counts the changes to notes and agreements. */
       revision: 'integer',
       writers: json<readonly string[]>(),
@@ -23,7 +24,7 @@ export const minutesTables = {
       approvedIn: 'text?',
       approvedBy: 'text?',
     },
-    [['state'], ['approvedIn']],
+    [['state', 'enteredAfterwards'], ['approvedIn']],
   ),
   /** The latest note on each agenda item, keyed by `noteKey`. */
   note: temporal({ session: 'text', note: 'text' }, [], { text: ['note'] }),
@@ -58,7 +59,9 @@ export const minutesTables = {
 
 type Rows = RowsOf<typeof minutesTables & typeof sessionTables>;
 type Agreement = Row<typeof minutesTables.agreement.columns>;
-type Written = Pick<Recorded, 'time'> & { readonly data: { readonly session: string; readonly by: string } };
+type Written = Pick<Recorded, 'time'> & {
+  readonly data: { readonly session: string; readonly by: string; readonly withSession?: true };
+};
 
 export const termsOf = ({ text, who, due, replaces }: Agreement): AgreementTerms => ({
   text,
@@ -81,25 +84,24 @@ const columnsOf = ({ text, who, due, replaces }: AgreementTerms) => ({
   replaces: replaces ?? null,
 });
 
-const openMinutes = ({ minutes }: Rows, session: string, state: 'open' | 'unapproved'): void =>
-  minutes.open(session, { state, revision: 0, writers: [], agreements: [], approvedIn: null, approvedBy: null });
+const BLANK = { revision: 0, writers: [], agreements: [], approvedIn: null, approvedBy: null };
 
 function recordChange(rows: Rows, event: Written, before: AgreementTerms | null, after: AgreementTerms | null): void {
-  const { session, by } = event.data;
+  const { session, by, withSession } = event.data;
   const at = instantOf(event.time);
   const { state, revision, writers } = rows.minutes.require(session);
   rows.minutes.change(session, { revision: revision + 1, writers: writers.includes(by) ? writers : [...writers, by] });
-  // The agreements that come with a past session are entered in the same moment, and correct nothing.
-  const isLate = state !== 'open' && at !== rows.session.cell(session, 'convenedAt');
-  if (before || isLate) rows.correction.add({ session, by, at, before, after });
+  if (before || (state !== 'open' && !withSession)) rows.correction.add({ session, by, at, before, after });
 }
 
 export const minutesProjection: Projection<MinutesEvent | SessionEvent, typeof minutesTables & typeof sessionTables> = {
-  SessionOpened: ({ data: { session } }, rows) => openMinutes(rows, session, 'open'),
+  SessionOpened: ({ data }, rows) =>
+    rows.minutes.open(data.session, { ...BLANK, state: 'open', enteredAfterwards: false }),
   SessionClosed({ data: { session, reason } }, rows) {
     if (reason !== 'NeverOpened') rows.minutes.change(session, { state: 'unapproved' });
   },
-  PastSessionEntered: ({ data: { session } }, rows) => openMinutes(rows, session, 'unapproved'),
+  PastSessionEntered: ({ data }, rows) =>
+    rows.minutes.open(data.session, { ...BLANK, state: 'unapproved', enteredAfterwards: true }),
   ItemNoted(event, rows) {
     const { session, item, note } = event.data;
     const key = noteKey(session, item);
@@ -119,7 +121,11 @@ export const minutesProjection: Projection<MinutesEvent | SessionEvent, typeof m
   AgreementCorrected(event, rows) {
     const { agreement } = event.data;
     const before = termsOf(rows.agreement.require(agreement));
-    changeAgreement(rows, agreement, columnsOf(event.data));
+    // A task that passes to another member is to do again.
+    changeAgreement(rows, agreement, {
+      ...columnsOf(event.data),
+      ...(before.who !== event.data.who && { tickedBy: null }),
+    });
     recordChange(rows, event, before, termsOf(rows.agreement.require(agreement)));
   },
   AgreementStruck(event, rows) {

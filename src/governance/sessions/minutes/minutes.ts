@@ -50,7 +50,7 @@ export interface MinutesContext extends Act {
   /** Whether the person who is named to do it is a member. */
   readonly isDoerMember?: boolean;
   /** The upcoming or open session that would approve the minutes, and whether the actor is present there. */
-  readonly later?: (Pick<Session, 'beginsAt' | 'endsAt'> & { readonly isPresent: boolean }) | undefined;
+  readonly later?: (Pick<Session, 'kind' | 'beginsAt' | 'open'> & { readonly isPresent: boolean }) | undefined;
 }
 
 interface Editable {
@@ -136,7 +136,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       );
     },
 
-    /** A tick is no part of the minutes, so it is possible after their approval. Two people may tick at once. */
+    /** A tick is not part of the minutes, so it is possible after their approval. Two people may tick at once. */
     TickAgreement({ session, agreement, done }: TickAgreement, _, context: MinutesContext): Decision<MinutesEvent> {
       const { agreement: row, membership, actor, onBehalfOf } = context;
       if (!row) return refuse(minutesRejections.NoSuchAgreement());
@@ -161,17 +161,16 @@ export const minutesDecider = decider<MinutesEvent, number>()({
         { type: 'PastSessionEntered', data: { ...entered, title, ...defined({ place }), heldOn, beginsAt } },
         ...agreements.map(({ text }, index) => ({
           type: 'AgreementRecorded' as const,
-          data: { ...entered, agreement: newId(`agreement ${index}`), text },
+          data: { ...entered, agreement: newId(`agreement ${index}`), text, withSession: true as const },
         })),
       );
     },
 
     ApproveMinutes(command: ApproveMinutes, _, context: MinutesContext): Decision<MinutesEvent> {
-      const { session, minutes, later, membership, actor, now, onBehalfOf } = context;
+      const { session, minutes, later, membership, actor, onBehalfOf } = context;
       if (!session || !minutes) return refuse(sessionRejections.NoSuchSession());
       if (minutes.state === 'approved') return refuse(minutesRejections.MinutesAreApproved());
-      const isUnderWay = later && later.beginsAt <= now && now < later.endsAt;
-      if (minutes.state === 'open' || !isUnderWay || later.beginsAt <= session.beginsAt)
+      if (minutes.state === 'open' || !later?.open || later.kind !== 'ordinary' || later.beginsAt <= session.beginsAt)
         return refuse(minutesRejections.NotALaterSession());
       if (!later.isPresent || !isMember(membership) || onBehalfOf !== undefined)
         return refuse(minutesRejections.NotAtSession());

@@ -21,8 +21,8 @@ export const minutesRejections = defineRejections({
   NotInThePast: [422, 'this day is still to come', 'Choose the day on which you met. For a later day, call a meeting.'],
   NotALaterSession: [
     409,
-    'minutes are approved at a later meeting, while it is under way',
-    'Open the next meeting’s page once it has begun.',
+    'minutes are approved at a later ordinary meeting',
+    'Wait until a steward has opened the next one.',
   ],
   NotAtSession: [403, 'only a member who is at the meeting can confirm this', 'Check in first.'],
   WroteTheMinutes: [403, 'you wrote part of these minutes', 'Ask another member who is at the meeting to confirm.'],

@@ -20,7 +20,6 @@ export const minutes = {
   add: 'Add an agreement',
   correctMinutes: 'Correct the minutes',
   earlier: 'Earlier meeting',
-  enterMissed: 'We did meet: enter what we agreed',
   replacing: {
     replaces: 'It replaces',
     willReplace: 'Once the minutes are approved, it replaces',
@@ -70,7 +69,7 @@ export const minutes = {
       due: { label: 'By when?' },
       replaces: { label: 'Which earlier agreement does it replace?' },
     },
-    consequence: 'It goes in the minutes and under Decided. It is no vote, so it changes no protocol or role.',
+    consequence: 'It goes in the minutes and under Decided. It is not a vote, so it changes no protocol or role.',
     submit: 'Record the agreement',
   },
   correct: {

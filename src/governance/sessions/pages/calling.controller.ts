@@ -64,7 +64,7 @@ export class CallingPages {
     const all = listUndecidedProposals(governance, visit);
     const tables = await visit.read(sessionsView);
     const calling = {
-      lastPlace: tables.session.list({ order: 'newest', limit: 1 }).rows[0]?.place,
+      lastPlace: tables.session.list({ order: 'newest' }).rows.find(({ enteredAt }) => enteredAt === null)?.place,
       kind,
       kinds,
       limits,

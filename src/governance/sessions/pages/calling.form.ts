@@ -1,24 +1,13 @@
 // The fields of the session and agenda forms, and their conversion to commands.
-import { IsIn, IsISO8601, IsObject, IsUUID, Matches, ValidateBy, ValidateIf } from 'class-validator';
+import { IsIn, IsISO8601, IsObject, IsUUID, Matches, ValidateIf } from 'class-validator';
 import { instantOf, defined } from '#kernel';
-import { IsText, Optional } from '#validation';
+import { IsText, Optional, IsLines, nonEmptyLinesOf } from '#validation';
 import { parseLocalTime } from '#web/formats.ts';
 import { SESSION_KINDS, type SessionKind } from '../session.events.ts';
 import { RHYTHMS, type Rhythm } from '../series.ts';
 import { ConveneSession, MAX_ITEM_LENGTH, MAX_ITEMS, ReviseAgenda } from '../session.commands.ts';
 
 const LOCAL_TIME = /^[12]\d{3}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?$/;
-
-export const nonEmptyLinesOf = (text: string): string[] =>
-  text
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '');
-
-const isValidItemList = (text: unknown): boolean =>
-  typeof text === 'string' &&
-  nonEmptyLinesOf(text).length <= MAX_ITEMS &&
-  nonEmptyLinesOf(text).every((line) => line.length <= MAX_ITEM_LENGTH);
 
 class FilledItems {
   /** The ticked proposals, keyed by ProposalId. */
@@ -28,13 +17,7 @@ class FilledItems {
 
   /** Discussion items, one per line. */
   @Optional()
-  @ValidateBy({
-    name: 'agendaItems',
-    validator: {
-      validate: isValidItemList,
-      defaultMessage: () => `$property has at most ${MAX_ITEMS} lines of ${MAX_ITEM_LENGTH} characters`,
-    },
-  })
+  @IsLines('agendaItems', MAX_ITEMS, MAX_ITEM_LENGTH)
   readonly items?: string;
 }
 

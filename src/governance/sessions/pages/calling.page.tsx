@@ -30,6 +30,11 @@ export interface CallSessionData {
   readonly starts: ComponentChildren;
 }
 
+interface Props {
+  readonly visit: Visit;
+  readonly calling: CallSessionData;
+}
+
 const MINUTE = 60_000;
 
 function AgendaFields({
@@ -38,12 +43,8 @@ function AgendaFields({
   kind,
   before = [],
 }: Pick<CallSessionData, 'kind' | 'proposals'> & { readonly visit: Visit; readonly before?: readonly AgendaItem[] }) {
-  const {
-    words: {
-      sessions: { calling: words },
-      decisions,
-    },
-  } = visit;
+  const { decisions } = visit.words;
+  const words = visit.words.sessions.calling;
   const listed = new Set(before.flatMap((item) => ('proposal' in item ? item.proposal : [])));
   const isTicked = (key: string): boolean =>
     visit.refused
@@ -82,13 +83,7 @@ function AgendaFields({
   );
 }
 
-function SessionRules({
-  visit,
-  calling: { kind, limits },
-}: {
-  readonly visit: Visit;
-  readonly calling: CallSessionData;
-}) {
+function SessionRules({ visit, calling: { kind, limits } }: Props) {
   const { calling: words } = visit.words.sessions;
   if (kind === 'ordinary') return <p class="soft">{words.ordinary}</p>;
   if (!limits) return null;
@@ -112,19 +107,9 @@ function SessionRules({
   );
 }
 
-function StartTimeField({
-  visit,
-  calling: { kind, limits, away },
-}: {
-  readonly visit: Visit;
-  readonly calling: CallSessionData;
-}) {
-  const {
-    words: {
-      sessions: { calling: words },
-    },
-    say,
-  } = visit;
+function StartTimeField({ visit, calling: { kind, limits, away } }: Props) {
+  const { say } = visit;
+  const { calling: words } = visit.words.sessions;
   const place = cityOfTimeZone(say.timeZone);
   const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local' } as const;
   // No minimum time, because somebody who calls a session for right now may submit the form a few minutes later.
@@ -152,7 +137,7 @@ function StartTimeField({
   );
 }
 
-function CallSessionForm({ visit, calling }: { readonly visit: Visit; readonly calling: CallSessionData }) {
+function CallSessionForm({ visit, calling }: Props) {
   const { calling: words } = visit.words.sessions;
   const { kind, proposals } = calling;
   const urgent = kind === 'emergency' ? proposals.find(({ key }) => key === visit.query['proposal']) : undefined;
@@ -182,15 +167,10 @@ function CallSessionForm({ visit, calling }: { readonly visit: Visit; readonly c
 
 /** Explains why the reader cannot call this session, or returns undefined if they can. */
 function whyCannotCallSession(
-  {
-    words: {
-      sessions: { calling: words },
-      clauses,
-    },
-    say,
-  }: Visit,
+  { words: { sessions, clauses }, say }: Visit,
   { kind, kinds, proposals, limits, away }: CallSessionData,
 ): string | undefined {
+  const words = sessions.calling;
   if (!kinds.includes(kind))
     return kind === 'ordinary'
       ? words.notYours.ordinary
@@ -204,7 +184,7 @@ function whyCannotCallSession(
   return away.by === undefined ? (proposals.length === 0 ? words.noneUrgent : undefined) : words.another;
 }
 
-export function CallSessionPage({ visit, calling }: { readonly visit: Visit; readonly calling: CallSessionData }) {
+export function CallSessionPage({ visit, calling }: Props) {
   const { sessions } = visit.words;
   const { calling: words } = sessions;
   const { kind, kinds } = calling;

@@ -68,11 +68,6 @@ function SessionHeader({ visit, seen }: Props) {
                 {sessions.move.form.title}
               </ButtonLink>
             )}
-            {row.state === 'never-opened' && visit.viewer.roles.includes('steward') && !visit.isPast && (
-              <ButtonLink variant="secondary" href={`/sessions/past?as=${row.key}`}>
-                {visit.words.minutes.enterMissed}
-              </ButtonLink>
-            )}
             <More visit={visit}>
               {mayRevise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
               {mayRevise && row.series && (
@@ -197,7 +192,7 @@ export function SessionPage({ visit, seen }: Props) {
   const { sessions } = visit.words;
   const { row, tables, possible, address } = seen;
   const isAhead = row.state === 'convened' || row.state === 'open';
-  const at = isAhead && row.beginsAt <= visit.now ? { row, isPresent: possible.checkOut } : undefined;
+  const at = row.state === 'open' ? { row, isPresent: possible.checkOut } : undefined;
   const hasActions = !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance);
   const message = composeMeetingMessage(visit, row, address);
   const sharesFirst = hasJustCalled(visit, row);

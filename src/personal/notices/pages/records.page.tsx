@@ -26,7 +26,6 @@ export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>
     ...alerts.undelivered.kinds,
     ...joining.letters.of,
     ...words.kinds,
-    'poll-opens': visit.words.polls.poll,
   };
   return (
     <div class="slim">

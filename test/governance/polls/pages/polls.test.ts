@@ -79,7 +79,6 @@ describe('a poll', () => {
     expect(late.html).not.toContain('type="checkbox"');
     expect((await zara.open('/')).html).not.toContain(poll);
     expect((await zara.open('/polls')).text).toMatch(/Closed polls.*Which paint\? Closed on/);
-    expect((await zara.open('/search?q=indigo')).html).toContain(`href="${poll}"`);
     expect((await zara.open('/record')).text).toContain('Mirabel Ashgrove closed the poll “Which paint?”');
     expect((await zara.open(`${poll}?asOf=${position}`)).text).toMatch(/Open until.*Nobody has answered/);
   });

@@ -99,6 +99,7 @@ test('closing a meeting calls the next, at the regular time and place, with what
 
 test('minutes that were corrected after a member opened them are not approved unread', async () => {
   await town.passes({ days: 8 });
+  await zara.send(`${second}/opening`);
   expect(await textOf(mara, second)).toContain('Once you have checked in');
   await mara.send(`${second}/presence`);
   const stale = fieldsOn((await mara.open(second)).html, `${first}/approval`);
@@ -150,12 +151,13 @@ test('“Make it a protocol” opens a proposal with the agreement’s words', a
 
 test('an agreement says that it was replaced once the later minutes are approved', async () => {
   const old = linkIn((await mara.open('/agreements')).html, 'agreements', 'No dogs');
-  await zara.send(`${second}/opening`);
+  expect(await textOf(zara, `${second}/agreements`)).toContain('3 May 1968: No dogs');
   await fill(zara, `${second}/agreements`, { text: 'Dogs on a lead', replaces: old.slice(-36) });
   await zara.send(`${second}/close`);
   expect(await textOf(mara, old)).not.toContain('Dogs on a lead');
   const third = linkIn((await zara.open(second)).html, 'sessions', 'The following meeting');
   await town.passes({ days: 7 });
+  await zara.send(`${third}/opening`);
   await mara.send(`${third}/presence`);
   await fill(mara, third, {}, `${second}/approval`);
   expect(await textOf(mara, old)).toMatch(/Replaced .*It was replaced by Dogs on a lead/);
@@ -164,7 +166,7 @@ test('an agreement says that it was replaced once the later minutes are approved
 test('a series stops after three meetings in a row that nobody came to', async () => {
   for (let week = 0; week < 5; week += 1) await town.passes({ days: 7 });
   const rows: { key: string; abandoned: boolean }[] = JSON.parse(await fetchText('/sessions?state=never-opened')).rows;
-  expect(rows.map(({ abandoned }) => abandoned)).toEqual([true, false, false, false]);
+  expect(rows.map(({ abandoned }) => abandoned)).toEqual([true, false, false]);
   const steward = await browserOf(town.service, town.zara.id);
   expect(await textOf(steward, `/sessions/${rows[0]?.key}`)).toContain('nobody came three times in a row');
   expect(await textOf(steward, '/sessions')).toContain('No meeting is scheduled.');

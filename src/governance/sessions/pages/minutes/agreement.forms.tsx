@@ -1,13 +1,13 @@
 // The forms for recording, correcting and striking out an agreement, and for entering a past session.
-import { IsInt, IsUUID, ValidateBy } from 'class-validator';
+import { IsInt, IsUUID } from 'class-validator';
 import { notFound } from '#http';
-import { dayOf, defined, msOf } from '#kernel';
-import { IsText, Optional, PublicText } from '#validation';
+import { defined } from '#kernel';
+import { IsText, Optional, PublicText, IsLines, nonEmptyLinesOf } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { dayKind, lineKind, type FieldKind } from '#web/command-form/fields.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Field } from '#web/kit/form.tsx';
-import { searchMembers } from '#web/kit/members.ts';
+import { searchMembers, MAX_LISTED } from '#web/kit/members.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
@@ -23,11 +23,7 @@ import { termsOf } from '../../minutes/minutes.rows.ts';
 import { MAX_AGREEMENTS } from '../../minutes/minutes.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
 import { sessionsView } from '../../sessions.view.ts';
-import { nonEmptyLinesOf } from '../calling.form.ts';
 import { requireSession } from '../subject.ts';
-
-/** The most earlier agreements that are offered to be replaced. */
-const MAX_REPLACEABLE = 200;
 
 class FilledAgreement extends StatedAgreement {
   @Optional()
@@ -80,19 +76,22 @@ async function loadItem(visit: Visit) {
 
 type SessionSubject = Awaited<ReturnType<typeof loadSession>>;
 
-const pickers = {
-  who: searchMembers,
-  replaces: ({ say, params }: Visit, _: unknown, { tables: { agreement }, row }: SessionSubject) => {
-    const chosen = agreement.get(params['agreement'] ?? '')?.replaces;
-    return agreement
-      .list({ order: 'newest', limit: MAX_REPLACEABLE })
-      .rows.filter(
-        ({ key, state, agreedAt }) =>
-          key === chosen || (state !== 'replaced' && state !== 'done' && agreedAt < row.beginsAt),
-      )
-      .map(({ key, text, agreedAt }) => ({ id: key, name: `${say.short(agreedAt)}: ${shortenToExcerpt(text, 70)}` }));
-  },
-};
+/** The earlier sessions' agreements that still stand, and the one that is already chosen. */
+function listReplaceable({ say, params }: Visit, text: string | undefined, { tables, row }: SessionSubject) {
+  const { agreement } = tables;
+  const chosen = agreement.get(agreement.get(params['agreement'] ?? '')?.replaces ?? '');
+  const standing = (['standing', 'to-do'] as const)
+    .flatMap(
+      (state) => agreement.find({ where: { state }, order: 'newest', limit: MAX_LISTED, ...defined({ text }) }).rows,
+    )
+    .filter(({ key, agreedAt }) => agreedAt < row.beginsAt && key !== chosen?.key);
+  return [...(chosen ? [chosen] : []), ...standing].map((one) => ({
+    id: one.key,
+    name: `${say.day(one.agreedAt)}: ${shortenToExcerpt(one.text, 70)}`,
+  }));
+}
+
+const pickers = { who: searchMembers, replaces: listReplaceable };
 
 /** The decision refuses an earlier agreement that was struck out while the form was open. */
 const withEarlierSession = <T extends FilledAgreement>({ replaces, ...filled }: T, { agreement }: SessionTables) => ({
@@ -134,31 +133,19 @@ const removalForm = commandForm(StrikeAgreement, {
   text: (words) => words.minutes.strike,
 });
 
-const isAgreementList = (text: unknown): boolean => {
-  const lines = typeof text === 'string' ? nonEmptyLinesOf(text) : [];
-  return lines.length <= MAX_AGREEMENTS && lines.every((line) => line.length <= MAX_AGREEMENT_LENGTH);
-};
-
 class FilledPastSession extends PastSession {
-  /** One on each line. */
   @IsText(MAX_AGREEMENTS * (MAX_AGREEMENT_LENGTH + 1))
-  @ValidateBy({ name: 'agreementLines', validator: { validate: isAgreementList } })
+  @IsLines('agreementLines', MAX_AGREEMENTS, MAX_AGREEMENT_LENGTH)
   @PublicText('decision')
   readonly agreements!: string;
 }
 
 const pastSessionForm = commandForm(FilledPastSession, {
   path: 'sessions/past',
-  async subject(visit) {
-    const missed = (await visit.read(sessionsView)).session.get(visit.query['as'] ?? '');
-    return { title: visit.words.sessions.back, href: '/sessions', missed };
-  },
+  subject: ({ words }) => ({ title: words.sessions.back, href: '/sessions' }),
   text: (words) => words.minutes.enter,
   lists: { heldOn: dayKind, place: lineKind },
-  initial: ({ missed }, { words, say }) =>
-    missed
-      ? { title: missed.title, place: missed.place, heldOn: dayOf(msOf(missed.beginsAt), say.timeZone) }
-      : { title: words.minutes.earlier },
+  initial: (_, { words }) => ({ title: words.minutes.earlier }),
   sample: () => ({ heldOn: '2000-01-01', title: '…', agreements: '…' }),
   sends: ({ agreements, ...filled }) =>
     Object.assign(new EnterPastSession(), filled, {

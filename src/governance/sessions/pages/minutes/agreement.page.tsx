@@ -13,7 +13,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgreementRow } from '../../minutes/minutes.queries.ts';
 import { termsOf } from '../../minutes/minutes.rows.ts';
-import { sessionKindsCallableBy } from '../../possible.ts';
+import { mayWriteMinutes } from '../../possible.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
 import { sessionsView } from '../../sessions.view.ts';
 import { AgreementBadge, AgreementList, describeTask } from './agreed.tsx';
@@ -51,10 +51,7 @@ function AgreementActions({ visit, tables, row }: Props & { readonly row: Agreem
   const words = visit.words.minutes;
   const { key, session, state } = row;
   const at = `/sessions/${session}/agreements/${key}`;
-  const mayCorrect =
-    community !== undefined &&
-    tables.minutes.require(session).state !== 'approved' &&
-    sessionKindsCallableBy(viewer, community.rules).includes(tables.session.require(session).kind);
+  const mayCorrect = community && mayWriteMinutes(tables, viewer, community.rules, tables.session.require(session));
   const tick = (done: boolean) => ({ action: `/agreements/${key}/done`, values: { 'done:boolean': String(done) } });
   return (
     <>

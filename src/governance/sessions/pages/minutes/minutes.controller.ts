@@ -1,4 +1,4 @@
-// Serves a session's minutes and the agreements, with the forms that approve the one and tick the other.
+// Serves a session's minutes and the agreements, with the forms that approve minutes and tick agreements.
 import { Controller } from '@nestjs/common';
 import { IsBoolean, IsUUID } from 'class-validator';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
@@ -32,7 +32,7 @@ import { minutesInquiry, type MinutedProposal, type Minutes } from '../../minute
 import { agreementsUnder, type AgreementRow } from '../../minutes/minutes.queries.ts';
 import { AGREEMENT_STATES } from '../../minutes/minutes.rows.ts';
 import type { AgendaItem } from '../../session.events.ts';
-import { upcomingSessions, type SessionRow, type SessionTables } from '../../sessions.queries.ts';
+import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { sessionsView } from '../../sessions.view.ts';
 import { requireSession, timelineMarksOf } from '../subject.ts';
 import { AgreementPage, AgreementsPage } from './agreement.page.tsx';
@@ -139,13 +139,14 @@ export class MinutesPages {
 
 /** A later session that is under way, preferably one where the reader is. */
 function findApprovingSession(
-  { now, viewer }: Visit,
+  { viewer }: Visit,
   { beginsAt }: SessionRow,
   tables: SessionTables,
   { presence }: GovernanceTables,
 ): ApprovingSession | undefined {
-  const running = upcomingSessions(tables)
-    .filter((row) => beginsAt < row.beginsAt && row.beginsAt <= now)
+  const running = tables.session
+    .list({ where: { state: 'open', kind: 'ordinary' } })
+    .rows.filter((row) => beginsAt < row.beginsAt)
     .map((row) => ({
       row,
       isPresent: isPresent(presence.get(presenceKey(row.key, viewer.person ?? ''))?.turns ?? []),

@@ -10,7 +10,7 @@ import type { Entry, Minutes } from '../../minutes/minutes.inquiry.ts';
 import { describeMinutedEvent, tellersIn } from '../../record.ts';
 import type { AgreementTerms } from '../../minutes/minutes.events.ts';
 import { agreementsOf, agreementsUnder, type AgreementRow } from '../../minutes/minutes.queries.ts';
-import { sessionKindsCallableBy } from '../../possible.ts';
+import { mayWriteMinutes } from '../../possible.ts';
 import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { WhatFollows } from '../series.page.tsx';
 import { Agreed, describeTask } from './agreed.tsx';
@@ -45,6 +45,8 @@ interface Props {
   readonly seen: MinutesPageData;
 }
 
+type HeldProps = Props & { readonly minutes: Minutes };
+
 /** Lists the items with their outcomes. */
 function MinutesItems({
   visit,
@@ -55,12 +57,8 @@ function MinutesItems({
   readonly dealt: readonly MinutesItem[];
   readonly day: string;
 }) {
-  const {
-    words: {
-      sessions: { minutes, hands },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { minutes, hands } = visit.words.sessions;
   return dealt.map(({ title, proposal, note, agreements = [], entries }) => (
     <li>
       {proposal === undefined ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>}
@@ -84,21 +82,9 @@ function MinutesItems({
   ));
 }
 
-function SessionTimeAndPlace({
-  visit,
-  place,
-  minutes: { opened, closed },
-}: {
-  readonly visit: Visit;
-  readonly place: string;
-  readonly minutes: Minutes;
-}) {
-  const {
-    words: {
-      sessions: { minutes: words },
-    },
-    say,
-  } = visit;
+function SessionTimeAndPlace({ visit, seen: { row }, minutes: { opened, closed } }: HeldProps) {
+  const { say } = visit;
+  const { minutes: words } = visit.words.sessions;
   const isOneDay = closed !== undefined && say.day(opened.time) === say.day(closed.time);
   const names = [
     words.openedBy({ name: visit.name(opened.by) }),
@@ -115,7 +101,7 @@ function SessionTimeAndPlace({
             })
           : words.since({ from: say.time(opened.time) })}
         <br />
-        {place}
+        {row.place}
       </p>
       {!closed && (
         <p>
@@ -128,12 +114,8 @@ function SessionTimeAndPlace({
 }
 
 function AttendeesSection({ visit, present }: { readonly visit: Visit } & Pick<Minutes, 'present'>) {
-  const {
-    words: {
-      sessions: { minutes },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const { minutes } = visit.words.sessions;
   const names = present.flatMap((person) => visit.nameOf(person) ?? []).toSorted(compareNames);
   return (
     <Section title={minutes.present}>
@@ -142,22 +124,6 @@ function AttendeesSection({ visit, present }: { readonly visit: Visit } & Pick<M
     </Section>
   );
 }
-
-/** Signature lines for the printed minutes. */
-const SignatureLines = ({
-  visit: {
-    words: {
-      sessions: { minutes },
-    },
-  },
-}: {
-  readonly visit: Visit;
-}) => (
-  <p class="on-paper signing">
-    <span>{minutes.chair}</span>
-    <span>{minutes.writer}</span>
-  </p>
-);
 
 /** What was changed or struck out, and what was added after the session. */
 function Corrections({ visit, seen: { row, tables } }: Props) {
@@ -182,7 +148,7 @@ function Corrections({ visit, seen: { row, tables } }: Props) {
   );
 }
 
-function HeldMinutes({ visit, seen, minutes }: Props & { readonly minutes: Minutes }) {
+function HeldMinutes({ visit, seen, minutes }: HeldProps) {
   const { sessions } = visit.words;
   const { row, tables, besides } = seen;
   const agreements = agreementsUnder(tables, row, undefined);
@@ -191,7 +157,7 @@ function HeldMinutes({ visit, seen, minutes }: Props & { readonly minutes: Minut
   const day = visit.say.day(minutes.opened.time);
   return (
     <>
-      <SessionTimeAndPlace visit={visit} place={row.place} minutes={minutes} />
+      <SessionTimeAndPlace visit={visit} seen={seen} minutes={minutes} />
       <WhatFollows visit={visit} tables={tables} row={row} />
       <div class="two">
         <div>
@@ -249,10 +215,7 @@ export function MinutesPage({ visit, seen }: Props) {
   const status = tables.minutes.get(row.key);
   const isEntered = row.enteredAt !== null;
   const mayCorrect =
-    status?.state === 'unapproved' &&
-    !isPast &&
-    community !== undefined &&
-    sessionKindsCallableBy(viewer, community.rules).includes(row.kind);
+    row.state === 'closed' && !isPast && community && mayWriteMinutes(tables, viewer, community.rules, row);
   const at = `/sessions/${row.key}`;
   return (
     <div class="paper">
@@ -279,7 +242,12 @@ export function MinutesPage({ visit, seen }: Props) {
         </Section>
       )}
       <Corrections visit={visit} seen={seen} />
-      {minutes?.closed && <SignatureLines visit={visit} />}
+      {minutes?.closed && (
+        <p class="on-paper signing">
+          <span>{sessions.minutes.chair}</span>
+          <span>{sessions.minutes.writer}</span>
+        </p>
+      )}
       <PrintedKeyAndCheckpoint visit={visit} seal={seal} />
       <PaperFoot visit={visit} address={address} />
     </div>
