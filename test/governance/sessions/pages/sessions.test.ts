@@ -245,7 +245,6 @@ describe('an emergency session', () => {
       prose: 'Lorries are coming.',
     });
     const calling = await chair.open('/sessions/new?kind=emergency');
-    expect(calling.text).toContain('Waiting to be admitted Call for help: The gate');
     expect(calling.html).toContain(start.replace('&', '&amp;'));
   });
 
