@@ -137,7 +137,7 @@ export function PollPage(props: Props) {
         </Section>
       )}
       {isSteward && <BestDates {...props} isMain={!canReply || (own !== undefined && !isUnheard)} />}
-      <ShareSection visit={visit} message={message} isMain={isUnheard} isOnlyNotice={isUnheard} />
+      <ShareSection visit={visit} message={message} isMain={isUnheard} />
       {canReply && (isAuthor || isSteward) && <CloseForm {...props} />}
     </div>
   );

@@ -60,12 +60,9 @@ describe('a poll', () => {
     expect(await town.reads(town.mira, poll)).toMatchObject({ replies: 1, ticks: [1, 0] });
   });
 
-  test('offers its author a message for the chat, and warns that nobody was told', async () => {
+  test('offers its author a message for the chat', async () => {
     const poll = await asks('Which bread?');
-    expect((await mira.open(poll)).text).toMatch(
-      new RegExp(`Nobody has been told yet.*Which bread\\? Please tick what suits you: \\S+${poll}`),
-    );
-    expect((await kaito.open(poll)).text).not.toContain('Nobody has been told yet');
+    expect((await mira.open(poll)).text).toMatch(new RegExp(`Which bread\\? Please tick what suits you: \\S+${poll}`));
   });
 
   test('is closed by its author, and can still be found and read, also as it was before', async () => {
