@@ -58,7 +58,7 @@ export const sessionRow = rowOf(
       description: 'How it repeats, if it does.',
     },
     followedBy: 'Id of the next session of its series, once that is convened.',
-    abandoned: 'Whether its series stopped with it, because nobody came three times in a row.',
+    seriesEnded: 'If it is the last of a series: `stopped` by a steward, or `abandoned` because nobody came.',
     movedAt: 'When its time or place was last changed, if ever.',
     movedBy: 'Id of the steward who last changed them.',
     enteredAt: 'Set if it was entered afterwards: when that was. It then has only a day, which begins at `beginsAt`.',

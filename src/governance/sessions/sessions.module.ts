@@ -18,7 +18,7 @@ import { barrierForm } from './pages/mandates/barrier.forms.ts';
 import { MandatePages } from './pages/mandates/mandates.controller.ts';
 import { agreementForms } from './pages/minutes/agreement.forms.tsx';
 import { MinutesPages } from './pages/minutes/minutes.controller.ts';
-import { moveForm } from './pages/move.forms.tsx';
+import { moveForm, stopRepeatingForm } from './pages/schedule.forms.tsx';
 import { SessionPages } from './pages/sessions.controller.ts';
 import { sessionsTasks } from './pages/tasks.ts';
 
@@ -37,6 +37,7 @@ import { sessionsTasks } from './pages/tasks.ts';
       closingForm,
       earlyCloseForm,
       moveForm,
+      stopRepeatingForm,
       ...agreementForms,
     ],
     providers: [SessionDocuments, provideFinder(finder), provideTasks(sessionsTasks)],

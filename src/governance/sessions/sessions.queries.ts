@@ -29,10 +29,13 @@ export const upcomingSessions = ({ session }: SessionTables): readonly SessionRo
     a.beginsAt < b.beginsAt ? -1 : 1,
   );
 
-/** A page of finished and cancelled sessions, most recently convened first. */
+/** A page of finished and cancelled sessions. Pages go back by when they were convened, and each is in order of date. */
 export function pastSessions({ session }: SessionTables, after?: string): Page<SessionRow> {
   const { rows, ...next } = session.list({ order: 'newest', limit: 30, ...(after === undefined ? {} : { after }) });
-  return { rows: rows.filter((row) => !isAhead(row)), ...next };
+  return {
+    rows: rows.filter((row) => !isAhead(row)).toSorted((a, b) => b.beginsAt.localeCompare(a.beginsAt)),
+    ...next,
+  };
 }
 
 /** The open and upcoming sessions that a person has not checked in to, up to `limit` of each. */

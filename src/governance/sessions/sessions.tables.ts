@@ -29,8 +29,7 @@ export const sessionTables = {
       series: nullable(json<Series>()),
       /** The id of the next session of its series, once that is convened. */
       followedBy: 'text?',
-      /** True if its series stopped with it, because nobody came. */
-      abandoned: 'boolean',
+      seriesEnded: nullable(oneOf<'stopped' | 'abandoned'>()),
       movedAt: 'instant?',
       movedBy: 'text?',
       /** Set for a past session that was entered afterwards. */

@@ -35,7 +35,7 @@ const NOTHING_YET = {
   idle: false,
   series: null,
   followedBy: null,
-  abandoned: false,
+  seriesEnded: null,
   movedAt: null,
   movedBy: null,
   enteredAt: null,
@@ -90,7 +90,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | PresenceEvent>()(
         movedBy: by,
       }),
     RepeatingStopped: ({ data: { session, by } }, rows) =>
-      rows.session.change(session, { series: null, abandoned: by === undefined }),
+      rows.session.change(session, { series: null, seriesEnded: by === undefined ? 'abandoned' : 'stopped' }),
     AgendaRevised({ data: { session, agenda } }, rows) {
       replaceItems(rows, session, agenda);
       rows.session.change(session, { agenda });

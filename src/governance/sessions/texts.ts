@@ -62,6 +62,7 @@ export const sessions = {
     ),
     unnoted: message<{ item: string }>('No outcome has been noted for “{item}”.'),
     nobody: 'Nobody is recorded as present.',
+    notYou: 'You have not checked in, so the minutes will not list you as present.',
     form: {
       title: 'Close the meeting?',
       fields: {},
@@ -88,6 +89,7 @@ export const sessions = {
     reason: 'Why?',
     hint: 'Everybody who was notified of the meeting will be told.',
     repeats: 'The following meeting still takes place.',
+    news: message<{ when: string }>('Called off: {when}'),
   },
   revise: 'Change the agenda',
   item: {
@@ -101,7 +103,13 @@ export const sessions = {
       '{rhythm, select, weekly {Every {weekday}} fortnightly {Every other {weekday}} other {The {week, plural, =1 {first} =2 {second} =3 {third} =4 {fourth} other {last}} {weekday} of each month}}',
     ),
     next: message<{ when: string }>('The following meeting: {when}'),
-    stop: 'Stop repeating',
+    stop: {
+      title: 'Stop repeating?',
+      fields: {},
+      consequence: 'This meeting still takes place, but none follows it. To begin again, call a new one.',
+      submit: 'Stop repeating',
+    },
+    stopped: 'It no longer repeats',
     abandoned: 'It has stopped repeating, because nobody came three times in a row.',
   },
   move: {

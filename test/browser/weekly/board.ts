@@ -30,4 +30,6 @@ export async function electBoard({ zara, oren, iva, mara, passes }: Group): Prom
   await sees(oren, /Elected: (?=.*Iva)(?=.*Mara)(?=.*Zara)/);
   await sees(oren, 'Oren is no longer a steward');
   expect(await barriers(oren)).toEqual([]);
+  await home(oren);
+  await sees(oren, 'Mara is now a steward');
 }

@@ -116,6 +116,7 @@ describe('an agreement', () => {
     record(underWay, { item: 1, who: ZARA, due: '2026-07-01' }).then(
       agreed(NEW, { item: SOUP, who: ZARA, due: '2026-07-01' }),
     );
+    record(underWay, { due: '2026-06-13' }).thenRefused('DueBeforeSession');
     record(underWay, { item: 2 }).thenRefused('NoSuchItem');
     record(underWay, { who: ZARA }, { isDoerMember: false }).thenRefused('DoerIsNoMember');
     record([...underWay, ...Array.from({ length: 100 }, (_, n) => agreed(`${n}`))]).thenRefused('TooManyAgreements');

@@ -21,7 +21,14 @@ export function AskingPage({ visit }: { readonly visit: Visit }) {
       </Headline>
       <ErrorSummary visit={visit} labels={{ ...labels, question: asking.question, answers: asking.answers }} />
       <PostForm action="/polls" class="asking">
-        <Field visit={visit} name="question" label={asking.question} autocomplete="off" required />
+        <Field
+          visit={visit}
+          name="question"
+          label={asking.question}
+          autocomplete="off"
+          required
+          autofocus={!visit.refused}
+        />
         <Field visit={visit} name="answers" label={asking.answers} hint={asking.answersHint} rows={3} />
         <FieldGroup visit={visit} name="dates" label={asking.dates}>
           {fields.slice(0, UNFOLDED_DATES)}

@@ -15,6 +15,7 @@ export async function pollTasks(visit: Visit): Promise<Task[]> {
   return poll
     .list({ where: { state: 'open' }, order: 'newest', limit: MAX_POLLS })
     .rows.filter((row) => isPollOpen(row, visit.now) && !reply.get(replyKey(row.key, person)))
+    .filter(({ kind, answers }) => kind !== 'dates' || answers.some((date) => date > visit.now))
     .map(({ key, question, closesAt }) => ({
       kind: 'polls',
       urgency: 'normal',

@@ -38,12 +38,12 @@ export function composePollMessage(visit: Visit, row: PollRow, origin: string): 
   return { lines: [row.question, visit.words.sharing.poll], url: `${origin}/polls/${row.key}` };
 }
 
-/** Undefined unless people can still come to the meeting, and the reader may share it. */
+/** Undefined unless people could still come to the meeting, and the reader may share it. */
 export function composeMeetingMessage(visit: Visit, row: SessionRow, url: string): ChatMessage | undefined {
   const { state, kind, title, beginsAt, place } = row;
-  if (!mayShare(visit) || (state !== 'convened' && state !== 'open')) return undefined;
+  if (!mayShare(visit) || state === 'closed' || row.endsAt <= visit.now) return undefined;
   const what = kind === 'emergency' ? 'emergency' : row.movedAt === null ? 'meeting' : 'moved';
-  const heading = visit.words.sharing[what]({ title });
+  const heading = visit.words.sharing[state === 'called-off' ? 'calledOff' : what]({ title });
   return { lines: [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place], url };
 }
 

@@ -42,7 +42,7 @@ class AgreementFilter extends Paging {
 }
 
 const NOT_WRITING = ['NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'MinutesAreApproved'];
-const BAD_TERMS = ['DoerIsNoMember', 'NotAnEarlierAgreement'];
+const BAD_TERMS = ['DueBeforeSession', 'DoerIsNoMember', 'NotAnEarlierAgreement'];
 
 @Controller()
 export class MinutesController {

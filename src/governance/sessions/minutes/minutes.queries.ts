@@ -32,7 +32,7 @@ export interface EarlierMinutes {
   readonly minutes: MinutesRow;
 }
 
-/** The earlier minutes that a session has approved or still could, the latest first. */
+/** The earlier minutes that a session has approved or still could: the latest first, and emergencies last. */
 export function minutesBefore({ session, minutes }: SessionTables, later: SessionRow): EarlierMinutes[] {
   // Entering many old sessions must not push last week's minutes off the list.
   const unapproved = [false, true].map((enteredAfterwards) => ({ state: 'unapproved' as const, enteredAfterwards }));
@@ -40,5 +40,5 @@ export function minutesBefore({ session, minutes }: SessionTables, later: Sessio
     .flatMap((where) => minutes.list({ where, order: 'newest', limit: MAX_TO_APPROVE }).rows)
     .map((one) => ({ row: session.require(one.key), minutes: one }))
     .filter(({ row }) => row.beginsAt < later.beginsAt)
-    .toSorted((a, b) => b.row.beginsAt.localeCompare(a.row.beginsAt));
+    .toSorted((a, b) => b.row.kind.localeCompare(a.row.kind) || b.row.beginsAt.localeCompare(a.row.beginsAt));
 }

@@ -74,8 +74,10 @@ function withEditableMinutes(
 function checkTerms(
   { text, who, due, replaces }: RecordAgreement | CorrectAgreement,
   beginsAt: Instant,
-  { agreement: before, replaced, isDoerMember }: MinutesContext,
+  { agreement: before, replaced, isDoerMember, charter }: MinutesContext,
 ): AgreementTerms | Rejection {
+  if (due && isInForce(charter) && due < dayOf(msOf(beginsAt), charter.timeZone))
+    return minutesRejections.DueBeforeSession();
   if (who !== undefined && who !== before?.who && !isDoerMember) return minutesRejections.DoerIsNoMember();
   const isReplaceable = replaced && replaced.agreedAt < beginsAt && replaced.state !== 'replaced';
   if (replaces && replaces.agreement !== before?.replaces && !isReplaceable)

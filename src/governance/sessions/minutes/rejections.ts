@@ -15,6 +15,7 @@ export const minutesRejections = defineRejections({
     'an agreement can only replace one that an earlier meeting made, and that still stands',
     'Choose another. To change one from this meeting, correct it.',
   ],
+  DueBeforeSession: [422, 'this day is before the meeting', 'Choose a later day, or leave it out.'],
   DoerIsNoMember: [422, 'only a member can be named to do it', 'Choose a member, or put the name in the text.'],
   NothingToTick: [409, 'this agreement leaves nothing to do', 'It names no member and no day, or it was replaced.'],
   NotYoursToTick: [403, 'only the member who does it, or a steward, can tick it', 'Tell one of them that it is done.'],

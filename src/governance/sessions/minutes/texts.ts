@@ -3,6 +3,7 @@ import { message, pair } from '#messages';
 
 export const minutes = {
   agreed: 'We agreed:',
+  orNote: 'An agreement is also listed under Decided. A note stays in the minutes.',
   other: 'Anything else',
   under: message<{ item: string }>('On the agenda: {item}'),
   due: message<{ day: string }>('by {day}'),

@@ -196,6 +196,7 @@ export function AgendaSection({ visit, seen }: SessionProps) {
   const hasOther = mayNote || others.length > 0;
   return (
     <Section title={sessions.agenda} id="agenda">
+      {mayNote && <p class="hint no-print">{minutes.orNote}</p>}
       {items.length === 0 && !hasOther ? (
         <p class="soft">{sessions.empty}</p>
       ) : (

@@ -15,7 +15,7 @@ import { RHYTHMS } from '../series.ts';
 import type { AgendaItem, SessionKind } from '../session.events.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 
-export interface CallSessionData {
+interface CallSessionData {
   readonly kind: SessionKind;
   /** The kinds of session that the reader may call. */
   readonly kinds: readonly SessionKind[];

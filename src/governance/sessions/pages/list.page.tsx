@@ -24,12 +24,12 @@ export interface SessionsListed {
 function describeSessionStatus(visit: Visit, row: SessionRow): string {
   const { say } = visit;
   const { sessions, minutes } = visit.words;
-  const { state, beginsAt, closedAt, place, calledOffBecause, series, enteredAt } = row;
+  const { state, beginsAt, place, calledOffBecause, series, enteredAt } = row;
   if (enteredAt !== null) return `${say.day(beginsAt)}. ${minutes.enteredOn({ day: say.day(enteredAt) })}`;
   if (state === 'open') return `${describeRunningSince(visit, row)}. ${place}`;
   if (state === 'convened')
     return `${say.moment(beginsAt)}. ${place}${series ? `. ${describeSeries(visit, series)}` : ''}`;
-  if (state === 'closed') return `${say.day(closedAt ?? beginsAt)}. ${place}`;
+  if (state === 'closed') return `${say.day(beginsAt)}. ${place}`;
   return `${say.day(beginsAt)}. ${sessions.state[state]}. ${calledOffBecause ?? ''}`;
 }
 

@@ -15,9 +15,9 @@ interface Props {
   readonly row: SessionRow;
 }
 
-export function WhatFollows({ visit, tables, row: { followedBy, abandoned } }: Props) {
+export function WhatFollows({ visit, tables, row: { followedBy, seriesEnded } }: Props) {
   const { series: words } = visit.words.sessions;
-  if (followedBy === null) return abandoned ? <p>{words.abandoned}</p> : null;
+  if (followedBy === null) return seriesEnded === 'abandoned' ? <p>{words.abandoned}</p> : null;
   const when = visit.say.moment(tables.session.require(followedBy).beginsAt);
   return (
     <p class="no-print">

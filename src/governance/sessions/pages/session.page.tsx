@@ -1,5 +1,4 @@
 import { after } from '#kernel';
-import { ActionButton } from '#web/kit/action-button.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -50,7 +49,7 @@ function SessionHeader({ visit, seen }: Props) {
   return (
     <>
       <Headline
-        detail={`${sessions.kind[row.kind]} · ${row.series ? describeSeries(visit, row.series) : calledBy}`}
+        detail={`${sessions.kind[row.kind]} · ${row.series ? describeSeries(visit, row.series) : row.seriesEnded ? sessions.series.stopped : calledBy}`}
         actions={
           <>
             {(row.state === 'open' || row.state === 'closed') && (
@@ -70,11 +69,7 @@ function SessionHeader({ visit, seen }: Props) {
             )}
             <More visit={visit}>
               {mayRevise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
-              {mayRevise && row.series && (
-                <ActionButton action={`${at}/last`} variant="link">
-                  {sessions.series.stop}
-                </ActionButton>
-              )}
+              {mayRevise && row.series && <a href={`${at}/last`}>{sessions.series.stop.submit}</a>}
               <PrintButton text={visit.words.sessions.print} />
             </More>
           </>

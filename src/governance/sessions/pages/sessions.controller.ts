@@ -20,7 +20,6 @@ import {
   OpenSession,
   PutToVote,
   AddAgendaItem,
-  StopRepeating,
   WithdrawAgendaItem,
 } from '../session.commands.ts';
 import { SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
@@ -131,12 +130,6 @@ export class SessionPages {
   @ForLinkedPersons()
   withdrawItem(@Command(WithdrawAgendaItem) command: WithdrawAgendaItem, @Acting() acting: Acting): Promise<SeeOther> {
     return this.runAndReturnToSession(command, acting, '#agenda');
-  }
-
-  @Form(':session/last', 'session')
-  @ForLinkedPersons()
-  stopRepeating(@Command(StopRepeating) command: StopRepeating, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.runAndReturnToSession(command, acting);
   }
 
   @Form(':session/votes', 'session')

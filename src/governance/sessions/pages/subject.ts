@@ -3,9 +3,17 @@ import { notFound, type LogReader } from '#http';
 import type { Mark } from '#web/frame/core.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
+import { sessionsView } from '../sessions.view.ts';
 
 export const requireSession = ({ params: { session = '' } }: Visit, tables: SessionTables): SessionRow =>
   tables.session.get(session) ?? notFound('session', session);
+
+/** The subject of a form about a session. */
+export async function loadSession(visit: Visit) {
+  const tables = await visit.read(sessionsView);
+  const row = requireSession(visit, tables);
+  return { title: row.title, href: `/sessions/${row.key}`, row, tables };
+}
 
 export function timelineMarksOf(visit: Visit, row: SessionRow, log: LogReader): Mark[] {
   const { marks } = visit.words.sessions;

@@ -26,20 +26,24 @@ const upcomingSessionTasks = ({ words: { today, sharing }, now }: Visit, { sessi
     deadline: beginsAt,
   }));
 
-/** An open session stays on the chair's Today after they have checked in. */
-function minutesTasks({ viewer, community, words }: Visit, { session }: SessionTables): Task[] {
+/** An open session stays on the chair's Today after they have checked in, with the way to record an agreement. */
+function minutesTasks(
+  { viewer, community, words }: Visit,
+  { session }: SessionTables,
+  waiting: Waiting,
+): JoinableTask[] {
   const kinds = community ? sessionKindsCallableBy(viewer, community.rules) : [];
-  if (kinds.length === 0) return [];
-  return session
-    .list({ where: { state: 'open' }, limit: MAX_TASKS })
-    .rows.filter(({ kind }) => kinds.includes(kind))
-    .map(({ key, title }) => ({
-      kind: 'minutes',
-      urgency: 'high',
-      title: words.minutes.task.underWay({ title }),
-      action: words.minutes.task.take,
-      href: `/sessions/${key}#agenda`,
-    }));
+  const open = kinds.length === 0 ? [] : session.list({ where: { state: 'open' }, limit: MAX_TASKS }).rows;
+  const { task, record } = words.minutes;
+  return open
+    .filter(({ kind }) => kinds.includes(kind))
+    .flatMap(({ key, title }) => {
+      const at = `/sessions/${key}`;
+      const common = { urgency: 'high', action: task.take, partOf: at } as const;
+      const agree = { ...common, kind: 'agreeing', title: record.title, href: `${at}/agreements` };
+      const minutes = { ...common, kind: 'minutes', title: task.underWay({ title }), href: `${at}#agenda` };
+      return waiting.sessions.some((one) => one.session === key) ? [agree] : [minutes, agree];
+    });
 }
 
 function agreementTasks(
@@ -62,7 +66,7 @@ export const sessionsTasks: ReadTasks = async (visit, waiting) => {
   const tables = await visit.read(sessionsView);
   return [
     ...upcomingSessionTasks(visit, waiting),
-    ...minutesTasks(visit, tables),
+    ...minutesTasks(visit, tables, waiting),
     ...agreementTasks(visit, tables),
     ...(await earlyCloseTasks(visit)),
     ...(await handsTasks(visit)),

@@ -71,6 +71,7 @@ test('an agreement is in the minutes, under Decided, in search and on the Today 
   expect(await textOf(mara, '/search?q=shed')).toContain('Minutes not yet approved');
   expect(await textOf(mara, '/')).toMatch(/Yours to do: Copy the shed keys By \w+day/);
   expect(await textOf(zara, '/')).not.toContain('Yours to do');
+  expect((await zara.open('/')).html).toContain(`href="${first}/agreements"`);
 });
 
 test('a visitor reads an agreement, but not who does it', async () => {
@@ -153,6 +154,7 @@ test('an agreement says that it was replaced once the later minutes are approved
   const old = linkIn((await mara.open('/agreements')).html, 'agreements', 'No dogs');
   expect(await textOf(zara, `${second}/agreements`)).toContain('3 May 1968: No dogs');
   await fill(zara, `${second}/agreements`, { text: 'Dogs on a lead', replaces: old.slice(-36) });
+  expect(await textOf(zara, `${second}/close`)).toContain('the minutes will not list you');
   await zara.send(`${second}/close`);
   expect(await textOf(mara, old)).not.toContain('Dogs on a lead');
   const third = linkIn((await zara.open(second)).html, 'sessions', 'The following meeting');
@@ -163,10 +165,25 @@ test('an agreement says that it was replaced once the later minutes are approved
   expect(await textOf(mara, old)).toMatch(/Replaced .*It was replaced by Dogs on a lead/);
 });
 
+test('a meeting that is called off is news on Today, and its follower can be made the last', async () => {
+  const filled = { title: 'Monthly', place: 'Main hall', beginsAt: local(3), repeats: 'monthly' };
+  const path = (await fill(zara, '/sessions/new', filled, '/sessions')).location ?? '';
+  await zara.send(`${path}/cancellation`, { reason: 'Snow' });
+  expect(await textOf(mara, '/')).toMatch(/Monthly Called off: \w+day/);
+  expect(await textOf(mara, path)).toContain('“Monthly” is called off.');
+  const next = linkIn((await zara.open(path)).html, 'sessions', 'The following meeting');
+  await fill(zara, `${next}/last`);
+  expect(await textOf(mara, next)).toContain('It no longer repeats');
+  await zara.send(`${next}/cancellation`, { reason: 'More snow' });
+  expect(await textOf(mara, next)).not.toContain('The following meeting');
+});
+
 test('a series stops after three meetings in a row that nobody came to', async () => {
   for (let week = 0; week < 5; week += 1) await town.passes({ days: 7 });
-  const rows: { key: string; abandoned: boolean }[] = JSON.parse(await fetchText('/sessions?state=never-opened')).rows;
-  expect(rows.map(({ abandoned }) => abandoned)).toEqual([true, false, false]);
+  const rows: { key: string; seriesEnded: string | null }[] = JSON.parse(
+    await fetchText('/sessions?state=never-opened'),
+  ).rows;
+  expect(rows.map(({ seriesEnded }) => seriesEnded)).toEqual(['abandoned', null, null]);
   const steward = await browserOf(town.service, town.zara.id);
   expect(await textOf(steward, `/sessions/${rows[0]?.key}`)).toContain('nobody came three times in a row');
   expect(await textOf(steward, '/sessions')).toContain('No meeting is scheduled.');

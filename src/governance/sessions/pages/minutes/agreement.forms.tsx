@@ -22,8 +22,7 @@ import {
 import { termsOf } from '../../minutes/minutes.rows.ts';
 import { MAX_AGREEMENTS } from '../../minutes/minutes.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
-import { sessionsView } from '../../sessions.view.ts';
-import { requireSession } from '../subject.ts';
+import { loadSession } from '../subject.ts';
 
 class FilledAgreement extends StatedAgreement {
   @Optional()
@@ -49,12 +48,6 @@ const focusedText: FieldKind = {
   ),
   read: (typed, name) => typed.get(name)?.replaceAll('\r\n', '\n').trim(),
 };
-
-async function loadSession(visit: Visit) {
-  const tables = await visit.read(sessionsView);
-  const row = requireSession(visit, tables);
-  return { title: row.title, href: `/sessions/${row.key}`, row, tables };
-}
 
 async function loadAgreement(visit: Visit) {
   const { agreement: id = '' } = visit.params;

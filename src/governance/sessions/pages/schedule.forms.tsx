@@ -1,11 +1,10 @@
-// The form for changing a session's time or place.
+// The forms for changing a session's time or place, and for ending its series.
 import { after } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { lineKind, type FieldKind } from '#web/command-form/fields.tsx';
 import { Radios } from '#web/kit/form.tsx';
-import { MoveSession } from '../session.commands.ts';
-import { sessionsView } from '../sessions.view.ts';
-import { requireSession } from './subject.ts';
+import { MoveSession, StopRepeating } from '../session.commands.ts';
+import { loadSession } from './subject.ts';
 
 /** Asked only of a session that repeats, which is when `initial` is set. */
 const whichKind: FieldKind = {
@@ -19,12 +18,15 @@ const whichKind: FieldKind = {
 
 export const moveForm = commandForm(MoveSession, {
   path: 'sessions/:session/move',
-  async subject(visit) {
-    const row = requireSession(visit, await visit.read(sessionsView));
-    return { title: row.title, href: `/sessions/${row.key}`, row };
-  },
+  subject: loadSession,
   text: (words) => words.sessions.move.form,
   lists: { place: lineKind, following: whichKind },
   initial: ({ row: { beginsAt, place, series } }) => ({ beginsAt, place, ...(series && { following: false }) }),
   sample: ({ row }, { now }) => ({ beginsAt: after(now, { days: 1 }), place: `${row.place}…` }),
+});
+
+export const stopRepeatingForm = commandForm(StopRepeating, {
+  path: 'sessions/:session/last',
+  subject: loadSession,
+  text: (words) => words.sessions.series.stop,
 });
