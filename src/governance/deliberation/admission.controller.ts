@@ -1,4 +1,4 @@
-// Routes for ruling a proposal inadmissible, sponsoring it, and taking it over after its proposer has left.
+// Routes for ruling a proposal inadmissible, sponsoring it, taking it over, and taking its vote back.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -22,6 +23,7 @@ import {
 import {
   FindInadmissible,
   SponsorProposal,
+  TakeBackVote,
   TakeOverProposal,
   WithdrawSponsorship,
 } from '../proposals/proposal.commands.ts';
@@ -93,6 +95,27 @@ export class AdmissionController {
   )
   @Rejects('NoSuchProposal', 'MembersOnly', 'WrongPhase', 'ProposerIsMember', 'OwnCase', 'SponsorsFirst')
   takeOver(@Command(TakeOverProposal) command: TakeOverProposal, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('correction')
+  @ForLinkedPersons()
+  @Creates()
+  @Describes(
+    'Take your proposal’s vote back, to correct the text',
+    'Possible once, while nobody else has a ballot in it. The proposal is withdrawn, and `id` is a copy for you to revise and submit.',
+  )
+  @Rejects(
+    'NoSuchProposal',
+    'NotTheProposer',
+    'MembersOnly',
+    'WrongPhase',
+    'NotOnesOwn',
+    'TakenBackBefore',
+    'VoteCannotBeTakenBack',
+    'SomebodyHasVoted',
+  )
+  takeBack(@Command(TakeBackVote) command: TakeBackVote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

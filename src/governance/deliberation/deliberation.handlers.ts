@@ -9,6 +9,7 @@ import {
   AdmitSponsored,
   FindInadmissible,
   SponsorProposal,
+  TakeBackVote,
   TakeOverProposal,
   WithdrawSponsorship,
 } from '../proposals/proposal.commands.ts';
@@ -31,6 +32,7 @@ import { EnterContribution } from './contributions.commands.ts';
 import { contributionDecider, contributions, contributionsStream } from './contributions.ts';
 import { sponsors, sponsorshipDecider, sponsorsStream } from './sponsoring.ts';
 import { takeoverDecider } from './takeover.ts';
+import { loadOtherBallots, originFold, takingBackDecider } from './taking-back.ts';
 
 const loadActorMembership = (load: Load, { actor }: Act) => ({ membership: load(membership, memberStream(actor)) });
 
@@ -73,6 +75,21 @@ export class TakeOverProposalHandler extends DeciderHandler(takeoverDecider, Tak
       representatives: loadRepresentatives(state, load, act.now),
       sponsors: of,
       isSponsored: of.persons.some((person) => isMember(load(membership, memberStream(person)))),
+    };
+  },
+}) {}
+
+/** Appends to the copy's stream, so that the proposal that goes on has its whole history there. */
+@CommandHandler(TakeBackVote)
+export class TakeBackVoteHandler extends DeciderHandler(takingBackDecider, TakeBackVote, {
+  stream: (_, act) => proposalStream(act.newId()),
+  context: async ({ proposal }, load, act) => {
+    const vote = load(proposalFold, proposalStream(proposal));
+    return {
+      ...loadActorMembership(load, act),
+      vote,
+      origin: load(originFold, proposalStream(proposal)),
+      ...(await loadOtherBallots(vote, load, act.now)),
     };
   },
 }) {}

@@ -8,8 +8,6 @@ import * as attachmentHandlers from './attachment.handlers.ts';
 import { CommentController } from './comment.controller.ts';
 import * as handlers from './deliberation.handlers.ts';
 import { deliberationRegistry } from './index.ts';
-import { TakingBackController } from './taking-back.controller.ts';
-import * as takingBackHandlers from './taking-back.handlers.ts';
 import { ProtocolHistoryController, RevisionController } from './texts.controller.ts';
 import { AmendmentPages } from './pages/amendment.controller.ts';
 import { AttachmentPages } from './pages/attachments.controller.ts';
@@ -22,7 +20,7 @@ import { sponsorshipTasks } from './pages/tasks.ts';
 @Module(
   featureModule({
     registry: deliberationRegistry,
-    handlers: [handlers, attachmentHandlers, takingBackHandlers],
+    handlers: [handlers, attachmentHandlers],
     controllers: [
       RevisionController,
       ProtocolHistoryController,
@@ -30,7 +28,6 @@ import { sponsorshipTasks } from './pages/tasks.ts';
       CommentController,
       AmendmentController,
       AttachmentController,
-      TakingBackController,
     ],
     pages: [CommentPages, ...commentForms, AmendmentPages, AttachmentPages, takeBackForm],
     providers: [CommentReader, provideTasks(sponsorshipTasks)],

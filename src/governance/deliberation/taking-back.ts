@@ -5,15 +5,17 @@ import { accept, decider, defineRejections, refuse, type Act, type Decision, typ
 import type { Load } from '#runtime';
 import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
 import { pollingStream } from '../paper-votes/paper-votes.events.ts';
+import { pollingView } from '../paper-votes/paper-votes.view.ts';
 import { firstClaimStream, hasClaimFold } from '../paper-votes/provisional.ts';
 import { isElection, withAttachments } from '../proposal-state/measure.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
+import type { TakeBackVote } from '../proposals/proposal.commands.ts';
 import { ballotStream, type BallotEvent } from '../voting/ballot.ts';
+import { voteKey } from '../voting/vote-key.ts';
 import { loadVoters } from '../voting/voting.context.ts';
 import { attachmentIdOf } from './attachment.ts';
-import type { TakeBackVote } from './taking-back.commands.ts';
 
 /** The append is guarded on the ballot stream of every voter, so the roll has to be small. */
 const MAX_VOTERS_TO_TAKE_BACK = 200;
@@ -22,7 +24,7 @@ const rejections = defineRejections({
   SomebodyHasVoted: [
     409,
     'somebody else has already voted, so the vote cannot be taken back',
-    'Point out the mistake in a comment. You can also vote against it, and propose it anew.',
+    'Point out the mistake in a comment. You can also vote against it, and propose it again.',
   ],
   TakenBackBefore: [
     409,
@@ -41,6 +43,7 @@ type AttachedFile = Extract<ProposalEvent, { type: 'AttachmentAdded' }>['data'];
 interface Origin {
   /** Whether the proposal is itself the copy of one that was taken back. */
   readonly isCopy: boolean;
+  readonly renews?: string | undefined;
   /** Every file that was ever attached, by its id. */
   readonly files: Readonly<Record<string, AttachedFile>>;
 }
@@ -49,7 +52,7 @@ export const originFold: Fold<ProposalEvent, Origin> = {
   name: 'proposal-origin',
   initial: { isCopy: false, files: {} },
   evolve(state, { type, data }) {
-    if (type === 'ProposalDrafted') return { ...state, isCopy: data.corrects !== undefined };
+    if (type === 'ProposalDrafted') return { ...state, isCopy: data.corrects !== undefined, renews: data.renews };
     return type === 'AttachmentAdded' ? { ...state, files: { ...state.files, [data.attachment]: data } } : state;
   },
 };
@@ -61,7 +64,7 @@ const hasBallotFold: Fold<BallotEvent, boolean> = {
   evolve: (_, { type }) => type !== 'BallotWithdrawn',
 };
 
-const isOfFittingKind = ({ frozen, round, roll, text: { measure } }: ExistingProposal): boolean =>
+const isOrdinarySmallVote = ({ frozen, round, roll, text: { measure } }: ExistingProposal): boolean =>
   round === 1 &&
   !frozen?.emergency &&
   !frozen?.meeting &&
@@ -72,17 +75,19 @@ const isOfFittingKind = ({ frozen, round, roll, text: { measure } }: ExistingPro
  * Loads the ballots of everybody but the proposer. If one arrives before the append, the append fails and the command
  * is decided again. One that arrives after it finds the proposal withdrawn, and is refused.
  */
-export async function loadOthersPart(
-  vote: Proposal,
-  load: Load,
-): Promise<Pick<Context, 'hasStation' | 'hasOtherBallots'>> {
-  if (vote.status === 'absent' || !vote.frozen || !vote.roll || !isOfFittingKind(vote))
+export async function loadOtherBallots(vote: Proposal, load: Load, now: string) {
+  if (vote.status === 'absent' || !vote.frozen || !vote.roll || !isOrdinarySmallVote(vote))
     return { hasStation: false, hasOtherBallots: false };
   const { proposal, proposer, frozen, round } = vote;
   const { voters } = await loadVoters(frozen, load);
+  // Provisional ballots from before the `first` flag existed are only in the view. Those can no longer race with this.
+  const claims = await load.closedSet(pollingView, load.positionAt(now), ({ claim }) =>
+    claim.count({ vote: voteKey(proposal, round) }),
+  );
   return {
     hasStation: stationsInRound(load(polling, pollingStream(proposal)), round).length > 0,
     hasOtherBallots:
+      claims > 0 ||
       load(hasClaimFold, firstClaimStream(proposal)) ||
       voters.some((voter) => voter !== proposer && load(hasBallotFold, ballotStream(proposal, voter))),
   };
@@ -106,7 +111,7 @@ function whyCannotTakeBack(vote: ExistingProposal, context: Context): Rejection 
   if (context.now >= frozen.closesAt) return proposalRejections.WrongPhase({ phase: 'polls-closed', needed: 'voting' });
   if (vote.takenOver) return proposalRejections.NotOnesOwn();
   if (context.origin.isCopy) return rejections.TakenBackBefore();
-  if (!isOfFittingKind(vote) || context.hasStation) return rejections.VoteCannotBeTakenBack();
+  if (!isOrdinarySmallVote(vote) || context.hasStation) return rejections.VoteCannotBeTakenBack();
   return context.hasOtherBallots ? rejections.SomebodyHasVoted() : undefined;
 }
 
@@ -127,10 +132,11 @@ export const takingBackDecider = decider<ProposalEvent, Proposal>()({
         files.map(({ attachment }) => attachment),
       );
       const { writtenAgainst } = vote;
+      const links = { corrects: proposal, ...(origin.renews && { renews: origin.renews }) };
       // The withdrawal must come first. The copy's fold sees it too, and ignores it only while the copy is absent.
       return accept<ProposalEvent>(
         { type: 'ProposalWithdrawn', data: { proposal, admitted: true, correctedBy: copy } },
-        { type: 'ProposalDrafted', data: { proposal: copy, proposer, writtenAgainst, corrects: proposal, ...text } },
+        { type: 'ProposalDrafted', data: { proposal: copy, proposer, writtenAgainst, ...links, ...text } },
         ...files.map((data) => ({ type: 'AttachmentAdded' as const, data })),
       );
     },

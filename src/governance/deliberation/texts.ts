@@ -1,8 +1,23 @@
-// Texts for editing, hiding and restoring comments.
+// Texts for editing, hiding and restoring comments, and for taking a vote back.
 import { message } from '#messages';
 import { moderationEvents } from './event.texts.ts';
 
 const ON_RECORD = 'Everybody who can see the comment can read this.';
+
+export const takingBack = {
+  offer: 'Found a mistake? Until somebody else has voted, you can take the vote back and correct it.',
+  form: {
+    title: 'Take the vote back',
+    fields: {},
+    consequence:
+      'The vote ends without a result, and your own ballot is dropped. You correct a copy and submit it, and it has to be admitted again. You can do this only once.',
+    submit: 'Take it back and correct it',
+  },
+  wasTakenBack: 'The vote was taken back to correct the text, before anybody else had voted.',
+  seeCorrected: 'See the corrected proposal',
+  corrects: 'This corrects a proposal whose vote was taken back.',
+  seeEarlier: 'See the earlier text',
+};
 
 export const moderation = {
   title: message<{ name: string }>('A comment by {name}'),

@@ -23,9 +23,10 @@ const requirementRejections = defineRejections({
  */
 export type RequiredProposals = Readonly<Record<string, Proposal & { readonly isDisputed?: boolean }>>;
 
-/** Loads a required proposal and, if it has failed, whether its vote is under dispute. */
+/** Loads a required proposal, or the copy that corrects it. If it has failed, loads whether its vote is disputed. */
 function loadRequiredProposal(id: string, load: Load): RequiredProposals[string] {
   const one = load(proposalFold, proposalStream(id));
+  if (one.status !== 'absent' && one.correctedBy) return loadRequiredProposal(one.correctedBy, load);
   if (one.status === 'absent' || !FAILED_STATES.includes(one.status) || !one.frozen?.aftermath?.disputes) return one;
   return { ...one, isDisputed: blockingDisputes(load(disputes, disputesStream(id)), one.round).length > 0 };
 }
@@ -99,7 +100,8 @@ export function checkRequirements(
 ): Rejection | undefined {
   const failed = requires.filter((id) => id !== ownId && hasFailed(required[id], now));
   if (failed.length > 0) return requirementRejections.CannotBeRequired({ proposals: failed });
-  return ownId !== undefined && ownId in required ? requirementRejections.RequiredInACircle() : undefined;
+  const isCircle = Object.values(required).some((one) => one.status !== 'absent' && one.proposal === ownId);
+  return isCircle ? requirementRejections.RequiredInACircle() : undefined;
 }
 
 /** Whether a text's requirements are all met, still pending, or can no longer be met. */

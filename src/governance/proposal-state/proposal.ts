@@ -71,6 +71,8 @@ export type Proposal =
       /** True if the current deadline was already restarted after an outage. See `restartsAfterOutage`. */
       readonly again?: boolean;
       readonly vetoes?: readonly Veto[];
+      /** If its vote was taken back, the copy that takes its place. */
+      readonly correctedBy?: string;
     };
 
 export interface CertifiedVote {
@@ -269,6 +271,8 @@ function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>)
     }
     case 'ProposalAdmitted':
       return { ...state, admitted: true };
+    case 'ProposalWithdrawn':
+      return event.data.correctedBy ? { ...state, correctedBy: event.data.correctedBy } : state;
     case 'ProposalTakenOver':
       return { ...state, proposer: event.data.proposer, takenOver: true };
     case 'RollCorrected': {

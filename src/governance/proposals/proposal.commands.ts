@@ -166,6 +166,8 @@ export class WithdrawProposal extends OnProposal {}
 
 export class TakeOverProposal extends OnProposal {}
 
+export class TakeBackVote extends OnProposal {}
+
 export class FreezeProposal extends OnText {
   @Doc('When the vote opens. The default, and the earliest allowed, is the end of the reading period.')
   @Optional()

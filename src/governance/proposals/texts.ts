@@ -1,7 +1,6 @@
 // Texts for proposals, votes and protocols.
 import { message, pair } from '#messages';
-import { takingBack } from '../deliberation/taking-back.texts.ts';
-import { moderation } from '../deliberation/texts.ts';
+import { moderation, takingBack } from '../deliberation/texts.ts';
 import { elections } from './election.texts.ts';
 import { ideas } from './idea.texts.ts';
 import { proposal } from './proposal.texts.ts';

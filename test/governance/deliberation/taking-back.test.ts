@@ -1,7 +1,8 @@
 // The proposer takes a vote back to correct a typo, until somebody else has voted.
 import { mock } from 'node:test';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { takingBackDecider } from '#governance/deliberation/taking-back.ts';
+import { originFold, takingBackDecider } from '#governance/deliberation/taking-back.ts';
+import { provisionalBallotDecider } from '#governance/paper-votes/provisional.ts';
 import { proposalFold, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
 import { roundsChecked } from '../../support/case-file.ts';
 import { folded, given } from '../../support/given.ts';
@@ -39,7 +40,15 @@ describe('which votes can be taken back', () => {
     ['a show of hands', { frozen: { ...frozen, meeting: 's' } }],
   ])('%s cannot', (_, change) => void takesBack(change).thenRefused('VoteCannotBeTakenBack'));
 
-  test('nor can a vote whose time is up, or a proposal that was taken over', () => {
+  test('a renewal can, and its copy is a renewal too', () => {
+    const origin = folded(originFold, {
+      type: 'ProposalDrafted',
+      data: { proposal: P, proposer: vote.proposer, writtenAgainst: 1, renews: 'earlier', ...text },
+    });
+    expect(takesBack({}, { origin }).decision).toMatchObject({ events: [{}, { data: { renews: 'earlier' } }] });
+  });
+
+  test('a vote whose time is up cannot, nor can a proposal that was taken over', () => {
     takesBack({}, {}, CLOSES).thenRefused('WrongPhase');
     takesBack({ takenOver: true }).thenRefused('NotOnesOwn');
   });
@@ -114,6 +123,37 @@ describe('in a town', () => {
     expect(told(await takesBack(proposal))).toBe('409 SomebodyHasVoted');
     await iva.deletes(`/proposals/${proposal}/ballot`);
     expect((await takesBack(proposal)).status).toBe(200);
+  });
+
+  test('so does a provisional ballot that was stored before the first one was flagged', async () => {
+    const proposal = await opened();
+    const newcomer = await town.member('Nils');
+    const { decide } = provisionalBallotDecider;
+    const cast = decide.CastProvisionalBallot;
+    const earlier: typeof cast = (command, state, context) => cast(command, state, { ...context, isFirstClaim: false });
+    const unflagged = mock.method(decide, 'CastProvisionalBallot', earlier);
+    await town.does(newcomer, `PUT /proposals/${proposal}/provisional-ballot`, { choice: 'no', grounds: 'In time.' });
+    expect(unflagged.mock.callCount()).toBeGreaterThan(0);
+    unflagged.mock.restore();
+    expect(told(await takesBack(proposal))).toBe('409 SomebodyHasVoted');
+  });
+
+  test('a proposal that requires the old one waits for the copy, which cannot require it in turn', async () => {
+    const old = await opened();
+    const dependent = await opened(await town.makes(oren, 'POST /proposals', { ...text, requires: [old] }));
+    const copy = (await takesBack(old)).body.id;
+    await town.refuses('RequiredInACircle', oren, `POST /proposals/${copy}/revisions`, {
+      ...text,
+      requires: [dependent],
+    });
+    for (const founder of town.founders) await votes(dependent, founder);
+    await town.passes({ days: 9 });
+    expect((await read(dependent)).state).not.toMatch(/enact/);
+    await opened(copy);
+    for (const founder of town.founders) await votes(copy, founder);
+    await town.passes({ days: 9 });
+    await town.passes({ days: 1 });
+    expect([(await read(copy)).state, (await read(dependent)).state]).toEqual(['enacted', 'enacted']);
   });
 
   test('a polling station stops it', async () => {

@@ -4,12 +4,12 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { TakeBackVote } from '../../proposals/proposal.commands.ts';
 import {
   findVisibleProposal,
   type GovernanceTables,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
-import { TakeBackVote } from '../taking-back.commands.ts';
 
 export const takeBackForm = commandForm(TakeBackVote, {
   path: 'proposals/:proposal/correction',
