@@ -83,7 +83,7 @@ export interface Allocation extends ClauseOfKind<'allocation'>, OnMaterials {
 }
 
 /**
- * Limits how much of the materials each member may take for their own within any rolling `window`. It counts what the
+ * Limits how much of the materials each member may take to keep, within any rolling `window`. It counts what the
  * community or one of its facilities gives or sells to them, and not what they borrow.
  */
 export interface Ration extends ClauseOfKind<'ration'>, OnMaterials {
@@ -241,7 +241,7 @@ function describeClauseRule(clause: Clause): string {
         'and',
       )}, and to nobody else`;
     case 'ration':
-      return `Each member may take at most ${clause.quantity.amount} ${clause.quantity.unit} of ${materials} for their own within ${describeDuration(clause.window)}`;
+      return `Within ${describeDuration(clause.window)}, each member may take at most ${clause.quantity.amount} ${clause.quantity.unit} of ${materials} to keep`;
     case 'barrier-response':
       return [
         ...(clause.closes

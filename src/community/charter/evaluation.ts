@@ -17,6 +17,7 @@ import {
   coversMaterial,
   describeDuration,
   describeClause,
+  rationsIn,
   type Allocation,
   type BarrierResponse,
   type Binding,
@@ -27,7 +28,7 @@ import {
   type Ration,
   type Untouchable,
 } from './clause.ts';
-import { isMeasuredLikeRation, rationBalanceOf, type RationTaking } from './ration.ts';
+import { isMeasuredLikeRation, rationBalanceOf } from './ration.ts';
 
 /** What a party acquires: custody (responsibility for the material), ownership (the right to it), or both. */
 export type Acquired = 'custody' | 'ownership' | 'ownership-and-custody';
@@ -35,7 +36,8 @@ export type Acquired = 'custody' | 'ownership' | 'ownership-and-custody';
 /** An amount that a party has received or is about to receive. */
 export interface Taking {
   readonly material: string;
-  readonly mass: Quantity;
+  /** Always a mass, except under a ration. */
+  readonly quantity: Quantity;
   /** When the party received it. Absent while the amount is reserved and on its way. */
   readonly at?: Instant;
 }
@@ -78,8 +80,8 @@ export interface Movement extends Composition {
   readonly keptIn?: boolean;
   /** Set when the community is giving the material away, so that allocation clauses apply. */
   readonly allotted?: AllocationUsage;
-  /** Set when a member would take the community's material for their own: how much, and what they took before. */
-  readonly rationed?: { readonly quantity: Quantity; readonly earlier: readonly RationTaking[] };
+  /** Set when a member would take the community's material to keep: how much, and what they took before. */
+  readonly rationed?: { readonly quantity: Quantity; readonly earlier: readonly Taking[] };
   readonly at: Instant;
 }
 
@@ -147,7 +149,7 @@ export function sumQuotaUsage(
     coversMaterial(clause, taking.material) && (taking.at === undefined || msOf(at) < addDurationMs(taking.at, window));
   return takings
     .filter(countsTowardsQuota)
-    .reduce((sum, { mass }) => add(sum, mass), { amount: '0', unit: quantity.unit });
+    .reduce((sum, taking) => add(sum, taking.quantity), { amount: '0', unit: quantity.unit });
 }
 
 /** True if at least one quota applies to the movement and none would be exceeded. */
@@ -176,16 +178,12 @@ function isExemptFromUntouchable(clause: Untouchable, movement: Movement, protoc
   return isWithinQuotas(clause, movement);
 }
 
-function exceedsRation(ration: Ration, { rationed, at }: Movement): boolean {
-  if (!rationed) return false;
+/** A lot that no ration on its material can count is denied. Otherwise measuring it another way would evade them. */
+function exceedsRation(ration: Ration, { rationed, gets, material, at }: Movement, all: readonly Binding[]): boolean {
+  if (!rationed || gets === 'custody') return false;
   const { quantity, earlier } = rationed;
-  return !isMeasuredLikeRation(ration, quantity) || compare(quantity, rationBalanceOf(ration, earlier, at).left) > 0;
-}
-
-function describeRationLeft(ration: Ration, { rationed, at }: Movement): string {
-  if (!rationed || !isMeasuredLikeRation(ration, rationed.quantity)) return 'This lot is not measured in that way.';
-  const { left, next } = rationBalanceOf(ration, rationed.earlier, at);
-  return `The member has ${left.amount} ${left.unit} left${next ? `, and ${next.left.amount} from ${next.at}` : ''}.`;
+  if (isMeasuredLikeRation(ration, quantity)) return compare(quantity, rationBalanceOf(ration, earlier, at).left) > 0;
+  return !all.some(({ clauses }) => rationsIn(clauses, material).some((one) => isMeasuredLikeRation(one, quantity)));
 }
 
 /** Explains a denial: the clause itself, plus details such as the remaining quota or the end of a lockout. */
@@ -209,7 +207,6 @@ function explainDenial(subject: EvaluationSubject, clause: Clause, { protocol, t
       ? `${words} Of ${yielded.amount} ${yielded.unit} that came in, ${taken.amount} have gone there.`
       : words;
   }
-  if (clause.kind === 'ration' && 'external' in subject) return `${words} ${describeRationLeft(clause, subject)}`;
   if (clause.kind !== 'untouchable' || !('external' in subject)) return words;
   const left = applicableQuotas(clause, subject).map((quota) => {
     const { amount, unit } = subtract(
@@ -305,7 +302,7 @@ function clauseDeniesMovement(
       return allotted !== undefined && usage !== undefined && exceedsShare(clause, allotted, usage, mass);
     }
     case 'ration':
-      return exceedsRation(clause, movement);
+      return exceedsRation(clause, movement, protocols);
     case 'reporting':
       return (
         clause.closes === true &&

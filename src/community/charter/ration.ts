@@ -1,18 +1,9 @@
-// Works out how much of a ration a member has left, and when more becomes free.
+// Works out how much of a ration a member has left, and when they may take more.
 import { add, after, compare, dimensionOf, subtract, type Instant, type Quantity } from '#kernel';
 import { coversMaterial, type Ration } from './clause.ts';
-
-/** An amount that a member has taken from the community for their own, or is about to take. */
-export interface RationTaking {
-  readonly material: string;
-  readonly quantity: Quantity;
-  /** When the member received it. Absent while the amount is reserved and on its way. */
-  readonly at?: Instant;
-}
+import type { Taking } from './evaluation.ts';
 
 export interface RationBalance {
-  /** The amount taken or reserved in the current window. */
-  readonly taken: Quantity;
   readonly left: Quantity;
   /** When `left` next grows, and what it will be then. Absent if the whole ration is left. */
   readonly next?: { readonly at: Instant; readonly left: Quantity };
@@ -22,7 +13,7 @@ export interface RationBalance {
 export const isMeasuredLikeRation = ({ quantity }: Ration, { unit }: Pick<Quantity, 'unit'>): boolean =>
   dimensionOf(unit) === dimensionOf(quantity.unit);
 
-export function rationBalanceOf(ration: Ration, takings: readonly RationTaking[], now: Instant): RationBalance {
+export function rationBalanceOf(ration: Ration, takings: readonly Taking[], now: Instant): RationBalance {
   const none: Quantity = { amount: '0', unit: ration.quantity.unit };
   const counted = takings
     .filter(({ material, quantity }) => coversMaterial(ration, material) && isMeasuredLikeRation(ration, quantity))
@@ -30,14 +21,13 @@ export function rationBalanceOf(ration: Ration, takings: readonly RationTaking[]
     .filter(({ until }) => now < until)
     .toSorted((a, b) => (a.until < b.until ? -1 : 1));
   const leftAfter = (used: Quantity) => (compare(used, ration.quantity) < 0 ? subtract(ration.quantity, used) : none);
-  const taken = counted.reduce((sum, { quantity }) => add(sum, quantity), none);
-  const left = leftAfter(taken);
+  let used = counted.reduce((sum, { quantity }) => add(sum, quantity), none);
+  const left = leftAfter(used);
   // If the ration was lowered, several takings may have to leave the window before anything is free.
-  let used = taken;
   for (const [i, { quantity, until }] of counted.entries()) {
     used = subtract(used, quantity);
     if (counted[i + 1]?.until !== until && compare(leftAfter(used), left) > 0)
-      return { taken, left, next: { at: until, left: leftAfter(used) } };
+      return { left, next: { at: until, left: leftAfter(used) } };
   }
-  return { taken, left };
+  return { left };
 }

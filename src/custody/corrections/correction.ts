@@ -116,7 +116,7 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
     holder,
     gets,
     takings,
-    rationed: gets === 'custody' ? undefined : rationed,
+    rationed,
     remedies: [],
   } as const;
   return checkTransferLimits(charter, now, isOutside(holder) ? { ...check, leaves: {} } : check);

@@ -8,12 +8,12 @@ import {
   clauseKey,
   evaluateClauses,
   holdsRole,
-  findProtocolInForce,
   coversMaterial,
   barrierCoversMaterial,
   materialAndInputs,
   barrierBlocks,
   describeBarrier,
+  isMeasuredLikeRation,
   rationBalanceOf,
   type AllocationUsage,
   type BarrierResponse,
@@ -26,11 +26,11 @@ import {
   type Membership,
   type Movement,
   type RationBalance,
-  type RationTaking,
+  type Taking,
   type Takings,
 } from '#community';
 import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
-import { defined, massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, type Role } from '#kernel';
+import { defined, massOf, refuse, ROLES, type Act, type Instant, type Quantity, type Rejection } from '#kernel';
 import { isOutside, type Holder } from '../lot-state/holder.ts';
 import type { Passes } from '../lot-state/lot.events.ts';
 import type { HeldLot } from '../lot-state/lot.ts';
@@ -79,8 +79,10 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
    * transfer would count against, and how much of it is used.
    */
   readonly allotted?: AllocationUsage | undefined;
-  /** If a member would take the community's material for their own: what they have taken under rations so far. */
-  readonly rationed?: readonly RationTaking[] | undefined;
+  /** If a member would take the community's material to keep: what they have taken under rations so far. */
+  readonly rationed?: readonly Taking[] | undefined;
+  /** Whether a refusal may say what is left of a ration. Only that member and keepers may know. */
+  readonly showsRation?: boolean;
   /**
    * Set only if the material would leave the community. `inTransitSince` is the log position at which a carrier took it
    * over.
@@ -103,7 +105,7 @@ export function leavesCommunity(
   return { leaves: custodian.kind === 'carrier' && custodian.id !== to.id ? { inTransitSince: heldSince } : {} };
 }
 
-const rolesOf = (membership: Membership | undefined): readonly Role[] =>
+const rolesOf = (membership: Membership | undefined): Movement['roles'] =>
   membership ? ROLES.filter((role) => holdsRole(membership, role)) : [];
 
 /** Converts a check into the input that clauses are evaluated against. */
@@ -150,7 +152,7 @@ export function toClauseInput(
   };
 }
 
-const findClause = (bindings: readonly Binding[], { protocol, clause }: Denial): Clause | undefined =>
+const findClause = (bindings: readonly Pick<Binding, 'protocol' | 'clauses'>[], { protocol, clause }: Denial) =>
   bindings.find((one) => one.protocol === protocol)?.clauses.find(({ id }) => id === clause);
 
 function remediesFor(
@@ -191,7 +193,8 @@ function findViolations(
       // The giver is checked after the recipient. If the clause bars both, only the advice for the giver helps.
       remedies.set(key, remediesFor(denial, bindings, check, movement));
       const clause = findClause(bindings, denial);
-      if (clause?.kind !== 'ration') continue;
+      if (clause?.kind !== 'ration' || !check.showsRation) continue;
+      if (!check.quantity || !isMeasuredLikeRation(clause, check.quantity)) continue;
       const balance = rationBalanceOf(clause, check.rationed ?? [], at);
       rations.set(key, { protocol: denial.protocol, clause: clause.id, member: check.holder.id, ...balance });
     }
@@ -240,18 +243,18 @@ export const checkTransferLimits = (charter: Charter, at: Instant, check: Transf
     [check],
   );
 
+export const findClauseInForce = (charter: Charter, denial: Denial): Clause | undefined =>
+  findClause(charter.status === 'absent' ? [] : charter.protocols, denial);
+
 /**
  * Whether a clause bars certain parties from a material. Other clauses only regulate how it moves, whoever receives it.
  */
-const barsParties = (clause: Clause): boolean =>
-  clause.kind === 'untouchable' || (clause.kind === 'barrier-response' && clause.closes !== undefined);
+const barsParties = (clause: Clause | undefined): boolean =>
+  clause?.kind === 'untouchable' || (clause?.kind === 'barrier-response' && clause.closes !== undefined);
 
 /** Whether a barrier or clause barred the party from the material. Only then is the refusal a siphon attempt. */
 export const isPartyBarred = (charter: Charter, { clauses, barriers }: Violations): boolean =>
-  barriers !== undefined ||
-  clauses.some(({ protocol, clause: id }) =>
-    findProtocolInForce(charter, protocol)?.clauses.some((clause) => clause.id === id && barsParties(clause)),
-  );
+  barriers !== undefined || clauses.some((denial) => barsParties(findClauseInForce(charter, denial)));
 
 /**
  * Builds the rejection for a forbidden transfer. If the refusal is recorded as an event, pass that record's id as
@@ -329,19 +332,19 @@ export const siphonAttemptByAcceptance = (
   data: { ...siphonAttemptFields(lot, violations, act), act: 'acceptance', party: to, transfer, passes },
 });
 
-/** The event recorded when a holder makes a forbidden offer. It does not count against the intended receiver. */
-export const offerDeniedEvent = (
+/**
+ * Refuses a forbidden offer and records that, though not against the intended receiver. An offer that only goes beyond
+ * a ration is not recorded, because it is no attack on the community.
+ */
+export function refuseOffer(
   lot: HeldLot,
   { to, passes, request }: { readonly to: string; readonly passes: Passes; readonly request?: string | undefined },
   violations: Violations,
-  act: Act,
-): AttemptEvent => ({
-  type: 'OfferDenied',
-  data: {
-    ...refusalFields(lot, violations, act),
-    from: lot.custodian,
-    intendedReceiver: to,
-    passes,
-    ...(request === undefined ? {} : { request }),
-  },
-});
+  act: Act & { readonly charter: Charter },
+) {
+  const isRation = (denial: Denial) => findClauseInForce(act.charter, denial)?.kind === 'ration';
+  if (!violations.barriers && violations.clauses.every(isRation)) return refuse(toRejection(violations));
+  const offer = { from: lot.custodian, intendedReceiver: to, passes, ...defined({ request }) };
+  const record: AttemptEvent = { type: 'OfferDenied', data: { ...refusalFields(lot, violations, act), ...offer } };
+  return refuse(toRejection(violations, act.commandId), record);
+}

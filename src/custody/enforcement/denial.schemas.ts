@@ -8,24 +8,10 @@ const clause = objectOf<DecidingClause>({ protocol: text(), clause: text(), word
 const barrier = objectOf<DecidingBarrier>({ barrier: uuid(), words: text() });
 
 const amount = (description: string) => ({ $ref: '#/components/schemas/StatedRation', description });
-
-export const rationLeftSchema = objectOf<RationLeft, 'next'>(
-  {
-    protocol: text(),
-    clause: text(),
-    member: uuid('Id of the member whose ration it is.'),
-    taken: amount('How much the member has taken in the current window.'),
-    left: amount('How much they can still take.'),
-  },
-  {
-    next: {
-      ...objectOf<NonNullable<RationLeft['next']>>({
-        at: instant('When it grows.'),
-        left: amount('What is left then.'),
-      }),
-      description: 'When more is free. Left out if the whole ration is left.',
-    },
-  },
+const next = objectOf<NonNullable<RationLeft['next']>>({ at: instant('When.'), left: amount('What is left then.') });
+const ration = objectOf<RationLeft, 'next'>(
+  { protocol: text(), clause: text(), member: uuid('Whose ration it is.'), left: amount('What they can still take.') },
+  { next: { ...next, description: 'When they may take more. Left out if the whole ration is left.' } },
 );
 
 type Sometimes = 'barriers' | 'rations' | 'attempt' | 'lot' | 'line' | 'material';
@@ -41,7 +27,7 @@ export const DENIAL_DETAILS = {
     },
     {
       barriers: listOf(barrier, 'Every barrier that blocked it, if there are any.'),
-      rations: listOf(rationLeftSchema, 'What is left of each ration that denied it, if there are any.'),
+      rations: listOf(ration, 'What is left of each ration that denied it. Only for that member and keepers.'),
       attempt: uuid('Id of the refusal’s record, if it was recorded.'),
       lot: uuid('For a container: the lot in it that was refused.'),
       line: count('For a ticket file: the line that was refused.'),

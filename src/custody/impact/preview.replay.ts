@@ -23,7 +23,6 @@ import {
   type HeldMaterial,
   type Party,
   type PartyEvent,
-  type RationTaking,
   type Taking,
 } from '#community';
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
@@ -116,10 +115,8 @@ export class ReplayState {
   private readonly madeOf = new Map<string, readonly string[] | undefined>();
   /** Each lot's holder and the time they took it over, keyed by lot id. */
   readonly stays = new Map<string, HeldMaterial>();
-  /** The amounts that each party would have taken under the proposed quotas, keyed by party id. */
+  /** The amounts that each party would have taken under the proposed quotas and rations, keyed by party id. */
   private readonly taken = new Map<string, Taking[]>();
-  /** The amounts that each member would have taken under the proposed rations, keyed by person id. */
-  private readonly rationed = new Map<string, readonly RationTaking[]>();
   /** The times of each party's siphon attempts, keyed by party id. */
   private readonly attempts = new Map<string, Instant[]>();
 
@@ -185,21 +182,16 @@ export class ReplayState {
     };
   }
 
-  /** Counts a transfer against the party's proposed quota. */
-  recordTaking({ holder, material, quantity }: TransferCheck, at: Instant): void {
-    const mass = quantity && massOf(quantity);
-    if (mass) this.taken.set(holder.id, [...(this.taken.get(holder.id) ?? []), { material, mass, at }]);
+  /** Counts a transfer against the party's proposed quota or ration. */
+  recordTaking({ holder: { id }, material, quantity: stated, rationed }: TransferCheck, at: Instant): void {
+    const quantity = stated && (rationed ? stated : massOf(stated));
+    if (quantity) this.taken.set(id, [...(this.taken.get(id) ?? []), { material, quantity, at }]);
   }
 
-  /** Counts a transfer against the member's proposed rations, if they apply to it. */
-  recordRationTaking({ holder, material, quantity, rationed }: TransferCheck, at: Instant): void {
-    if (rationed && quantity) this.rationed.set(holder.id, [...rationed, { material, quantity, at }]);
-  }
-
-  /** What the recipient has taken so far, if a member is taking the community's material for their own. */
+  /** What the recipient has taken so far, if a member is taking the community's material to keep. */
   private rationedBefore({ to, owner, passes }: Pick<OfferEnds, 'to' | 'owner' | 'passes'>) {
     const isRationed = this.holderById(to).kind === 'member' && isTakenFromCommunity(this.holderById(owner), passes);
-    return isRationed ? (this.rationed.get(to) ?? []) : undefined;
+    return isRationed ? (this.taken.get(to) ?? []) : undefined;
   }
 
   private applyQuantityChange(event: Recorded<QuantityEvent>): void {

@@ -3,6 +3,7 @@
 import {
   evaluateClauses,
   describeClause,
+  rationsIn,
   type Binding,
   type Clause,
   type Conflict,
@@ -154,8 +155,10 @@ function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: 
     if (event.type === 'OfferAccepted') shares.recordGivenAway(event, isAllowed);
     if (isAllowed && act === 'acceptance')
       for (const one of asked) {
-        if (!evaluateClauses(bindings, toClauseInput(one, at)).allowed) replay.recordTaking(one, at);
-        replay.recordRationTaking(one, at);
+        const isLimited = one.rationed
+          ? rationsIn(proposed.clauses, one.material).length > 0
+          : !evaluateClauses(bindings, toClauseInput(one, at)).allowed;
+        if (isLimited) replay.recordTaking(one, at);
       }
     const { lot = null, material } = moves.data;
     tally.add({ position: event.position, at, act, lot, material, ...violations });

@@ -1,13 +1,6 @@
 // The events and state of a party's account: the amounts it has taken under quotas, shares and rations, its overdue
 // lots, and its siphon attempts.
-import {
-  keepRelevantAttempts,
-  clauseKey,
-  type Closure,
-  type PartyId,
-  type RationTaking,
-  type Taking,
-} from '#community';
+import { keepRelevantAttempts, clauseKey, type Closure, type PartyId, type Taking } from '#community';
 import {
   add,
   defineRejections,
@@ -73,7 +66,7 @@ const whoMaySeeAccount = ({ party: of }: { readonly party: PartyId }) => ['commu
 
 export const accountEvents = describeEvents<AccountEvent>({
   TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: whoMaySeeAccount },
-  RationReserved: { wire: 'custody.ration-reserved.v1', visibility: whoMaySeeAccount },
+  RationReserved: { wire: 'custody.ration-reserved.v1', visibility: ({ party }) => [{ role: 'keeper' }, { party }] },
   TakingSettled: { wire: 'custody.taking-settled.v1', visibility: whoMaySeeAccount },
   TakingCorrected: {
     wire: 'custody.taking-corrected.v1',
@@ -97,13 +90,10 @@ export const accountRejections = defineRejections({
   ],
 });
 
-interface Reservation extends Pick<Taking, 'at'> {
+export interface AccountTaking extends Taking {
   readonly transfer: TransferId;
   /** When the reservation expires. Removed once the taking is settled. */
   readonly until?: Instant | undefined;
-}
-
-export interface AccountTaking extends Taking, Reservation {
   /** The community owned the material and gave it away. */
   readonly owned?: true;
 }
@@ -117,9 +107,8 @@ interface Overdue {
 }
 
 export interface Account {
+  /** A member's takings count against rations, and everybody else's against quotas and shares. */
   readonly takings: readonly AccountTaking[];
-  /** What a member has taken under rations. */
-  readonly rationed: readonly (RationTaking & Reservation)[];
   readonly overdue: Overdue;
   /** The times of the party's siphon attempts, oldest first. Only those that a clause could still count are kept. */
   readonly attempts: readonly Instant[];
@@ -127,15 +116,6 @@ export interface Account {
 
 /** The longest period that a quota or ration can cover. Amounts taken before that can be dropped. */
 const MAX_WINDOW = msOfDuration({ days: 366 });
-
-const withoutOutdated = <T extends Reservation>(takings: readonly T[], time: number): readonly T[] =>
-  takings.filter(({ at }) => at === undefined || msOf(at) + MAX_WINDOW > time);
-
-const settle = <T extends Reservation>(takings: readonly T[], { transfer, at }: Reservation): readonly T[] =>
-  takings.flatMap((one) => {
-    if (one.transfer !== transfer) return one;
-    return at === undefined ? [] : { ...one, at, until: undefined };
-  });
 
 /**
  * The length of the id prefix that selects a bucket. With two hex digits, 100,000 lots make a few hundred per bucket.
@@ -164,30 +144,30 @@ export function correctedAmount(taken: Quantity, change: Quantity): Quantity {
   return isNegative(corrected) ? { ...taken, amount: '0' } : corrected;
 }
 
+export type Reserved = Extract<AccountEvent, { type: 'TakingReserved' | 'RationReserved' }>;
+
+export function reservedTakingOf({ transfer, material, until, ...amount }: Reserved['data']): AccountTaking {
+  if ('quantity' in amount) return { transfer, material, until, quantity: amount.quantity };
+  return { transfer, material, until, quantity: amount.mass, ...(amount.owned && { owned: true }) };
+}
+
 function evolve(state: Account, event: Recorded<AccountEvent>): Account {
-  const { takings, rationed } = state;
+  const { takings } = state;
   switch (event.type) {
-    case 'TakingReserved': {
-      const { party: _, lot: _lot, ...taking } = event.data;
-      return { ...state, takings: [...withoutOutdated(takings, event.time), taking] };
-    }
+    case 'TakingReserved':
     case 'RationReserved': {
-      const { party: _, lot: _lot, ...taking } = event.data;
-      return { ...state, rationed: [...withoutOutdated(rationed, event.time), taking] };
+      const current = takings.filter(({ at }) => at === undefined || msOf(at) + MAX_WINDOW > event.time);
+      return { ...state, takings: [...current, reservedTakingOf(event.data)] };
     }
-    case 'TakingSettled':
-      return { ...state, takings: settle(takings, event.data), rationed: settle(rationed, event.data) };
+    case 'TakingSettled': {
+      const { transfer, at } = event.data;
+      const settle = (one: AccountTaking) => (at === undefined ? [] : { ...one, at, until: undefined });
+      return { ...state, takings: takings.flatMap((one) => (one.transfer === transfer ? settle(one) : one)) };
+    }
     case 'TakingCorrected': {
       const { transfer, change } = event.data;
-      return {
-        ...state,
-        takings: takings.map((one) =>
-          one.transfer === transfer ? { ...one, mass: correctedAmount(one.mass, change) } : one,
-        ),
-        rationed: rationed.map((one) =>
-          one.transfer === transfer ? { ...one, quantity: correctedAmount(one.quantity, change) } : one,
-        ),
-      };
+      const correct = (one: AccountTaking) => ({ ...one, quantity: correctedAmount(one.quantity, change) });
+      return { ...state, takings: takings.map((one) => (one.transfer === transfer ? correct(one) : one)) };
     }
     case 'AttemptNoted': {
       const { at, counted } = event.data;
@@ -201,6 +181,6 @@ function evolve(state: Account, event: Recorded<AccountEvent>): Account {
 
 export const accountFold: Fold<AccountEvent, Account> = {
   name: 'account',
-  initial: { takings: [], rationed: [], overdue: { clauses: {}, parts: {} }, attempts: [] },
+  initial: { takings: [], overdue: { clauses: {}, parts: {} }, attempts: [] },
   evolve,
 };

@@ -3,12 +3,11 @@ import type { AttemptEvent } from '../enforcement/attempt.events.ts';
 import { instantOf } from '#kernel';
 import { commandToRun, process } from '#runtime';
 import type { NoteAttempt, SettleTaking } from './account.commands.ts';
-import type { AccountEvent } from './account.events.ts';
+import type { AccountEvent, Reserved } from './account.events.ts';
 import type { LotEvent } from '../lot-state/lot.events.ts';
 
 const settlementTask = (data: SettleTaking) => ({ key: `${data.party} ${data.transfer}`, data });
 
-type Reserved = Extract<AccountEvent, { type: 'TakingReserved' | 'RationReserved' }>;
 const releaseTask = ({ data: { party, lot, transfer, until } }: Reserved) => ({
   ...settlementTask({ party, lot, transfer }),
   due: until,

@@ -17,7 +17,6 @@ import {
   type FormerAffiliate,
   type PartyId,
   type Quota,
-  type RationTaking,
   type Taking,
   type Takings,
 } from '#community';
@@ -83,7 +82,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
   decide: {
     ReserveTaking(
       { party: accountId, transfer, quantity }: ReserveTaking,
-      { takings, rationed },
+      { takings },
       { lot, denied, owned, isRationed, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
       if (
@@ -94,8 +93,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
       )
         return refuse(accountRejections.NothingToReserve());
       const amount = (isRationed ? inBaseUnit : massOf)(quantity ?? lot.quantity);
-      const isThis = (one: { readonly transfer: TransferId }): boolean => one.transfer === transfer;
-      const earlier = isRationed ? rationed.find(isThis)?.quantity : takings.find(isThis)?.mass;
+      const earlier = takings.find((one) => one.transfer === transfer)?.quantity;
       if (earlier && amount && compare(earlier, amount) === 0) return refuse(accountRejections.NothingToReserve());
       if (denied || !amount) return refuse(accountRejections.TakingNotReserved());
       const drawing = { party: accountId, lot: lot.lot, transfer };
@@ -116,10 +114,10 @@ export const accountDecider = decider<AccountEvent, Account>()({
      */
     SettleTaking(
       { party: accountId, lot: id, transfer }: SettleTaking,
-      { takings, rationed },
+      { takings },
       { lot, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
-      const reserved = [...takings, ...rationed].find((one) => one.transfer === transfer && one.until !== undefined);
+      const reserved = takings.find((one) => one.transfer === transfer && one.until !== undefined);
       if (actor !== SYSTEM_ACTOR || !reserved?.until) return refuse(accountRejections.NothingToReserve());
       const at = lot.status === 'held' ? lot.drawn?.[transfer] : undefined;
       const drawing = { party: accountId, lot: id, transfer };
@@ -171,7 +169,7 @@ export interface AccountSummary {
    */
   readonly allotted?: AllocationUsage;
   /** What the party has taken under rations. Left out unless it is a member and the material is rationed. */
-  readonly rationed?: readonly RationTaking[];
+  readonly rationed?: readonly Taking[];
   /** The amount already reserved for this transfer, by account. It is not included in `takings` or `rationed`. */
   readonly reserved: ReadonlyMap<string, Quantity>;
 }
@@ -255,7 +253,7 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
   const loadOtherTakings = (id: string): readonly AccountTaking[] => {
     const { takings } = load(accountDecider, accountStream(id));
     const own = takings.find((one) => one.transfer === transfer);
-    if (own) reserved.set(id, own.mass);
+    if (own) reserved.set(id, own.quantity);
     return takings.filter((one) => one !== own);
   };
   const loadFormerAffiliatesTakings = (id: PartyId): readonly AccountTaking[] => {
@@ -288,12 +286,9 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
     allotTo === undefined || shares.length === 0 ? {} : { allotted: { to: allotTo, of: Object.fromEntries(shares) } };
   const attempts =
     isOutside(to) && canBarAfterAttempts(charter, material) ? load(accountDecider, accountStream(to.id)).attempts : [];
-  const summary = { takings, attempts, ...loadOverdueDuties(to, query, load), ...allotted, reserved };
-  if (to.kind !== 'member' || rationsIn(clausesOnMaterial(charter, material), material).length === 0) return summary;
-  const { rationed } = load(accountDecider, accountStream(to.id));
-  const own = rationed.find((one) => one.transfer === transfer);
-  if (own) reserved.set(to.id, own.quantity);
-  return { ...summary, rationed: rationed.filter((one) => one !== own) };
+  const isRationed = to.kind === 'member' && rationsIn(clausesOnMaterial(charter, material), material).length > 0;
+  const rationed = isRationed ? { rationed: loadOtherTakings(to.id) } : {};
+  return { takings, attempts, ...loadOverdueDuties(to, query, load), ...allotted, ...rationed, reserved };
 }
 
 /** The same quotas, as if nothing had been taken. */

@@ -12,7 +12,6 @@ import {
   type Fraction,
   type Ration,
   type RationBalance,
-  type RationTaking,
   type RequestedPage,
 } from '#community';
 import {
@@ -47,35 +46,22 @@ export interface QuotaShown {
   readonly left: Quantity;
 }
 
-/** An account's rows that were taken or reserved since the given time. */
-function listRowsSince<Where, Row extends { readonly at: Instant | null }>(
-  table: { list(options: { where: Where; order: 'newest'; after?: string }): Page<Row> },
-  where: Where,
-  since: number,
-): Row[] {
-  const found: Row[] = [];
+/** The amounts that a party has taken or reserved since the given time. */
+function listTakingsSince({ taking }: AccountTables, party: string, since: number): TakenAmount[] {
+  const found: TakenAmount[] = [];
   let after: string | undefined;
   do {
-    const page = table.list({ where, order: 'newest', ...(after === undefined ? {} : { after }) });
-    for (const row of page.rows) {
+    const page = taking.list({ where: { party }, order: 'newest', ...(after === undefined ? {} : { after }) });
+    for (const { material, quantity, at, owned } of page.rows) {
       // Rows are sorted by reservation time, and a lot is accepted within a minute of being reserved. So all the
       // remaining rows are too old.
-      if (row.at !== null && msOf(row.at) + 60_000 < since) return found;
-      found.push(row);
+      if (at !== null && msOf(at) + 60_000 < since) return found;
+      found.push({ material, quantity, ...(at === null ? {} : { at }), ...(owned ? { owned } : {}) });
     }
     after = page.next;
   } while (after !== undefined);
   return found;
 }
-
-/** The amounts that a party has taken or reserved since the given time. */
-const listTakingsSince = ({ taking }: AccountTables, party: string, since: number): TakenAmount[] =>
-  listRowsSince(taking, { party }, since).map(({ material, amount, at, owned }) => ({
-    material,
-    mass: { amount, unit: 'KGM' },
-    ...(at === null ? {} : { at }),
-    ...(owned ? { owned } : {}),
-  }));
 
 /** Lists the quotas in force. Members see them all. Others see those that they can use. */
 export function listVisibleQuotas(
@@ -116,19 +102,8 @@ export function listVisibleQuotas(
   );
 }
 
-/** A member sees what is left of their own rations, and keepers see everybody's. */
-export const maySeeRationsOf = ({ person, roles }: Viewer, member: string): boolean =>
-  person === member || roles.includes('keeper');
-
-export function readRationBalance(tables: AccountTables, ration: Ration, member: string, now: Instant): RationBalance {
-  const since = msOf(now) - msOfDuration(ration.window);
-  const takings = listRowsSince(tables.ration, { member }, since).map(({ material, quantity, at }): RationTaking => ({
-    material,
-    quantity,
-    ...(at === null ? {} : { at }),
-  }));
-  return rationBalanceOf(ration, takings, now);
-}
+export const readRationBalance = (tables: AccountTables, ration: Ration, member: string, now: Instant): RationBalance =>
+  rationBalanceOf(ration, listTakingsSince(tables, member, msOf(now) - msOfDuration(ration.window)), now);
 
 export interface ShareShown {
   readonly protocol: string;

@@ -2,7 +2,7 @@
 import { clauseKey } from '#community';
 import { instantOf, type Instant, type Quantity } from '#kernel';
 import { facts, json, temporal, view, type RowsOf } from '#runtime';
-import { correctedAmount, type AccountEvent } from './account.events.ts';
+import { correctedAmount, reservedTakingOf, type AccountEvent, type Reserved } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
 import { yieldDecider, type YieldEvent, type Yields } from './yield.ts';
 
@@ -11,10 +11,8 @@ const tables = {
   taking: temporal(
     {
       party: 'text',
-      lot: 'text',
       material: 'text',
-      /** Exact decimal, in kilograms. */
-      amount: 'text',
+      quantity: json<Quantity>(),
       /** The community owned the material and gave it away. */
       owned: 'boolean',
       /** When the lot was accepted. Null while it is only reserved. */
@@ -22,8 +20,6 @@ const tables = {
     },
     [['party']],
   ),
-  /** What members have taken under rations, keyed by member and transfer id. `at` is null while it is only reserved. */
-  ration: temporal({ member: 'text', material: 'text', quantity: json<Quantity>(), at: 'instant?' }, [['member']]),
   /** The intake of the materials that a clause shares out, keyed by protocol and clause. */
   yield: temporal({
     /** The charter revision that introduced the clause's current wording. */
@@ -61,28 +57,23 @@ function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: I
   else rows.duty.open(key, { party, protocol, clause, due, missed: false });
 }
 
+function openTaking({ data }: Reserved, rows: Rows): void {
+  const { transfer, material, quantity, owned = false } = reservedTakingOf(data);
+  rows.taking.open(`${data.party} ${transfer}`, { party: data.party, material, quantity, owned, at: null });
+}
+
 export const accountsView = view<AccountEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
-  version: 3,
+  version: 4,
   tables,
   project: {
-    TakingReserved: ({ data: { transfer, party, lot, material, mass, owned = false } }, rows) =>
-      rows.taking.open(`${party} ${transfer}`, { party, lot, material, amount: mass.amount, owned, at: null }),
-    RationReserved: ({ data: { transfer, party: member, material, quantity } }, rows) =>
-      rows.ration.open(`${member} ${transfer}`, { member, material, quantity, at: null }),
-    TakingSettled({ data: { party, transfer, at } }, rows) {
-      const key = `${party} ${transfer}`;
-      for (const table of [rows.taking, rows.ration].filter((one) => one.current(key))) {
-        if (at === undefined) table.close(key);
-        else table.change(key, { at });
-      }
-    },
+    TakingReserved: openTaking,
+    RationReserved: openTaking,
+    TakingSettled: ({ data: { party, transfer, at } }, rows) =>
+      at === undefined ? rows.taking.close(`${party} ${transfer}`) : rows.taking.change(`${party} ${transfer}`, { at }),
     TakingCorrected({ data: { party, transfer, change } }, rows) {
-      const key = `${party} ${transfer}`;
-      const [before, ration] = [rows.taking.current(key), rows.ration.current(key)];
-      if (ration) rows.ration.change(key, { quantity: correctedAmount(ration.quantity, change) });
-      if (before)
-        rows.taking.change(key, { amount: correctedAmount({ amount: before.amount, unit: 'KGM' }, change).amount });
+      const before = rows.taking.current(`${party} ${transfer}`);
+      if (before) rows.taking.change(`${party} ${transfer}`, { quantity: correctedAmount(before.quantity, change) });
     },
     YieldEntered(event, rows) {
       const key = clauseKey(event.data.protocol, event.data.clause);

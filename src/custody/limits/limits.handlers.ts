@@ -99,10 +99,9 @@ export const serviceCommands = [
         allotted,
         rationed: isRationed ? rationed : undefined,
       } as const;
-      const owned = allotTo === command.party ? { owned: true as const } : {};
       return {
         lot,
-        ...owned,
+        ...(allotTo === command.party && { owned: true as const }),
         isRationed: isRationed && command.party === holder.id,
         denied: checkTransferLimits(charterState, now, check),
       };

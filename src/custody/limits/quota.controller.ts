@@ -1,5 +1,5 @@
-// API routes that list quotas, rations and shares, and how much of each is left.
-import { Controller, Get, Param } from '@nestjs/common';
+// API routes that list quotas and shares, and how much of each is left.
+import { Controller, Get } from '@nestjs/common';
 import { communityView } from '#community';
 import { protocolStatusView } from '#governance';
 import {
@@ -7,7 +7,6 @@ import {
   Describes,
   ForLinkedPersons,
   LogReader,
-  notFound,
   objectOf,
   Reading,
   ServiceClock,
@@ -18,15 +17,7 @@ import {
   Views,
 } from '#http';
 import { instantOf, type Viewer } from '#kernel';
-import {
-  listVisibleQuotas,
-  listVisibleShares,
-  maySeeRationsOf,
-  readRationBalance,
-  type QuotaShown,
-  type ShareShown,
-} from './accounts.queries.ts';
-import { rationLeftSchema } from '../enforcement/denial.schemas.ts';
+import { listVisibleQuotas, listVisibleShares, type QuotaShown, type ShareShown } from './accounts.queries.ts';
 import { accountsView } from './accounts.view.ts';
 
 const mass = objectOf<QuotaShown['quantity']>({
@@ -74,23 +65,6 @@ export class QuotaController {
     const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
     const { tables: community } = await this.views.read(communityView, { asOf: position, waitFor: position });
     return timeDependentAnswer(position, { rows: listVisibleQuotas(tables, community, protocols, viewer, now) });
-  }
-
-  @Get('members/:person/rations')
-  @ForLinkedPersons()
-  @Describes('List what a member has left of each ration in force', 'For that member, and for keepers.')
-  @Answers('RationLeft', rationLeftSchema, 'page')
-  async rations(@Param('person') member: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
-    const { tables: community } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    if (!maySeeRationsOf(viewer, member) || community.member.get(member)?.status !== 'member')
-      notFound('member', member);
-    const rows = protocols.flatMap(({ protocol, clauses }) =>
-      clauses
-        .filter((clause) => clause.kind === 'ration')
-        .map((ration) => ({ protocol, clause: ration.id, member, ...readRationBalance(tables, ration, member, now) })),
-    );
-    return timeDependentAnswer(position, { rows });
   }
 
   @Get('shares')

@@ -3,18 +3,14 @@ import { message, sentence } from '#messages';
 import { reportsEvents } from './event.texts.ts';
 
 export const rations = {
-  title: message<{ materials: string }>('Rations of {materials}'),
   left: message<{ name: string; isYou: boolean; amount: string }>(
     '{isYou, select, true {You have {amount} of your} other {{name} has {amount} of their}} ration left.',
   ),
   usedUp: message<{ name: string; isYou: boolean }>(
     '{isYou, select, true {You have used up your} other {{name} has used up their}} ration.',
   ),
-  next: message<{ when: string; amount: string }>('More is free on {when}: {amount} in all.'),
-  whole: message<{ areOthers: boolean; amount: string }>(
-    '{areOthers, select, true {Everybody else} other {Everybody}} has their whole ration left: {amount}.',
-  ),
-  option: message<{ name: string; amount: string }>('{name} (may keep {amount})'),
+  next: message<{ when: string; amount: string }>('From {when}: up to {amount}.'),
+  option: message<{ name: string; amount: string }>('{name} ({amount} left)'),
 };
 
 export const reports = {

@@ -110,7 +110,7 @@ export const allocationClausesFor = (charter: Charter, material: string): readon
       );
 
 /** An amount taken, and whether the community gave it away. */
-export type TakenAmount = Pick<AccountTaking, 'material' | 'mass' | 'at' | 'owned'>;
+export type TakenAmount = Pick<AccountTaking, 'material' | 'quantity' | 'at' | 'owned'>;
 
 /**
  * The totals for one recipient of an allocation clause, over the clause's current period: the whole intake to be
@@ -134,7 +134,7 @@ export function computeShareUsage(
   const sumQuantities = (all: readonly Quantity[]): Quantity => all.reduce(add, NOTHING);
   return {
     yielded: sumQuantities(yielded.map(([, mass]) => mass)),
-    taken: sumQuantities(taken.map(({ mass }) => mass)),
+    taken: sumQuantities(taken.map(({ quantity }) => quantity)),
   };
 }
 

@@ -12,14 +12,13 @@ import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, t
 import type { Inquiry, Load, WholeLog } from '#runtime';
 import { checkTransfer, leavesCommunity, toRejection } from '../enforcement/check-transfer.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
-import { isOutside, isTakenFromCommunity, type Holder } from '../lot-state/holder.ts';
+import { isOutside, type Holder } from '../lot-state/holder.ts';
 import { lotStream, type Passes } from '../lot-state/lot.events.ts';
 import { isEmpty, lotFold, type HeldLot } from '../lot-state/lot.ts';
-import { buildRecipientCheck } from './receiving.ts';
+import { buildRecipientCheck, drawsOnAllowance } from './receiving.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { loadAnswerContext, loadOfferContext, type OfferContext, type TransferContext } from './transfer.context.ts';
 import { decideAuthorisedOffer } from './transfer.ts';
-import { EMPTY_ACCOUNT_SUMMARY } from '../limits/account.ts';
 
 /**
  * The reasons why a lot may or may not leave.
@@ -180,23 +179,7 @@ export const mayLeaveInquiry: Inquiry<LeavingQuery, readonly LotLeaving[]> = {
  * cannot travel in a container, because limits are reserved for one transfer at a time, not atomically for several
  * lots.
  */
-export function countsTowardsLimit(
-  { material, madeOf, quantity }: HeldLot,
-  gets: Passes,
-  { charter, now, owner, recipient, reckonings }: OfferContext,
-): boolean {
-  const { allotted, rationed, overdue, attempts } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
-  if (rationed && isTakenFromCommunity(owner, gets)) return true;
-  const withoutQuota = {
-    act: 'offer',
-    material,
-    madeOf,
-    quantity,
-    holder: recipient,
-    gets,
-    overdue,
-    attempts,
-    takings: {},
-  } as const;
-  return allotted !== undefined || checkTransfer(charter, now, withoutQuota) !== undefined;
+export function countsTowardsLimit(lot: HeldLot, gets: Passes, context: OfferContext): boolean {
+  const check = buildRecipientCheck(lot, gets, context);
+  return check.allotted !== undefined || drawsOnAllowance({ ...check, act: 'offer' }, context);
 }

@@ -1,5 +1,5 @@
 // The receiving side of a transfer: builds the checks against the protocols, and completes the handover.
-import { isKnownParty, findDwellDeadline } from '#community';
+import { holdsRole, isKnownParty, findDwellDeadline } from '#community';
 import { accept, acceptAfter, compare, defined, commandToRun, refuse, type Decision } from '#kernel';
 import { checkTransfer, leavesCommunity, type TransferCheck } from '../enforcement/check-transfer.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
@@ -54,6 +54,7 @@ export function buildRecipientCheck(lot: HeldLot, gets: Passes, context: Transfe
     attempts,
     allotted,
     rationed: isTakenFromCommunity(context.owner, gets) ? rationed : undefined,
+    showsRation: context.actor === holder.id || holdsRole(context.membership, 'keeper'),
     ...leavesCommunity(lot, context, holder),
   };
 }
@@ -105,18 +106,18 @@ export function buildSurplusChecks(
   ];
 }
 
+/** Whether a transfer that is allowed counts against a quota or a ration of its recipient. */
+export const drawsOnAllowance = (check: TransferCheck, { charter, now }: TransferContext): boolean =>
+  check.rationed !== undefined || checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
+
 /**
  * Returns the quota, ration and allocation accounts that an acceptance counts against (`reserved`). `missing` is the
  * first of them on which this exact amount is not reserved yet.
  */
-function findReservations(
-  lot: HeldLot,
-  check: TransferCheck,
-  { charter, now, recipient, reckonings }: TransferContext,
-) {
+function findReservations(lot: HeldLot, check: TransferCheck, context: TransferContext) {
+  const { recipient, reckonings } = context;
   const { allotted, reserved } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
-  const isLimited =
-    check.rationed !== undefined || checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
+  const isLimited = drawsOnAllowance(check, context);
   const accounts = [
     ...new Set([...reserved.keys(), ...(isLimited ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])]),
   ];
@@ -167,9 +168,7 @@ interface Handover extends LotWithOffer {
   readonly unoffered?: ReserveTaking['unoffered'];
 }
 
-/**
- * The last step of every handover. If the amount counts against a limit, it is reserved there first.
- */
+/** The last step of every handover. If the amount counts against a limit, it is reserved there first. */
 export function completeHandover(handover: Handover, context: HandoverContext): Decision<AnyLotEvent> {
   const { lot, offer, terms, asked, before, arrival, entered, unoffered } = handover;
   const onHold = rejectionIfOnHold(lot, context);

@@ -29,9 +29,9 @@ export const materials = {
     onOffer: 'Not now: it is on offer to somebody else.',
     elsewhere: message<{ name: string }>('Not now: {name} has it.'),
     notOurs: message<{ name: string }>('It is not the community’s to give. Ask its owner, {name}.'),
-    forbidden: message<{ title: string }>('No, “{title}” does not let you.'),
+    forbidden: message<{ title: string }>('No. “{title}” does not allow it.'),
     forPurpose: message<{ title: string }>('Only for a purpose that has a share under “{title}”.'),
-    otherMeasure: 'No. It is not measured like the ration, so it cannot be counted towards it.',
+    otherMeasure: 'No. It is rationed, and no ration is measured like this lot.',
   },
 
   stock: {

@@ -20,7 +20,7 @@ import {
   siphonAttemptByAcceptance,
   toRejection,
   checkTransfer,
-  offerDeniedEvent,
+  refuseOffer,
   isPartyBarred,
   type TransferCheck,
 } from '../enforcement/check-transfer.ts';
@@ -161,11 +161,7 @@ export function decideAuthorisedOffer(
     ...buildOnwardTransferChecks(offered, passes, context),
   );
   // A refused offer splits nothing off, so the record names the original lot.
-  if (violations)
-    return refuse(
-      toRejection(violations, context.commandId),
-      offerDeniedEvent({ ...lot, quantity: offered.quantity }, terms, violations, context),
-    );
+  if (violations) return refuseOffer({ ...lot, quantity: offered.quantity }, terms, violations, context);
   const { request, towards } = linkOfferToRequest(offered, terms, context);
   const transferFields = transferFieldsOf(offered, {
     transfer,

@@ -1,13 +1,14 @@
 // Decides on sales, gifts and returns involving an outside party with no representative. A keeper records both sides as
 // an ordinary offer and acceptance, marked `entered`. So every clause and quota still applies, and the views need no
 // special case.
-import { holdsRole, findProtocolInForce, memberStream, membership, type Charter, type Membership } from '#community';
+import { holdsRole, memberStream, membership, type Charter, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import {
   toRejection,
   checkTransfer,
-  offerDeniedEvent,
+  findClauseInForce,
+  refuseOffer,
   type TransferCheck,
   type Violations,
 } from '../enforcement/check-transfer.ts';
@@ -118,8 +119,7 @@ function checkRecordedHandover(
  */
 export function withoutTwoPersonClauses(charter: Charter, violations: Violations | undefined): Violations | undefined {
   const clauses = (violations?.clauses ?? []).filter(
-    ({ protocol, clause }) =>
-      findProtocolInForce(charter, protocol)?.clauses.find(({ id }) => id === clause)?.kind !== 'two-person',
+    (denial) => findClauseInForce(charter, denial)?.kind !== 'two-person',
   );
   return violations && (clauses.length > 0 || violations.barriers) ? { ...violations, clauses } : undefined;
 }
@@ -149,8 +149,7 @@ export function completeRecordedHandover(
     context,
   );
   const forbidden = withoutTwoPersonClauses(charter, by);
-  if (forbidden)
-    return refuse(toRejection(forbidden, context.commandId), offerDeniedEvent(lot, offer, forbidden, context));
+  if (forbidden) return refuseOffer(lot, offer, forbidden, context);
   if (by) return undefined;
   const entered = { by: offer.entered.by, for: offer.entered.for };
   const terms = { transfer: offer.transfer, ...defined({ occurredAt: offer.occurredAt }) };
@@ -191,11 +190,8 @@ export function recordBothSides(
 
   const { asked, by } = checkRecordedHandover(open, taker, [], context);
   const forbidden = withoutTwoPersonClauses(charter, by);
-  if (forbidden) {
-    // A refused handover splits nothing off, so the record names the original lot.
-    const record = offerDeniedEvent({ ...lot, quantity: open.lot.quantity }, offered, forbidden, context);
-    return refuse(toRejection(forbidden, context.commandId), record);
-  }
+  // A refused handover splits nothing off, so the record names the original lot.
+  if (forbidden) return refuseOffer({ ...lot, quantity: open.lot.quantity }, offered, forbidden, context);
   if (by) return accept(...movement.events);
   const terms = { transfer, ...defined({ occurredAt }) };
   const unoffered = { source: lot.lot, to, passes, ...defined({ purpose }) };
@@ -235,11 +231,7 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
       if (unfit) return refuse(unfit);
       const { asked, by } = checkRecordedHandover(open, undefined, confirmerMemberships(context, actor), context);
       const forbidden = withoutTwoPersonClauses(charter, by);
-      if (forbidden)
-        return refuse(
-          toRejection(forbidden, context.commandId),
-          offerDeniedEvent(open.lot, open.offer, forbidden, context),
-        );
+      if (forbidden) return refuseOffer(open.lot, open.offer, forbidden, context);
       if (by) return refuse(toRejection(by));
       const entered = { by: actor, for: open.offer.entered?.for ?? [recipient.id] };
       // A handover that a keeper recorded has happened already, on the day that the keeper gave.

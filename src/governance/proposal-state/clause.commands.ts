@@ -278,29 +278,14 @@ class AllocationClause extends OnMaterials implements Allocation {
   readonly days!: number;
 }
 
-const HasWholePieces = (): PropertyDecorator =>
-  ValidateBy({
-    name: 'hasWholePieces',
-    validator: {
-      validate: (unit, args) => {
-        const object = args?.object ?? {};
-        return (
-          unit !== 'H87' || !('amount' in object) || typeof object.amount !== 'string' || !object.amount.includes('.')
-        );
-      },
-      defaultMessage: () => 'pieces must be a whole number',
-    },
-  });
-
 class StatedRation extends StatedAmount implements Quantity {
   @Doc('Kilogram, tonne, gram, litre, cubic metre or piece.')
   @IsIn(UNITS)
-  @HasWholePieces()
   readonly unit!: Unit;
 }
 
 class RationClause extends OnMaterials implements Ration {
-  @Doc('Limits how much each member may take from the community for their own. Loans do not count.')
+  @Doc('Limits how much each member may take from the community to keep. Loans do not count.')
   @Equals('ration')
   readonly kind!: 'ration';
 

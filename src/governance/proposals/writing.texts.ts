@@ -239,7 +239,7 @@ export const writing = {
       },
       ration: {
         label: 'How much may each member take?',
-        hint: 'Of all these materials together, and measured as you take them in. Borrowing does not count.',
+        hint: 'Of all these materials together. Measure as you take them in: lots measured another way can only be borrowed, unless you add a ration for them too.',
       },
       mandate: {
         remove: 'Remove this mandate',

@@ -123,7 +123,7 @@ const quota = untouchable({ quotas: [{ party: 'acme', quantity: { amount: '1', u
 const mass = { amount: '400', unit: 'KGM' } as const;
 const taken = (kg: string, at?: string) => ({
   material: 'mycelium',
-  mass: { amount: kg, unit: 'KGM' } as const,
+  quantity: { amount: kg, unit: 'KGM' } as const,
   ...(at === undefined ? {} : { at }),
 });
 

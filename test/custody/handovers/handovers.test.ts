@@ -33,7 +33,9 @@ async function offered(amount: number, passes: OfferCustody['passes'] = 'custody
 
 async function taken() {
   await town.settle(takingSettlementProcess);
-  return [...town.tables(accountsView).taking.scan()].map(({ amount, at }) => (at === null ? 'reserved' : amount));
+  return [...town.tables(accountsView).taking.scan()].map(({ quantity: { amount }, at }) =>
+    at === null ? 'reserved' : amount,
+  );
 }
 
 test.each([

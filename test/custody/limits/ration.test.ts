@@ -1,8 +1,14 @@
-// Rations: how much each member may take from the community for their own, whichever way they come to own it.
+// Rations: how much each member may take from the community to keep, whichever way they come to own it.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { Ration } from '#community';
-import { accountsView, readRationBalance, takingSettlementProcess } from '#custody';
+import {
+  accountsView,
+  enactmentReviewProcess,
+  readRationBalance,
+  takingSettlementProcess,
+  yieldEntryProcess,
+} from '#custody';
 import { AcceptOffer, GiveUpOwnership, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RecordHandover } from '#custody/sales/sale.commands.ts';
 import { after, instantOf, quantity, type Duration, type Quantity } from '#kernel';
@@ -57,16 +63,13 @@ describe('given a ration of 5 kg within 30 days', () => {
     await takes(kg(50), 'mo', { material: 'pet-flakes' });
   });
 
-  test('a refusal says what is left and when more is free, and from that moment it is', async () => {
+  test('a refusal says what is left and when more may be taken, and from that moment it may', async () => {
     await takes(kg(3));
     await passes({ days: 10 });
     await takes(kg(1));
     const { details } = await refusal(takes(kg(2)));
     const at = after(MIDSUMMER, { days: 30 });
-    expect(details).toMatchObject({
-      clauses: [{ words: expect.stringContaining(`The member has 1 KGM left, and 4 from ${at}.`) }],
-      rations: [{ member: idOf('mo'), taken: kg(4), left: kg(1), next: { at, left: kg(4) } }],
-    });
+    expect(details['rations']).toMatchObject([{ member: idOf('mo'), left: kg(1), next: { at, left: kg(4) } }]);
     await passes({ days: 19, hours: 23, minutes: 59, seconds: 59 });
     await isRefused(takes(kg(2)));
     await passes({ seconds: 1 });
@@ -81,16 +84,49 @@ describe('given a ration of 5 kg within 30 days', () => {
     );
     expect(answers.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
     await passes({ minutes: 2 });
-    expect(balanceOf()).toMatchObject({ taken: kg(5), left: kg(0) });
+    expect(balanceOf()).toMatchObject({ left: kg(0) });
   });
 
-  test('being refused is no siphon attempt, whether on the offer or on accepting it', async () => {
+  test('being refused is not recorded, whether on the offer or on accepting it', async () => {
     const waiting = await offers(await lotOf(kg(4)));
     await takes(kg(4));
     await isRefused(town.does('mo', AcceptOffer, waiting));
     await isRefused(takes(kg(4)));
     expect(town.events('SiphonAttempted')).toEqual([]);
-    expect(town.events('OfferDenied')).toHaveLength(1);
+    expect(town.events('OfferDenied')).toEqual([]);
+  });
+
+  test('a refusal gives the figures to that member and to keepers, and not to a facility’s representative', async () => {
+    const works = await town.party('works', 'facility');
+    const theirs = await lotOf(kg(4), { owner: works, custodian: works });
+    const waiting = await offers(await lotOf(kg(4)));
+    await takes(kg(2));
+    const figures = async (act: Promise<unknown>) => {
+      const { name, details } = await refusal(act);
+      expect(name).toBe('DeniedByProtocol');
+      return JSON.stringify(details).includes('left');
+    };
+    expect(await figures(town.does('mo', AcceptOffer, waiting))).toBe(true);
+    expect(await figures(offers(theirs))).toBe(true);
+    expect(await figures(offers(theirs, 'mo', {}, 'works-agent'))).toBe(false);
+  });
+
+  test('what goes to a purpose counts against both the ration and the purpose’s share', async () => {
+    const shares = [{ to: 'repairs', share: { n: 1, d: 2 } }];
+    await town.enact('shares', { kind: 'allocation', id: 'half', materials: ['biosilk'], days: 30, shares });
+    const heap = await lotOf(kg(14));
+    await town.settle(enactmentReviewProcess, yieldEntryProcess);
+    const gets = async (member: string, amount: number) => {
+      const { transfer } = await offers(heap, member, { purpose: 'repairs', quantity: kg(amount) });
+      const { lot } = town.events('CustodyOffered').at(-1)!.data as { lot: string };
+      await town.does(member, AcceptOffer, { lot, transfer });
+    };
+    await gets('mo', 4);
+    expect([town.events('RationReserved').length, town.events('TakingReserved').length]).toEqual([1, 1]);
+    await passes({ minutes: 2 });
+    expect((await refusal(gets('mo', 2))).details['clauses']).toMatchObject([{ protocol: 'rations' }]);
+    expect((await refusal(gets('ana', 4))).details['clauses']).toMatchObject([{ protocol: 'shares' }]);
+    await gets('ana', 3);
   });
 
   test('a loan does not count until it becomes a gift', async () => {
@@ -110,10 +146,9 @@ describe('given a ration of 5 kg within 30 days', () => {
     expect(balanceOf().left).toEqual(kg('0.5'));
   });
 
-  test('it counts what a facility owns, what goes to a purpose, and what a keeper fetches for themselves', async () => {
+  test('it counts what a facility owns, and what a keeper fetches for themselves', async () => {
     const works = await town.party('works', 'facility');
-    await takes(kg(2), 'mo', { owner: works, custodian: works });
-    await town.does('mo', AcceptOffer, await offers(await lotOf(kg(2)), 'mo', { purpose: 'repairs' }));
+    await takes(kg(4), 'mo', { owner: works, custodian: works });
     expect(balanceOf().left).toEqual(kg(1));
 
     const carter = await town.party('carter', 'carrier');
@@ -152,7 +187,6 @@ describe('given a ration of 5 kg within 30 days', () => {
     await town.enact('rations', lower);
     await isRefused(takes(kg(1)));
     expect(balanceOf('mo', lower)).toEqual({
-      taken: kg(4),
       left: kg(0),
       next: { at: after(MIDSUMMER, { days: 31 }), left: kg(2) },
     });
@@ -161,6 +195,14 @@ describe('given a ration of 5 kg within 30 days', () => {
   test('a lot that is not measured by weight cannot be counted, so it is refused', async () => {
     const { details } = await refusal(takes(quantity('1', 'H87')));
     expect(details['remedies']).toEqual(['other-measure', 'custody-only']);
+    expect(details['rations']).toBeUndefined();
+  });
+
+  test('with a second ration by volume, each lot counts against the one that is measured like it', async () => {
+    await town.enact('by-volume', ration(quantity('0.2', 'MTQ')));
+    await takes(kg(5));
+    await takes(quantity('200', 'LTR'));
+    for (const more of [kg(1), quantity('1', 'LTR'), quantity('1', 'H87')]) await isRefused(takes(more));
   });
 });
 

@@ -8,7 +8,7 @@ export const limits: CastTour = {
   sight: {
     StayJudged: { ...MEMBERS, parties: ['owner', 'custodian'] },
     TakingReserved: { ...MEMBERS, parties: ['party'] },
-    RationReserved: { ...MEMBERS, parties: ['party'] },
+    RationReserved: { kinds: ['keeper', 'auditor'], parties: ['party'] },
     TakingSettled: { ...MEMBERS, parties: ['party'] },
     TakingCorrected: { ...MEMBERS, parties: ['party'] },
     OverdueNoted: { ...MEMBERS, parties: ['party'] },
@@ -66,7 +66,6 @@ export const limits: CastTour = {
       passes: 'ownership-and-custody',
     });
     await does(zara, `POST /lots/${twine}/offers/${gift}/acceptance`, {});
-    for (const reader of [zara, kaito]) await readsAll(reader, `/members/${zara.id}/rations`);
     await town.passes({ days: 3 });
     for (const reader of [merle, zara]) await readsAll(reader, '/quotas', '/shares', '/lots/overdue');
   },

@@ -1,4 +1,4 @@
-// What reports and rations add to the reader's tasks and to a lot's page.
+// What reports add to the reader's tasks and to a lot's page.
 import { coversMaterial } from '#community';
 import { accountsView, outstandingReportsOf, listDueReports, isRepresented } from '#custody';
 import { protocolStatusView } from '#governance';
@@ -13,7 +13,6 @@ import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { clauseOfDuty, filingPath, mayFileReport, MAX_DUTIES, protocolTitleOfDuty } from './duties.ts';
-import { renderRationsOfMembers } from './rations.tsx';
 import { DueReports } from './reports.page.tsx';
 
 export const reportForm = commandForm(FileReport, {
@@ -32,10 +31,6 @@ export const reportForm = commandForm(FileReport, {
   text: (words) => words.custody.reports.form,
   sample: () => ({ statement: '-' }),
 });
-
-export const rationsParts: StockParts = {
-  onLot: async (visit, lot) => ({ section: <>{await renderRationsOfMembers(visit, lot)}</> }),
-};
 
 export const reportsParts: StockParts = {
   /** Keepers are also reminded of reports that are due from parties without an account. */

@@ -16,10 +16,9 @@ import { containersParts } from '../../containers/pages/stock-parts.ts';
 import { runsParts } from '../../runs/pages/stock-parts.ts';
 import { ledgerParts } from '../../ledger/pages/stock-parts.ts';
 import { namesParts } from '../../names/pages/stock-parts.ts';
-import { rationsParts, reportsParts } from '../../limits/pages/stock-parts.tsx';
+import { reportsParts } from '../../limits/pages/stock-parts.tsx';
 
 const ALL = [
-  rationsParts,
   loansParts,
   salesParts,
   intakeParts,

@@ -1,6 +1,5 @@
-// Tells a member whether they may have a lot for their own, how much of it, and whom to ask.
+// Tells a member whether they may have a lot to keep, how much of it, and whom to ask.
 import type { VNode } from 'preact';
-import { isMeasuredLikeRation } from '#community';
 import type { LotRow } from '#custody';
 import { protocolStatusView } from '#governance';
 import { compare, isPositive, type Quantity } from '#kernel';
@@ -8,7 +7,7 @@ import type { StreamCache } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeRationLeft, loadLotRations, mostMemberMayTake } from '../../limits/pages/rations.tsx';
+import { describeRationLeft, loadRationBalances, mostMemberMayTake } from '../../limits/pages/rations.ts';
 import { foreseeTaking } from '../../sales/foreseen-refusal.ts';
 import { isCommunityOrFacility, isKeeper } from '../../sales/pages/sale-options.ts';
 
@@ -30,24 +29,27 @@ function describeWhomToAsk(visit: Visit): string {
 }
 
 /** Why the lot cannot be handed to the member now, whatever the protocols say. */
-function whyUnavailable({ visit, row: { owner, custodian, offeredTo }, isOnHold }: Asked, member: string) {
+function whyUnavailable({ visit, row: { owner, custodian, offeredTo, inTrustFor }, isOnHold }: Asked, member: string) {
   const { mayITake: words } = visit.words.materials;
   if (isOnHold) return words.onHold;
   if (!isCommunityOrFacility(visit, owner)) return words.notOurs({ name: visit.name(owner) });
+  if (inTrustFor !== null && visit.people.member.get(inTrustFor)?.status === 'suspended')
+    return visit.words.materials.offer.inTrust({ who: visit.name(inTrustFor) });
   if (offeredTo !== null) return words.onOffer;
   const isWithinReach = custodian === member || isCommunityOrFacility(visit, custodian);
   return isWithinReach ? undefined : words.elsewhere({ name: visit.name(custodian) });
 }
 
-/** The answer if a clause other than a ration stands in the way. */
+/** The answer if a clause forbids taking this much. */
 async function whyForbidden({ visit, row, folds }: Asked, member: string, quantity: Quantity) {
   const { mayITake: words } = visit.words.materials;
   const violations = foreseeTaking({ lot: row.key, to: member, quantity, now: visit.now }, folds);
   const [denial] = violations?.clauses ?? [];
   if (!violations || !denial) return undefined;
   const title = (await visit.read(protocolStatusView)).protocol.get(denial.protocol)?.title ?? denial.protocol;
-  const needsOnlyPurpose =
-    violations.clauses.length === 1 && [...violations.remedies.values()].some((ways) => ways.includes('name-purpose'));
+  const remedies = [...violations.remedies.values()].flat();
+  if (remedies.includes('other-measure')) return [words.otherMeasure];
+  const needsOnlyPurpose = violations.clauses.length === 1 && remedies.includes('name-purpose');
   return needsOnlyPurpose ? [words.forPurpose({ title }), describeWhomToAsk(visit)] : [words.forbidden({ title })];
 }
 
@@ -57,13 +59,13 @@ async function answer(asked: Asked, member: string): Promise<readonly string[]> 
   const { mayITake: words } = visit.words.materials;
   const unavailable = whyUnavailable(asked, member);
   if (unavailable) return [unavailable];
-  const rations = await loadLotRations(visit, row);
-  if (rations.some(({ ration }) => !isMeasuredLikeRation(ration, row))) return [words.otherMeasure];
-  const most = mostMemberMayTake(rations, row, member);
-  const balances = rations.map(({ balanceOf }) => describeRationLeft(visit, member, balanceOf(member)));
-  if (!isPositive(most)) return [words.notNow, ...balances];
+  const balances = (await loadRationBalances(visit, row))(member);
+  const left = balances.map((balance) => describeRationLeft(visit, member, balance));
+  if (balances.some((balance) => !isPositive(balance.left) && balance.next)) return [words.notNow, ...left];
+  const most = mostMemberMayTake(balances, row);
   const yes = compare(most, row) < 0 ? words.upTo({ amount: formatExactQuantity(visit, most) }) : words.all;
-  return (await whyForbidden(asked, member, most)) ?? [yes, ...balances, describeWhomToAsk(visit)];
+  const no = await whyForbidden(asked, member, isPositive(most) ? most : row);
+  return no ?? [yes, ...left, describeWhomToAsk(visit)];
 }
 
 /** Keepers hand lots out themselves, and a member who is being offered the lot has the offer to answer. */
@@ -72,6 +74,8 @@ export async function renderMayITake(asked: Asked): Promise<VNode | undefined> {
   const { person, member } = visit.viewer;
   if (!member || person === undefined || visit.isPast || isKeeper(visit)) return undefined;
   if (row.amount === '0' || row.owner === person || row.offeredTo === person) return undefined;
+  if (!isCommunityOrFacility(visit, row.owner) && visit.people.member.get(row.owner)?.status !== 'member')
+    return undefined;
   const [first, ...details] = await answer(asked, person);
   const { title, keepTitle } = visit.words.materials.mayITake;
   return (

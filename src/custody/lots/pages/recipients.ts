@@ -1,10 +1,10 @@
 // Lists who a lot can be offered to: the community's facilities first, then carriers, outside parties and members.
 import { isActiveParty } from '#community';
 import type { LotRow } from '#custody';
-import { areManyMembers, searchMembers } from '#web/kit/members.ts';
+import { areManyMembers, findPeople } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
-import { withRationsLeft } from '../../limits/pages/rations.tsx';
+import { withRationsLeft } from '../../limits/pages/rations.ts';
 import { loadRefusedBuyerTest } from './refused-buyers.ts';
 
 interface Recipient {
@@ -22,6 +22,10 @@ export interface Recipients {
   /** True if there are too many members to list, so the user must search by name. */
   readonly areMany: boolean;
 }
+
+/** A member without a sign-in could not accept an offer. */
+export const searchReceivingMembers = (visit: Visit, search?: string) =>
+  findPeople(visit, search, ({ status, onPaper }) => status === 'member' && !onPaper);
 
 /**
  * @param closed parties that a rule bars from receiving the material, each with the rule's title
@@ -45,7 +49,7 @@ export async function listRecipients(
   const allowedPartiesOfKind = (kind: string): Recipient[] =>
     sortedWithoutCustodian(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
   const areMany = viewer.member && areManyMembers(visit);
-  const found = viewer.member && (!areMany || search !== undefined) ? await searchMembers(visit, search) : [];
+  const found = viewer.member && (!areMany || search !== undefined) ? await searchReceivingMembers(visit, search) : [];
   const members = lot ? await withRationsLeft(visit, lot, found) : found;
   const store = community ? [{ id: community.community, name: viewer.member ? offer.store : community.name }] : [];
   const groups = [

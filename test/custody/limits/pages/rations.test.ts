@@ -1,6 +1,6 @@
 // A ration from the form to the refusal, and what a lot's page tells a member about taking it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { told } from '../../../support/person.ts';
+import { told, type Person } from '../../../support/person.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
@@ -34,10 +34,6 @@ async function gives(lot: string, terms: object = {}): Promise<void> {
   await town.does(town.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
 }
 const sees = async (who: Browser, lot: string) => (await who.open(`/lots/${lot}`)).text;
-const leftOf = async (protocol: string, query = '') =>
-  (await town.mara.reads(`/members/${town.mara.id}/rations${query}`, await town.head())).body.rows.find(
-    (row: { protocol: string }) => row.protocol === protocol,
-  ).left;
 
 describe('a lot’s page', () => {
   test('tells a member whom to ask for what no protocol limits, and does not tell a keeper', async () => {
@@ -57,6 +53,25 @@ describe('a lot’s page', () => {
     expect(await sees(mara, lot)).toContain('Not now: it is on offer to somebody else.');
   });
 
+  test('says nothing about a lot that an outside party owns', async () => {
+    const lot = await town.lot(await town.material(), 1, { owner: town.meridian });
+    expect(await sees(mara, lot)).not.toContain('May I take it?');
+  });
+
+  test('says so if the lot is kept in trust for a suspended member', async () => {
+    const sam = await town.member('Sam');
+    const lot = await town.lot(await town.material(), 1, { custodian: sam.id });
+    await town.does(town.zara, `POST /members/${sam.id}/suspension`, {
+      ground: 'threat-or-violence',
+      reasons: 'A quarrel.',
+      until: town.in({ days: 5 }),
+    });
+    const { motions } = await town.reads<{ motions: { motion: number }[] }>(town.oren, `/members/${sam.id}/suspension`);
+    await town.does(town.oren, `POST /members/${sam.id}/suspension/confirmation`, { motion: motions[0]?.motion });
+    await town.passes({});
+    expect(await sees(mara, lot)).toContain('May I take it? It is being kept for Sam');
+  });
+
   test('names the protocol that forbids it, but takes no second signature for a ban', async () => {
     const [acid, silk, tin] = [await town.material(), await town.material(), await town.material()];
     await town.enacts('care', [
@@ -70,7 +85,7 @@ describe('a lot’s page', () => {
       },
       { kind: 'two-person', id: 'tin', materials: [tin], second: 'member' },
     ]);
-    expect(await sees(mara, await town.lot(acid, 1))).toContain('No, “care” does not let you.');
+    expect(await sees(mara, await town.lot(acid, 1))).toContain('No. “care” does not allow it.');
     expect(await sees(mara, await town.lot(silk, 1))).toContain(
       'Only for a purpose that has a share under “care”. Ask Kim',
     );
@@ -92,22 +107,58 @@ describe('given a ration', () => {
     expect(await sees(mara, heap)).toContain(
       'Yes, up to 5 kg, if a keeper agrees. You have 5 kg of your ration left. Ask',
     );
-    const before = await town.head();
     await gives(await town.lot(wood, 3.5));
-    expect(await sees(mara, heap)).toMatch(/Yes, up to 1.5 kg, .* More is free on [^.]+: 5 kg in all\./);
-    expect(await sees(kim, heap)).toMatch(
-      /Mara has 1.5 kg of their ration left\. .*Everybody else has their whole ration left: 5 kg\./,
-    );
+    expect(await sees(mara, heap)).toMatch(/Yes, up to 1.5 kg, .* From [^.]+: up to 5 kg\./);
     for (const form of ['handover', 'sale'])
-      expect((await kim.open(`/lots/${heap}/${form}`)).text).toContain('Mara (may keep 1.5 kg)');
+      expect((await kim.open(`/lots/${heap}/${form}`)).text).toContain('Mara (1.5 kg left)');
     expect(await sees(await browserOf(town.service, town.oren.id), heap)).not.toContain('1.5 kg');
-
-    expect([await leftOf(wood), await leftOf(wood, `?asOf=${before}`)]).toEqual([kg(1.5), kg(5)]);
-    const asks = [town.kim, town.oren, town.rana].map((who) => who.reads(`/members/${town.mara.id}/rations`));
-    expect((await Promise.all(asks)).map(({ status }) => status)).toEqual([200, 404, 404]);
   });
 
-  test('a keeper who offers too much is told when more is free, and the member sees that it is used up', async () => {
+  test('the records of a reservation and of a refusal tell other members nothing of what is left', async () => {
+    const wood = await town.material('Kindling');
+    const shares = [{ to: 'repairs', share: { n: 1, d: 2 } }];
+    await town.enacts(wood, [rationOf(wood)]);
+    const before = await town.head();
+    await gives(await town.lot(wood, 3.875));
+    // The second clause puts the refusal on record.
+    await town.enacts('shared', [{ kind: 'allocation', id: 'half', materials: [wood], days: 9, shares }]);
+    const terms = { to: town.mara.id, passes: OWN };
+    await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${await town.lot(wood, 4)}/offers`, terms);
+    const reads = async (who: Person, path: string) => (await who.reads(path, await town.head())).text;
+    const events = `/events?after=${before}&limit=200`;
+    for (const path of ['/denied-offers', events]) {
+      expect(await reads(town.oren, path)).toContain('each member may take at most');
+      expect(await reads(town.oren, path)).not.toMatch(/1\.125|ration-reserved|RationReserved/);
+    }
+    for (const who of [town.kim, town.mara]) expect(await reads(who, events)).toMatch(/ration-reserved|RationReserved/);
+    const record = await (await browserOf(town.service, town.oren.id)).open('/record');
+    expect(record.text).toMatch(/kindling/i);
+    expect(record.html).not.toContain('1.125');
+  });
+
+  test('of nothing, or in another measure, a member is told that they may not take the lot', async () => {
+    expect(await sees(mara, await town.lot(await rationed(kg(0)), 1))).toMatch(
+      /May I take it\? No\. “.+” does not allow it/,
+    );
+    expect(await sees(mara, await town.lot(await rationed(pieces(2)), 1))).toContain(
+      'no ration is measured like this lot',
+    );
+  });
+
+  test('a member without a sign-in, who could not accept, is not listed as a recipient', async () => {
+    const added = await town.makes(town.zara, 'POST /register/persons', { name: 'Rosa' });
+    for (const steward of [town.oren, town.iva])
+      await town.does(steward, `POST /register/imports/${added}/confirmation`);
+    await town.passes({ days: 31 });
+    expect((await kim.open('/members')).text).toContain('Rosa');
+    const lot = await town.lot(await rationed(), 100);
+    for (const form of ['handover', 'sale']) {
+      const { text } = await kim.open(`/lots/${lot}/${form}`);
+      expect([text.includes('Mara'), text.includes('Rosa')]).toEqual([true, false]);
+    }
+  });
+
+  test('a keeper who offers too much is told when more may be taken, and the member sees that it is used up', async () => {
     const wood = await rationed();
     const heap = await town.lot(wood, 100);
     await gives(await town.lot(wood, 5));
@@ -118,17 +169,18 @@ describe('given a ration', () => {
       passes: OWN,
     });
     expect(text).toContain('The ration does not allow this');
-    expect(text).toMatch(/Mara has used up their ration\. More is free on [^.]+: 5 kg in all\./);
-    expect(await sees(mara, heap)).toContain('May I take it? Not now. You have used up your ration. More is free on');
+    expect(text).toMatch(/Mara has used up their ration\. From [^.]+: up to 5 kg\./);
+    expect(await sees(mara, heap)).toContain('May I take it? Not now. You have used up your ration. From');
   });
 
   test('a keeper gives some to a member with “Sell or give away”, and it counts once it is accepted', async () => {
     const wood = await rationed();
-    const { location } = await kim.send(`/lots/${await town.lot(wood, 100)}/sale`, { to: town.mara.id, amount: '2' });
-    expect(await leftOf(wood)).toEqual(kg(5));
+    const heap = await town.lot(wood, 100);
+    const { location } = await kim.send(`/lots/${heap}/sale`, { to: town.mara.id, amount: '2' });
+    expect(await sees(mara, heap)).toContain('You have 5 kg');
     const [, transfer] = /\/transfers\/([^/]+)\/arrival/.exec((await mara.open(location ?? '')).html) ?? [];
     await town.does(town.mara, `POST ${location?.split('?')[0]}/offers/${transfer}/acceptance`, {});
-    expect(await leftOf(wood)).toEqual(kg(3));
+    expect(await sees(mara, heap)).toContain('You have 3 kg');
   });
 
   test('a borrower is told whether they may keep the lot', async () => {
@@ -153,8 +205,8 @@ describe('given a ration', () => {
     await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${lot}/corrections`, { quantity: pieces(6) });
     const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: pieces(4) });
     await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
-    expect(await leftOf(crates)).toEqual(pieces(1));
     const more = await town.lot(crates, 0, { quantity: pieces(2), method: 'counted' });
+    expect(await sees(mara, more)).toContain('You have 1 piece');
     await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${more}/offers`, { to: town.mara.id, passes: OWN });
   });
 
@@ -165,7 +217,7 @@ describe('given a ration', () => {
     const matched = await town.oren.posts('/adoption/matches', { file: body, materials: [{ theirs: wood, ours }] });
     expect(matched.body.draft.measure.clauses).toEqual([rationOf(ours)]);
     expect((await mara.open(`/protocols/${wood}`)).text).toContain(
-      'Each member may take at most 5 kg of firewood for their own within 30 days.',
+      'Within 30 days, each member may take at most 5 kg of firewood to keep.',
     );
   });
 });
@@ -194,11 +246,11 @@ describe('proposing a ration', () => {
     expect(wrong.status).toBe(400);
     const { location } = await kim.send('/proposals', { ...fields, 'clauses.0.quantity.amount': '2' });
     expect((await kim.open(location ?? '')).text).toContain(
-      'Each member may take at most 2 pieces of pallets for their own within 30 days.',
+      'Within 30 days, each member may take at most 2 pieces of pallets to keep.',
     );
   });
 
-  test.each([[{ quantity: pieces(2.5) }], [{ quantity: { amount: 5, unit: 'H87' } }], [{ window: { days: 367 } }]])(
+  test.each([[{ quantity: { amount: 5, unit: 'H87' } }], [{ window: { days: 367 } }]])(
     'the API refuses %j',
     async (wrong) => {
       expect(told(await drafts({ ...rationOf(await town.material()), ...wrong }))).toBe('400 MalformedRequest');
