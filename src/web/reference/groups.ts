@@ -20,7 +20,6 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'ProposalController.admit',
         'ProposalController.freeze',
         'ProposalController',
-        'TakingBackController',
         'PreviewController',
         'RevisionController',
         'AdmissionController',

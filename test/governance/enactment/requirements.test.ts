@@ -15,7 +15,7 @@ import {
 } from '#governance/enactment/requirements.ts';
 import type { Measure } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
-import { proposalFold, type Proposal } from '#governance/proposal-state/proposal.ts';
+import { proposalFold, type ExistingProposal, type Proposal } from '#governance/proposal-state/proposal.ts';
 import { deliberationDecider, toProposedText } from '#governance/proposals/deliberation.ts';
 import { inactivityProcess, inactivityDecider } from '#governance/proposals/inactivity.ts';
 import { concludeEnactmentProcess, enactMeasureProcess } from '#governance/proposals/proposal.process.ts';
@@ -89,7 +89,7 @@ describe('a proposal that another one requires', () => {
         { ...requiring(A), proposal: P },
         { actor: ILMARI },
       );
-    revise({ [A]: folded(proposalFold, drafted()) }).then({
+    revise({ [A]: { ...(folded(proposalFold, drafted()) as ExistingProposal), proposal: A } }).then({
       type: 'ProposalRevised',
       data: { proposal: P, textRevision: 2, writtenAgainst: 1, admitted: true, ...requiring(A) },
     });
