@@ -104,6 +104,7 @@ inBrowser('the yard', (browser) => {
     await follow(page, '5,000 kg of glass');
     await page.getByLabel('How much goes?').fill('4800');
     await page.getByLabel('To whom?').selectOption('Mara');
+    await page.getByLabel('Will they own it?').selectOption('no');
     await isAccessible(page);
     await press(page, 'Hand over 4,800 kg');
     await waiting(page, 'to Mara').waitFor();
@@ -269,6 +270,7 @@ inBrowser('the yard', (browser) => {
     await follow(page, 'Hand over');
     await follow(page, '900 kg of brass');
     await page.getByLabel('To whom?').selectOption('Mara');
+    await page.getByLabel('Will they own it?').selectOption('no');
     await press(page, 'Hand over 900 kg');
     for (const amount of [1, 2, 3]) await town.lot(brass, amount);
     network.restore();

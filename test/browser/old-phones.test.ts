@@ -117,6 +117,7 @@ inBrowser('an old phone in the yard', (browser) => {
     await holdUp(page, await label.text());
     await follow(page, 'Scan');
     await page.getByLabel('To whom?').selectOption('Mara');
+    await page.getByLabel('Will they own it?').selectOption('no');
     await press(page, 'Hand over 75 kg');
     await page.getByRole('list', { name: 'Recorded' }).getByText('to Mara').waitFor();
   });

@@ -25,9 +25,15 @@ import {
 import { ForeseenRefusal } from './foreseen.tsx';
 import { OpenRequestField, requestFieldsOfOffer } from './request.tsx';
 
-/** A handover to an outside party is hard to correct, so the keeper must say who will own the material. */
+/**
+ * The keeper must say who will own the material. A handover to an outside party is hard to correct, and one to a member
+ * counts towards their ration only if they keep it.
+ */
 const mustChooseOwner = ({ yard }: Screen, lot: YardLot, { to = '' }: Fields): boolean =>
-  yard.actsFor.includes(lot.owner) && (to === NEW_NAME_OPTION || yard.outsiders.includes(to));
+  yard.actsFor.includes(lot.owner) &&
+  (to === NEW_NAME_OPTION ||
+    yard.outsiders.includes(to) ||
+    yard.recipients.some(({ isMembers, recipients }) => isMembers && recipients.some(({ id }) => id === to)));
 
 const passesOf = ({ ownership }: Fields) => (ownership === 'yes' ? 'ownership-and-custody' : 'custody');
 

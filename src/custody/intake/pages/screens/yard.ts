@@ -72,7 +72,11 @@ export interface Yard {
   readonly custodians: readonly Named[];
   readonly owners: readonly Named[];
   readonly actsFor: readonly string[];
-  readonly recipients: readonly { readonly label: string; readonly recipients: readonly Named[] }[];
+  readonly recipients: readonly {
+    readonly label: string;
+    readonly isMembers?: true;
+    readonly recipients: readonly Named[];
+  }[];
   /** The recipients that are outside parties, not counting carriers. */
   readonly outsiders: readonly string[];
   /** The recipients whose handovers this keeper records, because they have no account. */
