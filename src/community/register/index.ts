@@ -11,6 +11,7 @@ export { findMemberByRegisterId } from './namesakes.ts';
 export type { RowFault, RowFaultKind } from './register-file.ts';
 export * from './register.process.ts';
 export * from './register.ts';
+export * from './rejections.ts';
 export * from './staged-persons.ts';
 
 export const registerRegistry: Registered = {

@@ -90,6 +90,23 @@ export class Namesakes {
 
   /** Ids of the imported members, including those in a pending import, who have the same name as the applicant. */
   async findImportedNamesakes(applicant: string, { position, tables }: Now): Promise<readonly string[]> {
+    await this.catchUp({ position, tables });
+    const name = this.open(tables.person.get(applicant)?.name ?? '');
+    if (name === undefined) return [];
+    const marks = this.lookupHashesFor(name);
+    const here = this.findByHashes(marks, tables).filter((one) => isImportedMember(tables.member.require(one)));
+    return [...new Set([...here, ...(this.coming ? lookUpInIndex(this.coming.named, marks) : [])])];
+  }
+
+  /** Ids of the members and applicants who may be the same person as somebody who is added by name. */
+  async findNamesakesOf(row: Omit<RegisterRow, 'line'>, now: Now): Promise<readonly string[]> {
+    await this.catchUp(now);
+    const faults = await runInSteps(this.scanForNamesakes([{ ...row, line: 1 }], now.tables));
+    return faults.flatMap(({ persons = [] }) => persons);
+  }
+
+  /** Indexes the names that are new since the last time. */
+  private async catchUp({ position, tables }: Now): Promise<void> {
     const [onItsWay] = tables.import.list({ limit: 1 }).rows;
     await this.runExclusively(async () => {
       if (this.expectsRenaming && !onItsWay?.renamed) this.clearIndex();
@@ -101,11 +118,6 @@ export class Namesakes {
           named: await this.indexImportedNames(onItsWay.key, position),
         };
     });
-    const name = this.open(tables.person.get(applicant)?.name ?? '');
-    if (name === undefined) return [];
-    const marks = this.lookupHashesFor(name);
-    const here = this.findByHashes(marks, tables).filter((one) => isImportedMember(tables.member.require(one)));
-    return [...new Set([...here, ...(this.coming ? lookUpInIndex(this.coming.named, marks) : [])])];
   }
 
   /**

@@ -6,7 +6,8 @@ import { NOT_A_NAMESAKE } from '../directory/membership.ts';
 import { cleanCellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
 import { readFullName, type Column } from './columns.ts';
 import { REGISTER_SHEET, TOTAL, forEachRecord, type RegisterTable } from './register-table.ts';
-import { personIdForNumber, registerRejections } from './register.ts';
+import { personIdForNumber } from './register.ts';
+import { registerRejections } from './rejections.ts';
 
 /**
  * What can be wrong with a line:

@@ -44,7 +44,8 @@ import {
   type RowFault,
 } from './register-file.ts';
 import { MAX_NAMED, type ImportResult, type AffectedPerson } from './register.schemas.ts';
-import { IMPORT_PART_SIZE, REGISTER_KEY, registerRejections, type ImportEvent, type StagedRow } from './register.ts';
+import { IMPORT_PART_SIZE, REGISTER_KEY, type ImportEvent, type StagedRow } from './register.ts';
+import { registerRejections } from './rejections.ts';
 import { stagedPersonsInquiry } from './staged-persons.ts';
 
 /** How many parts of an import are written to the log in one commit. */
@@ -197,8 +198,11 @@ export class RegisterImports {
     const row = { person: derivedId(acting.commandId, 'person'), name: cleanCellText(typed) };
     // A retry would find the person whom it has added.
     if (!somebodyElse && this.log.findCommand(acting.commandId) === undefined) {
-      const [namesake] = await this.findAmbiguousLines([{ ...row, line: 1 }]);
-      if (namesake) throw registerRejections.NamesakeExists({ persons: namesake.persons });
+      const now = await this.readNow();
+      const barred = whyCannotBeginImport(now.tables);
+      if (barred) throw barred;
+      const persons = await this.namesakes.findNamesakesOf(row, now);
+      if (persons.length > 0) throw registerRejections.NamesakeExists({ persons });
     }
     return this.commands.run(Object.assign(new ProposePerson(), row), acting);
   }
@@ -249,8 +253,12 @@ export class RegisterImports {
 
   /** Finds lines that may refer to a current member. */
   private async findAmbiguousLines(rows: readonly RegisterRow[]): Promise<readonly RowFault[]> {
+    return this.namesakes.findAmbiguousLines(rows, await this.readNow());
+  }
+
+  private readNow() {
     const now = { waitFor: this.log.head().position };
-    return this.namesakes.findAmbiguousLines(rows, await retryWhileLagging(() => this.views.read(communityView, now)));
+    return retryWhileLagging(() => this.views.read(communityView, now));
   }
 
   /** Encrypts one part of the changes and writes it to the log, unless an earlier attempt already did. */

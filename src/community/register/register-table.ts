@@ -18,7 +18,7 @@ import {
 import { cleanCellText } from './card-number.ts';
 import { columnForHeading, matchColumns, type Column } from './columns.ts';
 import { describeRegisterTable, WARNING_WORDS } from './guesses.ts';
-import { registerRejections } from './register.ts';
+import { registerRejections } from './rejections.ts';
 
 /** The longest line that the parser accepts, in bytes. */
 const MAX_LINE_LENGTH = 10_000;

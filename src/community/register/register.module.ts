@@ -9,7 +9,6 @@ import { RegisterController } from './register.controller.ts';
 import * as handlers from './register.handlers.ts';
 import { REGISTER_KEY } from './register.ts';
 import { stagedPersonsInquiry } from './staged-persons.ts';
-import { ByNamePages } from './pages/by-name.controller.ts';
 import { ClaimPages } from './pages/claim.controller.ts';
 import { ImportPages } from './pages/import.controller.ts';
 import { LetterPages } from './pages/letters.controller.ts';
@@ -30,7 +29,7 @@ const createNamesakes = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
     registry: registerRegistry,
     handlers: [handlers],
     controllers: [RegisterController],
-    pages: [RegisterPages, ByNamePages, ImportPages, LetterPages, ClaimPages],
+    pages: [RegisterPages, ImportPages, LetterPages, ClaimPages],
     providers: [
       { provide: Namesakes, inject: [Secrets, Inquiries], useFactory: createNamesakes },
       RegisterImports,

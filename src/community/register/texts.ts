@@ -133,7 +133,7 @@ export const register = {
   reject: 'Reject it',
   rejectReason: 'Why? All members can read this.',
   takeBack: 'Withdraw it',
-  over: ['This', 'has been dealt with.'] satisfies [string, string],
+  over: ['This change to the list of members', 'has been dealt with.'] satisfies [string, string],
   overWhy: 'It has taken effect, or was rejected.',
 
   byName: {

@@ -26,17 +26,12 @@ import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { ballotCountInquiry as countInquiry } from './counting.ts';
 import {
   certificate,
-  delegation,
+  countDetails,
   election,
   electionCounts,
-  hands,
-  entered,
   outcome,
-  paper,
-  provisional,
   plainCounts,
   rule,
-  spoiled,
   withCounts,
 } from '../voting/result.schemas.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
@@ -68,19 +63,16 @@ import type { Counted } from '../proposal-state/certificate.ts';
 const hash = { type: 'string', pattern: '^[0-9a-f]{64}$' };
 const recountedRoll = count('The number of people on the roll, rebuilt from the recorded admissions.');
 export const recountedVote = withCounts(
-  objectOf<
-    Omit<RecountedVote, keyof Counted>,
-    'delegation' | 'paper' | 'entered' | 'hands' | 'provisional' | 'spoiled'
-  >(
+  objectOf<Omit<RecountedVote, keyof Counted>, keyof typeof countDetails>(
     {
       roll: recountedRoll,
       outcome: { ...outcome, description: 'The outcome according to the recount.' },
     },
-    { delegation, paper, entered, hands, provisional, spoiled },
+    countDetails,
   ),
 );
 const recounted = withCounts(
-  objectOf<Omit<Recounted, keyof Counted>, 'delegation' | 'paper' | 'entered' | 'hands' | 'provisional' | 'spoiled'>(
+  objectOf<Omit<Recounted, keyof Counted>, keyof typeof countDetails>(
     {
       roll: recountedRoll,
       ballotsHash: {
@@ -90,7 +82,7 @@ const recounted = withCounts(
       },
       outcome: { ...outcome, description: 'The outcome according to the recount.' },
     },
-    { delegation, paper, entered, hands, provisional, spoiled },
+    countDetails,
   ),
 );
 const recountAnswer = objectOf<Recount, 'leftOut' | 'otherwise'>(

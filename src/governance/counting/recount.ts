@@ -1,7 +1,7 @@
 // Recounts a vote's ballots and roll from the log and compares them with the certificate. It can also try another rule
 // or method.
 import type { DecisionRule, Outcome } from '#community';
-import { contentHash, defineRejections } from '#kernel';
+import { contentHash, defined, defineRejections } from '#kernel';
 import type { Inquiry } from '#runtime';
 import { readBallotBox, decryptBallotBox, restoreSpoiledBallots, tallyBallotBox } from './counting.ts';
 import type { Election } from '../voting/election.ts';
@@ -91,32 +91,10 @@ function comparableFieldsOf(result: Recounted | Certificate): object {
   const { roll, outcome, delegation = null, paper = null, hands = null, provisional = null, spoiled = null } = result;
   const entered = result.entered ?? 0;
   if ('unopened' in result) return { unopened: result.unopened, roll, outcome };
-  if ('election' in result)
-    return {
-      ballots: result.ballots,
-      abstain: result.abstain,
-      election: result.election,
-      roll,
-      outcome,
-      delegation,
-      paper,
-      entered,
-      provisional,
-      spoiled,
-    };
-  return {
-    yes: result.yes,
-    no: result.no,
-    abstain: result.abstain,
-    roll,
-    outcome,
-    delegation,
-    paper,
-    entered,
-    hands,
-    provisional,
-    spoiled,
-  };
+  const shared = { abstain: result.abstain, roll, outcome, delegation, paper, entered, provisional, spoiled };
+  return 'election' in result
+    ? { ...shared, ballots: result.ballots, election: result.election }
+    : { ...shared, yes: result.yes, no: result.no, hands };
 }
 
 export const recountInquiry: Inquiry<RecountQuery, Promise<Recount>> = {
@@ -153,17 +131,9 @@ export const recountInquiry: Inquiry<RecountQuery, Promise<Recount>> = {
       rollRoot: certificate.rollRoot,
       equalLinks: frozen.equalLinks,
     };
-    const recounted = {
-      ...toCertificateCounts(judged, tally),
-      roll: judged.roll,
-      ballotsHash,
-      ...(tally.delegation ? { delegation: tally.delegation } : {}),
-      ...(tally.paper ? { paper: tally.paper } : {}),
-      ...(tally.entered ? { entered: tally.entered } : {}),
-      ...(tally.hands ? { hands: tally.hands } : {}),
-      ...(tally.spoiled === undefined ? {} : { spoiled: tally.spoiled }),
-      ...(tally.provisional ? { provisional: tally.provisional } : {}),
-    };
+    const { delegation, paper, entered, hands, spoiled, provisional } = tally;
+    const details = defined({ delegation, paper, entered, hands, spoiled, provisional });
+    const recounted = { ...toCertificateCounts(judged, tally), roll: judged.roll, ballotsHash, ...details };
     const isAnother = !isUnopened && (Object.keys(under).length > 0 || method !== undefined);
     return {
       proposal,

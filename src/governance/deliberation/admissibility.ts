@@ -2,7 +2,7 @@
 import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole, type Membership } from '#community';
 import type { AdmitSponsored, FindInadmissible } from '../proposals/proposal.commands.ts';
-import { measureConcerns } from '../proposal-state/measure.ts';
+import { measureConcerns, wouldReplace } from '../proposal-state/measure.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
@@ -26,7 +26,8 @@ export const inadmissibilityDecider = decider<ProposalEvent, Proposal>()({
       return withProposalInPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (proposer === actor) return refuse(proposalRejections.OwnProposal());
-        if (measureConcerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (measureConcerns(text.measure, actor, representatives) || wouldReplace(text.measure, membership.roles))
+          return refuse(proposalRejections.OwnCase());
         if (read !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
         return accept({ type: 'ProposalFoundInadmissible', data: { proposal: id, by: actor, reason } });
       });

@@ -25,11 +25,10 @@ import {
   type Charter,
   type CharterEvent,
   type CharterInForce,
-  type Order,
   type ProtocolInForce,
   type CharterPart,
 } from '#community';
-import type { OrderOutcome } from './orders.ts';
+import { seatOrdersOf, type OrderOutcome } from './orders.ts';
 import { decidedTextOf, expiresBy, type ProposedText, type SingleMeasure } from '../proposal-state/measure.ts';
 import { findCharterConflict } from '../proposal-state/overtaken.ts';
 import type { ConcludeEnactment, EnactMeasure } from './enactment.commands.ts';
@@ -38,7 +37,6 @@ import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
 import { checkEmergencyMeasure } from './emergency-limits.ts';
-import { seatOrdersOf } from './seating.ts';
 
 const NOT_IN_TIME = 'NotEnactedInTime';
 
@@ -61,13 +59,13 @@ export interface MeasureEnactmentResult {
 export function enactmentResultOf(
   state: Charter,
   proposal: string,
-  outcomeOf: (order: Order) => OrderOutcome,
+  outcomeOf: () => OrderOutcome,
 ): MeasureEnactmentResult {
   const settled = state.status === 'absent' ? undefined : state.settled[proposal];
   if (!settled) return {};
   if (settled.cause !== undefined) return { failed: { cause: settled.cause } };
   if (settled.ordered) {
-    const outcome = outcomeOf(settled.ordered);
+    const outcome = outcomeOf();
     if (outcome === 'carried-out') return { enacted: { charterRevision: settled.charterRevision } };
     return outcome === 'pending' ? {} : { failed: { cause: outcome.name } };
   }

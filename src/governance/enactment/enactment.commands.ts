@@ -34,7 +34,4 @@ export class CarryOutOnPerson extends OnProposal {
   readonly person!: string;
 }
 
-/** Sent by a process to give an election's winner the role, or to take it from a holder who is replaced. */
-export class CarryOutOnSeat extends CarryOutOnPerson {}
-
 export class ConcludeEnactment extends OnProposal {}

@@ -9,7 +9,6 @@ import { overrideVoteSealing } from '../privacy/privacy.context.ts';
 import {
   CarryOutOnParty,
   CarryOutOnPerson,
-  CarryOutOnSeat,
   ConcludeEnactment,
   EnactMeasure,
   EndContest,
@@ -21,12 +20,14 @@ import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { loadDirectRequirements } from './requirements.ts';
 import { preEnactmentDecider } from './contest.ts';
 import { enactMeasureDecider, enactmentConclusionDecider, enactmentResultOf } from './enact-measure.ts';
-import { findOrderTarget, loadOrderTarget, orderOutcomeOf, partyOrderDecider, personOrderDecider } from './orders.ts';
-import { loadSeating, seatingDecider, seatingOutcomeOf } from './seating.ts';
+import { combineOutcomes, loadOrderTargets, orderOutcomeOf, partyOrderDecider, personOrderDecider } from './orders.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
-const loadOrderContext = ({ proposal: id }: { readonly proposal: string }, load: Load) => ({
-  concerned: findOrderTarget(id, load),
+const loadOrderContext = (
+  { proposal: id, person }: { readonly proposal: string; readonly person?: string },
+  load: Load,
+) => ({
+  concerned: loadOrderTargets(id, load).find(({ order }) => !('person' in order) || order.person === person),
   proposal: load(proposalFold, proposalStream(id)),
 });
 
@@ -67,25 +68,18 @@ export const serviceCommands = [
       found:
         state.status === 'absent'
           ? {}
-          : enactmentResultOf(load(charter, CHARTER_STREAM), command.proposal, (order) => {
-              const times = { now, since: state.passedAt ?? now };
-              const seating = loadSeating(command.proposal, load);
-              return seating
-                ? seatingOutcomeOf(seating, command.proposal, times)
-                : orderOutcomeOf(loadOrderTarget(order, load), command.proposal, times);
-            }),
+          : enactmentResultOf(load(charter, CHARTER_STREAM), command.proposal, () =>
+              combineOutcomes(
+                loadOrderTargets(command.proposal, load).map((one) =>
+                  orderOutcomeOf(one, command.proposal, { now, since: state.passedAt ?? now }),
+                ),
+              ),
+            ),
     }),
   }),
   handles(personOrderDecider, [CarryOutOnPerson], {
     stream: (command) => memberStream(command.person),
     context: loadOrderContext,
-  }),
-  handles(seatingDecider, [CarryOutOnSeat], {
-    stream: (command) => memberStream(command.person),
-    context: ({ proposal }, load) => ({
-      proposal: load(proposalFold, proposalStream(proposal)),
-      seating: loadSeating(proposal, load),
-    }),
   }),
   handles(partyOrderDecider, [CarryOutOnParty], {
     stream: (command) => partyStream(command.party),

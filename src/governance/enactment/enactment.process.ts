@@ -1,10 +1,8 @@
-// Processes that end a certified proposal's contest period and timelock, and that carry out an election to a role.
-import type { CharterEvent, MembershipEvent } from '#community';
+// Processes that end a certified proposal's contest period and timelock.
 import type { Instant } from '#kernel';
 import { commandToRun, process, type Process } from '#runtime';
-import type { CarryOutOnSeat, EndContest, EndTimelock } from './enactment.commands.ts';
+import type { EndContest, EndTimelock } from './enactment.commands.ts';
 import { contestEndKey } from './contest.ts';
-import { seatOrderKey } from './seating.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalIdOf, type AboutProposal } from '../proposal-state/proposal-id.ts';
@@ -50,19 +48,4 @@ export const timelockEndProcess = process<ProposalEvent>()({
   run: ({ key }) => commandToRun<EndTimelock>('EndTimelock', { proposal: key }),
 });
 
-const seatingProcess = process<CharterEvent | MembershipEvent | UndertakingEvent, CarryOutOnSeat>()({
-  name: 'carrying-out-election',
-  version: 1,
-  opens: {
-    MeasureOrdered: ({ data: { proposal, orders = [] } }) =>
-      orders.map((order) => ({ key: seatOrderKey(proposal, order), data: { proposal, person: order.person } })),
-  },
-  discharges: {
-    RoleGranted: ({ data: { proposal, person } }) => seatOrderKey(proposal, { kind: 'grant-role', person }),
-    RoleRecalled: ({ data: { proposal, person } }) => seatOrderKey(proposal, { kind: 'recall-role', person }),
-    UndertakingSettled: undertakingKeyOf,
-  },
-  run: ({ data }) => commandToRun<CarryOutOnSeat>('CarryOutOnSeat', data),
-});
-
-export const enactmentProcesses: readonly Process[] = [contestEndProcess, timelockEndProcess, seatingProcess];
+export const enactmentProcesses: readonly Process[] = [contestEndProcess, timelockEndProcess];

@@ -18,10 +18,13 @@ import {
   isMemberOrSuspended,
   communityRejections,
   findIndispensableRoles,
+  holdsRole,
+  isInForce,
   isMember,
   isRegistered,
   membership,
   memberStream,
+  needsSuccessor,
   party,
   partyStream,
   type Membership,
@@ -36,8 +39,11 @@ import {
 } from '#community';
 import type { Load } from '#runtime';
 import type { CarryOutOnParty, CarryOutOnPerson } from './enactment.commands.ts';
-import type { Proposal } from '../proposal-state/proposal.ts';
+import { sharedTermOf } from '../proposal-state/measure.ts';
+import { electedOptionsOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
+import { grantsTo, recallsAfter } from '../proposal-state/seats.ts';
+import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 
 /** An order, with the current state of the person or party it applies to. */
 export type OrderTarget =
@@ -46,6 +52,8 @@ export type OrderTarget =
       readonly membership: Membership;
       /** The person's roles that too few other people hold. */
       readonly indispensable: readonly Office[];
+      /** Set for an order of an election to a role. It is filled once every winner has taken their seat. */
+      readonly election?: { readonly isFilled: boolean };
     }
   | { readonly order: OrderOnParty; readonly party: Party };
 
@@ -58,7 +66,7 @@ function rolesLostBy(order: OrderOnPerson, standing: Membership): readonly strin
   return order.kind === 'recall-role' ? [order.role] : standing.roles;
 }
 
-export function loadOrderTarget(order: Order, load: Load): OrderTarget {
+function loadOrderTarget(order: Order, load: Load): OrderTarget {
   if (!('person' in order)) return { order, party: load(party, partyStream(order.party)) };
   const standing = load(membership, memberStream(order.person));
   return {
@@ -68,11 +76,32 @@ export function loadOrderTarget(order: Order, load: Load): OrderTarget {
   };
 }
 
-/** Loads the order that the charter recorded for a proposal, with its target. Undefined if there is no order. */
-export function findOrderTarget(proposal: string, load: Load): OrderTarget | undefined {
+/** What a passed election to a role orders: the winners take their seats, and then the replaced holders lose theirs. */
+export function seatOrdersOf(proposal: ExistingProposal): OrderOnRole[] {
+  const { measure } = proposal.text;
+  const winners = sharedTermOf(measure) ? electedOptionsOf(proposal) : [];
+  return [...grantsTo(measure, winners), ...recallsAfter(measure, winners, proposal.roll?.holders ?? [])];
+}
+
+/** The key of the obligation for one of an election's orders. Obligations run in key order, so grants come first. */
+export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPerson, 'kind' | 'person'>): string =>
+  `${proposal} ${kind} ${person}`;
+
+/** Loads the orders that the charter recorded for a proposal, with their targets. Only an election has several. */
+export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
   const self = load(charter, CHARTER_STREAM);
-  const ordered = self.status === 'absent' ? undefined : self.settled[proposal]?.ordered;
-  return ordered && loadOrderTarget(ordered, load);
+  if (!isInForce(self)) return [];
+  const { ordered, orders } = self.settled[proposal] ?? {};
+  if (!orders) return ordered ? [loadOrderTarget(ordered, load)] : [];
+  const seats = orders.map((order) => ({ order, membership: load(membership, memberStream(order.person)) }));
+  const winners = seats.filter(({ order }) => order.kind === 'grant-role');
+  const election = { isFilled: winners.every((one) => one.membership.carriedOut?.includes(proposal)) };
+  // The list of a role's holders lags behind, and may not have the winners yet.
+  const seated = winners.filter((one) => holdsRole(one.membership, one.order.role)).map(({ order }) => order);
+  return seats.map(({ order, membership: standing }) => {
+    const lost = needsSuccessor(self.rules, order.role, seated) ? rolesLostBy(order, standing) : [];
+    return { order, membership: standing, indispensable: findIndispensableRoles(lost, order.person, load), election };
+  });
 }
 
 /**
@@ -114,7 +143,10 @@ const leftBeforeExpulsion = (order: OrderOnPerson, { status, endedAt }: Membersh
 /** Why an order cannot be carried out now; undefined when it can. */
 function whyCannotCarryOut(concerned: OrderTarget, now: Instant): Rejection | undefined {
   if ('party' in concerned) return checkOrderOnParty(concerned.order, concerned.party);
-  const { order, membership: standing, indispensable: needed } = concerned;
+  const { order, membership: standing, indispensable: needed, election } = concerned;
+  if (election && order.kind === 'grant-role') return checkCandidate(order, standing, now);
+  // If a winner has left in the meantime, a seat stays empty, and so nobody is removed.
+  if (election && !election.isFilled) return proposalRejections.NotYetDue({ due: 'the filling of every seat' });
   return (
     (leftBeforeExpulsion(order, standing) ? undefined : checkOrderOnPerson(order, standing, now)) ??
     (needed.length > 0 ? communityRejections.RoleMinimum({ roles: needed }) : undefined)
@@ -122,15 +154,18 @@ function whyCannotCarryOut(concerned: OrderTarget, now: Instant): Rejection | un
 }
 
 function isCarriedOut(proposal: string, concerned: OrderTarget): boolean {
-  if ('membership' in concerned) return concerned.membership.carriedOut?.includes(proposal) ?? false;
-  return concerned.party.status !== 'absent' && concerned.party.carriedOut.includes(proposal);
+  if ('party' in concerned) return concerned.party.status !== 'absent' && concerned.party.carriedOut.includes(proposal);
+  const { order, membership: standing, election } = concerned;
+  // A holder who has stepped down need not be replaced.
+  if (election && order.kind === 'recall-role' && !standing.roles.includes(order.role)) return true;
+  return standing.carriedOut?.includes(proposal) ?? false;
 }
 
 /** The status of an order, or the reason it cannot be carried out. */
 export type OrderOutcome = 'carried-out' | 'pending' | Rejection;
 
 /** How long to retry an order that is blocked for a temporary reason, such as too few other holders of a role. */
-export const RETRY_PERIOD = { days: 30 };
+const RETRY_PERIOD = { days: 30 };
 const TEMPORARY_REJECTIONS: readonly string[] = ['RoleMinimum'];
 
 /**
@@ -146,6 +181,10 @@ export function orderOutcomeOf(
   const cause = whyCannotCarryOut(concerned, now);
   return cause && !(TEMPORARY_REJECTIONS.includes(cause.name) && now < after(since, RETRY_PERIOD)) ? cause : 'pending';
 }
+
+/** An election fails only once everything else that it orders has been done. */
+export const combineOutcomes = (outcomes: readonly OrderOutcome[]): OrderOutcome =>
+  outcomes.includes('pending') ? 'pending' : (outcomes.find((one) => one !== 'carried-out') ?? 'carried-out');
 
 export interface CarryingOutContext {
   readonly concerned: OrderTarget | undefined;
@@ -169,10 +208,6 @@ function toMembershipEvent(concerned: OrderTarget, proposal: string): Membership
   const { order, membership: standing } = concerned;
   if (order.kind === 'expel-member')
     return { type: 'MemberExpelled', data: { person: order.person, roles: standing.roles, proposal } };
-  return toRoleEvent(order, proposal);
-}
-
-export function toRoleEvent(order: OrderOnRole, proposal: string): MembershipEvent {
   const { person, role } = order;
   if (order.kind === 'recall-role') return { type: 'RoleRecalled', data: { person, role, proposal } };
   return {
@@ -200,8 +235,15 @@ function toPartyEvent(concerned: OrderTarget, proposal: string): PartyEvent | un
 export const personOrderDecider = decider<MembershipEvent, Membership>()({
   ...membership,
   decide: {
-    CarryOutOnPerson: (_: CarryOutOnPerson, _state, context: CarryingOutContext & Act) =>
-      carryOut(context, toMembershipEvent),
+    CarryOutOnPerson(command: CarryOutOnPerson, _, context: CarryingOutContext & Act): Decision<MembershipEvent> {
+      const { concerned, proposal } = context;
+      // An election's order that is impossible or needless stays owed until the enactment is concluded.
+      if (concerned && 'election' in concerned && proposal.status !== 'passed') {
+        const key = seatOrderKey(command.proposal, concerned.order);
+        return refuse(proposalRejections.NothingToCarryOut(), undertakingSettledEvent(key));
+      }
+      return carryOut(context, toMembershipEvent);
+    },
   },
 });
 

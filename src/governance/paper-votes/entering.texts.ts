@@ -8,7 +8,6 @@ export const entering = {
   tooFew: message<{ count: number }>(
     'Their ballots cannot be entered. That takes two stewards who neither made this proposal nor are its subject, and there {count, plural, =0 {is none} other {is only one}}.',
   ),
-  all: 'Find others who have not voted',
   notVoted: 'Has not voted',
   enter: 'Enter their ballot',
   change: 'Change',
@@ -32,13 +31,10 @@ export const entering = {
   },
   unable: {
     named: message<{ names: string }>('{names} will be unable to cast a ballot.'),
-    counted: message<{ formatted: string }>('{formatted} members will be unable to cast a ballot.'),
     confidential:
       'Members without a sign-in need a polling station for a secret or sealed vote, and the charter has no paper votes.',
     notAllowed:
       'Members without a sign-in need paper votes or stewards who enter their ballots. The charter has neither.',
-    tooFew:
-      'For members without a sign-in, it takes two stewards who neither made this proposal nor are its subject. There are not that many.',
     remedy: 'To take part, they need a sign-in before the vote is called.',
   },
 };

@@ -11,9 +11,8 @@ import {
   type Proposal,
 } from '../proposal-state/proposal.ts';
 import { ballotInRound, ballotRejections, MAX_CASTS, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
-import { unconfirmedBallotFold, type EntryEvent, type UnconfirmedBallot } from '../voting/entered-ballot.ts';
-import type { OfVoter } from '../voting/paper-mark.ts';
-import type { EnterBallot } from './entering.commands.ts';
+import { unconfirmedBallotFold, type EntryEvent, type OfVoter, type UnconfirmedBallot } from '../voting/paper-mark.ts';
+import type { EnterBallot } from './paper-votes.commands.ts';
 
 const enteringRejections = defineRejections({
   NoEnteredBallots: [
@@ -28,7 +27,7 @@ const enteringRejections = defineRejections({
   ],
   VoterHasSignIn: [
     409,
-    'this member has a sign-in, so nobody can enter a ballot for them',
+    'this member had a sign-in when the vote was called, so nobody can enter a ballot for them',
     'Members with a sign-in cast their own ballots.',
   ],
   SecondStewardNeeded: [409, 'you have already entered this ballot', 'Another steward has to confirm it.'],
@@ -42,8 +41,8 @@ interface Context extends Act {
   /** The representatives of the parties that the proposal is about. */
   readonly representatives: readonly string[];
   readonly isOnRoll: boolean;
-  /** Whether the voter has ever had a sign-in. If not, no ballot on their stream can be their own. */
-  readonly hasSignIn: boolean;
+  /** Whether the voter had a sign-in when the vote was called. If not, no ballot in it can be their own. */
+  readonly hadSignIn: boolean;
   readonly ballot: Ballot;
   /** The polling station at which the voter voted on paper. */
   readonly votedAt: string | undefined;
@@ -74,9 +73,9 @@ export const enteringDecider = decider<OfVoter | EntryEvent, UnconfirmedBallot>(
   decide: {
     EnterBallot({ proposal, voter, choice: said }: EnterBallot, waiting, context: Context): Entering {
       return withImpartialSteward(context, (voted) => {
-        const { actor, isOnRoll, hasSignIn, ballot, votedAt, enteredBy } = context;
+        const { actor, isOnRoll, hadSignIn, ballot, votedAt, enteredBy } = context;
         if (!isOnRoll) return refuse(ballotRejections.NotOnRoll());
-        if (hasSignIn) return refuse(enteringRejections.VoterHasSignIn());
+        if (hadSignIn) return refuse(enteringRejections.VoterHasSignIn());
         if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
         const election = currentElectionOf(voted);
         const choice = canonicalChoice(election, said);

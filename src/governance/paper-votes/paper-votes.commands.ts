@@ -1,4 +1,4 @@
-// Commands for running a vote on paper.
+// Commands for running a vote on paper, and for entering the ballot of a member without a sign-in.
 import {
   ArrayMaxSize,
   ArrayMinSize,
@@ -114,3 +114,12 @@ export class CorrectBatch extends EnterBatch {
 
 /** Sent by an officer once everything is counted, or by the service at the deadline. */
 export class CloseCanvass extends OnProposal {}
+
+export class EnterBallot extends OnProposal {
+  @IsUUID()
+  readonly voter!: string;
+
+  @Doc('What the member told you, written as in their own ballot: `yes`, `no`, `abstain`, options or a ranking.')
+  @MaxLength(MAX_CHOICE_LENGTH)
+  readonly choice!: string;
+}

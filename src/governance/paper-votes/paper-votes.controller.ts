@@ -1,4 +1,4 @@
-// Routes for paper votes: polling stations, the voters marked there, and the papers counted.
+// Routes for paper votes: polling stations, the voters marked there, and the papers counted. Also entered ballots.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
@@ -30,7 +30,15 @@ import {
   findVisibleProposal,
   type ProposalRow,
 } from '../protocol-status/protocol-status.queries.ts';
-import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './paper-votes.commands.ts';
+import {
+  CloseCanvass,
+  CorrectBatch,
+  EnterBallot,
+  EnterBatch,
+  MarkVoter,
+  OpenStation,
+  StrikeMark,
+} from './paper-votes.commands.ts';
 import type { PaperCount } from './paper-votes.events.ts';
 import { pollingView, type CorrectionShown } from './paper-votes.view.ts';
 
@@ -251,6 +259,31 @@ export class PollingController {
     assertMembersOnly(viewer);
     const { position, row, tables } = await this.readProposal(proposal, at, viewer);
     return answer(position, tables.onPaper.list({ where: { vote: currentVoteKey(row) }, ...toListOptions(paging) }));
+  }
+
+  @Put('ballot-entries/:voter')
+  @ForLinkedPersons()
+  @Describes(
+    'Enter or confirm the ballot of a member without a sign-in',
+    'For stewards other than the proposal’s proposer and subjects, if its `enteredBallots` is true. The ballot is ' +
+      'cast once a second steward sends the same choice. Another choice replaces the unconfirmed one.',
+  )
+  @Rejects(
+    'NoSuchProposal',
+    'StewardRequired',
+    'VotingNotOpen',
+    'NoEnteredBallots',
+    'StewardInvolved',
+    'NotOnRoll',
+    'VoterHasSignIn',
+    'HasVotedOnPaper',
+    'InvalidChoice',
+    'AlreadyEntered',
+    'SecondStewardNeeded',
+    'BallotCastTooOften',
+  )
+  enterBallot(@Command(EnterBallot) command: EnterBallot, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
   }
 
   private async readProposal(proposal: string, at: Reading, viewer: Viewer) {

@@ -1,4 +1,4 @@
-// Handlers for commands on votes held on paper.
+// Handlers for commands on votes held on paper, and on the ballots that stewards enter.
 import { CommandHandler } from '@nestjs/cqrs';
 import {
   evidenceDecider,
@@ -16,6 +16,7 @@ import type { StreamsOf } from '#runtime';
 import { choiceConcealerFor } from '../voting/concealing.ts';
 import { BALLOTS_KEY, choiceRevealerFor } from '../voting/secrecy.ts';
 import { voteKey } from '../voting/vote-key.ts';
+import { mayVoteOnline } from '../proposal-state/on-roll.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { ballotDecider, ballotStream } from '../voting/ballot.ts';
@@ -24,10 +25,19 @@ import { canvassDecider } from './canvass.ts';
 import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { claimDecider, claimOutcomeOf, claims, claimsStream, countSettledClaims } from './claim.ts';
 import { countClaims, countMarkedVoters } from './counts-at-close.ts';
+import { enteringDecider } from './entering.ts';
 import { paperMarkDecider } from './marking.ts';
 import { paperMarkFold, stationMarkedAt } from '../voting/paper-mark.ts';
 import { hasPaperDiscrepancy } from './papers.ts';
-import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './paper-votes.commands.ts';
+import {
+  CloseCanvass,
+  CorrectBatch,
+  EnterBallot,
+  EnterBatch,
+  MarkVoter,
+  OpenStation,
+  StrikeMark,
+} from './paper-votes.commands.ts';
 import { isStillOnRoll, wasOnRollAtFreeze } from './paper-votes.context.ts';
 import { pollingStream } from './paper-votes.events.ts';
 import { officersOf, polling, pollingDecider } from './paper-votes.ts';
@@ -156,3 +166,28 @@ export class CloseCanvassHandler extends DeciderHandler(canvassDecider, CloseCan
     };
   },
 }) {}
+
+const enteringStreams: StreamsOf<typeof enteringDecider> = {
+  stream: ({ proposal, voter }) => ballotStream(proposal, voter),
+  context: async ({ proposal, voter }, load, { actor, now }, waiting) => {
+    const of = load(proposalFold, proposalStream(proposal));
+    const stream = ballotStream(proposal, voter);
+    const who = load(person, personStream(voter));
+    const { admissions } = load(membership, memberStream(voter));
+    const frozenAt = of.status === 'absent' ? 0 : (of.frozen?.at.position ?? 0);
+    return {
+      proposal: of,
+      membership: load(membership, memberStream(actor)),
+      representatives: loadRepresentatives(of, load, now),
+      isOnRoll: await isStillOnRoll(of, voter, load),
+      // Erasure forgets whether there was a sign-in.
+      hadSignIn: who.isErased ?? (isLinked(who) && mayVoteOnline(frozenAt, admissions)),
+      ballot: load(ballotDecider, stream),
+      votedAt: of.status === 'absent' ? undefined : stationMarkedAt(load(paperMarkFold, stream), of.round),
+      enteredBy: waiting ? load(membership, memberStream(waiting.steward)) : undefined,
+    };
+  },
+};
+
+@CommandHandler(EnterBallot)
+export class EnterBallotHandler extends DeciderHandler(enteringDecider, EnterBallot, enteringStreams) {}

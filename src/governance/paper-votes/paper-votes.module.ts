@@ -2,8 +2,6 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
 import { ClaimController } from './claim.controller.ts';
-import { EnteredBallotController } from './entering.controller.ts';
-import * as enteringHandlers from './entering.handlers.ts';
 import { paperVotesRegistry } from './index.ts';
 import { ObjectionController } from './objection.controller.ts';
 import * as objectionHandlers from './objection.handlers.ts';
@@ -11,7 +9,6 @@ import { PollingController } from './paper-votes.controller.ts';
 import * as pollingHandlers from './paper-votes.handlers.ts';
 import { ClaimPages } from './pages/claims.controller.ts';
 import { EnteringPages } from './pages/entering/entering.controller.ts';
-import { enteringTasks } from './pages/entering/tasks.ts';
 import { BatchPages } from './pages/papers/count.controller.ts';
 import { closeCanvassForm, newStationForm, officersForm } from './pages/papers/station.forms.ts';
 import { StationPages } from './pages/papers/stations.controller.ts';
@@ -22,8 +19,8 @@ import { pollingTasks } from './pages/tasks.ts';
 @Module(
   featureModule({
     registry: paperVotesRegistry,
-    handlers: [objectionHandlers, pollingHandlers, enteringHandlers],
-    controllers: [PollingController, EnteredBallotController, ClaimController, ObjectionController],
+    handlers: [objectionHandlers, pollingHandlers],
+    controllers: [PollingController, ClaimController, ObjectionController],
     pages: [
       StationPages,
       BatchPages,
@@ -37,7 +34,7 @@ import { pollingTasks } from './pages/tasks.ts';
       ClaimPages,
       EnteringPages,
     ],
-    providers: [provideTasks(pollingTasks), provideTasks(enteringTasks)],
+    providers: [provideTasks(pollingTasks)],
   }),
 )
 export class PaperVotesModule {}

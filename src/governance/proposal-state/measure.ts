@@ -148,16 +148,28 @@ export const isElection = (measure: Measure): measure is ChooseOne => measure.ki
 export const singleMeasuresOf = (measure: Measure): readonly SingleMeasure[] =>
   isElection(measure) ? measure.options.map((option) => option.measure) : [measure];
 
-/** The role that every option of an election grants. Undefined for any other measure. */
-export function contestedRoleOf(measure: Measure): Office | undefined {
-  if (!isElection(measure)) return undefined;
-  const roles = new Set(singleMeasuresOf(measure).map((way) => (way.kind === 'grant-role' ? way.role : undefined)));
-  return roles.size === 1 ? [...roles][0] : undefined;
+/** A role, and when its term ends. */
+export type Term = Pick<Extract<SingleMeasure, { kind: 'grant-role' }>, 'role' | 'until'>;
+
+/** The role and term that an election's options grant, each to another person. Undefined for any other measure. */
+export function sharedTermOf(measure: Measure): Term | undefined {
+  const all = singleMeasuresOf(measure);
+  const [first] = all;
+  if (!isElection(measure) || first?.kind !== 'grant-role') return undefined;
+  const { role, until } = first;
+  const isShared = all.every((way) => way.kind === 'grant-role' && way.role === role && way.until === until);
+  return isShared && personsConcernedBy(measure).length === all.length
+    ? { role, ...(until !== undefined && { until }) }
+    : undefined;
 }
 
 /** The role whose present holders an election replaces, if it does. */
 export const replacedRoleOf = (measure: Measure): Office | undefined =>
-  isElection(measure) && measure.replacesHolders ? contestedRoleOf(measure) : undefined;
+  isElection(measure) && measure.replacesHolders ? sharedTermOf(measure)?.role : undefined;
+
+/** Whether an election would replace somebody who has these roles. */
+export const wouldReplace = (measure: Measure, roles: readonly string[]): boolean =>
+  roles.some((role) => role === replacedRoleOf(measure));
 
 /**
  * The text to enact: the proposal's own, or the elected option's.
@@ -234,12 +246,6 @@ export const partiesConcernedBy = (measure: Measure): readonly string[] => [
  */
 export const measureConcerns = (measure: Measure, person: string, representatives: readonly string[]): boolean =>
   [...personsConcernedBy(measure), ...representatives].includes(person);
-
-/**
- * Candidates may admit and call an election for several seats, with the charter's periods. In a small group every
- * steward usually stands, and the board's election would otherwise wait 30 days for its proposer.
- */
-export const candidatesMayCall = (measure: Measure): boolean => isElection(measure) && (measure.seats ?? 1) > 1;
 
 /** The PartyIds and material codes named in a measure's clauses or barrier scope. */
 export function partiesAndMaterialsIn(measure: Measure): {

@@ -29,7 +29,7 @@ export type ClosedPrivacy = Exclude<Privacy, 'open'>;
  * default for such votes.
  */
 function privacyOptionsFor(
-  { measure }: ProposedText,
+  { measure }: PrivacyAsked,
   { privacy: { usual, persons, allowed } = USUAL_PRIVACY }: Pick<Rules, 'privacy'>,
 ): { readonly given: Privacy; readonly allowed: readonly Privacy[] } {
   if (personsConcernedBy(measure).length === 0) return { given: usual, allowed };
@@ -42,6 +42,13 @@ export function privacyOf(text: ProposedText, rules: Pick<Rules, 'privacy'>): Pr
   const { given, allowed } = privacyOptionsFor(text, rules);
   return asked === undefined || asked === given || allowed.includes(asked) ? (asked ?? given) : undefined;
 }
+
+/** A proposal's text, or its row. */
+export type PrivacyAsked = Pick<ProposedText, 'measure'> & { readonly privacy?: Privacy | null };
+
+/** The level that was asked for, or else the charter's default. */
+export const expectedPrivacyOf = (text: PrivacyAsked, rules: Pick<Rules, 'privacy'>): Privacy =>
+  text.privacy ?? privacyOptionsFor(text, rules).given;
 
 export const privacyNotAllowedRejection = (text: ProposedText, rules: Pick<Rules, 'privacy'>): Rejection =>
   privacyRejections.PrivacyNotAllowed({ privacy: text.privacy, allowed: privacyOptionsFor(text, rules).allowed });

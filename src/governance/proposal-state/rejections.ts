@@ -44,8 +44,8 @@ export const proposalRejections = defineRejections({
   ],
   SeatsNeedOneRole: [
     422,
-    'only an election of different people to the same role can have several seats, or replace its holders',
-    'Make each option give that role to another member.',
+    'only an election to one role can have several seats or replace the present holders',
+    'Each option must name a different member, for the same role and term.',
   ],
   TooFewCandidates: [422, 'there are more seats than candidates', 'Add candidates, or elect fewer people.'],
   TooFewSeats: [

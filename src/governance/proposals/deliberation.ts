@@ -8,10 +8,10 @@ import {
   measureConcerns,
   measureSubjectOf,
   withAttachments,
-  candidatesMayCall,
   type ProposedText,
   type SingleMeasure,
 } from '../proposal-state/measure.ts';
+import { candidatesMayCall } from '../proposal-state/seats.ts';
 import type {
   AdmitProposal,
   DraftProposal,
@@ -133,12 +133,13 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
     AdmitProposal(
       { textRevision: revisionRead }: AdmitProposal,
       state,
-      { membership, representatives = [], actor }: Context,
+      { charter, membership, representatives = [], actor }: Context,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (proposer === actor) return refuse(proposalRejections.OwnProposal());
-        if (measureConcerns(text.measure, actor, representatives) && !candidatesMayCall(text.measure))
+        const isExempt = isInForce(charter) && candidatesMayCall(text, charter.rules);
+        if (measureConcerns(text.measure, actor, representatives) && !isExempt)
           return refuse(proposalRejections.OwnCase());
         if (revisionRead !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
         return accept({ type: 'ProposalAdmitted', data: { proposal: id, by: actor } });

@@ -26,14 +26,10 @@ export const elections = {
     tie: { label: 'What if there is a tie for the last seat?', 'status-quo': 'The seat stays empty' },
   },
   elect: message<{ posts: string }>('Members elect {posts}.'),
-  candidates: message<{ names: string }>('Candidates: {names}.'),
   replaces: message<{ names: string }>(
     'The present holders {hasNames, select, true {({names}) } other {}}lose the role unless they are elected. If a seat stays empty, nobody loses it.',
   ),
   keeps: 'Those who hold the role now keep it.',
-  allStand: message<{ day: string }>(
-    'Every steward stands, and candidates cannot open their own election. You could open it yourself, but not before {day}. To vote sooner, leave one steward out.',
-  ),
   approveHint: message<{ seats: number }>(
     'Tick every candidate you would accept, as many as you like. The <spelled>{seats}</spelled> with the most ticks are elected, if enough voters tick them.',
   ),
@@ -44,5 +40,4 @@ export const elections = {
   empty: message<{ count: number; isReplacing: boolean }>(
     '{count, plural, =1 {One seat stays} other {<capital><spelled>{count}</spelled></capital> seats stay}} empty{isReplacing, select, true {, so nobody loses the role} other {}}.',
   ),
-  inPart: 'Part of it may have been carried out. See under People who holds the role now.',
 };

@@ -48,10 +48,11 @@ import {
   expiresBy,
   isElection,
   measureConcerns,
-  candidatesMayCall,
+  wouldReplace,
   type Measure,
   type ProposedText,
 } from '../proposal-state/measure.ts';
+import { candidatesMayCall } from '../proposal-state/seats.ts';
 import type { FreezeProposal } from './proposal.commands.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { mayProposerFreeze, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
@@ -209,9 +210,10 @@ export function decideFreeze(
     const mayFreezeOwn = isMember(membership) && mayProposerFreeze(present, actor, now);
     if (!mayFreezeOwn && !holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
     const isOwnCase = measureConcerns(text.measure, actor, representatives);
-    if (!mayFreezeOwn && isOwnCase && !candidatesMayCall(text.measure)) return refuse(proposalRejections.OwnCase());
-    if (read.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
     if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+    if (!mayFreezeOwn && isOwnCase && !candidatesMayCall(text, charter.rules))
+      return refuse(proposalRejections.OwnCase());
+    if (read.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
     if (isImportTakingEffect(register, now)) return refuse(registerRejections.RegisterBeingEntered());
     const { rules, revision } = charter;
     const hasObjectionPeriod = msOfDuration(rules.objections ?? {}) > 0;
@@ -228,8 +230,9 @@ export function decideFreeze(
     if (requirement) return refuse(requirement);
     const moved = charterChangeSince(charter, text.measure, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
-    // Only a steward whom the proposal is not about may choose longer periods than the charter's.
-    const leeway = holdsRole(membership, 'steward') && !isOwnCase ? LEEWAY : {};
+    // Only a steward with no stake in the proposal may choose longer periods than the charter's.
+    const hasStake = isOwnCase || wouldReplace(text.measure, membership.roles);
+    const leeway = holdsRole(membership, 'steward') && !hasStake ? LEEWAY : {};
     const terms = termsFor({ present, rules, privacy, leeway });
     if (terms instanceof Rejection) return refuse(terms);
     const aftermath = enactmentDelaysFor(text.measure, rules);

@@ -1,7 +1,7 @@
 // Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
 import { isBallotFixed, type Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
-import { isBasedOnOutdatedCharter } from '../protocol-status/charter-changes.rows.ts';
+import { isBasedOnOutdatedCharter, rulesInForce } from '../protocol-status/charter-changes.rows.ts';
 import {
   isVotingOpen,
   ownBallotOf,
@@ -10,6 +10,7 @@ import {
   type ProposalRow,
 } from '../protocol-status/protocol-status.queries.ts';
 import { awaitsBallot, mustStandAside } from '../protocol-status/awaiting.queries.ts';
+import { mayVoteOnline } from '../proposal-state/on-roll.ts';
 import { proposerMayFreezeFrom } from '../proposal-state/proposal.ts';
 import { REVISABLE } from './revising.ts';
 import { SPONSORABLE } from '../proposal-state/machine.ts';
@@ -63,14 +64,15 @@ export function proposalActionsFor(
   if (person === undefined || !maySee(viewer, ['community', { person }])) return NO_ACTIONS;
   const ballot = ownBallotOf(tables, row, person, admissions);
   const isProposer = row.proposer === person;
-  const isOwnCase = mustStandAside(row, { person, parties });
+  const isOwnCase = mustStandAside(row, { person, parties }, rulesInForce(tables));
   const isSteward = roles.includes('steward');
   const isInDeliberation = row.state === 'deliberation';
   const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isBasedOnOutdatedCharter(tables, row));
   return {
     vote:
       isVotingOpen(row) &&
-      (awaitsBallot(tables, row, person, admissions) || ballot.castAt !== null) &&
+      (awaitsBallot(tables, row, person, admissions) ||
+        (ballot.castAt !== null && mayVoteOnline(row.frozenAt ?? 0, admissions))) &&
       !isBallotFixed(ballot.castAt, ballotsFixedAt),
     ballot,
     comment: member && !CLOSED_TO_COMMENTS.includes(row.state),

@@ -16,6 +16,8 @@ import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { TrusteeEvent } from '../privacy/trustee.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
 import { proposalIdOf, type AboutProposal } from '../proposal-state/proposal-id.ts';
+import { undertakingKeyOf, type UndertakingEvent } from '../proposal-state/undertaking.events.ts';
+import { seatOrderKey } from '../enactment/orders.ts';
 
 const immediateTask = (event: AboutProposal) => ({ key: proposalIdOf(event) });
 
@@ -116,24 +118,25 @@ const optionalProposalIdOf = ({ data }: { readonly data: { readonly proposal?: s
 
 /** Carries out a vote's order on the stream of the person or party, until it succeeds or is abandoned. */
 export const carryOutOrderProcess = process<
-  ProposalEvent | CharterEvent | MembershipEvent | PartyEvent,
+  ProposalEvent | CharterEvent | MembershipEvent | PartyEvent | UndertakingEvent,
   CarryOutOnPerson | CarryOutOnParty
 >()({
   name: 'carrying-out',
-  version: 4,
+  version: 5,
   opens: {
-    // The several orders of an election have a process of their own.
     MeasureOrdered: ({ data: { proposal, order, orders } }) =>
-      orders
-        ? undefined
-        : {
-            key: proposal,
-            data: { proposal, ...('person' in order ? { person: order.person } : { party: order.party }) },
-          },
+      orders?.map((one) => ({ key: seatOrderKey(proposal, one), data: { proposal, person: one.person } })) ?? {
+        key: proposal,
+        data: { proposal, ...('person' in order ? { person: order.person } : { party: order.party }) },
+      },
   },
   discharges: {
-    RoleGranted: proposalIdOf,
-    RoleRecalled: proposalIdOf,
+    RoleGranted: ({ data: { proposal, person } }) => [proposal, seatOrderKey(proposal, { kind: 'grant-role', person })],
+    RoleRecalled: ({ data: { proposal, person } }) => [
+      proposal,
+      seatOrderKey(proposal, { kind: 'recall-role', person }),
+    ],
+    UndertakingSettled: undertakingKeyOf,
     MemberExpelled: proposalIdOf,
     PartyRegistered: optionalProposalIdOf,
     PartyAllied: proposalIdOf,

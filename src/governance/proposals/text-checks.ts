@@ -21,10 +21,9 @@ import { delegationRejections } from '../delegation/delegation.ts';
 import { regenerateTitles } from '../proposal-state/generated-titles.ts';
 import { checkCandidate, checkOrderOnParty, checkOrderOnPerson } from '../enactment/orders.ts';
 import {
-  contestedRoleOf,
+  sharedTermOf,
   expiresBy,
   isElection,
-  personsConcernedBy,
   singleMeasuresOf,
   type ChooseOne,
   type Option,
@@ -110,7 +109,7 @@ export function checkProposedText(
   if (unsound) return unsound;
   const requirement = checkRequirements(text, context.required ?? {}, context.now, ownId);
   if (requirement) return requirement;
-  const isForRole = contestedRoleOf(measure) !== undefined;
+  const isForRole = sharedTermOf(measure) !== undefined;
   for (const way of singleMeasuresOf(measure)) {
     const fault =
       isForRole && way.kind === 'grant-role'
@@ -140,8 +139,8 @@ function checkOptionsDiffer({ options }: ChooseOne): Rejection | undefined {
 function checkSeats(election: ChooseOne, { rules }: CharterInForce): Rejection | undefined {
   const { options, seats = 1, replacesHolders } = election;
   if (seats === 1 && !replacesHolders) return undefined;
-  const role = contestedRoleOf(election);
-  if (!role || personsConcernedBy(election).length < options.length) return proposalRejections.SeatsNeedOneRole();
+  const role = sharedTermOf(election)?.role;
+  if (!role) return proposalRejections.SeatsNeedOneRole();
   if (seats > options.length) return proposalRejections.TooFewCandidates({ seats, candidates: options.length });
   const minimum = minimumHoldersOf(rules, role);
   return replacesHolders && seats < minimum ? proposalRejections.TooFewSeats({ seats, minimum }) : undefined;

@@ -1,8 +1,9 @@
 // Queries for the proposals, votes and protocols that need a person's attention.
-import type { Admission, Somebody } from '#community';
+import type { Admission, Rules, Somebody } from '#community';
 import { mayVoteOnline } from '../proposal-state/on-roll.ts';
-import { measureConcerns, partiesConcernedBy, candidatesMayCall } from '../proposal-state/measure.ts';
-import { isBasedOnOutdatedCharter } from './charter-changes.rows.ts';
+import { measureConcerns, partiesConcernedBy } from '../proposal-state/measure.ts';
+import { candidatesMayCall } from '../proposal-state/seats.ts';
+import { isBasedOnOutdatedCharter, rulesInForce } from './charter-changes.rows.ts';
 import {
   ballotOf,
   hasVotedOnPaper,
@@ -50,8 +51,8 @@ export const isAboutViewer = ({ measure }: ProposalRow, { person, parties }: Per
   measureConcerns(measure, person, []) || partiesConcernedBy(measure).some((one) => parties.includes(one));
 
 /** Whether a steward may neither admit a proposal nor call its vote, because it is about them. */
-export const mustStandAside = (row: ProposalRow, viewer: PersonWithParties): boolean =>
-  isAboutViewer(row, viewer) && !candidatesMayCall(row.measure);
+export const mustStandAside = (row: ProposalRow, viewer: PersonWithParties, rules: Pick<Rules, 'privacy'>): boolean =>
+  isAboutViewer(row, viewer) && !candidatesMayCall(row, rules);
 
 /** A proposal that is waiting to be frozen. Its proposer may freeze it from the time in `from`. */
 export interface OwnFreeze {
@@ -74,7 +75,7 @@ export function ownProposalsAwaitingFreeze(
     if (
       row.state !== 'deliberation' ||
       isBasedOnOutdatedCharter(tables, row) ||
-      (viewer.roles.includes('steward') && !mustStandAside(row, viewer))
+      (viewer.roles.includes('steward') && !mustStandAside(row, viewer, rulesInForce(tables)))
     )
       continue;
     if (waiting.push({ proposal: row.key, title: row.title, from: proposerMayFreezeFrom(row.standsSince) }) === limit)
@@ -119,7 +120,7 @@ export function proposalsAwaitingAdmission(
     .list({ where: { state: 'submitted' }, order: 'newest', limit })
     .rows.filter(({ key }) => !first.has(key));
   return [...[...first].flatMap((key) => tables.proposal.get(key) ?? []), ...rest]
-    .filter((row) => row.proposer !== viewer.person && !mustStandAside(row, viewer))
+    .filter((row) => row.proposer !== viewer.person && !mustStandAside(row, viewer, rulesInForce(tables)))
     .slice(0, limit);
 }
 

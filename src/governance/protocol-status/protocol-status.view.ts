@@ -2,8 +2,7 @@
 import { instantOf, msOf, type Instant } from '#kernel';
 import type { CharterEvent } from '#community';
 import { view, type RowsOf } from '#runtime';
-import type { EntryEvent } from '../voting/entered-ballot.ts';
-import type { MarkEvent } from '../voting/paper-mark.ts';
+import type { EntryEvent, MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { ballotProjection } from '../voting/ballots.rows.ts';

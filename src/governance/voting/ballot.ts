@@ -79,7 +79,7 @@ export const ballotRejections = defineRejections({
   VotesOnPaper: [
     403,
     'you cannot vote online this time',
-    'Your account was not yet confirmed when the vote was called. You can vote online in every vote that is called from now on.',
+    'Your account was not yet confirmed when the vote was called. Ask a steward whether your ballot can be entered for you, or cast on paper.',
   ],
   VotesInOwnName: [403, 'you cannot vote on behalf of a party', 'Cast your ballot in your own name.'],
   SameChoice: [

@@ -29,8 +29,8 @@ const earlyCloseRejections = defineRejections({
   ],
   BallotsMissing: [
     409,
-    'not everybody has voted yet',
-    'A vote can close early only once everybody on the roll has cast their own ballot.',
+    'not everybody has cast their own ballot',
+    'A vote can close early only once everybody on the roll has. A ballot that stewards entered does not count for that.',
   ],
   BallotsTooRecent: [
     409,

@@ -241,15 +241,7 @@ function drawOrder(tied: readonly string[], rollRoot: string): string[] {
 }
 
 /** A comparable key for a result's effect: what is enacted, or nothing. All ways of failing give the same key. */
-export const effectOfResult = ({
-  outcome,
-  election,
-}: {
-  readonly outcome: Outcome;
-  readonly election?: Election;
-}): string =>
-  outcome === 'passed'
-    ? `passed ${winnersOf(election ?? {})
-        .toSorted()
-        .join()}`
-    : 'nothing';
+export function effectOfResult({ outcome, election }: { readonly outcome: Outcome; readonly election?: Election }) {
+  const winners = election ? winnersOf(election).toSorted() : [];
+  return outcome === 'passed' ? `passed ${winners.join()}` : 'nothing';
+}

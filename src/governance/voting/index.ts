@@ -1,9 +1,9 @@
 import type { Registered } from '#runtime';
 import { ballotEvents } from './ballot.ts';
-import { entryEvents } from './entered-ballot.ts';
 import { reminderEvents } from './reminder.ts';
 import { rollTreeInquiry } from './roll-entry.ts';
 import { rollSealInquiry } from './roll-seal.ts';
+import { entryEvents } from './paper-mark.ts';
 
 export const votingRegistry: Registered = {
   events: [ballotEvents, entryEvents, reminderEvents],

@@ -1,4 +1,5 @@
-// The mark on a voter's ballot stream that says they voted on paper, and so cannot also vote online.
+// What officials record on a voter's ballot stream: the mark that says they voted on paper, and so cannot also vote
+// online, and a ballot that a steward has entered for them.
 import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
 import type { BallotEvent } from './ballot.ts';
 
@@ -74,3 +75,30 @@ export const paperMarkFold: Fold<OfVoter, Mark> = { name: 'paper-mark', initial:
 /** The polling station at which the person voted on paper in a round, if any. */
 export const stationMarkedAt = ({ marked }: Mark, round: number): string | undefined =>
   marked?.round === round ? marked.station : undefined;
+
+/** One steward has entered the ballot of a member without a sign-in. It counts once a second steward confirms it. */
+export type EntryEvent = Event<
+  'BallotEntered',
+  {
+    readonly proposal: string;
+    readonly round: number;
+    readonly voter: string;
+    readonly choice: string;
+    readonly steward: string;
+  }
+>;
+
+export const entryEvents = describeEvents<EntryEvent>({
+  BallotEntered: { wire: 'governance.ballot-entered.v1', visibility: 'community' },
+});
+
+export type UnconfirmedBallot = EntryEvent['data'] | null;
+
+export const unconfirmedBallotFold: Fold<OfVoter | EntryEvent, UnconfirmedBallot> = {
+  name: 'unconfirmed-ballot',
+  initial: null,
+  evolve(state, { type, data }) {
+    if (type === 'BallotEntered') return data;
+    return type === 'BallotCast' || type === 'VoterMarked' ? null : state;
+  },
+};

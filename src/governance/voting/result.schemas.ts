@@ -106,7 +106,7 @@ export const electionCounts = objectOf<ElectionCounts>({
   election: { ...election, description: 'How the options fared.' },
 });
 const unopenedCount = objectOf<UnopenedCount>({ unopened: count('Sealed ballots that were not opened in time.') });
-export const delegation = {
+const delegation = {
   ...objectOf<DelegatedVotes>({
     delegates: count('How many delegates carried votes.'),
     carried: count('How many votes they carried besides their own.'),
@@ -115,7 +115,7 @@ export const delegation = {
   }),
   description: 'Delegated votes, which are included in the counts.',
 };
-export const paper = {
+const paper = {
   ...objectOf<PaperVotes>({
     stations: count('The number of polling stations.'),
     marked: count('How many people were marked as having voted on paper.'),
@@ -137,7 +137,7 @@ export const paper = {
   }),
   description: 'Paper votes, which are included in the counts.',
 };
-export const hands = {
+const hands = {
   ...objectOf<ShowOfHands>({
     session: { type: 'string', format: 'uuid', description: 'The session at which hands were counted.' },
     present: count('How many people on the roll both tellers confirmed as present.'),
@@ -145,7 +145,7 @@ export const hands = {
   }),
   description: 'Present if the vote was a show of hands.',
 };
-export const provisional = {
+const provisional = {
   ...objectOf<ProvisionalVotes>({
     claimed: count('How many people claimed a place on the roll.'),
     upheld: count('How many claims two stewards upheld.'),
@@ -153,24 +153,15 @@ export const provisional = {
   }),
   description: 'Provisional ballots. Upheld ones are included in the counts and the roll.',
 };
-export const entered = count(
+const entered = count(
   'How many ballots stewards entered for members without a sign-in, if any. They are included in the counts.',
 );
-export const spoiled = count(
-  'How many sealed ballots could not be opened or held no valid choice. They are not counted.',
-);
+const spoiled = count('How many sealed ballots could not be opened or held no valid choice. They are not counted.');
+/** What a count says besides its totals, where it applies. */
+export const countDetails = { spoiled, delegation, paper, entered, hands, provisional };
 const certified = objectOf<
   Certified,
-  | 'extended'
-  | 'closedEarly'
-  | 'override'
-  | 'delegation'
-  | 'canvassedAt'
-  | 'paper'
-  | 'entered'
-  | 'hands'
-  | 'provisional'
-  | 'spoiled'
+  'extended' | 'closedEarly' | 'override' | 'canvassedAt' | keyof typeof countDetails
 >(
   {
     roll: count('The number of people on the roll, including upheld claims.'),
@@ -186,12 +177,7 @@ const certified = objectOf<
     outcome: { ...outcome, description: 'The outcome under that rule.' },
   },
   {
-    spoiled,
-    delegation,
-    paper,
-    entered,
-    hands,
-    provisional,
+    ...countDetails,
     canvassedAt: logPosition('The log position up to which paper ballots count.'),
     extended,
     closedEarly: {

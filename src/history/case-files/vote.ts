@@ -30,8 +30,6 @@ export interface VoteFound {
   readonly certificate: Certificate;
   /** The title of the winning option, if the file contains it. */
   readonly elected?: string;
-  /** In an election for several seats, the winning options' titles by code, if the file contains them. */
-  readonly winners?: Readonly<Record<string, string>>;
   readonly isAnnulled: boolean;
   /**
    * How much of the vote could be checked:
@@ -134,10 +132,7 @@ export function deriveVoteFindings(log: WholeLog, proposal: string, { view, load
     if (!vote) return { ...found, checked: 'ballots', agrees: false };
     const winner = 'election' in certificate ? certificate.election.elected : undefined;
     const elected = vote.election?.options.find(({ option }) => option === winner)?.title;
-    const codes = 'election' in certificate ? certificate.election.winners : undefined;
-    const seated = vote.election?.options.filter(({ option }) => codes?.includes(option)) ?? [];
-    const winners = codes && Object.fromEntries(seated.map(({ option, title }) => [option, title]));
-    return { ...found, ...defined({ elected, winners }), ...recountVote(then, proposal, vote, loads[position]) };
+    return { ...found, ...defined({ elected }), ...recountVote(then, proposal, vote, loads[position]) };
   });
 }
 

@@ -161,7 +161,6 @@ export const faults: Readonly<Record<string, string> & Record<'missing' | 'other
   noRule: 'Add a clause. Without one, nothing would be enforced.',
   restrictedAlready: 'A protocol already restricts this for that party. Put the quota into that protocol.',
   noResponse: 'Enter a number of refusals, tick a role, or do both.',
-  candidateTwice: 'This person is already a candidate. Choose somebody else, or remove this option.',
   fewCandidates: 'Tick a candidate for every seat, and at least two if the present holders are replaced.',
   isLasting: 'Choose a time between one minute and 366 days.',
   isPhoneNumber:

@@ -1,5 +1,6 @@
 // An election to a role, from its draft to its winners taking their seats and the replaced holders losing theirs.
 import { afterEach, describe, expect, test } from '@jest/globals';
+import { USUAL_PRIVACY } from '#community/charter/privacy.ts';
 import { roundsChecked } from '../../support/case-file.ts';
 import type { Townsperson } from '../../support/person.ts';
 import { browserOf } from '../../support/plain-browser.ts';
@@ -78,10 +79,11 @@ describe('an election that replaces the present holders', () => {
     const types = town.service.service.stores.log.readAll(before).map(({ type }) => /role-(\w+)/.exec(type)?.[1]);
     expect(types.filter(Boolean)).toEqual(['granted', 'granted', 'granted', 'recalled', 'recalled']);
 
+    expect(await textAt(path)).toContain('Oren is no longer a steward');
     expect(await town.reads(zara, `${path}/recount`)).toMatchObject({ agrees: true });
     const id = path.slice('/proposals/'.length);
     expect(await roundsChecked(zara, id)).toEqual(['turnout']);
-    expect(await textAt(`/case-files/vote/${id}`)).toContain('Elected: mara (mara), nils (nils) and zara (zara).');
+    expect(await textAt(`/case-files/vote/${id}`)).toContain('Elected: mara, nils and zara.');
     for (const page of [`${path}/recount`, '/proposals?show=decided'])
       expect(await textAt(page)).toContain('Elected: Mara, Nils and Zara.');
   });
@@ -159,6 +161,36 @@ describe('an election that replaces the present holders', () => {
   });
 });
 
+test('a steward whom an election would replace can admit and call it, but neither decline nor delay it', async () => {
+  const { town, zara, mara, textOf, textAt } = await openVillage();
+  const text = textOf(['mara', 'nils'], { replacesHolders: true });
+  const path = `/proposals/${await town.makes(mara, 'POST /proposals', text)}`;
+  const html = async () => (await (await browserOf(town.service, zara.id)).open(path)).html;
+  await town.does(mara, `POST ${path}/submission`);
+  expect(await textAt(path)).toContain('Admit');
+  expect(await html()).not.toContain('/inadmissibility');
+  await town.refuses('OwnCase', zara, `POST ${path}/inadmissibility`, { reason: 'I like my seat.' });
+  await town.does(zara, `POST ${path}/admission`);
+  expect(await html()).toContain(`action="${path}/freeze"`);
+  expect(await html()).not.toContain('name="lastDay"');
+  await town.refuses('VotingTooFar', zara, `POST ${path}/freeze`, { closesAt: town.in({ days: 5 }) });
+  await town.does(zara, `POST ${path}/freeze`);
+});
+
+test('a candidate can neither admit nor call a sealed election, because the caller chooses its trustees', async () => {
+  const { town, zara, oren, mara, textOf } = await openVillage({ privacy: USUAL_PRIVACY });
+  const text = { ...textOf(['zara', 'mara', 'nils'], { seats: 2 }), privacy: 'sealed' };
+  const path = `/proposals/${await town.makes(mara, 'POST /proposals', text)}`;
+  const html = async () => (await (await browserOf(town.service, zara.id)).open(path)).html;
+  await town.does(mara, `POST ${path}/submission`);
+  expect(await html()).not.toContain(`action="${path}/admission"`);
+  await town.refuses('OwnCase', zara, `POST ${path}/admission`);
+  await town.does(oren, `POST ${path}/admission`);
+  expect(await html()).not.toContain(`action="${path}/freeze"`);
+  await town.refuses('OwnCase', zara, `POST ${path}/freeze`, { trusteeKeys: [] });
+  await town.does(oren, `POST ${path}/freeze`, { trusteeKeys: [] });
+});
+
 test('an election that does not replace the holders only adds to them, and a holder can win it', async () => {
   const { textOf, votes, closes, holders } = await openVillage();
   const path = await votes(textOf(['zara', 'mara', 'nils'], { seats: 2 }), 'zara,mara');
@@ -177,6 +209,11 @@ test('seats need one role, enough candidates, and as many successors as the char
   }));
   await refuses('SeatsNeedOneRole', textOf([], { options, seats: 2 }));
   await refuses('SeatsNeedOneRole', textOf([], { options, replacesHolders: true }));
+  const terms = textOf(['mara', 'nils'], {}).measure.options.map((one, n) => ({
+    ...one,
+    measure: { ...one.measure, until: town.in({ days: 100 + n }) },
+  }));
+  await refuses('SeatsNeedOneRole', textOf([], { options: terms, seats: 2 }));
   await refuses('TooFewCandidates', textOf(['mara', 'nils'], { seats: 3 }));
   await refuses('TooFewSeats', textOf(['mara', 'nils'], { seats: 2, replacesHolders: true }));
   await refuses('MalformedRequest', textOf(['mara', 'nils'], { seats: 0 }));

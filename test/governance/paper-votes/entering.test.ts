@@ -6,7 +6,7 @@ import { enteringDecider } from '#governance/paper-votes/entering.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
 import { ballotDecider, type BallotEvent } from '#governance/voting/ballot.ts';
-import type { EntryEvent } from '#governance/voting/entered-ballot.ts';
+import type { EntryEvent } from '#governance/voting/paper-mark.ts';
 import { COMMAND, folded, given } from '../../support/given.ts';
 import { SEED } from '../../support/seed.ts';
 import {
@@ -38,7 +38,7 @@ const usual = {
   membership: steward,
   representatives: [],
   isOnRoll: true,
-  hasSignIn: false,
+  hadSignIn: false,
   ballot: ballotDecider.initial,
   votedAt: undefined,
   enteredBy: steward,
@@ -103,7 +103,7 @@ test.each([
     { proposal: folded(proposalFold, ...inVoting) },
   ],
   ['the member is not on the roll', 'NotOnRoll', NOOR, { isOnRoll: false }],
-  ['the member has got a sign-in', 'VoterHasSignIn', NOOR, { hasSignIn: true }],
+  ['the member had a sign-in', 'VoterHasSignIn', NOOR, { hadSignIn: true }],
   ['the member has voted on paper', 'HasVotedOnPaper', NOOR, { votedAt: 'hall' }],
 ] as const)('no ballot is confirmed if %s', (_, refusal, actor, changes) => {
   given(enteringDecider, [entered(ZARA, 'yes')], usual, changes)
@@ -119,6 +119,7 @@ test('a choice must be on the ballot, and be confirmed before the deadline', () 
 
 test('whatever stewards enter, a ballot names two different ones, who both last gave its choice', () => {
   const acts = fc.array(fc.tuple(fc.constantFrom(ZARA, NOOR, ILMARI), fc.constantFrom('yes', 'no')), { maxLength: 12 });
+  let casts = 0;
   fc.assert(
     fc.property(acts, (entries) => {
       const events: (EntryEvent | BallotEvent)[] = [];
@@ -134,6 +135,7 @@ test('whatever stewards enter, a ballot names two different ones, who both last 
           if (event.type === 'BallotEntered') events.push(event);
           if (event.type !== 'BallotCast') continue;
           events.push(event);
+          casts += 1;
           expect(event.data.enteredBy?.toSorted()).toEqual([ZARA, NOOR]);
           expect([lastSaid.get(ZARA), lastSaid.get(NOOR)]).toEqual([event.data.choice, event.data.choice]);
         }
@@ -141,6 +143,7 @@ test('whatever stewards enter, a ballot names two different ones, who both last 
     }),
     { seed: SEED },
   );
+  expect(casts).toBeGreaterThan(10);
 });
 
 test('entered ballots make a result close, as papers do', () => {

@@ -124,49 +124,42 @@ function NextSteps({ visit, person, done }: { readonly visit: Visit; readonly pe
   );
 }
 
-export function StartRelinkingPage({ visit, person }: { readonly visit: Visit; readonly person: string }) {
-  const { suspension } = visit.words.standing;
-  const { link: words } = visit.words.standing.relinking;
+interface PersonProps {
+  readonly visit: Visit;
+  readonly person: string;
+}
+
+function RelinkingHeadline({ visit, person, offersLink }: PersonProps & { readonly offersLink?: true }) {
+  const { suspension, relinking } = visit.words.standing;
+  const { link: words } = relinking;
   const name = visit.name(person);
   const [give, back] = words[awaitsFirstIdentity(visit.people, person) ? 'firstTitle' : 'title']({ name });
+  const offer = <ActionButton action={`/persons/${person}/relinking`}>{words.make}</ActionButton>;
   return (
-    <div class="slim">
+    <>
       <p class="when">
         <a href={`/members/${person}`}>{suspension.back({ name })}</a>
       </p>
-      <Headline
-        detail={words.when}
-        actions={<ActionButton action={`/persons/${person}/relinking`}>{words.make}</ActionButton>}
-      >
+      <Headline {...(offersLink && { detail: words.when, actions: offer })}>
         {give} <b>{back}</b>
       </Headline>
-      <NextSteps visit={visit} person={person} done={-1} />
-    </div>
+    </>
   );
 }
 
-export function RelinkingLinkPage({
-  visit,
-  person,
-  url,
-}: {
-  readonly visit: Visit;
-  readonly person: string;
-  readonly url: string;
-}) {
-  const { suspension } = visit.words.standing;
+export const StartRelinkingPage = ({ visit, person }: PersonProps) => (
+  <div class="slim">
+    <RelinkingHeadline visit={visit} person={person} offersLink />
+    <NextSteps visit={visit} person={person} done={-1} />
+  </div>
+);
+
+export function RelinkingLinkPage({ visit, person, url }: PersonProps & { readonly url: string }) {
   const { link: words } = visit.words.standing.relinking;
   const { link } = visit.words.joining;
-  const name = visit.name(person);
-  const [give, back] = words[awaitsFirstIdentity(visit.people, person) ? 'firstTitle' : 'title']({ name });
   return (
     <div class="slim">
-      <p class="when">
-        <a href={`/members/${person}`}>{suspension.back({ name })}</a>
-      </p>
-      <Headline>
-        {give} <b>{back}</b>
-      </Headline>
+      <RelinkingHeadline visit={visit} person={person} />
       <section class="yours">
         <ShareableLink
           visit={visit}

@@ -231,7 +231,7 @@ export function ImportPreview(upload: UploadState, result: ImportResult) {
   );
 }
 
-export interface ImportPageData {
+interface ImportPageData {
   readonly shown: ImportShown;
   /** How many lines of the file were filtered out. */
   readonly skipped: number;
@@ -255,32 +255,29 @@ function groupNamesByChange(rows: readonly AffectedPerson[]): NamedChanges {
   };
 }
 
-function ImportDecisionForms({
-  visit,
-  seen: { shown, wanting },
-}: {
+interface ImportProps {
   readonly visit: Visit;
   readonly seen: ImportPageData;
-}) {
+}
+
+function ImportDecisionForms({ visit, seen: { shown, wanting } }: ImportProps) {
   const { register } = visit.words;
   const [bringer = ''] = shown.by;
   const isOwn = shown.by.includes(visit.viewer.person ?? '');
   const to = `/register/imports/${shown.import}`;
-  const {
-    tooFewStewards,
-    bringer: describeWait,
-    confirm,
-  } = nameBeingAdded(visit) === undefined ? register : register.byName;
+  const words = nameBeingAdded(visit) === undefined ? register : register.byName;
   return (
     <div class="yours">
       {shown.entersAt !== null && <p>{register.entersAt({ when: visit.formatDayAndTime(shown.entersAt) })}</p>}
       {shown.entersAt === null && (
-        <p>{wanting === undefined ? tooFewStewards : describeWait({ name: visit.name(bringer), count: wanting })}</p>
+        <p>
+          {wanting === undefined ? words.tooFewStewards : words.bringer({ name: visit.name(bringer), count: wanting })}
+        </p>
       )}
       {shown.entersAt === null && isOwn && bringer !== visit.viewer.person && <p>{register.done}</p>}
       {shown.entersAt === null && !isOwn && (
         <ActionButton action={`${to}/confirmation`} wide>
-          {confirm}
+          {words.confirm}
         </ActionButton>
       )}
       <details class="apart" open={visit.refused !== undefined}>
@@ -296,15 +293,7 @@ function ImportDecisionForms({
   );
 }
 
-function AddedByNamePage({
-  visit,
-  seen,
-  name,
-}: {
-  readonly visit: Visit;
-  readonly seen: ImportPageData;
-  readonly name: string;
-}) {
+function AddedByNamePage({ visit, seen, name }: ImportProps & { readonly name: string }) {
   const { byName, rejectReason } = visit.words.register;
   const { entersAt, by } = seen.shown;
   const [who, waits] = byName[entersAt === null ? 'waits' : 'confirmed']({ name });
@@ -320,7 +309,7 @@ function AddedByNamePage({
   );
 }
 
-export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ImportPageData }) {
+export function ImportPage({ visit, seen }: ImportProps) {
   const { isPast, say } = visit;
   const { register } = visit.words;
   const { shown, rows, next } = seen;

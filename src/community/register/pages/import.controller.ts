@@ -74,10 +74,7 @@ export class ImportPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    return this.forms.carryOut(
-      command,
-      acting,
-      visit.people.import.get(command.import)?.named ? '/members' : '/register',
-    );
+    const isByName = visit.people.import.get(command.import)?.named;
+    return this.forms.carryOut(command, acting, isByName ? '/members' : '/register');
   }
 }

@@ -1,8 +1,9 @@
-// Pages for uploading a register: choose a file, preview it, and propose it to the other stewards.
+// Pages for uploading a register: choose a file, preview it, and propose it to the other stewards. Also adding by name.
 import { Controller } from '@nestjs/common';
 import { findPendingImport, registerRejections, type RowFault } from '#community';
 import { assertSteward } from '../../directory/viewer.ts';
 import { RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
+import { AddByName } from '../register.commands.ts';
 import { REGISTER_UPLOAD } from '../register-file.ts';
 import { unlessLagging, type ColumnReport, type HiddenRows } from '../../sheets/index.ts';
 import { HiddenRowsPage } from '../../sheets/pages/hidden-rows.page.tsx';
@@ -11,9 +12,10 @@ import { Rejection } from '#kernel';
 import { ColumnsPage, SheetChoicePage } from '#web/kit/columns.tsx';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';
 import { Pages } from '#web/pages.ts';
-import { FileForm, Page, Visiting } from '#web/routing.ts';
+import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
+import { ByNamePage } from './by-name.page.tsx';
 import { NoChangesPage, ImportPreview } from './changes.page.tsx';
 import { SentRegister } from './register.commands.ts';
 import {
@@ -57,6 +59,27 @@ export class RegisterPages {
     if (underWay && visit.viewer.roles.includes('steward') && !visit.refused)
       return new SeeOther(`/register/imports/${underWay.import}/persons`);
     return this.renderPage(visit, RegisterUploadPage({ visit }));
+  }
+
+  @Page('persons')
+  async byName(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    assertSteward(visit.viewer);
+    const underWay = findPendingImport(visit.people);
+    if (underWay && !visit.refused) return new SeeOther(visit.to(`/register/imports/${underWay.import}/persons`));
+    return this.pages.show(visit, { title: visit.words.register.byName.title, main: ByNamePage({ visit }) });
+  }
+
+  @Form('persons', 'byName')
+  @ForLinkedPersons()
+  async addByName(
+    @Command(AddByName) asked: AddByName,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const done = await this.imports.addByName(asked, acting, visit.viewer);
+    await this.visits.waitForViews(done);
+    return new SeeOther(`/register/imports/${done.id}/persons`);
   }
 
   /** Previews the import. Nothing is recorded, so the page passes the file on to the next step in a hidden field. */

@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { HIDDEN_COMMENT_STATES } from '../comment.ts';
 import type { CommentPage as CommentWithHistory, CommentShown } from '../comments.queries.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
-import { isAboutReader } from '../../proposals/pages/state.ts';
+import { isInvolved } from '../../proposals/pages/state.ts';
 
 interface Props<C = CommentShown> {
   readonly visit: Visit;
@@ -33,8 +33,7 @@ function availableCommentActions({ visit, row, one }: Props): CommentActions {
   const { viewer, isPast } = visit;
   if (isPast || viewer.person === undefined || one.state === 'withdrawn') return {};
   const isOwn = one.author === viewer.person;
-  const moderates =
-    viewer.roles.includes('steward') && !isOwn && row.proposer !== viewer.person && !isAboutReader(visit, row);
+  const moderates = viewer.roles.includes('steward') && !isOwn && !isInvolved(visit, row, viewer.person);
   return {
     edit: isOwn && viewer.member && !isHidden(one),
     withdraw: isOwn,

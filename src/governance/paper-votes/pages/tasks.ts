@@ -1,5 +1,5 @@
 // Tasks of polling officers, trustees and the stewards who oversee a vote.
-import type { Task, Waiting } from '#personal/my-page';
+import type { JoinableTask, Task, Waiting } from '#personal/my-page';
 import { createTaskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { pollingView } from '../paper-votes.view.ts';
@@ -7,6 +7,8 @@ import { VOTING_STATES } from '../../proposal-state/proposal.ts';
 import { currentVoteKey } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { releaseKeyPath } from '../../privacy/pages/keys.ts';
+import { choiceInWords } from '../../voting/pages/voters.ts';
+import { dependsOnStewards, entryPath, mayEnterBallots } from './entering/entering.ts';
 import { loadStations, stationsPath } from './papers/station.ts';
 import { objectionsPath } from './roll/open-roll.ts';
 
@@ -29,7 +31,44 @@ async function officersTasks(visit: Visit, { batches }: Waiting): Promise<Task[]
   return tasks;
 }
 
-export async function pollingTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
+const MAX_TASKS_PER_VOTE = 50;
+
+/** Asks stewards to confirm the ballots that another steward has entered. */
+async function enteringTasks(visit: Visit): Promise<JoinableTask[]> {
+  if (!visit.viewer.roles.includes('steward')) return [];
+  const tables = await visit.read(protocolStatusView);
+  if (tables.unconfirmedBallot.count() === 0) return [];
+  const words = visit.words.polling.entering;
+  const votes = VOTING_STATES.flatMap((state) => [...tables.proposal.scan({ state })]);
+  return votes
+    .filter((row) => mayEnterBallots(visit, row))
+    .flatMap((row) =>
+      tables.unconfirmedBallot
+        .list({ where: { vote: currentVoteKey(row) }, limit: MAX_TASKS_PER_VOTE })
+        .rows.filter(
+          ({ steward, voter }) => steward !== visit.viewer.person && dependsOnStewards(visit, tables, row, voter),
+        )
+        .map(({ steward, voter, choice }): JoinableTask => {
+          const href = entryPath(row.key, voter);
+          const heard = {
+            steward: visit.capitalisedName(steward),
+            name: visit.name(voter),
+            choice: choiceInWords(visit, row, choice),
+          };
+          return {
+            kind: 'ballotEntries',
+            urgency: 'high',
+            title: words.task({ ...heard, title: row.title }),
+            action: words.confirm,
+            href,
+            deadline: row.closesAt ?? undefined,
+            sends: { action: href, values: { choice } },
+          };
+        }),
+    );
+}
+
+export async function pollingTasks(visit: Visit, waiting: Waiting): Promise<JoinableTask[]> {
   const { waits } = visit.words.today;
   const from = createTaskListMapper(visit, waiting);
   return [
@@ -43,6 +82,7 @@ export async function pollingTasks(visit: Visit, waiting: Waiting): Promise<Task
       title: waits.objections.title,
     })),
     ...(await officersTasks(visit, waiting)),
+    ...(await enteringTasks(visit)),
     ...from('stations', 'normal', ({ proposal, name }) => ({
       href: stationsPath(proposal),
       title: waits.stations.title({ name }),

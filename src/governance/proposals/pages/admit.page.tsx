@@ -5,7 +5,7 @@ import { PostForm } from '#web/kit/form.tsx';
 import { willBeSealed } from '../../privacy/pages/keys.ts';
 import { IS_URGENT, OPENS_VOTE } from './admit.form.ts';
 import type { ProposalProps } from './proposal.ts';
-import { isAboutReader } from './state.ts';
+import { isReaderAtStake } from './state.ts';
 
 export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suitsEmergency } }: ProposalProps) {
   const { community, now } = visit;
@@ -37,7 +37,7 @@ export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suit
         <button class={opensOnAdmission ? 'btn line' : 'btn'}>
           {opensOnAdmission ? calling.admitOnly : decisions.admit}
         </button>
-        {!isAboutReader(visit, row) && (
+        {!isReaderAtStake(visit, row) && (
           <a href={`/proposals/${row.key}/inadmissibility`}>{decisions.forms.decline.submit}</a>
         )}
       </div>

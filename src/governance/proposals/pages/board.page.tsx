@@ -18,8 +18,7 @@ import {
   type GovernanceTables,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
-import { optionTitleLookup } from '../../counting/pages/count.ts';
-import { nameWinners } from '../../counting/pages/winners.ts';
+import { nameWinners, optionTitleLookup } from '../../counting/pages/count.ts';
 import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type Group } from './board.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState, proposalStageOf } from './state.ts';
 

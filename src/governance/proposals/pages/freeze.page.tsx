@@ -5,7 +5,7 @@ import { Field, FieldGroup, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { requiredTrustees } from '../../privacy/pages/on-proposal.page.tsx';
 import type { ProposalProps } from './proposal.ts';
-import { isAboutReader } from './state.ts';
+import { isReaderAtStake } from './state.ts';
 
 /** Two trustees are needed to open the ballots, and the third is a spare. */
 const MIN_TRUSTEES = 3;
@@ -57,7 +57,7 @@ export function CallVoteForm({ visit, seen }: ProposalProps) {
   const opens = after(now, rules.reading);
   const closes = after(opens, rules.voting);
   // Only a steward may choose a later deadline. A proposer who calls the vote gets the charter's periods.
-  const mayChoose = viewer.roles.includes('steward') && !isAboutReader(visit, row);
+  const mayChoose = viewer.roles.includes('steward') && !isReaderAtStake(visit, row);
   return (
     <PostForm action={`/proposals/${row.key}/freeze`} class="yours freeze">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />

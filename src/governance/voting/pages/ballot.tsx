@@ -45,16 +45,15 @@ function YesNoFields({ visit, chosen }: { readonly visit: Visit; readonly chosen
   );
 }
 
-/** Voters tick as many options as they like. Ticking none is a valid answer. */
-function ApprovalFields({
-  visit,
-  election: { options, seats },
-  chosen,
-}: {
+interface FieldsProps {
   readonly visit: Visit;
-  readonly election: ChooseOne;
   readonly chosen: string | null | undefined;
-}) {
+}
+
+type ElectionProps = FieldsProps & { readonly election: ChooseOne };
+
+/** Voters tick as many options as they like. Ticking none is a valid answer. */
+function ApprovalFields({ visit, election: { options, seats }, chosen }: ElectionProps) {
   const { approveHint, elections } = visit.words.decisions;
   const approved = chosen?.split(',') ?? [];
   return (
@@ -72,15 +71,7 @@ function ApprovalFields({
 }
 
 /** Voters rank the options, starting at 1. Options may share a rank. */
-function RankingFields({
-  visit,
-  options,
-  chosen,
-}: {
-  readonly visit: Visit;
-  readonly options: ChooseOne['options'];
-  readonly chosen: string | null | undefined;
-}) {
+function RankingFields({ visit, election: { options }, chosen }: ElectionProps) {
   const { decisions } = visit.words;
   const groups = (chosen ?? '').split('>').map((group) => group.split('='));
   const all = [
@@ -111,23 +102,11 @@ function RankingFields({
   );
 }
 
-export function BallotFields({
-  visit,
-  row,
-  chosen,
-}: {
-  readonly visit: Visit;
-  readonly row: ProposalRow;
-  readonly chosen: string | null | undefined;
-}) {
+export function BallotFields({ visit, row, chosen }: FieldsProps & { readonly row: ProposalRow }) {
   const election = electionOf(row);
   if (!election) return <YesNoFields visit={visit} chosen={chosen} />;
-  const { method, options } = election;
-  return method === 'approval' ? (
-    <ApprovalFields visit={visit} election={election} chosen={chosen} />
-  ) : (
-    <RankingFields visit={visit} options={options} chosen={chosen} />
-  );
+  const Fields = election.method === 'approval' ? ApprovalFields : RankingFields;
+  return <Fields visit={visit} election={election} chosen={chosen} />;
 }
 
 /** The JSON that the browser needs to encrypt a sealed ballot, so that nobody can read it before the vote closes. */

@@ -16,7 +16,6 @@ import { countMissingBallots } from '../early-close.queries.ts';
 import { findLastReminder } from '../reminder.ts';
 import { composeVoteMessage, SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
-import { entryPath, mayEnterBallots } from '../../paper-votes/pages/entering/entering.ts';
 import { RemindVoters } from '../reminder.commands.ts';
 import { mayRemind, RemindersPage } from './reminders.page.tsx';
 import { countReached, mustBeTold, reachOf, reminderReach } from './reminders.ts';
@@ -53,18 +52,12 @@ export class ReminderPages {
     const missing = countMissingBallots(tables, row);
     const reach = (one: string) => reachOf(visit, row, reaches, one);
     const voters = await loadVotersPage(visit, isAwaited, (one) => visit.words.reminders.notes[reach(one)]);
-    const mayEnter = mayEnterBallots(visit, row);
     const seen = {
       row,
       missing,
       others: missing - Number(isAwaited(person)),
       reached: await runInSteps(countReached(reaches, channels)),
-      voters: {
-        ...voters,
-        rows: voters.rows.map((one) =>
-          mayEnter && reach(one.person) === 'entered' ? { ...one, href: entryPath(row.key, one.person) } : one,
-        ),
-      },
+      voters,
       toTell: voters.rows.filter((one) => mustBeTold(reach(one.person))).map(({ name }) => name),
       last: findLastReminder(this.log, row.key, visit.position),
       message: composeVoteMessage(visit, row, shareableOriginOf(visit.origin, this.site)),

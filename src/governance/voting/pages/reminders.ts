@@ -59,9 +59,8 @@ export function reachOf({ viewer, people }: Visit, row: ProposalRow, reaches: Re
   if (reaches(person)) return 'reachable';
   const admissions = admissionsOf(people, person);
   if (!isOnProposalRoll(row, person, admissions)) return 'gone';
-  const hasSignIn = !people.member.get(person)?.onPaper;
-  if (hasSignIn && mayVoteOnline(row.frozenAt ?? 0, admissions)) return 'unreachable';
-  if (!hasSignIn && row.enteredBallots) return 'entered';
+  if (!people.member.get(person)?.onPaper && mayVoteOnline(row.frozenAt ?? 0, admissions)) return 'unreachable';
+  if (row.enteredBallots) return 'entered';
   return row.canvass === null ? 'unable' : 'paperOnly';
 }
 

@@ -52,8 +52,8 @@ export function VoterNames({ visit, voters: { rows, next }, none, children }: Na
       ) : (
         <section>
           <List>
-            {rows.map(({ person, name, note, href = `/members/${person}` }) => (
-              <ListItem title={name} href={visit.to(href)}>
+            {rows.map(({ person, name, note }) => (
+              <ListItem title={name} href={visit.to(`/members/${person}`)}>
                 {note && <span class="soft">{note}</span>}
               </ListItem>
             ))}

@@ -21,8 +21,6 @@ interface Voter {
   readonly name: string;
   /** Whether the person voted, how they voted, or how they can be reminded. */
   readonly note: string | undefined;
-  /** Where the name leads, if not to the member's page. */
-  readonly href?: string;
 }
 
 export interface Voters {

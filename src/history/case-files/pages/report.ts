@@ -78,7 +78,7 @@ class CaseFileReportBuilder {
     };
   }
 
-  private describeVote({ time, certificate, elected, winners = {}, isAnnulled, checked, agrees }: VoteFound): Lines {
+  private describeVote({ time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {
     const { words, say } = this;
     const formatCount = (count: number): string => say.number(count);
     const counts =
@@ -95,10 +95,8 @@ class CaseFileReportBuilder {
               abstain: formatCount(certificate.abstain),
             });
     const winner = 'election' in certificate ? (elected ?? certificate.election.elected) : undefined;
-    // Generated titles name nobody, so the codes tell several winners apart.
-    const seated = ('election' in certificate ? certificate.election.winners : undefined)?.map((code) =>
-      Object.hasOwn(winners, code) ? `${code} (${winners[code]})` : code,
-    );
+    // Generated titles name nobody, so only their codes tell several winners apart.
+    const seated = 'election' in certificate ? certificate.election.winners : undefined;
     const sentences = [
       words.outcome[certificate.override ? 'override' : 'vote']({
         day: say.full(time),

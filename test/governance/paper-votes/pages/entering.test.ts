@@ -102,7 +102,6 @@ test('the two stewards who did not propose enter her ballot, and the vote runs i
   expect((await oren.open(entry)).location).toBe(at);
   expect((await oren.send(entry, { choice: 'yes' })).status).toBe(403);
   expect((await zara.open(`${at}/reminders`)).text).toContain('Rosa Two stewards can enter their ballot');
-  expect((await zara.open(`${at}/reminders`)).html).toContain(`href="${entry}"`);
 
   await zara.send(entry, { choice: 'no' });
   expect((await zara.send(entry, { choice: 'yes' })).location).toBe(`${at}#entered`);
@@ -163,10 +162,39 @@ test('if one steward proposed and another is the subject, the page says that too
     privacy: 'open',
     measure: { kind: 'grant-role', person: town.iva.id, role: 'auditor' },
   });
-  expect((await zara.open(at)).text).toMatch(/Rosa will be unable to cast a ballot\. .* There are not that many/);
+  expect((await zara.open(at)).text).toMatch(/Rosa will be unable to cast a ballot\. .* there is only one\./);
   const { text } = await zara.open(await opened(at));
   expect(text).toMatch(/Their ballots cannot be entered\..* there is only one\./);
   expect(text).not.toContain('Enter their ballot');
+});
+
+test('stewards who stand for a board, or whom it would replace, are not counted on to enter ballots', async () => {
+  const newcomer = await town.member('Nils');
+  const board = (people: readonly { id: string }[], terms: object) => {
+    const options = people.map(({ id: person }, n) => ({
+      option: `c${n}`,
+      title: `Candidate ${n}`,
+      prose: 'One of us.',
+      measure: { kind: 'grant-role', person, role: 'steward' },
+    }));
+    return { measure: { kind: 'choose-one', method: 'approval', seats: 2, options, ...terms } };
+  };
+  const others = [newcomer, await town.member('Pia')];
+  for (const text of [board([town.zara, town.iva], {}), board(others, { replacesHolders: true })]) {
+    const at = await submitted(text);
+    expect((await zara.open(at)).text).toMatch(/Rosa will be unable to cast a ballot\. .* there is none\./);
+    expect((await zara.open(await opened(at))).text).not.toContain('Enter their ballot');
+    await town.refuses('StewardInvolved', town.zara, `PUT ${at}/ballot-entries/${rosa}`, { choice: 'c0' });
+  }
+});
+
+test('she is not offered for a role, and the form says why', async () => {
+  for (const kind of ['election', 'grant-role']) {
+    const { text } = await zara.open(`/proposals/new?kind=${kind}`);
+    expect(text).toMatch(/A role needs a sign-in.*Mara Lind/);
+    expect(text).not.toContain('Rosa');
+  }
+  expect((await zara.open('/proposals/new?kind=expel-member')).text).toContain('Rosa');
 });
 
 test('without paper votes, neither the letters nor their page promise any', async () => {
@@ -182,7 +210,7 @@ test('the invitation says what two people who share a phone should do', async ()
   expect((await zara.open(location ?? '')).text).toContain('Invite one of them, and add the other by name.');
 });
 
-test('once she has a sign-in, nobody can confirm a ballot for her', async () => {
+test('a sign-in leaves her ballot to the stewards in the vote under way, and to her in the next', async () => {
   const at = await opened(await submitted());
   const entry = `${at}/ballot-entries/${rosa}`;
   await zara.send(entry, { choice: 'no' });
@@ -192,8 +220,26 @@ test('once she has a sign-in, nobody can confirm a ballot for her', async () => 
   const { person: identity } = (await town.does(town.anybody, `POST ${path}/claim`, { code })).body;
   await town.does(town.oren, `POST ${path}/confirmation`, { identity });
   await town.passes({ minutes: 1 });
-  expect((await iva.open('/')).text).not.toContain('I heard it too');
-  await town.refuses('VoterHasSignIn', town.iva, `PUT ${entry}`, { choice: 'no' });
+  expect((await iva.open(at)).html).toContain(`href="${entry}"`);
+  await taps(iva, 'I heard it too');
+  expect((await mara.open(`${at}/ballots`)).text).toContain('Rosa No (entered by Zara, confirmed by Iva)');
+
+  const next = await opened(await submitted());
+  expect((await iva.open(next)).text).not.toContain('Enter their ballot');
+  await town.refuses('VoterHasSignIn', town.iva, `PUT ${next}/ballot-entries/${rosa}`, { choice: 'no' });
+});
+
+test('nobody can replace the ballot of a member who is expelled and erased during the vote', async () => {
+  const ben = await town.member('Ben');
+  const expulsion = await opened(await submitted({ measure: { kind: 'expel-member', person: ben.id } }));
+  for (const voter of [zara, oren, iva, mara]) await voter.send(`${expulsion}/ballot`, { choice: 'yes' });
+  await town.passes({ days: 2 });
+  const at = await opened(await submitted());
+  await town.does(ben, `PUT ${at}/ballot`, { choice: 'no' });
+  await town.passes({ days: 2 });
+  expect(await town.reads(town.zara, expulsion)).toMatchObject({ state: 'enacted' });
+  await town.does(await town.operator(), 'POST /erasures', { person: ben.id });
+  await town.refuses('VoterHasSignIn', town.zara, `PUT ${at}/ballot-entries/${ben.id}`, { choice: 'yes' });
 });
 
 test('rebuilt views equal the live ones', async () => {

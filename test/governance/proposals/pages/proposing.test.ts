@@ -422,18 +422,12 @@ describe('a choice between options', () => {
     ]);
   });
 
-  test('says whom a board would replace, and warns if no steward is left to open an election for one seat', async () => {
-    const board = { role: 'steward', replacesHolders: 'true' };
-    const previewOf = async (seats: string, ...people: readonly Person[]) =>
-      (
-        await steward.open(
-          (await send(await form('kind=election'), { ...board, seats, ...standing(...people) })).location ?? '',
-        )
-      ).text;
-    const text = await previewOf('3', mara, ...town.founders);
+  test('says whom a board would replace', async () => {
+    const board = { role: 'steward', replacesHolders: 'true', seats: '3', ...standing(mara, ...town.founders) };
+    const { location } = await send(await form('kind=election'), board);
+    const { text } = await steward.open(location ?? '');
     expect(text).toContain('The present holders (Iva, Oren and Zara) lose the role unless they are elected.');
-    expect(text).not.toContain('Every steward stands');
-    expect(await previewOf('1', mara, ...town.founders)).toContain('Every steward stands');
+    expect(text).toContain('Mara becomes a steward');
   });
 
   test('refuses fewer candidates than seats, and keeps what was typed', async () => {
@@ -459,7 +453,7 @@ describe('a choice between options', () => {
       [`options.${n}.role`]: 'auditor',
     });
     const { status, text } = await send(await form('kind=choose-one'), { ...WORDS, ...grant(0), ...grant(1) });
-    expect([status, text]).toEqual([400, expect.stringContaining('This person is already a candidate.')]);
+    expect([status, text]).toEqual([422, expect.stringMatching(/two options have the same name/i)]);
   });
 });
 

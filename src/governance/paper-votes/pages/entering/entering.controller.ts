@@ -11,7 +11,7 @@ import { assertMembersOnly } from '../../../protocol-status/protocol-status.quer
 import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
 import { FilledBallot } from '../../../voting/pages/ballot.form.ts';
 import { encodeChoice } from '../../../voting/pages/choice.ts';
-import { EnterBallot } from '../../entering.commands.ts';
+import { EnterBallot } from '../../paper-votes.commands.ts';
 import { EntryPage } from './entering.page.tsx';
 import { dependsOnStewards, mayEnterBallots } from './entering.ts';
 
@@ -39,7 +39,7 @@ export class EnteringPages {
       return new SeeOther(visit.to(href));
     return this.pages.show(visit, {
       title: visit.words.polling.entering.ballotOf({ name: visit.name(voter) }),
-      main: EntryPage({ visit, tables, row, voter }),
+      main: EntryPage({ visit, row, voter }),
     });
   }
 

@@ -1,12 +1,17 @@
-// The list of members without a sign-in in a vote, and the page on which a steward enters the ballot of one.
+// What a proposal's page says about members without a sign-in, and the page on which a steward enters the ballot of one.
+import { maySee, msOfDuration } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
+import { compareNames } from '#web/kit/order.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { expectedPrivacyOf } from '../../../proposal-state/privacy.ts';
 import {
   ballotOf,
   currentVoteKey,
+  isVotingOpen,
   type GovernanceTables,
   type ProposalRow,
 } from '../../../protocol-status/protocol-status.queries.ts';
@@ -14,88 +19,123 @@ import { BallotFields } from '../../../voting/pages/ballot.tsx';
 import { choiceInWords, describeBallot } from '../../../voting/pages/voters.ts';
 import { ballotKey } from '../../../voting/vote-key.ts';
 import { SubpageHeading } from '../heading.tsx';
-import { dependsOnStewards, entryPath, mayEnterBallots } from './entering.ts';
+import {
+  entryPath,
+  listDependants,
+  listEnteringStewards,
+  MAX_NAMED,
+  mayEnterBallots,
+  WITHOUT_SIGN_IN,
+} from './entering.ts';
 
-export interface VoteProps {
+interface VoteProps {
   readonly visit: Visit;
   readonly tables: GovernanceTables;
   readonly row: ProposalRow;
 }
 
+const formatNames = (visit: Visit, people: readonly string[]): string =>
+  visit.say.list(people.map((one) => visit.name(one)).toSorted(compareNames));
+
+/** Why members without a sign-in could not vote if the vote were called now. Undefined if they could. */
+function whyUnableToVote(visit: Visit, row: ProposalRow): string | undefined {
+  const { unable, tooFew } = visit.words.polling.entering;
+  const rules = visit.community?.rules;
+  if (!rules || msOfDuration(rules.canvass ?? {}) > 0) return undefined;
+  if (expectedPrivacyOf(row, rules) !== 'open') return unable.confidential;
+  if (!rules.enteredBallots) return unable.notAllowed;
+  const count = listEnteringStewards(visit, row).length;
+  return count < 2 ? tooFew({ count }) : undefined;
+}
+
+export function UnableToVoteWarning({ visit, row }: Omit<VoteProps, 'tables'>) {
+  if (!visit.viewer.member || (row.state !== 'submitted' && row.state !== 'deliberation')) return null;
+  const { rows } = visit.people.member.list({ where: WITHOUT_SIGN_IN, limit: MAX_NAMED + 1 });
+  const people = rows.map(({ key }) => key);
+  const why = people.length > 0 && whyUnableToVote(visit, row);
+  if (!why) return null;
+  const { named, remedy } = visit.words.polling.entering.unable;
+  return (
+    <section>
+      <p>
+        {people.length <= MAX_NAMED && <b>{named({ names: formatNames(visit, people) })}</b>} {why} {remedy}
+      </p>
+    </section>
+  );
+}
+
 /** What a member's ballot says, what waits for a second steward, and what the reader can do about it. */
-function describeEntry({ visit, tables, row }: VoteProps, voter: string) {
+function Entry({
+  visit,
+  tables,
+  row,
+  voter,
+  mayEnter,
+}: VoteProps & { readonly voter: string; readonly mayEnter: boolean }) {
   const words = visit.words.polling.entering;
   const ballot = ballotOf(tables, row, voter);
   const waiting = tables.unconfirmedBallot.get(ballotKey(currentVoteKey(row), voter));
   const path = entryPath(row.key, voter);
-  const mayEnter = mayEnterBallots(visit, row) && dependsOnStewards(visit, tables, row, voter);
-  const lines = [
-    ballot && describeBallot(visit, row, ballot),
+  const notes = [
+    ballot ? describeBallot(visit, row, ballot) : !waiting && words.notVoted,
     waiting && words.waits({ choice: choiceInWords(visit, row, waiting.choice), steward: visit.name(waiting.steward) }),
-  ].filter((line) => line !== undefined);
-  const confirmation = mayEnter && waiting && waiting.steward !== visit.viewer.person && (
-    <ActionButton action={path} values={{ choice: waiting.choice }}>
-      {words.confirm}
-    </ActionButton>
-  );
-  return { path, mayEnter, lines, confirmation };
-}
-
-export function EntryList({ voters, ...vote }: VoteProps & { readonly voters: readonly string[] }) {
-  const { visit } = vote;
-  const words = visit.words.polling.entering;
+  ].map((note) => note && <small>{note}</small>);
   return (
-    <div class="roster">
-      <List>
-        {voters.map((voter) => {
-          const { path, mayEnter, lines, confirmation } = describeEntry(vote, voter);
-          const notes = (lines.length > 0 ? lines : [words.notVoted]).map((line) => <small>{line}</small>);
-          return (
-            <ListItem title={[<b id={voter}>{visit.capitalisedName(voter)}</b>, notes]}>
-              {mayEnter && (
-                <div class="acts">
-                  {confirmation}
-                  <ButtonLink variant="secondary" href={path} aria-describedby={voter}>
-                    {lines.length > 0 ? words.change : words.enter}
-                  </ButtonLink>
-                </div>
-              )}
-            </ListItem>
-          );
-        })}
-      </List>
-    </div>
+    <ListItem title={[<b id={voter}>{visit.capitalisedName(voter)}</b>, notes]}>
+      {mayEnter && (
+        <div class="acts">
+          {waiting && waiting.steward !== visit.viewer.person && (
+            <ActionButton action={path} values={{ choice: waiting.choice }}>
+              {words.confirm}
+            </ActionButton>
+          )}
+          <ButtonLink variant="secondary" href={path} aria-describedby={voter}>
+            {ballot || waiting ? words.change : words.enter}
+          </ButtonLink>
+        </div>
+      )}
+    </ListItem>
   );
 }
 
-export function EntryPage({ voter, ...vote }: VoteProps & { readonly voter: string }) {
-  const { visit, row } = vote;
+export function EnteredBallotsSection(vote: VoteProps) {
+  const { visit, tables, row } = vote;
+  if (!row.enteredBallots || !isVotingOpen(row) || !maySee(visit.viewer, ['community'])) return null;
+  const voters = listDependants(visit, tables, row).toSorted((a, b) => compareNames(visit.name(a), visit.name(b)));
+  if (voters.length === 0) return null;
+  const { title, how, who, tooFew } = visit.words.polling.entering;
+  const stewards = listEnteringStewards(visit, row);
+  const count = stewards.length;
+  const mayEnter = mayEnterBallots(visit, row);
+  return (
+    <Section id="entered" class="procedure" title={title}>
+      <p>{count < 2 ? <b>{tooFew({ count })}</b> : `${how} ${who({ names: formatNames(visit, stewards) })}`}</p>
+      <div class="roster">
+        <List>
+          {voters.map((voter) => (
+            <Entry {...vote} voter={voter} mayEnter={mayEnter} />
+          ))}
+        </List>
+      </div>
+    </Section>
+  );
+}
+
+export function EntryPage({ visit, row, voter }: Omit<VoteProps, 'tables'> & { readonly voter: string }) {
   const words = visit.words.polling.entering;
   const name = visit.name(voter);
-  const { path, mayEnter, lines, confirmation } = describeEntry(vote, voter);
+  const proposal = { title: row.title, href: `/proposals/${row.key}` };
   return (
     <div class="slim procedure">
-      <SubpageHeading
-        visit={visit}
-        of={{ title: row.title, href: `/proposals/${row.key}` }}
-        title={words.ballotOf({ name })}
-      />
+      <SubpageHeading visit={visit} of={proposal} title={words.ballotOf({ name })} />
       <ErrorSummary visit={visit} labels={{ choice: words.asks({ name }), rank: words.asks({ name }) }} />
-      {lines.length > 0 && (
-        <section class={confirmation ? 'yours' : undefined}>
-          {lines.map((line) => (
-            <p>{line}</p>
-          ))}
-          {confirmation && <div class="acts">{confirmation}</div>}
-        </section>
-      )}
-      {mayEnter && (
-        <PostForm action={path} class={lines.length > 0 ? 'ballot has' : 'ballot yours'}>
+      {mayEnterBallots(visit, row) && (
+        <PostForm action={entryPath(row.key, voter)} class="ballot yours">
           <fieldset>
             <legend>{words.asks({ name })}</legend>
             <BallotFields visit={visit} row={row} chosen={undefined} />
           </fieldset>
-          <button class={confirmation ? 'btn line wide tall' : 'btn wide tall'}>{words.submit}</button>
+          <button class="btn wide tall">{words.submit}</button>
           <p>{words.consequence}</p>
         </PostForm>
       )}

@@ -8,7 +8,7 @@ import { slugify } from '#web/kit/slugify.ts';
 import type { Visit } from '#web/visit.ts';
 import { findPeople } from '#web/kit/members.ts';
 import { CloseCanvass, OpenStation } from '../../paper-votes.commands.ts';
-import { isAboutViewer } from '../../../protocol-status/awaiting.queries.ts';
+import { isInvolved } from '../../../proposals/pages/state.ts';
 import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { stationsPath, loadStationSubject } from './station.ts';
 
@@ -21,8 +21,8 @@ const findEligibleOfficers = (visit: Visit, search: string | undefined, { row }:
       status === 'member' &&
       !onPaper &&
       !roles.includes('arbiter') &&
-      ![visit.viewer.person, row.proposer].includes(key) &&
-      !isAboutViewer(row, { person: key, parties: [] }),
+      key !== visit.viewer.person &&
+      !isInvolved(visit, row, key),
   );
 
 /**

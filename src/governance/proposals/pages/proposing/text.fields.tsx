@@ -8,13 +8,13 @@ import { slugify } from '#web/kit/slugify.ts';
 import {
   ELECTION_METHODS,
   ELECTION_TIES,
+  sharedTermOf,
   type ChooseOne,
   type Measure,
   type Option,
   type ProposedText,
 } from '../../../proposal-state/measure.ts';
 import { privacyOf } from '../../../proposal-state/privacy.ts';
-import { sharedTermOf } from '../../../proposal-state/seats.ts';
 import { assignOptionCodes, electionInput, isElectionSheet } from './election.fields.tsx';
 import { EditButton, groupInput, listInput, TitledFieldset } from './fields/groups.tsx';
 import { requirementsInput } from './fields/named.tsx';
@@ -106,35 +106,9 @@ function measureWithWordingInput<M extends Measure>(sheet: Sheet, measure: Input
   };
 }
 
-/** Whether an earlier option gives the same person the same role, for the same term. */
-function isDuplicateCandidate(sheet: Sheet, at: string): boolean {
-  if (sheet.get(fieldPath(at, 'kind')) !== 'grant-role' || sheet.isBlank(fieldPath(at, 'person'))) return false;
-  const isSameCandidate = (other: string): boolean =>
-    ['kind', 'person', 'role', 'until'].every(
-      (name) => sheet.get(fieldPath(other, name)) === sheet.get(fieldPath(at, name)),
-    );
-  return (
-    sheet
-      .keysUnder('options')
-      .map((n) => fieldPath('options', n))
-      .find(isSameCandidate) !== at
-  );
-}
-
-function optionInput(sheet: Sheet): Input<Option> {
-  const one = measureWithWordingInput(sheet, singleMeasureInput(sheet, 'option')) as Input<Option>;
-  return {
-    ...one,
-    read: (at, before) =>
-      isDuplicateCandidate(sheet, at)
-        ? sheet.addError(fieldPath(at, 'person'), sheet.words.subjects.member.label, 'candidateTwice')
-        : one.read(at, before),
-  };
-}
-
 function optionsInput(sheet: Sheet): Input<readonly Option[]> {
   const words = sheet.words.options;
-  const one = optionInput(sheet);
+  const one = measureWithWordingInput(sheet, singleMeasureInput(sheet, 'option')) as Input<Option>;
   return listInput<Option>(sheet, {
     item: {
       ...one,

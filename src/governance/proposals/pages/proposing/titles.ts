@@ -2,8 +2,8 @@
 import { withoutIsolates } from '#messages';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { generateTitle, regenerateTitles } from '../../../proposal-state/generated-titles.ts';
-import type { Measure, ProposedText } from '../../../proposal-state/measure.ts';
-import { seatsOf, sharedTermOf } from '../../../proposal-state/seats.ts';
+import { sharedTermOf, type Measure, type ProposedText } from '../../../proposal-state/measure.ts';
+import { seatsOf } from '../../../proposal-state/seats.ts';
 import { isElectionSheet } from './election.fields.tsx';
 import type { Sheet } from './fields/sheet.ts';
 import { subjectIdsOf, subjectChoicesFor } from './subjects.fields.tsx';
