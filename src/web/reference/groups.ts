@@ -91,7 +91,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
       name: 'Paper votes and rolls',
       description:
         'Run polling stations, enter ballots for members without a sign-in, and settle who belongs on the roll.',
-      members: ['PollingController', 'EnteredBallotController', 'ObjectionController', 'ClaimController'],
+      members: ['PollingController', 'ObjectionController', 'ClaimController'],
     },
   ],
   Material: [

@@ -178,8 +178,8 @@ test('a steward whom an election would replace can admit and call it, but neithe
 });
 
 test('a candidate can neither admit nor call a sealed election, because the caller chooses its trustees', async () => {
-  const { town, zara, oren, mara, textOf } = await openVillage({ privacy: USUAL_PRIVACY });
-  const text = { ...textOf(['zara', 'mara', 'nils'], { seats: 2 }), privacy: 'sealed' };
+  const { town, zara, oren, mara, textOf } = await openVillage({ privacy: { ...USUAL_PRIVACY, persons: 'sealed' } });
+  const text = textOf(['zara', 'mara', 'nils'], { seats: 2 });
   const path = `/proposals/${await town.makes(mara, 'POST /proposals', text)}`;
   const html = async () => (await (await browserOf(town.service, zara.id)).open(path)).html;
   await town.does(mara, `POST ${path}/submission`);
