@@ -9,7 +9,7 @@ import type { Group } from './week/group.ts';
 import { electBoard } from './weekly/board.ts';
 import { enterOldDecision, findDate, holdFirstMeeting, moveAndHoldSecondMeeting } from './weekly/meetings.ts';
 import { enforceRation } from './weekly/ration.ts';
-import { addByName } from './weekly/without-device.ts';
+import { addByName, mendTypoAndEnterBallot } from './weekly/without-device.ts';
 
 /** Each job goes on from where the one before it left off. */
 const JOBS = [
@@ -19,6 +19,7 @@ const JOBS = [
   moveAndHoldSecondMeeting,
   enforceRation,
   addByName,
+  mendTypoAndEnterBallot,
   electBoard,
 ];
 

@@ -97,10 +97,10 @@ describe('the example', () => {
     [
       'steward',
       'Zara Telos',
-      { ballots: 6, sessions: 1, offers: 1, sabotage: 1, applications: 1, proposals: 1, freezes: 1 },
+      { ballots: 6, sessions: 2, offers: 1, sabotage: 1, applications: 1, proposals: 1, freezes: 1 },
     ],
-    ['member', 'Rosa Quispe', { ballots: 6, sessions: 1, offers: 1, sabotage: 1 }],
-    ['keeper', 'Emre Castellanos', { ballots: 6, sessions: 1, offers: 1, requests: 2, sabotage: 1 }],
+    ['member', 'Rosa Quispe', { ballots: 6, sessions: 2, offers: 1, sabotage: 1 }],
+    ['keeper', 'Emre Castellanos', { ballots: 6, sessions: 2, offers: 1, requests: 2, sabotage: 1 }],
     ['outsider', 'Lucan Vane', { offers: 1 }],
   ])('has something to do for the %s, %s', async (key, name, expected) => {
     const { body } = await people[key].reads('/my-page');

@@ -146,7 +146,7 @@ export const register = {
     needs: message<{ count: number }>(
       '<capital><spelled>{count}</spelled></capital> more stewards confirm it on Today, so that nobody can invent voters.',
     ),
-    entered: 'In an open vote, two stewards can enter their ballot for them.',
+    entered: 'In an open vote, two stewards can enter their ballot for them. Votes can then no longer close early.',
     tooFewStewards: 'Adding a member by name takes three stewards, and there are not that many.',
     oneAtATime: 'You can add the next person once this is settled.',
     waits: pair<{ name: string }>('{name}', 'is waiting to be confirmed as a member.'),

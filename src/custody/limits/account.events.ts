@@ -66,7 +66,10 @@ const whoMaySeeAccount = ({ party: of }: { readonly party: PartyId }) => ['commu
 
 export const accountEvents = describeEvents<AccountEvent>({
   TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: whoMaySeeAccount },
-  RationReserved: { wire: 'custody.ration-reserved.v1', visibility: ({ party }) => [{ role: 'keeper' }, { party }] },
+  RationReserved: {
+    wire: 'custody.ration-reserved.v1',
+    visibility: ({ party: person }) => [{ role: 'keeper' }, { person }],
+  },
   TakingSettled: { wire: 'custody.taking-settled.v1', visibility: whoMaySeeAccount },
   TakingCorrected: {
     wire: 'custody.taking-corrected.v1',

@@ -26,8 +26,7 @@ export class SessionDocuments {
       this.views.read(protocolStatusView, same),
     ]);
     const { name, timeZone, language } = readCommunity(community.tables) ?? notFound('community', 'self');
-    const minutes = tables.minutes.get(session);
-    const approving = minutes?.approvedIn && tables.session.require(minutes.approvedIn);
+    const { approvedIn, approvedBy: by } = tables.minutes.get(session) ?? {};
     const paper: SessionDocument = {
       language: pickNoticeLanguage(language),
       community: name,
@@ -37,9 +36,7 @@ export class SessionDocuments {
       reasons: row.reasons,
       agenda: row.agenda,
       agreements: agreementsOf(tables, session),
-      ...(approving && {
-        approval: { title: approving.title, beginsAt: approving.beginsAt, by: minutes?.approvedBy ?? '' },
-      }),
+      ...(approvedIn && by && { approval: { ...tables.session.require(approvedIn), by } }),
       titleOf: (proposal) => findVisibleProposal(governance.tables, viewer, proposal)?.title,
       nameOf: (person) =>
         readPersonName(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,

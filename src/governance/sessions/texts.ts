@@ -318,5 +318,5 @@ export const sessions = {
       submit: 'Close the vote now',
     },
   },
-  marks: { called: 'Called', entered: 'Entered', opened: 'Opened', closed: 'Closed' },
+  marks: { called: 'Called', opened: 'Opened', closed: 'Closed' },
 };

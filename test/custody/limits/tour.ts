@@ -8,7 +8,7 @@ export const limits: CastTour = {
   sight: {
     StayJudged: { ...MEMBERS, parties: ['owner', 'custodian'] },
     TakingReserved: { ...MEMBERS, parties: ['party'] },
-    RationReserved: { kinds: ['keeper', 'auditor'], parties: ['party'] },
+    RationReserved: { kinds: ['keeper', 'auditor'], persons: ['party'] },
     TakingSettled: { ...MEMBERS, parties: ['party'] },
     TakingCorrected: { ...MEMBERS, parties: ['party'] },
     OverdueNoted: { ...MEMBERS, parties: ['party'] },
@@ -62,10 +62,10 @@ export const limits: CastTour = {
     await refuses('DeniedByProtocol', merle, 'POST /requests', more);
     const twine = await lot('twine', community);
     const gift = await town.makes(kaito, `POST /lots/${twine}/offers`, {
-      to: zara.id,
+      to: town.mira.id,
       passes: 'ownership-and-custody',
     });
-    await does(zara, `POST /lots/${twine}/offers/${gift}/acceptance`, {});
+    await does(town.mira, `POST /lots/${twine}/offers/${gift}/acceptance`, {});
     await town.passes({ days: 3 });
     for (const reader of [merle, zara]) await readsAll(reader, '/quotas', '/shares', '/lots/overdue');
   },

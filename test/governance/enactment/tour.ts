@@ -65,8 +65,8 @@ export const enactment: CastTour = {
     await votes(election, 'candidate-2>candidate-0>candidate-1');
     for (const days of [1, 1]) await town.passes({ days });
     await refuses('NoVeto', goro, `POST /proposals/${election}/veto`, { ground: 'unlawful', reasons: 'I stay.' });
-    await town.passes({ days: 1 });
-    await expectState(election, 'enacted');
+    // The tour's readers must keep their roles, so it ends within the timelock.
+    await expectState(election, 'passed');
     await readsAll(iva, `/proposals/${election}`, `/proposals/${election}/recount`);
   },
 };

@@ -42,7 +42,6 @@ export const minutes = {
   },
   lastTime: {
     title: 'The last minutes',
-    minutes: message<{ title: string; day: string }>('{title}, {day}'),
     older: message<{ count: number }>(
       'Minutes of {count, plural, =1 {one other meeting} other {{count} other meetings}}',
     ),

@@ -32,13 +32,17 @@ export interface SessionProps {
   readonly seen: SessionPageData;
 }
 
-interface AgreeProps {
+type ItemProps = SessionProps & { readonly item: AgendaItemOnPage };
+
+const AgreeLink = ({
+  visit,
+  href,
+  about,
+}: {
   readonly visit: Visit;
   readonly href: string;
-  readonly about: string | undefined;
-}
-
-const AgreeLink = ({ visit, href, about }: AgreeProps) => (
+  readonly about: string;
+}) => (
   <p class="no-print">
     <ButtonLink variant="secondary" href={href}>
       {visit.words.minutes.record.title}
@@ -48,15 +52,7 @@ const AgreeLink = ({ visit, href, about }: AgreeProps) => (
 );
 
 /** The form on which the session's chair notes an item's outcome until the minutes are approved. */
-function NoteForm({
-  visit,
-  at,
-  item: { number, note, proposal },
-}: {
-  readonly visit: Visit;
-  readonly at: string;
-  readonly item: AgendaItemOnPage;
-}) {
+function NoteForm({ visit, seen: { row }, item: { number, note, proposal } }: ItemProps) {
   const { note: words } = visit.words.sessions;
   const typed =
     visit.refused?.typed.get('item:number') === String(number) ? visit.refused.typed.get('note') : undefined;
@@ -65,7 +61,7 @@ function NoteForm({
   return (
     <details class="reply no-print" open={typed !== undefined}>
       <summary>{note === undefined ? words.write : words.change}</summary>
-      <PostForm action={`${at}/notes`}>
+      <PostForm action={`/sessions/${row.key}/notes`}>
         <input type="hidden" name="item:number" value={number} />
         <ConcurrentEditGuard visit={visit} saved={note} cameBack={typed !== undefined}>
           <UserText>{note}</UserText>
@@ -101,11 +97,8 @@ function PutToVoteForm({ visit, seen: { row, present }, proposal }: SessionProps
 }
 
 /** Says whether this session will decide the proposal by a show of hands or only discuss it. */
-function ItemShowOfHandsStatus({
-  visit,
-  seen: { row, possible },
-  item: { proposal, hands, handsCallable },
-}: SessionProps & { readonly item: AgendaItemOnPage }) {
+function ItemShowOfHandsStatus({ visit, seen: { row, possible }, item }: ItemProps) {
+  const { proposal, hands, handsCallable } = item;
   const words = visit.words.sessions.hands;
   if (hands) return <HandsProgress visit={visit} seen={hands} />;
   if (!proposal || handsCallable === undefined) return null;
@@ -122,7 +115,7 @@ function ItemShowOfHandsStatus({
   );
 }
 
-function AgendaListItem({ visit, seen, item }: SessionProps & { readonly item: AgendaItemOnPage }) {
+function AgendaListItem({ visit, seen, item }: ItemProps) {
   const { isPast } = visit;
   const { sessions, decisions } = visit.words;
   const { row, possible } = seen;
@@ -164,8 +157,8 @@ function AgendaListItem({ visit, seen, item }: SessionProps & { readonly item: A
       )}
       {!isPast && possible.note && (
         <>
-          <AgreeLink visit={visit} href={`${at}/agreements?item=${number}`} about={proposal?.title ?? words} />
-          <NoteForm visit={visit} at={at} item={item} />
+          <AgreeLink visit={visit} href={`${at}/agreements?item=${number}`} about={proposal?.title ?? words ?? ''} />
+          <NoteForm visit={visit} seen={seen} item={item} />
         </>
       )}
       {!isPast && row.state === 'convened' && words !== undefined && by !== undefined && by === visit.viewer.person && (

@@ -24,6 +24,7 @@ import { sessionsView } from '../sessions.view.ts';
 import { toReviseAgenda, FilledAgenda, FilledSession, toConveneSession } from './calling.form.ts';
 import { CallSessionPage, ReviseAgendaPage } from './calling.page.tsx';
 import { renderEmergencyStarts } from './emergency-starts.page.tsx';
+import { requireSession } from './subject.ts';
 
 /** The states of proposals that can go on an agenda, because they are still undecided. */
 const UNDECIDED: readonly ProposalState[] = [
@@ -95,10 +96,9 @@ export class CallingPages {
   @Page(':session/agenda/revision')
   async revising(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, community } = visit;
-    const { session = '' } = visit.params;
     const { rules } = community ?? notFound('community', 'self');
     const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
-    const row = sessions.session.get(session) ?? notFound('session', session);
+    const row = requireSession(visit, sessions);
     const listed = row.agenda.flatMap((item) =>
       'proposal' in item ? (governance.proposal.get(item.proposal) ?? []) : [],
     );

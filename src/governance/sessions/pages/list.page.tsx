@@ -51,13 +51,8 @@ function SessionList({ visit, rows }: { readonly visit: Visit; readonly rows: re
   );
 }
 
-export function SessionsPage({
-  visit,
-  listed: { ahead, over, callers, canCall },
-}: {
-  readonly visit: Visit;
-  readonly listed: SessionsListed;
-}) {
+export function SessionsPage({ visit, listed }: { readonly visit: Visit; readonly listed: SessionsListed }) {
+  const { ahead, over, callers, canCall } = listed;
   const { isPast } = visit;
   const { sessions } = visit.words;
   const { headline } = sessions;

@@ -187,7 +187,6 @@ export function SessionPage({ visit, seen }: Props) {
   const { sessions } = visit.words;
   const { row, tables, possible, address } = seen;
   const isAhead = row.state === 'convened' || row.state === 'open';
-  const at = row.state === 'open' ? { row, isPresent: possible.checkOut } : undefined;
   const hasActions = !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance);
   const message = composeMeetingMessage(visit, row, address);
   const sharesFirst = hasJustCalled(visit, row);
@@ -207,7 +206,9 @@ export function SessionPage({ visit, seen }: Props) {
           </div>
         )}
         <div>
-          {isAhead && row.kind === 'ordinary' && <LastTime visit={visit} tables={tables} row={row} at={at} />}
+          {isAhead && row.kind === 'ordinary' && (
+            <LastTime visit={visit} tables={tables} row={row} isPresent={possible.checkOut} />
+          )}
           <AgendaSection visit={visit} seen={seen} />
           {possible.close && !isPast && (
             <section class="no-print">

@@ -20,7 +20,7 @@ export function timelineMarksOf(visit: Visit, row: SessionRow, log: LogReader): 
   const markIfKnown = (time: string | null, title: string): Mark[] =>
     time === null ? [] : [{ at: log.positionAt(Date.parse(time)), title, time }];
   return [
-    ...markIfKnown(row.convenedAt, row.enteredAt === null ? marks.called : marks.entered),
+    ...markIfKnown(row.convenedAt, row.enteredAt === null ? marks.called : visit.words.minutes.earlier),
     ...markIfKnown(row.openedAt, marks.opened),
     ...markIfKnown(row.closedAt, marks.closed),
   ];

@@ -8,7 +8,6 @@ import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgreementRow } from '../../minutes/minutes.queries.ts';
@@ -122,16 +121,7 @@ export function AgreementsPage({ visit, tables, page }: Props & { readonly page:
   const [first, rest] = hasAny ? all.headline : all.none;
   return (
     <>
-      <Headline
-        detail={all.means}
-        actions={
-          hasAny && (
-            <More visit={visit}>
-              <SpreadsheetLink visit={visit} list="/agreements" />
-            </More>
-          )
-        }
-      >
+      <Headline detail={all.means}>
         {first} <b>{rest}</b>
       </Headline>
       {hasAny && (

@@ -15,12 +15,6 @@ interface Props {
   readonly tables: SessionTables;
 }
 
-/** A session that is under way, and whether the reader is recorded as present there. */
-export interface ApprovingSession {
-  readonly row: SessionRow;
-  readonly isPresent: boolean;
-}
-
 export const mayTick = ({ viewer, isPast }: Visit, { who }: AgreementRow): boolean =>
   !isPast && viewer.member && (who === viewer.person || viewer.roles.includes('steward'));
 
@@ -39,22 +33,24 @@ export function ApprovalStatus({ visit, tables, session }: Props & { readonly se
   return <p>{words.done({ day, name: visit.name(approvedBy) })}</p>;
 }
 
-interface ApprovalProps extends Pick<EarlierMinutes, 'minutes'> {
-  readonly visit: Visit;
-  readonly at: ApprovingSession;
+interface LastTimeProps extends Props {
+  readonly row: SessionRow;
+  /** Whether the reader is recorded as present. */
+  readonly isPresent: boolean;
 }
 
 /** The button that confirms the approval, or why the reader cannot. */
-export function Approval({ visit, minutes: { key, state, revision, writers }, at }: ApprovalProps) {
+function Approval({ visit, row, isPresent, minutes }: LastTimeProps & Pick<EarlierMinutes, 'minutes'>) {
+  const { key, state, revision, writers } = minutes;
   const { viewer, isPast } = visit;
   const words = visit.words.minutes.approval;
-  if (state !== 'unapproved' || !viewer.member || isPast) return null;
+  if (state !== 'unapproved' || row.state !== 'open' || !viewer.member || isPast) return null;
   if (writers.includes(viewer.person ?? '')) return <p class="soft no-print">{words.byAnother}</p>;
-  if (!at.isPresent) return <p class="soft no-print">{words.checkInFirst}</p>;
+  if (!isPresent) return <p class="soft no-print">{words.checkInFirst}</p>;
   return (
     <ActionButton
       action={`/sessions/${key}/approval`}
-      values={{ approvedIn: at.row.key, 'revision:number': revision }}
+      values={{ approvedIn: row.key, 'revision:number': revision }}
       variant="secondary"
       class="no-print"
     >
@@ -63,22 +59,17 @@ export function Approval({ visit, minutes: { key, state, revision, writers }, at
   );
 }
 
-interface LastTimeProps extends Props {
-  readonly row: SessionRow;
-  /** Set while this session is under way. */
-  readonly at: ApprovingSession | undefined;
-}
-
-function EarlierMinutesList({ visit, tables, at, list }: LastTimeProps & { readonly list: readonly EarlierMinutes[] }) {
+function EarlierMinutesList({ list, ...props }: LastTimeProps & { readonly list: readonly EarlierMinutes[] }) {
+  const { visit, tables } = props;
   return (
     <ul class="news last-time">
       {list.map(({ row, minutes }) => (
         <li>
           <a href={visit.to(`/sessions/${row.key}/minutes`)}>
-            {visit.words.minutes.lastTime.minutes({ title: row.title, day: visit.say.day(row.beginsAt) })}
+            {row.title}, {visit.say.day(row.beginsAt)}
           </a>
           {minutes.state === 'approved' && <ApprovalStatus visit={visit} tables={tables} session={row.key} />}
-          {at && <Approval visit={visit} minutes={minutes} at={at} />}
+          <Approval {...props} minutes={minutes} />
         </li>
       ))}
     </ul>

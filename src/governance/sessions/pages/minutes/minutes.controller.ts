@@ -25,18 +25,15 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
-import { presenceKey } from '../../../voting/presence.rows.ts';
-import { isPresent } from '../../../voting/presence.ts';
 import { ApproveMinutes, TickAgreement } from '../../minutes/minutes.commands.ts';
 import { minutesInquiry, type MinutedProposal, type Minutes } from '../../minutes/minutes.inquiry.ts';
 import { agreementsUnder, type AgreementRow } from '../../minutes/minutes.queries.ts';
 import { AGREEMENT_STATES } from '../../minutes/minutes.rows.ts';
 import type { AgendaItem } from '../../session.events.ts';
-import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
+import type { SessionTables } from '../../sessions.queries.ts';
 import { sessionsView } from '../../sessions.view.ts';
 import { requireSession, timelineMarksOf } from '../subject.ts';
 import { AgreementPage, AgreementsPage } from './agreement.page.tsx';
-import type { ApprovingSession } from './approval.tsx';
 import { MinutesPage, type MinutesItem } from './minutes.page.tsx';
 
 class FilledTick {
@@ -83,7 +80,6 @@ export class MinutesPages {
       ...(found
         ? groupMinutesByAgenda(visit, found, governance, (item) => agreementsUnder(tables, row, item))
         : { agenda: [], besides: [] }),
-      approving: findApprovingSession(visit, row, tables, governance),
       seal: await loadKeyAndCheckpoint(this.proofs, visit, origin),
       address: `${origin}/sessions/${row.key}/minutes`,
     };
@@ -135,23 +131,6 @@ export class MinutesPages {
     const to = back === undefined ? `/agreements/${agreement}` : `/sessions/${back}#to-do`;
     return this.forms.carryOut(Object.assign(new TickAgreement(), { session, agreement, done }), acting, to);
   }
-}
-
-/** A later session that is under way, preferably one where the reader is. */
-function findApprovingSession(
-  { viewer }: Visit,
-  { beginsAt }: SessionRow,
-  tables: SessionTables,
-  { presence }: GovernanceTables,
-): ApprovingSession | undefined {
-  const running = tables.session
-    .list({ where: { state: 'open', kind: 'ordinary' } })
-    .rows.filter((row) => beginsAt < row.beginsAt)
-    .map((row) => ({
-      row,
-      isPresent: isPresent(presence.get(presenceKey(row.key, viewer.person ?? ''))?.turns ?? []),
-    }));
-  return running.find((one) => one.isPresent) ?? running[0];
 }
 
 /** Splits the minutes into the agenda's items and the decisions made outside the agenda. */

@@ -15,7 +15,7 @@ import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { WhatFollows } from '../series.page.tsx';
 import { Agreed, describeTask } from './agreed.tsx';
 import { ProtocolLink } from './agreement.page.tsx';
-import { Approval, ApprovalStatus, EnteredAfterwards, type ApprovingSession } from './approval.tsx';
+import { ApprovalStatus, EnteredAfterwards } from './approval.tsx';
 import { PaperFoot, PaperHead } from '../paper.tsx';
 
 /** An item in the minutes: either from the agenda, or decided outside it. */
@@ -30,8 +30,6 @@ export interface MinutesItem {
 interface MinutesPageData {
   readonly row: SessionRow;
   readonly tables: SessionTables;
-  /** A later session that is under way, and so could approve these minutes. */
-  readonly approving: ApprovingSession | undefined;
   /** undefined if the session was never opened, or was entered afterwards. */
   readonly minutes: Minutes | undefined;
   readonly agenda: readonly MinutesItem[];
@@ -211,7 +209,7 @@ function EnteredMinutes({ visit, seen: { row, tables } }: Props) {
 export function MinutesPage({ visit, seen }: Props) {
   const { viewer, community, isPast } = visit;
   const { sessions, minutes: words } = visit.words;
-  const { row, tables, minutes, approving, address, seal } = seen;
+  const { row, tables, minutes, address, seal } = seen;
   const status = tables.minutes.get(row.key);
   const isEntered = row.enteredAt !== null;
   const mayCorrect =
@@ -238,7 +236,6 @@ export function MinutesPage({ visit, seen }: Props) {
       {status && status.state !== 'open' && (
         <Section class="last-time" title={words.approval.title}>
           <ApprovalStatus visit={visit} tables={tables} session={row.key} />
-          {approving && <Approval visit={visit} minutes={status} at={approving} />}
         </Section>
       )}
       <Corrections visit={visit} seen={seen} />
