@@ -46,6 +46,6 @@ export async function mendTypoAndEnterBallot({ zara, oren, iva, mara, passes }: 
   await submit(iva, 'I heard it too');
   await vote([zara, oren, mara], 'Paint the shed');
   await passes({ days: 6 });
-  await openProposal(mara, 'Paint the shed', 'Decided');
-  await sees(mara, /4 yes/);
+  await turnTo(mara, 'Decisions', 'Decided');
+  await mara.getByRole('listitem').filter({ hasText: 'Paint the shed' }).getByText('4 yes').waitFor();
 }
