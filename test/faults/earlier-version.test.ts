@@ -6,6 +6,7 @@
 // `private-and-recused.json.br` has the first private decisions, named people, recusals and alarms placed later.
 // `jobs-of-a-week.json.br` has the first attachments, reminder, loan, corrected texts and changed charter text.
 // `loans-and-damage.json.br` has the first extended loan, dated return, reminder of a loan, damage alarm and log of pieces.
+// `weekly-meetings.json.br` has the first series, agreements, poll, ration, entered ballot, vote taken back and board.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -277,4 +278,29 @@ test('an extended loan, a dated return, a damage alarm and a log of pieces read 
     { material: 'kettle', amount: '1' },
   ]);
   expect(await rows('/incidents')).toMatchObject([{ kind: 'damage', location: 'Shed' }]);
+});
+
+test('weekly meetings, a poll, a ration, an entered ballot and a board read as before', async () => {
+  const { read, rows } = await openedAsFounder('weekly-meetings.json.br');
+  expect(await rows('/agreements')).toMatchObject([
+    { text: 'Buy a new lock', state: 'done', due: '2147-03-13', approvedBy: expect.any(String) },
+    { text: 'No dogs in the yard', state: 'standing', enteredAt: '2147-03-01T09:00:00.000Z' },
+    { state: 'standing' },
+  ]);
+  expect(await rows('/sessions')).toContainEqual(
+    expect.objectContaining({
+      beginsAt: '2147-03-15T19:00:00.000Z',
+      series: expect.objectContaining({ rhythm: 'weekly' }),
+    }),
+  );
+  expect(await rows('/polls')).toMatchObject([{ state: 'closed', ticks: [0, 2] }]);
+  expect(await rows('/protocols')).toMatchObject([{ clauses: [{ kind: 'ration' }] }]);
+  const [board, shed, typo] = await rows('/proposals');
+  expect([board, shed, typo]).toMatchObject([
+    { state: 'enacted', certificate: { election: { seats: 3 } } },
+    { state: 'enacted', certificate: { yes: 4, entered: 1 } },
+    { state: 'withdrawn', title: 'Pant the shed' },
+  ]);
+  for (const vote of [board, shed])
+    expect(await read(`/proposals/${vote!.key}/recount`)).toMatchObject({ agrees: true });
 });

@@ -26,6 +26,7 @@ import { sessionActionsFor } from '../possible.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { attendeesAt } from '../../voting/presence.rows.ts';
 import { AttendancePage } from './attendance.page.tsx';
+import { requireSession } from './subject.ts';
 
 type Ticked = Readonly<Record<string, boolean>>;
 
@@ -74,18 +75,17 @@ export class AttendancePages {
 
   @Page('')
   async show(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const { viewer, community, params, query, now } = visit;
+    const { viewer, community, query, now } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const id = params['session'] ?? '';
     const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
-    const row = sessions.session.get(id) ?? notFound('session', id);
+    const row = requireSession(visit, sessions);
     const { rules } = community ?? notFound('community', 'self');
     const isPossible =
       !visit.isPast && sessionActionsFor({ sessions, governance, rules }, viewer, row, [], now).attendance;
     const members = isPossible ? await searchMembers(visit, query['search']) : [];
-    const present = attendeesAt(governance, id, visit.position);
+    const present = attendeesAt(governance, row.key, visit.position);
     const isFixed = (person: string): boolean =>
-      row.kind === 'emergency' && present.has(person) && readOwnCheckIn(this.log, id, person, visit.position);
+      row.kind === 'emergency' && present.has(person) && readOwnCheckIn(this.log, row.key, person, visit.position);
     const seen = { row, isPossible, present, members: members.map((one) => ({ ...one, isFixed: isFixed(one.id) })) };
     return this.pages.show(visit, {
       title: visit.words.sessions.attendance.title,

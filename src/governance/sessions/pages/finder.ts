@@ -6,7 +6,7 @@ import { mandatesView } from '../mandates.view.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { findProposals, mayReadEveryDecision } from '../../proposals/pages/finder.ts';
-import { describeOrigin } from './minutes/agreed.tsx';
+import { describeOrigin, describeState } from './minutes/agreed.tsx';
 
 /** How many meetings to look up for each proposal. Few are on an agenda more often. */
 const MEETINGS_PER_PROPOSAL = 5;
@@ -53,10 +53,7 @@ async function findAgreements(visit: Visit, wanted: Wanted): Promise<Candidate[]
     title: shortenToExcerpt(row.text, 120),
     texts: [row.text],
     at: row.agreedAt,
-    describe: () => [
-      ...describeOrigin(visit, tables, row),
-      row.state !== 'standing' && visit.words.minutes.states[row.state],
-    ],
+    describe: () => [...describeOrigin(visit, tables, row), describeState(visit, row)],
   }));
 }
 

@@ -4,7 +4,7 @@ import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgreementTerms } from '../../minutes/minutes.events.ts';
 import type { AgreementRow } from '../../minutes/minutes.queries.ts';
-import { termsOf, type AgreementState } from '../../minutes/minutes.rows.ts';
+import { termsOf } from '../../minutes/minutes.rows.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
 
 /** For example: `Oren Voss, by Friday 12 March`. Empty if it names no member and no day. */
@@ -14,6 +14,9 @@ export function describeTask(visit: Visit, { who, due }: AgreementTerms): string
   return [who && visit.capitalisedName(who), day && words.minutes.due({ day })].filter(Boolean).join(', ');
 }
 
+export const describeState = ({ words }: Visit, { state }: AgreementRow) =>
+  state !== 'standing' && words.minutes.states[state];
+
 export const AgreementBadge = ({ visit, row: { state } }: { readonly visit: Visit; readonly row: AgreementRow }) =>
   state === 'standing' ? null : (
     <Badge tone={state === 'done' ? 'good' : state === 'to-do' ? 'due' : undefined}>
@@ -21,19 +24,13 @@ export const AgreementBadge = ({ visit, row: { state } }: { readonly visit: Visi
     </Badge>
   );
 
-const isSettled = (state: AgreementState) => state === 'done' || state === 'replaced';
-
 /** The agreements under an agenda item. */
 export const Agreed = ({ visit, rows }: { readonly visit: Visit; readonly rows: readonly AgreementRow[] }) => (
   <>
     {rows.map((row) => (
       <p class="noted agreed">
         <b>{visit.words.minutes.agreed}</b> <a href={visit.to(`/agreements/${row.key}`)}>{row.text}</a>{' '}
-        <span>
-          {[describeTask(visit, termsOf(row)), isSettled(row.state) && visit.words.minutes.states[row.state]]
-            .filter(Boolean)
-            .join(' · ')}
-        </span>
+        <span>{[describeTask(visit, termsOf(row)), describeState(visit, row)].filter(Boolean).join(' · ')}</span>
       </p>
     ))}
   </>

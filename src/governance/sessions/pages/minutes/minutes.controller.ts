@@ -104,20 +104,16 @@ export class MinutesPages {
       order: 'newest',
       ...defined({ after: visit.query['after'], where: state && { state } }),
     });
-    return this.pages.show(visit, {
-      title: visit.words.minutes.all.title,
-      main: AgreementsPage({ visit, tables, page }),
-    });
+    const main = AgreementsPage({ visit, tables, page });
+    return this.pages.show(visit, { title: visit.words.minutes.all.title, main });
   }
 
   @Page('agreements/:agreement')
   async agreement(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(sessionsView);
     const row = requireAgreement(visit, tables);
-    return this.pages.show(visit, {
-      title: shortenToExcerpt(row.text, 70),
-      main: AgreementPage({ visit, tables, row }),
-    });
+    const main = AgreementPage({ visit, tables, row });
+    return this.pages.show(visit, { title: shortenToExcerpt(row.text, 70), main });
   }
 
   @Form('agreements/:agreement/done', 'agreement')
