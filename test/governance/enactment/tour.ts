@@ -66,7 +66,7 @@ export const enactment: CastTour = {
     for (const days of [1, 1]) await town.passes({ days });
     await refuses('NoVeto', goro, `POST /proposals/${election}/veto`, { ground: 'unlawful', reasons: 'I stay.' });
     // The tour's readers must keep their roles, so it ends within the timelock.
-    await expectState(election, 'passed');
+    await expectState(election, 'timelocked');
     await readsAll(iva, `/proposals/${election}`, `/proposals/${election}/recount`);
   },
 };
