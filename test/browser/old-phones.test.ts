@@ -58,8 +58,12 @@ inBrowser('an old phone in the yard', (browser) => {
 
   test('reaches the alarm from the yard, waits while it is offline, and then raises it', async () => {
     const page = await open('/yard', await browser.page(PHONE, { expects: /net::ERR_INTERNET_DISCONNECTED/ }));
+    // A service worker whose script is still on its way when the network goes would log an error.
+    const hasWorker = () => page.evaluate('navigator.serviceWorker.ready.then(() => undefined)');
+    await hasWorker();
     await page.getByRole('link', { name: 'Alarm' }).click();
     await page.waitForURL(/\/alarm$/);
+    await hasWorker();
     await page.context().setOffline(true);
     await press(page, 'Somebody is hurt');
     await page.getByRole('heading', { name: 'Nobody has been told yet' }).waitFor();
