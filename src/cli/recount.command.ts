@@ -133,13 +133,8 @@ async function printRecount(command: Command, proposal: string, options: Recount
       printLine(`Spoiled     ${formatNumber(recounted.spoiled)}: the keys on record open none of them`);
     if (otherwise) {
       const { rule: asked, outcome, election } = otherwise;
-      printLine(
-        `By ${describeRule(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${outcome}${winnersOf(
-          election ?? {},
-        )
-          .map((code) => `, ${code}`)
-          .join('')}`,
-      );
+      const result = [outcome, ...winnersOf(election ?? {})].join(', ');
+      printLine(`By ${describeRule(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${result}`);
     }
     if (!agrees) throw new Failure('RecountDiffers', 'the certificate does not say what the ballots on record say');
     printLine('The certificate agrees.');

@@ -1,5 +1,5 @@
 // Formats numbers, dates and lists in the reader's language and the community's time zone.
-import { dayEndedBy, msOf, msOfLocalTime, offsetIfAmbiguous, type Instant } from '#kernel';
+import { dayEndedBy, msOf, msOfLocalTime, offsetIfAmbiguous, type Instant, type Day } from '#kernel';
 import { LOCALES, message, translatable, type Language, isolate } from '#messages';
 
 const DAY = 86_400_000;
@@ -154,6 +154,9 @@ export class Formats {
   /** `2147-09-24T13:00`, the format of `datetime-local` inputs. */
   local = (at: Instant | number): string =>
     `${this.format(at, 'key', 'en-GB').split('/').toReversed().join('-')}T${this.format(at, 'time')}`;
+
+  /** A moment within a calendar day, so that the formats above can show that day. */
+  noonOn = (day: Day): number => msOfLocalTime(`${day}T12:00`, this.timeZone);
 
   /** The number of calendar days from now: 0 for today, 1 for tomorrow, −1 for yesterday. */
   daysFromNow(at: Instant | number): number {

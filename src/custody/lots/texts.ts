@@ -2,6 +2,7 @@
 import { message, sentence, type Link } from '#messages';
 import { refused } from '../enforcement/texts.ts';
 import { materialsEvents } from './event.texts.ts';
+import { mayITake } from './may-i-take.texts.ts';
 
 export const materials = {
   title: 'Materials',
@@ -16,23 +17,7 @@ export const materials = {
   number: message<{ number: string }>('Lot {number}'),
   lots: message<{ count: number; formatted: string }>('{formatted} {count, plural, =1 {lot} other {lots}}'),
   severalLoads: 'several loads',
-
-  mayITake: {
-    title: 'May I take it?',
-    keepTitle: 'May I keep it?',
-    all: 'Yes, if a keeper agrees.',
-    upTo: message<{ amount: string }>('Yes, up to {amount}, if a keeper agrees.'),
-    ask: message<{ names: string }>('Ask {names} to hand it over to you.'),
-    noKeeper: 'Nobody is a keeper at the moment. Any member can propose one under Decisions.',
-    notNow: 'Not now.',
-    onHold: 'Not while it is on hold.',
-    onOffer: 'Not now: it is on offer to somebody else.',
-    elsewhere: message<{ name: string }>('Not now: {name} has it.'),
-    notOurs: message<{ name: string }>('It is not the community’s to give. Ask its owner, {name}.'),
-    forbidden: message<{ title: string }>('No. “{title}” does not allow it.'),
-    forPurpose: message<{ title: string }>('Only for a purpose that has a share under “{title}”.'),
-    otherMeasure: 'No. It is rationed, and no ration is measured like this lot.',
-  },
+  mayITake,
 
   stock: {
     has: { us: message('We have '), you: message('Yours, or on offer to you: ') },

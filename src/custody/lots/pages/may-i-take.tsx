@@ -1,5 +1,6 @@
 // Tells a member whether they may have a lot to keep, how much of it, and whom to ask.
 import type { VNode } from 'preact';
+import { listActiveHolders } from '#community';
 import type { LotRow } from '#custody';
 import { protocolStatusView } from '#governance';
 import { compare, isPositive, type Quantity } from '#kernel';
@@ -22,9 +23,9 @@ interface Asked {
 
 function describeWhomToAsk(visit: Visit): string {
   const { mayITake: words } = visit.words.materials;
-  const keepers = [...visit.people.role.scan({ role: 'keeper' })].filter(({ resting }) => !resting);
+  const keepers = listActiveHolders(visit.people, 'keeper');
   if (keepers.length === 0) return words.noKeeper;
-  const names = keepers.slice(0, MAX_KEEPERS_NAMED).map(({ person }) => visit.name(person));
+  const names = keepers.slice(0, MAX_KEEPERS_NAMED).map((person) => visit.name(person));
   return words.ask({ names: visit.say.list(names.toSorted(), 'disjunction') });
 }
 

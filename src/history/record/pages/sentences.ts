@@ -7,7 +7,7 @@
 // it. `{arrival_arrived}` is the nested property `arrival.arrived`, and `{members_length}` is the length of a list.
 // The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
 // `Type property` does so for any value. The first of these that can be filled in wins.
-import { INSTANT, isUuid, quantityOf, msOfLocalTime, type Quantity, type Recorded } from '#kernel';
+import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -119,7 +119,7 @@ class SentenceBuilder {
     if (Array.isArray(value)) return say.list(value.filter(isUuid).map((id) => this.nameAndRemember(id))) || undefined;
     if (typeof value !== 'string' || value === '') return undefined;
     if (/returnBy$/i.test(name)) return say.end.date(value);
-    if (name === 'heldOn') return say.full(msOfLocalTime(`${value}T12:00`, say.timeZone));
+    if (name === 'heldOn') return say.full(say.noonOn(value));
     if (name === 'text') return value;
     const roles: Templates = words.clauses.roles;
     if (name === 'role') return roles[value];

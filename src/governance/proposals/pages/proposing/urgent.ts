@@ -1,5 +1,5 @@
 // The short form of a proposal for an emergency meeting. It asks only what the meeting needs to know.
-import { after } from '#kernel';
+import { after, dayOf, msOf } from '#kernel';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Measure } from '../../../proposal-state/measure.ts';
@@ -42,7 +42,7 @@ export function urgentTitleOf({ visit, words: { urgent } }: Sheet, measure: Meas
 export function urgentFieldsFromQuery({ query, community, now, say }: Visit): readonly Entry[] {
   const limits = community && emergencyRuleOf(community);
   if (!limits || query[URGENT] === undefined) return [];
-  const lastDay = say.local(after(after(now, limits.notice), limits.effect)).slice(0, 'yyyy-mm-dd'.length);
+  const lastDay = dayOf(msOf(after(after(now, limits.notice), limits.effect)), say.timeZone);
   return [
     [URGENT, 'true'],
     ['until', lastDay],

@@ -1,5 +1,4 @@
 // Agreements as they appear in agendas, minutes and lists.
-import { msOfLocalTime } from '#kernel';
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgreementTerms } from '../../minutes/minutes.events.ts';
@@ -10,7 +9,7 @@ import type { SessionTables } from '../../sessions.queries.ts';
 /** For example: `Oren Voss, by Friday 12 March`. Empty if it names no member and no day. */
 export function describeTask(visit: Visit, { who, due }: AgreementTerms): string {
   const { say, words } = visit;
-  const day = due && say.date(msOfLocalTime(`${due}T12:00`, say.timeZone));
+  const day = due && say.date(say.noonOn(due));
   return [who && visit.capitalisedName(who), day && words.minutes.due({ day })].filter(Boolean).join(', ');
 }
 
