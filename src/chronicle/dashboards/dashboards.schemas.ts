@@ -17,6 +17,7 @@ import type { SeriesRow } from './series.queries.ts';
 
 const day = (description: string) => ({ type: 'string', format: 'date', description });
 const share = (description: string) => ({ type: ['number', 'null'], minimum: 0, description });
+const materialCodes = (description: string) => ({ anyOf: [listOf(text()), { const: 'all' }], description });
 
 export const seriesSchema = objectOf<{ rows: unknown }>({
   rows: listOf(
@@ -92,17 +93,20 @@ const protocol = objectOf<ProtocolShown>({
   title: text('Its title, as it was typed.'),
   state: { enum: PROTOCOL_STATES, description: 'Its state now, or at `asOf`, whatever the period.' },
   proposal: uuid('Id of the proposal that its latest text came from.'),
-  materials: { anyOf: [listOf(text()), { const: 'all' }], description: 'The codes of the materials that it covers.' },
+  materials: materialCodes('The codes of the materials that it covers.'),
   phases: listOf(
-    objectOf<Phase>({
-      kind: {
-        enum: ['proposed', 'in-force'],
-        description: 'The kind of phase. `proposed` lasts from admission to enactment.',
+    objectOf<Phase, 'materials'>(
+      {
+        kind: {
+          enum: ['proposed', 'in-force'],
+          description: 'The kind of phase. `proposed` lasts from admission to enactment.',
+        },
+        proposal: uuid('Id of the proposal.'),
+        start: instant('When the phase began.'),
+        end: orNull(instant(), 'When it ended. Null while it lasts.'),
       },
-      proposal: uuid('Id of the proposal.'),
-      start: instant('When the phase began.'),
-      end: orNull(instant(), 'When it ended. Null while it lasts.'),
-    }),
+      { materials: materialCodes('The materials that were covered in this `in-force` phase.') },
+    ),
     'The phases that it has gone through. An amendment ends one `in-force` phase and starts the next.',
   ),
   refusals: orNull(count(), 'The siphon attempts that it refused in the period.'),

@@ -16,6 +16,8 @@ export interface Phase {
   readonly start: Instant;
   /** Null while it lasts. */
   readonly end: Instant | null;
+  /** What that text covered. Only for `in-force` phases, but not for a barrier that was restored. */
+  readonly materials?: Materials;
 }
 
 export type Materials = readonly string[] | 'all';
@@ -68,14 +70,14 @@ export function startInForce(
   text: { readonly title: string; readonly proposal: string; readonly materials: Materials },
   time: number,
 ): void {
-  const { proposal } = text;
+  const { proposal, materials } = text;
   const [key, now] = [courseKey(ref), instantOf(time)];
   // A guardian's order has no admission.
   const admittedAt = rows.admission.cell(proposal, 'admittedAt');
   const phases: Phase[] = [
     ...endPhases(rows, ref, time),
     ...(admittedAt === undefined ? [] : [{ kind: 'proposed', proposal, start: admittedAt, end: now } as const]),
-    { kind: 'in-force', proposal, start: now, end: null },
+    { kind: 'in-force', proposal, start: now, end: null, materials },
   ];
   const row = { ...ref, ...text, state: 'in-force', phases, lastText: null } as const;
   if (rows.course.current(key)) rows.course.change(key, row);

@@ -134,7 +134,7 @@ export const protocolStatusView = view<
   | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 32,
+  version: 33,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {
