@@ -1,17 +1,17 @@
 // Reads the figures of periods from the ledger's sums. A read costs by the number of steps and materials, however many
 // entries they have.
-import { addAmounts, addDays, FIRST_DAY, subtract, isInPeriod, type Day, type Period, type Unit } from '#kernel';
+import { addAmounts, addDays, FIRST_DAY, isInPeriod, type Day, type Period, type Quantity } from '#kernel';
 import { listDaysWithEntries } from './calendar.rows.ts';
-import { quantityInUnit } from './entries.ts';
 import { LATEST, SPANS, sumKey } from './figures.rows.ts';
 import {
+  amountOf,
+  completeAmounts,
   FIGURE_UNITS,
-  GAINS,
-  LOSSES,
-  NO_CHANGES,
   STOCK_CHANGES,
+  sumChanges,
   type MaterialFigures,
-  type WentOut,
+  type MaterialMeasure,
+  type PartyFigure,
 } from './figures.ts';
 import type { LedgerTables } from './ledger.view.ts';
 
@@ -48,32 +48,21 @@ function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][]
   });
 }
 
-/** Most figures are zero, and exact arithmetic is slow. */
-const minus = (unit: Unit, a: string, b: string): string =>
-  b === '0' ? a : subtract(quantityInUnit(unit, a), quantityInUnit(unit, b)).amount;
-
-type RunningFigures = { -readonly [Figure in keyof MaterialFigures]: MaterialFigures[Figure] };
-
 const keyOf = ({ material, unit }: Record<'material' | 'unit', string>): string => `${material} ${unit}`;
-
-const startFigures = (material: string, unit: Unit, stock: string): RunningFigures => ({
-  material,
-  unit,
-  stockAtStart: stock,
-  ...NO_CHANGES,
-  inStock: stock,
-});
 
 const hasAnyFigure = (figures: MaterialFigures): boolean =>
   figures.inStock !== '0' || STOCK_CHANGES.some((measure) => figures[measure] !== '0');
 
 export interface FigureFilter {
   readonly material?: string | undefined;
+  readonly materials?: readonly string[] | undefined;
   readonly unit?: string | undefined;
 }
 
-const matches = (row: Record<'material' | 'unit', string>, { material, unit }: FigureFilter): boolean =>
-  (material ?? row.material) === row.material && (unit ?? row.unit) === row.unit;
+export const matchesFilter = (row: Record<'material' | 'unit', string>, filter: FigureFilter): boolean =>
+  (filter.material ?? row.material) === row.material &&
+  (filter.materials?.includes(row.material) ?? true) &&
+  (filter.unit ?? row.unit) === row.unit;
 
 function readSums({ sum }: LedgerTables, span: string, filter: FigureFilter) {
   const { material } = filter;
@@ -81,21 +70,19 @@ function readSums({ sum }: LedgerTables, span: string, filter: FigureFilter) {
     material === undefined
       ? [...sum.scan({ span })]
       : FIGURE_UNITS.flatMap((unit) => sum.get(sumKey(span, material, unit)) ?? []);
-  return rows.filter((row) => matches(row, filter));
+  return rows.filter((row) => matchesFilter(row, filter));
 }
 
-function sumStep(sums: ReturnType<typeof readSums>, before: readonly MaterialFigures[]) {
-  const step = new Map(before.map((one) => [keyOf(one), startFigures(one.material, one.unit, one.inStock)]));
-  for (const row of sums) {
-    const figures = step.get(keyOf(row)) ?? startFigures(row.material, row.unit, '0');
-    for (const measure of STOCK_CHANGES) figures[measure] = addAmounts(figures[measure], row[measure]);
-    for (const gain of GAINS) figures.inStock = addAmounts(figures.inStock, row[gain]);
-    for (const loss of LOSSES) figures.inStock = minus(row.unit, figures.inStock, row[loss]);
-    step.set(keyOf(row), figures);
-  }
-  const shown = [...step.values()].filter(hasAnyFigure);
-  // The materials of the step before are in order already.
-  return step.size === before.length ? shown : shown.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+function sumStep(sums: ReturnType<typeof readSums>, before: readonly MaterialFigures[]): MaterialFigures[] {
+  const [stocks, changes] = [new Map(before.map((one) => [keyOf(one), one.inStock])), Map.groupBy(sums, keyOf)];
+  return [...new Map([...before, ...sums].map((one) => [keyOf(one), one]))]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, { material, unit }]) => ({
+      material,
+      unit,
+      ...completeAmounts(stocks.get(key) ?? '0', sumChanges(changes.get(key) ?? [])),
+    }))
+    .filter(hasAnyFigure);
 }
 
 /**
@@ -120,20 +107,49 @@ export function sumMaterials(
   return figures.slice(1);
 }
 
-/** Each step's `wentOut`, by outside party. */
-export function sumWentOutByParty(
+/** One sum for each unit that has any, kilograms first. */
+export const sumByUnit = (parts: readonly Quantity[]): Quantity[] =>
+  FIGURE_UNITS.map((unit) => ({
+    unit,
+    amount: parts.reduce((sum, part) => (part.unit === unit ? addAmounts(sum, part.amount) : sum), '0'),
+  })).filter(({ amount }) => amount !== '0');
+
+/**
+ * What each period adds to one measure, by unit. This is cheaper than all figures, which need the opening stock.
+ * @param periods in order
+ */
+export const sumMeasure = (
   ledger: LedgerTables,
+  measure: MaterialMeasure,
+  periods: readonly Period[],
+  filter: FigureFilter,
+): Quantity[][] =>
+  findSpans(ledger, periods).map((spans) =>
+    sumByUnit(
+      spans
+        .flatMap((span) => readSums(ledger, span, filter))
+        .map((row) => ({ unit: row.unit, amount: amountOf(measure, row) })),
+    ),
+  );
+
+/** Each step's figures of a measure of trade, by outside party. */
+export function sumTradeByParty(
+  ledger: LedgerTables,
+  measure: MaterialMeasure,
   steps: readonly Period[],
   filter: FigureFilter = {},
-): WentOut[][] {
+): PartyFigure[][] {
   return findSpans(ledger, steps).map((spans) => {
-    const step = new Map<string, WentOut>();
-    for (const row of spans.flatMap((span) => [...ledger.wentOut.scan({ span })])) {
-      if (!matches(row, filter)) continue;
+    const step = new Map<string, PartyFigure>();
+    for (const row of spans.flatMap((span) => [...ledger.trade.scan({ span })])) {
+      if (!matchesFilter(row, filter)) continue;
       const key = `${row.party} ${keyOf(row)}`;
-      const amount = addAmounts(step.get(key)?.amount ?? '0', row.amount);
+      const amount = addAmounts(step.get(key)?.amount ?? '0', amountOf(measure, { [row.measure]: row.amount }));
       step.set(key, { party: row.party, material: row.material, unit: row.unit, amount });
     }
     return [...step.values()].filter(({ amount }) => amount !== '0');
   });
 }
+
+/** The first day on which anything happened to material. Imported loads can be older than the community. */
+export const findFirstDayWithEntries = (ledger: LedgerTables): Day | undefined => listDaysWithEntries(ledger)[0];

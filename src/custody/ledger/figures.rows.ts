@@ -1,7 +1,7 @@
 // Adds the ledger's postings to the community's figures. Sums are kept for every day, week, month and year, so that any
 // period can be read from a few of them. Most entries are for the latest day, which is added to the longer spans only
 // when a later day begins.
-import { addAmounts, negated, type Day, type Unit } from '#kernel';
+import { addAmounts, type Day, type Unit } from '#kernel';
 import { facts, json, oneOf, temporal, type Row, type RowsOf } from '#runtime';
 import { findDayOfEntry, type calendarTables } from './calendar.rows.ts';
 import type { Posting, Term } from './equation.ts';
@@ -17,23 +17,30 @@ export const figureTables = {
       material: 'text',
       unit: oneOf<Unit>(),
       takenIn: 'text',
+      received: 'text',
       made: 'text',
       found: 'text',
-      wentOut: 'text',
+      passedOn: 'text',
       used: 'text',
-      disposed: 'text',
+      recovered: 'text',
+      destroyed: 'text',
       lost: 'text',
       stolen: 'text',
     },
     [['span']],
   ),
-  /** Keyed by span, outside party, material and unit. */
-  wentOut: temporal({ span: 'text', party: 'text', material: 'text', unit: oneOf<Unit>(), amount: 'text' }, [['span']]),
+  /** What was passed on to an outside party, or received from it. Keyed by all columns but the amount. */
+  trade: temporal(
+    { span: 'text', party: 'text', material: 'text', unit: oneOf<Unit>(), measure: oneOf<StockChange>(), amount: 'text' },
+    [['span']],
+  ),
   /** One row: the day that is not yet in its week, month and year, and the keys of its rows in the two tables above. */
-  latest: temporal({ day: 'text', sum: json<readonly string[]>(), wentOut: json<readonly string[]>() }),
+  latest: temporal({ day: 'text', sum: json<readonly string[]>(), trade: json<readonly string[]>() }),
+  /** Keyed by the log position of each disposal that counts as recovered, so that its corrections do too. */
+  recovery: temporal({}),
   /**
    * What one entry adds to one figure. `datedBy` is the log position of the entry that gives it its day. `party` is the
-   * outside party, for `wentOut`.
+   * outside party, for `passedOn` and `received`.
    */
   contribution: facts(
     {
@@ -55,7 +62,7 @@ export const figureTables = {
 
 type Rows = RowsOf<typeof figureTables & typeof calendarTables>;
 type Sum = Row<typeof figureTables.sum.columns>;
-type WentOut = Row<typeof figureTables.wentOut.columns>;
+type Trade = Row<typeof figureTables.trade.columns>;
 
 export const LATEST = 'latest';
 const WEEK = 7 * 86_400_000;
@@ -75,17 +82,17 @@ const MEASURE_OF_TERM: Readonly<Record<Exclude<Term, 'held'>, StockChange>> = {
   intake: 'takenIn',
   made: 'made',
   found: 'found',
-  given: 'wentOut',
-  received: 'wentOut',
+  given: 'passedOn',
+  received: 'received',
   used: 'used',
-  disposed: 'disposed',
+  disposed: 'destroyed',
   lost: 'lost',
   taken: 'stolen',
 };
 
 export const sumKey = (span: string, material: string, unit: string): string => `${span} ${material} ${unit}`;
 
-function noteNewRow({ latest }: Rows, table: 'sum' | 'wentOut', span: string, key: string): void {
+function noteNewRow({ latest }: Rows, table: 'sum' | 'trade', span: string, key: string): void {
   if (span === latest.cell(LATEST, 'day')) latest.change(LATEST, { [table]: [...latest.require(LATEST)[table], key] });
 }
 
@@ -97,22 +104,22 @@ function addToSum(rows: Rows, { span, material, unit }: Omit<Sum, StockChange>, 
   noteNewRow(rows, 'sum', span, key);
 }
 
-function addToWentOut(rows: Rows, part: WentOut): void {
-  const key = `${part.span} ${part.party} ${part.material} ${part.unit}`;
-  const before = rows.wentOut.cell(key, 'amount');
-  if (before !== undefined) return rows.wentOut.change(key, { amount: addAmounts(before, part.amount) });
-  rows.wentOut.open(key, part);
-  noteNewRow(rows, 'wentOut', part.span, key);
+function addToTrade(rows: Rows, part: Trade): void {
+  const key = `${part.span} ${part.party} ${part.material} ${part.unit} ${part.measure}`;
+  const before = rows.trade.cell(key, 'amount');
+  if (before !== undefined) return rows.trade.change(key, { amount: addAmounts(before, part.amount) });
+  rows.trade.open(key, part);
+  noteNewRow(rows, 'trade', part.span, key);
 }
 
 function addDayToLongSpans(rows: Rows, latest: Row<typeof figureTables.latest.columns>): void {
   const sums = latest.sum.flatMap((key) => rows.sum.current(key) ?? []);
-  const wentOut = latest.wentOut.flatMap((key) => rows.wentOut.current(key) ?? []);
+  const trade = latest.trade.flatMap((key) => rows.trade.current(key) ?? []);
   for (const span of LONG_SPANS.map((spanOf) => spanOf(latest.day))) {
     for (const sum of sums)
       for (const measure of STOCK_CHANGES.filter((one) => sum[one] !== '0'))
         addToSum(rows, { ...sum, span }, measure, sum[measure]);
-    for (const part of wentOut) addToWentOut(rows, { ...part, span });
+    for (const part of trade) addToTrade(rows, { ...part, span });
   }
 }
 
@@ -122,7 +129,7 @@ function prepareSpans(rows: Rows, day: Day): string[] {
   if (latest && day < latest.day) return SPANS.map((spanOf) => spanOf(day));
   if (day !== latest?.day) {
     if (latest) addDayToLongSpans(rows, latest);
-    rows.latest[latest ? 'change' : 'open'](LATEST, { day, sum: [], wentOut: [] });
+    rows.latest[latest ? 'change' : 'open'](LATEST, { day, sum: [], trade: [] });
   }
   return [day];
 }
@@ -132,6 +139,18 @@ interface DatedEntry {
   readonly day: Day;
   /** The entry's own log position or, for a correction, that of the entry which it corrects. */
   readonly datedBy: number;
+  /** The recovery or disposal code of a write-off. */
+  readonly operation: string | undefined;
+}
+
+/** Burning for energy, R1, counts as disposal, as it does in GRI 306-5. */
+const RECOVERY_CODE = /^R(?!1$)/;
+
+function countsAsRecovered({ recovery }: Rows, { datedBy, operation = '' }: DatedEntry): boolean {
+  if (recovery.current(String(datedBy))) return true;
+  if (!RECOVERY_CODE.test(operation)) return false;
+  recovery.open(String(datedBy), {});
+  return true;
 }
 
 /**
@@ -142,12 +161,12 @@ export function addToFigures(rows: Rows, entry: DatedEntry, posting: Posting): v
   const { owner, material, term, quantity, otherOwner: party, passedOnAt } = posting;
   if (term === 'held' || quantity.amount === '0' || rows.outsider.current(owner)) return;
   if (party !== undefined && !rows.outsider.current(party)) return;
-  const [measure, change] = [MEASURE_OF_TERM[term], term === 'received' ? negated(quantity) : quantity];
+  const measure = term === 'disposed' && countsAsRecovered(rows, entry) ? 'recovered' : MEASURE_OF_TERM[term];
   const day = passedOnAt === undefined ? entry.day : findDayOfEntry(rows, passedOnAt);
   const datedBy = passedOnAt ?? entry.datedBy;
-  rows.contribution.add({ entry: entry.key, day, datedBy, measure, material, ...change, party: party ?? null });
+  rows.contribution.add({ entry: entry.key, day, datedBy, measure, material, ...quantity, party: party ?? null });
   for (const span of prepareSpans(rows, day)) {
-    addToSum(rows, { span, material, unit: change.unit }, measure, change.amount);
-    if (party !== undefined) addToWentOut(rows, { span, party, material, ...change });
+    addToSum(rows, { span, material, unit: quantity.unit }, measure, quantity.amount);
+    if (party !== undefined) addToTrade(rows, { span, party, material, measure, ...quantity });
   }
 }

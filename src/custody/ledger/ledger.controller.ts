@@ -2,7 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
-import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
+import { IsIn, IsInt, IsString, IsUUID, Min } from 'class-validator';
 import type { Unit, Viewer } from '#kernel';
 import {
   Answers,
@@ -69,13 +69,18 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
   @IsMaterialCode()
   readonly material?: string;
 
+  @Doc('Only the materials with these codes, separated by commas.')
+  @Optional()
+  @IsString()
+  readonly materials?: string;
+
   @Doc('Only the entries of the lot with this id.')
   @Optional()
   @IsUUID()
   readonly lot?: string;
 
   @Doc(
-    'Only entries that name the party with this id as an owner or holder. For the measure `wentOut`, the outside party.',
+    'Only entries that name the party with this id as an owner or holder. For `passedOn`, `received` and `wentOut`, the outside party.',
   )
   @Optional()
   @IsUUID()
@@ -162,7 +167,8 @@ export class LedgerController {
     const { cursor, after, ...filter } = listing;
     const { position, tables } = await this.views.read(ledgerView, at);
     const period = parsePeriod(listing, readTimeZone(tables));
-    const page = listMovements(tables, viewer, { ...filter, period, after: cursor, afterPosition: after });
+    const materials = listing.materials?.split(',');
+    const page = listMovements(tables, viewer, { ...filter, materials, period, after: cursor, afterPosition: after });
     return this.names.answerPage(position, viewer, ENTRY_PARTIES, page);
   }
 

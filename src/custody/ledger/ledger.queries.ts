@@ -4,6 +4,7 @@ import { defined, isInPeriod, maySee, type Audience, type Instant, type Period, 
 import type { Page } from '#runtime';
 import { toPartyAudiences } from '../material-custody/material-custody.queries.ts';
 import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
+import { matchesFilter, type FigureFilter } from './figures.queries.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
 import { isLate, type Timing } from './timing.ts';
 
@@ -18,10 +19,9 @@ export const maySeeBooksOf = (viewer: Viewer, ...parties: readonly (string | nul
 export const maySeeLedgerEntry = (viewer: Viewer, row: LedgerEntryRow): boolean =>
   maySeeBooksOf(viewer, ...partiesNamedInEntry(row));
 
-export interface EntryFilter {
+export interface EntryFilter extends FigureFilter {
   readonly lot?: string | undefined;
   readonly party?: string | undefined;
-  readonly material?: string | undefined;
   readonly unit?: Unit | undefined;
   /** Only entries that count on these days. */
   readonly period?: Period | undefined;
@@ -56,11 +56,10 @@ export const redactEntry = (tables: LedgerTables, viewer: Viewer, row: LedgerEnt
   redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row)));
 
 export const entryMatcher =
-  ({ lot, party, material, unit, period, afterPosition = 0 }: EntryFilter) =>
+  ({ lot, party, period, afterPosition = 0, ...ofMaterial }: EntryFilter) =>
   (row: LedgerEntryRow): boolean =>
     (lot ?? row.lot) === row.lot &&
-    (material ?? row.material) === row.material &&
-    (unit ?? row.unit) === row.unit &&
+    matchesFilter(row, ofMaterial) &&
     row.since > afterPosition &&
     (party === undefined || partiesNamedInEntry(row).includes(party)) &&
     (period === undefined || (row.day !== null && isInPeriod(row.day, period)));

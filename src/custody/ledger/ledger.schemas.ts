@@ -1,7 +1,7 @@
 import { objectOf, quantity, rowOf, text, uuid } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import { ENTRY_KINDS } from './entries.ts';
-import { FIGURE_UNITS, STOCK_CHANGES } from './figures.ts';
+import { FIGURE_UNITS, MATERIAL_MEASURES } from './figures.ts';
 import { ledgerView } from './ledger.view.ts';
 import { END_KINDS, STEP_KINDS, type Trace, type TraceEnd, type TraceSide, type TraceStep } from './trace.ts';
 
@@ -57,7 +57,7 @@ export const ENTRY = rowOf(
   },
   {
     measure: {
-      enum: [...STOCK_CHANGES, null],
+      enum: [...MATERIAL_MEASURES.filter((measure) => measure !== 'inStock'), null],
       description: 'The figure that this row counts towards. Null unless you ask for a `measure`.',
     },
     counted: {
@@ -68,7 +68,7 @@ export const ENTRY = rowOf(
     outsideParty: {
       type: ['string', 'null'],
       format: 'uuid',
-      description: 'If the row’s `measure` is `wentOut`, the party that the material went to or came back from.',
+      description: 'In the list of a measure, the outside party that the material went to or came from, if any.',
     },
     names: namesSchema(ENTRY_PARTIES),
   },

@@ -180,6 +180,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
   const correction = event.type === 'QuantityBooked' && event.data.corrects !== undefined ? event.data : undefined;
   const day = recordDayOfEntry(rows, event);
+  const operation = event.type === 'QuantityBooked' ? event.data.operation : undefined;
   for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
@@ -189,7 +190,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const key = `${position}.${index}`;
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
     for (const posting of postings)
-      addToFigures(rows, { key, day, datedBy: correction?.corrects ?? position }, posting);
+      addToFigures(rows, { key, day, datedBy: correction?.corrects ?? position, operation }, posting);
     rows.entry.add({
       at,
       lot,
@@ -267,7 +268,7 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
 
 export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected>()({
   name: 'ledger',
-  version: 9,
+  version: 10,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),

@@ -1,22 +1,10 @@
 // Lists ledger entries by the day on which they count. The rows of a measure add up to exactly its figure.
 import type { RequestedPage } from '#community';
-import {
-  add,
-  ALL_TIME,
-  FIRST_DAY,
-  isInPeriod,
-  LAST_DAY,
-  negated,
-  quantityOf,
-  type Day,
-  type Period,
-  type Quantity,
-  type Viewer,
-} from '#kernel';
+import { ALL_TIME, FIRST_DAY, isInPeriod, LAST_DAY, type Day, type Period, type Quantity, type Viewer } from '#kernel';
 import { cursorRejections, type Page, type Seek } from '#runtime';
 import { listDaysWithEntries } from './calendar.rows.ts';
-import { sumMaterials, sumWentOutByParty } from './figures.queries.ts';
-import { FIGURE_UNITS, LOSSES, STOCK_CHANGES, type MaterialMeasure, type StockChange } from './figures.ts';
+import { sumByUnit, sumMeasure, sumTradeByParty } from './figures.queries.ts';
+import { amountOf, FIGURE_UNITS, formulaOf, isTrade, type MaterialMeasure, type StockChange } from './figures.ts';
 import { entryMatcher, listLedgerEntries, maySeeLedgerEntry, redactEntry, type EntryFilter } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 
@@ -26,7 +14,7 @@ export interface MovementFilter extends EntryFilter {
 
 /** An entry and, in the list of a measure, what it adds to that measure on `day`. */
 export type MovementRow = LedgerEntryRow & {
-  readonly measure: StockChange | null;
+  readonly measure: MaterialMeasure | null;
   readonly counted: string | null;
   readonly outsideParty: string | null;
 };
@@ -119,6 +107,14 @@ function joinSeeks(seeks: readonly Seek[]): Seek {
   };
 }
 
+/** Programs that read the list of `inStock` know these changes by the measures that combine them. */
+const NAMES_IN_STOCK: Partial<Record<StockChange, MaterialMeasure>> = {
+  passedOn: 'wentOut',
+  received: 'wentOut',
+  recovered: 'disposed',
+  destroyed: 'disposed',
+};
+
 function contributionsByDay(
   tables: LedgerTables,
   viewer: Viewer,
@@ -126,9 +122,11 @@ function contributionsByDay(
   measure: MaterialMeasure,
 ): DatedFacts<Contribution> {
   const { material, unit, party } = filter;
-  const [namedParty, outsideParty] = measure === 'wentOut' ? [undefined, party] : [party, undefined];
+  const [namedParty, outsideParty] = isTrade(measure) ? [undefined, party] : [party, undefined];
   const fits = entryMatcher({ ...filter, party: namedParty, period: undefined });
-  const lists = (measure === 'inStock' ? STOCK_CHANGES : [measure]).flatMap((change) =>
+  const { plus, minus } = formulaOf(measure);
+  const changes = [...plus, ...minus];
+  const lists = changes.flatMap((change) =>
     (unit ? [unit] : FIGURE_UNITS).map((one) => ({ measure: change, unit: one, ...(material && { material }) })),
   );
   const maySeeEntryAt = (position: number): boolean => {
@@ -139,18 +137,17 @@ function contributionsByDay(
     get: (key) => tables.contribution.get(key),
     seekOn: (day) => joinSeeks(lists.map((list) => tables.contribution.seeker({ day, ...list }, 'newest'))),
     toRow(part) {
-      if ((measure !== 'inStock' && part.measure !== measure) || (outsideParty ?? part.party) !== part.party)
+      if (!changes.includes(part.measure) || (outsideParty ?? part.party) !== part.party)
         return undefined;
       const entry = tables.entry.get(part.entry);
       if (!entry || !fits(entry) || !maySeeLedgerEntry(viewer, entry)) return undefined;
       // The day and the outside party come from the entry that dates this part, so they are hidden together with it.
       if (!viewer.member && !maySeeEntryAt(part.datedBy)) return undefined;
-      const lowersStock = measure === 'inStock' && LOSSES.some((loss) => loss === part.measure);
       return {
         ...redactEntry(tables, viewer, entry),
         day: part.day,
-        measure: part.measure,
-        counted: lowersStock ? negated(quantityOf(part)).amount : part.amount,
+        measure: measure === 'inStock' ? (NAMES_IN_STOCK[part.measure] ?? part.measure) : measure,
+        counted: amountOf(measure, { [part.measure]: part.amount }),
         outsideParty: part.party,
       };
     },
@@ -189,17 +186,9 @@ export function listMovements(
 export function sumMovements(tables: LedgerTables, viewer: Viewer, filter: MovementFilter): Quantity[] | undefined {
   const { measure, party, lot } = filter;
   if (measure === undefined || !viewer.member || lot !== undefined) return undefined;
-  if (party !== undefined && measure !== 'wentOut') return undefined;
-  const steps = [listedPeriod(filter)];
-  const parts =
-    party === undefined
-      ? sumMaterials(tables, steps, filter)
-          .flat()
-          .map((one) => ({ unit: one.unit, amount: one[measure] }))
-      : sumWentOutByParty(tables, steps, filter)
-          .flat()
-          .filter((one) => one.party === party);
-  return [...Map.groupBy(parts, (one) => one.unit).values()]
-    .map((some) => some.map(quantityOf).reduce(add))
-    .filter(({ amount }) => amount !== '0');
+  const periods = [listedPeriod(filter)];
+  if (party === undefined) return sumMeasure(tables, measure, periods, filter).flat();
+  if (!isTrade(measure)) return undefined;
+  const trade = sumTradeByParty(tables, measure, periods, filter).flat();
+  return sumByUnit(trade.filter((one) => one.party === party));
 }

@@ -89,7 +89,7 @@ export const ledger = {
       when: string | undefined;
       sum: string | undefined;
     }>(
-      '{what}{hasParty, select, true { to {party}} other {}}{hasMaterial, select, true { ({material})} other {}}{hasWhen, select, true { {when}} other {}}{hasSum, select, true {: <b>{sum}</b>} other {}}',
+      '{what}{hasParty, select, true { ({party})} other {}}{hasMaterial, select, true { ({material})} other {}}{hasWhen, select, true { {when}} other {}}{hasSum, select, true {: <b>{sum}</b>} other {}}',
     ),
     stockOn: message<{ day: string }>('In stock on {day}'),
     stockChanges: 'This is everything that changed the stock.',

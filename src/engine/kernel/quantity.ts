@@ -83,6 +83,8 @@ export const add = (a: Quantity, b: Quantity): Quantity => ({
 export const addAmounts = (a: string, b: string): string =>
   a === '0' ? b : b === '0' ? a : new Exact(a).plus(b).toFixed();
 
+export const subtractAmounts = (a: string, b: string): string => (b === '0' ? a : new Exact(a).minus(b).toFixed());
+
 /** Exact difference a − b in the unit of a; may be negative. @throws UnitsDoNotAgree */
 export const subtract = (a: Quantity, b: Quantity): Quantity => ({
   amount: new Exact(a.amount).minus(convert(b, a.unit).amount).toFixed(),

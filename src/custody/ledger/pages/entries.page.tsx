@@ -149,17 +149,17 @@ function EntryAmount({ visit, row }: { readonly visit: Visit; readonly row: Move
   );
 }
 
-/** Says which handover a row of `wentOut` belongs to, if it is the part of a correction that was passed on. */
+/** Says which handover a row of trade belongs to, if it is the part of a correction that was passed on. */
 function describePassedOn(visit: Visit, row: MovementRow, measure: MovementFilter['measure']): string | undefined {
   const { corrects, outsideParty, day, amount, counted } = row;
   if (corrects === null || outsideParty === null || day === null) return undefined;
   const { passedOn, passedBack } = visit.words.custody.ledger.movements;
-  // More material that went out raises `wentOut` and lowers the stock. More that came back does the opposite.
-  const wentOut = (counted === amount) === (measure === 'wentOut');
+  // More material that went out raises these measures and lowers the stock. More that came back does the opposite.
+  const wentOut = (counted === amount) === (measure === 'wentOut' || measure === 'passedOn');
   return (wentOut ? passedOn : passedBack)({ name: visit.name(outsideParty), day: formatDay(visit, day) });
 }
 
-/** For a handover that counts towards `wentOut`, says which way the material went. */
+/** For a handover to or from an outside party, says which way the material went. */
 function describeWayOut(visit: Visit, { corrects, outsideParty, owner }: MovementRow): string | undefined {
   if (corrects !== null || outsideParty === null) return undefined;
   const { wentTo, cameFrom } = visit.words.custody.ledger.movements;

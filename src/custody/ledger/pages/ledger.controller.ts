@@ -73,6 +73,7 @@ export class LedgerPages {
         lot: uuidParamOf(visit, 'lot'),
         party: uuidParamOf(visit, 'party'),
         material: parseLotFilters(visit).material,
+        materials: visit.query['materials']?.split(','),
         period: parsePeriod(visit.query, visit.say.timeZone),
         measure: parseChoice(visit, 'measure', MATERIAL_MEASURES),
         unit: parseChoice(visit, 'unit', FIGURE_UNITS),

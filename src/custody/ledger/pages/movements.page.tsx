@@ -9,7 +9,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
-import { quantityInUnit } from '../index.ts';
+import { isTrade, quantityInUnit } from '../index.ts';
 import { listedPeriod, type MovementFilter } from '../movements.queries.ts';
 import { formatDay, LedgerEntryList, type Listing } from './entries.page.tsx';
 import { LedgerPager, materialName } from './links.tsx';
@@ -21,7 +21,7 @@ interface Props extends Listing {
 }
 
 /** The filters that come from a link, and have no field. */
-const KEPT_FILTERS = ['from', 'to', 'measure', 'unit'];
+const KEPT_FILTERS = ['from', 'to', 'measure', 'unit', 'materials'];
 
 function MovementFilters({ visit, custody, filter: { material, party, measure } }: Props) {
   const { movements } = visit.words.custody.ledger;
@@ -31,7 +31,7 @@ function MovementFilters({ visit, custody, filter: { material, party, measure } 
       {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
       {KEPT_FILTERS.map((name) => visit.query[name] && <input type="hidden" name={name} value={visit.query[name]} />)}
       <MaterialFilter visit={visit} tables={custody} chosen={material} />
-      {measure === 'wentOut' ? (
+      {isTrade(measure) ? (
         <PartyFilter {...partyFilter} label={movements.outsideParty} only={(id) => isOutsider(visit, id)} />
       ) : (
         (measure === undefined || party !== undefined) && <PartyFilter {...partyFilter} label={movements.party} />
@@ -49,11 +49,12 @@ function describeList({ visit, custody, filter, sums }: Props) {
   if (measure === undefined)
     return movements.list({ what: lot ? movements.ofLot : movements.title, when: describePeriod(visit, period) });
   const amounts = sums && (sums.length === 0 ? [quantityInUnit(unit)] : sums);
+  const named = material === undefined ? filter.materials : [material];
   const isStockOnDay = measure === 'inStock' && period.to !== LAST_DAY;
   return movements.figure({
     what: isStockOnDay ? movements.stockOn({ day: formatDay(visit, period.to) }) : words.dashboards.measures[measure],
-    material: material && materialName(custody, material),
-    party: measure === 'wentOut' ? party && visit.name(party) : undefined,
+    material: named && say.list(named.map((code) => materialName(custody, code))),
+    party: isTrade(measure) ? party && visit.name(party) : undefined,
     when: isStockOnDay ? undefined : describePeriod(visit, period),
     sum: amounts && say.list(amounts.map((amount) => visit.formatQuantity(amount))),
   });
