@@ -19,6 +19,7 @@ import {
   containersRegistry,
   correctionsRegistry,
   countsRegistry,
+  factorsRegistry,
   impactRegistry,
   handoversRegistry,
   heapsRegistry,
@@ -130,6 +131,7 @@ export const features: readonly Registered[] = [
   myPageRegistry,
   accessKeysRegistry,
   loansRegistry,
+  factorsRegistry,
 ];
 
 export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));

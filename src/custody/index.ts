@@ -3,6 +3,7 @@ export * from './containers/index.ts';
 export * from './corrections/index.ts';
 export * from './counts/index.ts';
 export * from './enforcement/index.ts';
+export * from './factors/index.ts';
 export * from './handovers/index.ts';
 export * from './heaps/index.ts';
 export * from './holds/index.ts';

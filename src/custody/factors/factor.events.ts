@@ -1,0 +1,30 @@
+// The events that enter and remove a material's CO₂e factors.
+import { describeEvents, type Event, type Quantity } from '#kernel';
+import { membersAnd } from '../lot-state/lot.events.ts';
+
+/** The base units, in which the books are summed. A material can have one factor for each. */
+export const FACTOR_UNITS = ['KGM', 'LTR', 'H87'] as const;
+export type FactorUnit = (typeof FACTOR_UNITS)[number];
+
+export const factorStream = (material: string): string => `co2e-factors-${material}`;
+
+type Co2eFactorSet = Event<
+  'Co2eFactorSet',
+  {
+    readonly material: string;
+    readonly unit: FactorUnit;
+    /** The kilograms of CO₂e avoided by one `unit` of the material. Replaces any earlier factor for that unit. */
+    readonly avoided: Quantity;
+    /** Where the figure comes from. */
+    readonly source: string;
+  }
+>;
+
+export type FactorEvent =
+  | Co2eFactorSet
+  | Event<'Co2eFactorRemoved', { readonly material: string; readonly unit: FactorUnit }>;
+
+export const factorEvents = describeEvents<FactorEvent>({
+  Co2eFactorSet: { wire: 'custody.co2e-factor-set.v1', visibility: () => membersAnd() },
+  Co2eFactorRemoved: { wire: 'custody.co2e-factor-removed.v1', visibility: () => membersAnd() },
+});
