@@ -25,6 +25,6 @@ export type FactorEvent =
   | Event<'Co2eFactorRemoved', { readonly material: string; readonly unit: FactorUnit }>;
 
 export const factorEvents = describeEvents<FactorEvent>({
-  Co2eFactorSet: { wire: 'custody.co2e-factor-set.v1', visibility: () => membersAnd() },
-  Co2eFactorRemoved: { wire: 'custody.co2e-factor-removed.v1', visibility: () => membersAnd() },
+  Co2eFactorSet: { wire: 'custody.carbon-factor-set.v1', visibility: () => membersAnd() },
+  Co2eFactorRemoved: { wire: 'custody.carbon-factor-removed.v1', visibility: () => membersAnd() },
 });
