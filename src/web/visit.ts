@@ -215,8 +215,8 @@ export class Visit {
   }
 
   /** Formats a quantity for reading, such as `2,150 kg` or `10.4 t`. From 10,000 on, it takes the next larger unit. */
-  formatQuantity({ amount, unit }: Quantity): string {
-    const larger = Number(amount) >= 10_000 ? THOUSANDFOLD[unit] : undefined;
+  formatQuantity({ amount, unit }: Quantity, largestBeside = 0): string {
+    const larger = Math.max(Number(amount), largestBeside) >= 10_000 ? THOUSANDFOLD[unit] : undefined;
     const [shown, as] = larger ? [Number(amount) / 1000, larger] : [Number(amount), unit];
     const parts = { amount: this.say.decimal(shown), isPlural: shown !== 1 };
     return as === 'TNE' ? this.words.shortTonnes(parts) : this.words.units[as](parts);

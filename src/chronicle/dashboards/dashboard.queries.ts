@@ -1,66 +1,21 @@
 // Puts a period's dashboard together from the same sums as `/series`.
-import { communityView, readCommunity, type CommunityTables } from '#community';
-import {
-  countBlockedOffers,
-  countSabotageReports,
-  countSiphonAttempts,
-  defenceLogView,
-  listSabotageReportsIn,
-  type DefenceTables,
-  type RefusalCount,
-} from '#defence/defence-log';
+import { communityView, type CommunityTables } from '#community';
+import { ledgerView } from '#custody';
+import { countSabotageReports, defenceLogView, listSabotageReportsIn, type DefenceTables } from '#defence/defence-log';
 import { countReportedAttempts, siphoningView } from '#defence/siphoning';
-import {
-  countVotes,
-  listProtocolCourses,
-  protocolStatusView,
-  type ProtocolCourse,
-  type ProtocolState,
-  type VoteCount,
-} from '#governance';
-import { countSteps, dayOf, divideIntoSteps, msOf, type Period } from '#kernel';
+import { countVotes, listProtocolCourses, protocolStatusView, type VoteCount } from '#governance';
+import type { Period } from '#kernel';
 import type { ReadView } from '../stories/index.ts';
-import { readCustody } from './custody.queries.ts';
-import type { AttemptsShown, Counted, Dashboard, DashboardQuery, SabotageShown, VotesShown } from './dashboard.ts';
+import { compareBeforeAndAfter } from './before-and-after.ts';
+import { readCustody, readCustodyTotals } from './custody.queries.ts';
+import type { Comparison, Dashboard, DashboardQuery, SabotageShown, VotesShown } from './dashboard.ts';
 import { turnoutOf } from './measures.ts';
-import { chooseStep } from './periods.ts';
+import { findEarlierPeriod } from './periods.ts';
+import { selectCourses } from './protection.ts';
+import { counted, countKept, countRefusals, readRefusals, sum } from './refusals.queries.ts';
+import { readScope, type Scope } from './scope.ts';
 
-const MAX_WEEKS = 60;
 const LATEST_SABOTAGE = 5;
-
-/** In force, then under way, then ended. */
-const RANKS: Readonly<Record<ProtocolState, number>> = {
-  'in-force': 0,
-  suspended: 0,
-  passed: 1,
-  voting: 1,
-  proposed: 1,
-  repealed: 2,
-  expired: 2,
-};
-
-type Refusals = readonly (readonly RefusalCount[])[];
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
-
-const counted = (bySteps: readonly number[]): Counted => ({ count: sum(bySteps), bySteps });
-
-const countRefusals = (steps: Refusals, isWanted: (one: RefusalCount) => boolean = () => true): Counted =>
-  counted(steps.map((step) => sum(step.filter(isWanted).map(({ count }) => count))));
-
-function countByParty(attempts: Refusals, people: CommunityTables): AttemptsShown['parties'] {
-  const byParty = new Map<string, number[]>();
-  for (const [index, step] of attempts.entries()) {
-    for (const { party, count } of step) {
-      const bySteps = byParty.get(party) ?? attempts.map(() => 0);
-      bySteps[index] = (bySteps[index] ?? 0) + count;
-      byParty.set(party, bySteps);
-    }
-  }
-  return [...byParty]
-    .map(([party, bySteps]) => ({ party, name: people.party.get(party)?.name ?? party, ...counted(bySteps) }))
-    .toSorted((a, b) => b.count - a.count || (a.party < b.party ? -1 : 1));
-}
 
 function showVotes(bySteps: readonly VoteCount[]): VotesShown {
   const all = (what: keyof VoteCount): number => sum(bySteps.map((step) => step[what]));
@@ -83,62 +38,60 @@ function showSabotage(
   return { ...counted(countSabotageReports(defence, steps)), latest };
 }
 
-/** Leaves out those that ended before the period or began after it, and the proposals that the reader may not see. */
-function selectCourses(courses: readonly ProtocolCourse[], { period, clearance }: DashboardQuery, timeZone: string) {
-  const day = (at: string) => dayOf(msOf(at), timeZone);
-  return courses
-    .map((one) => ({ ...one, phases: one.phases.filter(({ kind }) => clearance.decisions || kind === 'in-force') }))
-    .filter(({ phases }) =>
-      phases.some(({ start, end }) => day(start) <= period.to && (!end || day(end) >= period.from)),
-    )
-    .toSorted((a, b) => RANKS[a.state] - RANKS[b.state]);
+/** Unasked, it compares with the period before, and only if the records cover all of that. */
+async function readComparison(
+  read: ReadView,
+  scope: Scope,
+  shown: Omit<Dashboard, 'comparison'>,
+): Promise<Comparison | null> {
+  const kind = scope.compare ?? 'previous';
+  const period = findEarlierPeriod(shown, kind);
+  if (!period || (scope.compare === undefined && period.from < scope.recordsFrom)) return null;
+  const wasFounded = scope.foundedOn <= period.to;
+  const [governance, defence] = await Promise.all([read(protocolStatusView), read(defenceLogView)]);
+  return {
+    ...period,
+    kind,
+    custody: shown.custody && (await readCustodyTotals(read, scope, period, shown.custody.unit)),
+    keptFromOutsiders: shown.keptFromOutsiders && wasFounded ? countKept(readRefusals(defence, scope, [period])) : null,
+    turnout: shown.votes && showVotes(countVotes(governance, [period], scope.timeZone)).turnout,
+  };
 }
 
-/** @throws Rejection TooManyYears */
+/** @throws Rejection TooManyYears, UnknownSeriesFilter */
 export async function readDashboard(read: ReadView, query: DashboardQuery): Promise<Dashboard> {
-  const { period, today, clearance } = query;
-  const { everything, totals, decisions } = clearance;
-  const step = chooseStep(period);
-  const steps = divideIntoSteps(period, step);
-  const [people, governance, defence, siphoning] = await Promise.all([
+  const scope = await readScope(read, query);
+  const { period, today, timeZone, recordsFrom, step, steps, material = null } = scope;
+  const { everything, totals, decisions } = scope.clearance;
+  const [people, governance, ledger, defence, siphoning] = await Promise.all([
     read(communityView),
     read(protocolStatusView),
+    totals ? read(ledgerView) : null,
     read(defenceLogView),
     read(siphoningView),
   ]);
-  const timeZone = readCommunity(people)?.timeZone ?? 'UTC';
   const courses = listProtocolCourses(governance);
-  const inForce = courses.filter(({ state }) => RANKS[state] === 0);
-  const [attempts, offers] = totals ? [countSiphonAttempts(defence, steps), countBlockedOffers(defence, steps)] : [];
-  const marks = step === 'month' && countSteps(period, 'week') <= MAX_WEEKS ? divideIntoSteps(period, 'week') : steps;
-  const attemptsByMarks = marks === steps ? attempts : attempts && countSiphonAttempts(defence, marks);
-  const protocols = selectCourses(courses, query, timeZone).map((course) => {
-    const isUnderIt = ({ rules }: RefusalCount): boolean => rules.includes(course.key);
-    const refused = attemptsByMarks && countRefusals(attemptsByMarks, isUnderIt);
-    const overTime = refused?.bySteps.flatMap((count, index) =>
-      count > 0 ? { ...(marks[index] as Period), count } : [],
-    );
-    return {
-      ...course,
-      refusals: refused?.count ?? null,
-      refusalsOverTime: overTime ?? null,
-      blockedOffers: offers ? countRefusals(offers, isUnderIt).count : null,
-    };
-  });
-  return {
+  const refusals = countRefusals(defence, people, scope);
+  const protocols = selectCourses(scope, courses).map((course) => ({
+    ...course,
+    ...refusals.under(course.key),
+    beforeAndAfter: ledger && compareBeforeAndAfter(ledger, scope, course),
+  }));
+  const isWhole = material === null;
+  const shown = {
     ...period,
     timeZone,
     today,
+    recordsFrom,
+    material,
     step,
     steps,
-    custody: totals ? await readCustody(read, query, steps, inForce) : null,
+    custody: totals ? await readCustody(read, scope, courses) : null,
     protocols,
-    siphonAttempts: attempts
-      ? { ...countRefusals(attempts), parties: everything ? countByParty(attempts, people) : null }
-      : null,
-    blockedOffers: offers ? countRefusals(offers) : null,
-    reportedAttempts: everything ? counted(countReportedAttempts(siphoning, steps)) : null,
-    votes: decisions ? showVotes(countVotes(governance, steps, timeZone)) : null,
-    sabotageReports: everything ? showSabotage(defence, people, period, steps) : null,
+    ...refusals.totals,
+    reportedAttempts: everything && isWhole ? counted(countReportedAttempts(siphoning, steps)) : null,
+    votes: decisions && isWhole ? showVotes(countVotes(governance, steps, timeZone)) : null,
+    sabotageReports: everything && isWhole ? showSabotage(defence, people, period, steps) : null,
   };
+  return { ...shown, comparison: await readComparison(read, scope, shown) };
 }

@@ -2,13 +2,18 @@
 // draw it. It never has a person's id or name, a ballot, evidence or a storage place. What the reader may not see is null.
 import type { Amounts, MaterialFigures } from '#custody';
 import type { ProtocolCourse, VoteCount } from '#governance';
-import type { Day, Instant, Period, Step } from '#kernel';
+import type { Day, Instant, Period, Quantity, Step, Unit } from '#kernel';
 import type { Clearance } from './clearance.ts';
+
+export const COMPARISONS = ['previous', 'last-year'] as const;
+export type ComparisonKind = (typeof COMPARISONS)[number];
 
 export interface DashboardQuery {
   readonly period: Period;
   readonly today: Day;
   readonly clearance: Clearance;
+  readonly material?: string | undefined;
+  readonly compare?: ComparisonKind | undefined;
 }
 
 /** A count for the whole period, and for each of the dashboard's `steps`. */
@@ -17,15 +22,37 @@ export interface Counted {
   readonly bySteps: readonly number[];
 }
 
-type ForMembers = 'found' | 'used' | 'disposed' | 'lost' | 'stolen';
+/** The material measures that `/totals` has, and that the charter can therefore release. */
+export const PUBLIC_MEASURES = ['takenIn', 'made', 'wentOut', 'inStock'] as const;
+export type ForMembers = Exclude<keyof Amounts, (typeof PUBLIC_MEASURES)[number] | 'stockAtStart'>;
 
 /** Visitors get only the measures that `/totals` has, so for them the equation has gaps. */
 export type ShownAmounts = Omit<Amounts, ForMembers> & Readonly<Record<ForMembers, string | null>>;
 
-/** Kilograms of everything that is measured by weight. */
+/** The sums of all materials in the custody's unit. Both shares would reveal losses, so visitors get neither. */
 export interface Masses extends ShownAmounts {
-  /** 1 − wentOut / takenIn. Null unless that is between 0 and 1. */
+  /** The share of what came in that was not passed on, disposed of, lost or stolen. Null unless between 0 and 1. */
   readonly keptHere: number | null;
+  /** The share of what came in that was not destroyed, lost or stolen. Null unless between 0 and 1. */
+  readonly diverted: number | null;
+}
+
+export interface MaterialCo2e {
+  /** What came in and was not destroyed, lost or stolen. */
+  readonly counted: string;
+  /** Kilograms of CO₂e for each unit. */
+  readonly factor: string | null;
+  readonly source: string | null;
+  readonly avoided: string | null;
+}
+
+export interface Co2e {
+  /** Kilograms. Null if nothing that counts has a factor. */
+  readonly avoided: string | null;
+  /** What counts but has no factor, by unit. */
+  readonly withoutFactor: readonly Quantity[];
+  /** The same as a share of the mass that counts. Null if none does. */
+  readonly shareWithoutFactor: number | null;
 }
 
 export const HOLDERS = ['community', 'facilities', 'members', 'outsiders'] as const;
@@ -36,16 +63,49 @@ export interface MaterialShown extends Pick<MaterialFigures, 'material' | 'unit'
   readonly stockBySteps: readonly string[];
   /** Who holds it now, including what we keep for outside owners. Null for a period that is over, and for visitors. */
   readonly holders: Readonly<Record<(typeof HOLDERS)[number], string>> | null;
-  /** The keys of the protocols and barriers in force that cover it. */
+  /** How much of the stock is on loan now. Null like `holders`. */
+  readonly lent: string | null;
+  /** The keys of the protocols and barriers that cover it now or, for a period that is over, did at some time in it. */
   readonly protectedBy: readonly string[];
+  readonly co2e: MaterialCo2e | null;
 }
 
-export interface CustodyShown extends Masses {
+export interface CustodyTotals extends Masses {
+  /** What was taken in, for each unit that has any. Kilograms come first. */
+  readonly intake: readonly Quantity[];
+  readonly co2e: Co2e | null;
+}
+
+export interface CustodyShown extends CustodyTotals {
+  /** Kilograms, unless the dashboard is for one material that is not weighed. */
+  readonly unit: Unit;
   readonly bySteps: readonly Masses[];
   /** The period of the same length before. Null unless the community existed from its start. */
   readonly before: (Period & { readonly takenIn: string }) | null;
   /** Kilograms first, the largest intake first. */
   readonly materials: readonly MaterialShown[];
+}
+
+/** How often material was kept from outsiders, and the two ways in which that happens. */
+export interface Kept {
+  readonly count: number;
+  readonly siphonAttempts: number;
+  /** Only those that were meant for an outside party. */
+  readonly blockedOffers: number;
+}
+
+export interface KeptShown extends Kept, Counted {
+  /** The most first. Null for visitors. */
+  readonly parties: readonly (Kept & Counted & { readonly party: string; readonly name: string })[] | null;
+}
+
+/** What went to outsiders of a protocol's materials, in two equal spans around the day it first took effect. */
+export interface BeforeAndAfter {
+  /** `wentOut` for visitors. */
+  readonly measure: 'passedOn' | 'wentOut';
+  readonly materials: ProtocolCourse['materials'];
+  readonly before: Period & { readonly amounts: readonly Quantity[] };
+  readonly after: Period & { readonly amounts: readonly Quantity[] };
 }
 
 export interface ProtocolShown extends ProtocolCourse {
@@ -55,6 +115,8 @@ export interface ProtocolShown extends ProtocolCourse {
   readonly refusalsOverTime: readonly (Period & { readonly count: number })[] | null;
   /** Our own offers that it blocked in the period. */
   readonly blockedOffers: number | null;
+  readonly keptFromOutsiders: (Kept & { readonly overTime: readonly (Period & Kept)[] }) | null;
+  readonly beforeAndAfter: BeforeAndAfter | null;
 }
 
 export interface AttemptsShown extends Counted {
@@ -79,20 +141,34 @@ export interface SabotageShown extends Counted {
   }[];
 }
 
+/** The main figures of an earlier period. Those of governance are null if it ended before the founding. */
+export interface Comparison extends Period {
+  readonly kind: ComparisonKind;
+  readonly custody: CustodyTotals | null;
+  readonly keptFromOutsiders: Kept | null;
+  readonly turnout: number | null;
+}
+
 export interface Dashboard extends Period {
   readonly timeZone: string;
   /** The day that the figures are read on. */
   readonly today: Day;
+  /** The day of the founding, or of an earlier load that was entered later. */
+  readonly recordsFrom: Day;
+  /** The one material that it is for. Figures that have no material are then null. */
+  readonly material: string | null;
   readonly step: Step;
   /** The period, divided for charts. Every `…BySteps` follows this list. */
   readonly steps: readonly Period[];
   readonly custody: CustodyShown | null;
   /** Those that were proposed or in force at some time in the period: in force first, then under way, then ended. */
   readonly protocols: readonly ProtocolShown[];
+  readonly keptFromOutsiders: KeptShown | null;
   readonly siphonAttempts: AttemptsShown | null;
   readonly blockedOffers: Counted | null;
   /** Siphon attempts that members reported. */
   readonly reportedAttempts: Counted | null;
   readonly votes: VotesShown | null;
   readonly sabotageReports: SabotageShown | null;
+  readonly comparison: Comparison | null;
 }

@@ -25,6 +25,7 @@ import { Doc, Optional } from '#validation';
 import type { ReadView } from '../stories/index.ts';
 import { clearanceOf } from './clearance.ts';
 import { readDashboard } from './dashboard.queries.ts';
+import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
 import { dashboardSchema, seriesSchema } from './dashboards.schemas.ts';
 import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
 import { closePeriod } from './periods.ts';
@@ -67,6 +68,22 @@ class SeriesListing extends PeriodQuery {
   @Optional()
   @IsUUID()
   readonly party?: string;
+}
+
+class DashboardListing extends PeriodQuery {
+  @Doc('Only the material with this code, the protocols that cover it, and their refusals of it.')
+  @Optional()
+  @IsString()
+  @MaxLength(128)
+  readonly material?: string;
+
+  @Doc(
+    'What `comparison` is for: the period before, or the same days a year earlier. Default: the period before, ' +
+      'if the records cover all of it.',
+  )
+  @Optional()
+  @IsIn(COMPARISONS)
+  readonly compare?: ComparisonKind;
 }
 
 const PERIOD =
@@ -113,10 +130,15 @@ export class DashboardsController {
     `${PERIOD} Figures that you may not see are null.`,
   )
   @Answers('Dashboard', dashboardSchema)
-  @Rejects(...BAD_PERIOD, 'TooManyYears')
-  async dashboard(@Reading() at: Reading, @Listing(PeriodQuery) asked: PeriodQuery, @Viewing() viewer: Viewer) {
+  @Rejects(...BAD_PERIOD, 'TooManyYears', 'UnknownSeriesFilter')
+  async dashboard(
+    @Reading() at: Reading,
+    @Listing(DashboardListing) asked: DashboardListing,
+    @Viewing() viewer: Viewer,
+  ) {
     const { position, read, ...query } = await this.open(at, asked, viewer);
-    return timeDependentAnswer(position, await readDashboard(read, query));
+    const { material, compare } = asked;
+    return timeDependentAnswer(position, await readDashboard(read, { ...query, material, compare }));
   }
 
   private async open(at: Reading, asked: PeriodQuery, viewer: Viewer) {

@@ -1,18 +1,25 @@
 // The response types of `/series` and `/dashboard`.
 import { PROTOCOL_STATES, type Phase } from '#governance';
-import { count, flag, instant, listOf, objectOf, orNull, text, textOrNull, uuid } from '#http';
+import { count, flag, instant, listOf, objectOf, orNull, quantity, text, textOrNull, uuid } from '#http';
 import { STEPS, UNITS, type Period } from '#kernel';
 import type {
   AttemptsShown,
+  BeforeAndAfter,
+  Co2e,
+  Comparison,
   Counted,
   CustodyShown,
+  CustodyTotals,
   Dashboard,
+  KeptShown,
   Masses,
+  MaterialCo2e,
   MaterialShown,
   ProtocolShown,
   SabotageShown,
   VotesShown,
 } from './dashboard.ts';
+import { COMPARISONS } from './dashboard.ts';
 import type { SeriesRow } from './series.queries.ts';
 
 const day = (description: string) => ({ type: 'string', format: 'date', description });
@@ -47,11 +54,35 @@ const amounts = {
   lost: textOrNull('What was lost. Null for visitors.'),
   stolen: textOrNull('What was stolen. Null for visitors.'),
   inStock: text('The stock after the last day.'),
+  passedOn: textOrNull('What became the property of outside parties. Null for visitors.'),
+  received: textOrNull('What came from outside parties, returns included. Null for visitors.'),
+  recovered: textOrNull('The part of `disposed` with a code from R2 to R13. Null for visitors.'),
+  destroyed: textOrNull('The part of `disposed` with a D code or R1. Null for visitors.'),
+  usedHere: textOrNull('`used − made`, because a run books its inputs as used. Null for visitors.'),
+  lostOrStolen: textOrNull('`lost + stolen`. Null for visitors.'),
 };
 
 const masses = {
   ...amounts,
-  keptHere: share('The share of the intake that stayed: `1 − wentOut / takenIn`. Null unless that is between 0 and 1.'),
+  keptHere: share(
+    '`1 − (passedOn + disposed + lost + stolen) / (takenIn + received)`. Null for visitors, and unless it is between 0 and 1.',
+  ),
+  diverted: share(
+    '`1 − (destroyed + lost + stolen) / (takenIn + received)`. Null for visitors, and unless it is between 0 and 1.',
+  ),
+};
+
+const totals = {
+  ...masses,
+  intake: listOf(quantity(), 'What was taken in, for each unit that has any.'),
+  co2e: orNull(
+    objectOf<Co2e>({
+      avoided: textOrNull('Kilograms of CO₂e avoided. Null if nothing that counts has a factor.'),
+      withoutFactor: listOf(quantity(), 'What counts but has no factor, by unit.'),
+      shareWithoutFactor: share('The same as a share of the mass that counts. Null if none does.'),
+    }),
+    'An estimate from the community’s own factors. Null for visitors.',
+  ),
 };
 
 const material = objectOf<MaterialShown>({
@@ -70,11 +101,25 @@ const material = objectOf<MaterialShown>({
     'Who holds it now, including what the community keeps for outside owners. Null for visitors, and for a ' +
       'period that is over.',
   ),
-  protectedBy: listOf(text(), 'The keys of the protocols and barriers in force that cover it.'),
+  lent: textOrNull('How much of the stock is on loan now. Null like `holders`.'),
+  protectedBy: listOf(
+    text(),
+    'The keys of the protocols and barriers that cover it now or, for a period that is over, did at some time in it.',
+  ),
+  co2e: orNull(
+    objectOf<MaterialCo2e>({
+      counted: text('What came in and was not destroyed, lost or stolen. It is never negative.'),
+      factor: textOrNull('Kilograms of CO₂e avoided for each unit, if a steward has entered that.'),
+      source: textOrNull('Where the factor comes from.'),
+      avoided: textOrNull('`counted × factor`.'),
+    }),
+    'Its part of the estimate of CO₂e avoided. Null for visitors.',
+  ),
 });
 
 const custody = objectOf<CustodyShown>({
-  ...masses,
+  unit: { enum: UNITS, description: 'The unit of the sums: kilograms, unless `material` is one that is not weighed.' },
+  ...totals,
   bySteps: listOf(objectOf<Masses>(masses), 'The same for each step.'),
   before: orNull(
     objectOf<NonNullable<CustodyShown['before']>>({ ...period, takenIn: amounts.takenIn }),
@@ -82,6 +127,27 @@ const custody = objectOf<CustodyShown>({
       'began, or if the requested period ends after today.',
   ),
   materials: listOf(material, 'One row for each material and unit.'),
+});
+
+const kept = {
+  count: count('How often material was kept from outsiders: the sum of the two kinds.'),
+  siphonAttempts: count('Their own requests and acceptances that were refused.'),
+  blockedOffers: count('The community’s offers to them that were blocked.'),
+};
+
+const span = (description: string) => ({
+  ...objectOf<BeforeAndAfter['before']>({
+    ...period,
+    amounts: listOf(quantity(), 'One sum for each unit that has any.'),
+  }),
+  description,
+});
+
+const beforeAndAfter = objectOf<BeforeAndAfter>({
+  measure: { enum: ['passedOn', 'wentOut'], description: 'What is compared. Visitors get `wentOut`.' },
+  materials: materialCodes('The materials that its first text covered.'),
+  before: span('The days before the one on which it first took effect: at least 14, and at most 90.'),
+  after: span('As many days after that one.'),
 });
 
 const protocol = objectOf<ProtocolShown>({
@@ -115,16 +181,37 @@ const protocol = objectOf<ProtocolShown>({
     'The weeks, or else the steps, in which it refused siphon attempts.',
   ),
   blockedOffers: orNull(count(), 'The community’s own offers that it blocked in the period.'),
+  keptFromOutsiders: orNull(
+    objectOf<NonNullable<ProtocolShown['keptFromOutsiders']>>({
+      ...kept,
+      overTime: listOf(objectOf({ ...period, ...kept }), 'The weeks, or else the steps, that have any.'),
+    }),
+    'How often it kept material from outsiders in the period.',
+  ),
+  beforeAndAfter: orNull(
+    beforeAndAfter,
+    'What went to outsiders before and after it, whatever the period. Null if either span would be too short.',
+  ),
 });
 
 const counted = { count: count('How many in the period.'), bySteps: listOf(count(), 'How many in each step.') };
 
-const attempts = objectOf<AttemptsShown>({
-  ...counted,
-  parties: orNull(
-    listOf(objectOf({ party: uuid('The outside party’s id.'), name: text('Its name.'), ...counted })),
+const byParty = (figures: object) =>
+  orNull(
+    listOf(objectOf({ party: uuid('The outside party’s id.'), name: text('Its name.'), ...figures })),
     'The same by party. Null for visitors.',
-  ),
+  );
+
+const attempts = objectOf<AttemptsShown>({ ...counted, parties: byParty(counted) });
+
+const keptFromOutsiders = objectOf<KeptShown>({ ...counted, ...kept, parties: byParty({ ...counted, ...kept }) });
+
+const comparison = objectOf<Comparison>({
+  ...period,
+  kind: { enum: COMPARISONS, description: 'Whether it is the period before, or the same days a year earlier.' },
+  custody: orNull(objectOf<CustodyTotals>(totals), 'Its material figures.'),
+  keptFromOutsiders: orNull(objectOf(kept), 'Its refusals. Null if it ended before the founding.'),
+  turnout: share('Its turnout. Null without votes.'),
 });
 
 const votes = objectOf<VotesShown>({
@@ -152,16 +239,23 @@ export const dashboardSchema = objectOf<Dashboard>({
   ...period,
   timeZone: text('The community’s time zone.'),
   today: day('Today’s date, or the date at `asOf`.'),
+  recordsFrom: day('The day of the founding, or of an earlier load that was entered later.'),
+  material: textOrNull('The material that was asked for. With one, votes and members’ reports are null.'),
   step: { enum: STEPS, description: 'The length of a step.' },
   steps: listOf(
     objectOf<Period>(period),
     'The steps that the period is divided into for charts. Every list by step is in the same order.',
   ),
-  custody: orNull(custody, 'The material figures. Sums over materials are in kilograms.'),
+  custody: orNull(custody, 'The material figures.'),
   protocols: listOf(protocol, 'The protocols and barriers that were proposed or in force during the period.'),
+  keptFromOutsiders: orNull(keptFromOutsiders, 'Siphon attempts, and blocked offers to outside parties.'),
   siphonAttempts: orNull(attempts, 'Outside parties’ requests and acceptances that a protocol or a barrier refused.'),
   blockedOffers: orNull(objectOf<Counted>(counted), 'The community’s own offers that a protocol or a barrier refused.'),
   reportedAttempts: orNull(objectOf<Counted>(counted), 'Siphon attempts that members reported.'),
   votes: orNull(votes, 'The votes that were decided, and their turnout.'),
   sabotageReports: orNull(sabotage, 'Reports of sabotage.'),
+  comparison: orNull(
+    comparison,
+    'The main figures of an earlier period. Null if that ended before `recordsFrom`, would overlap this one, or if this one ends after today.',
+  ),
 });

@@ -1,10 +1,11 @@
 // The measures of `/series`: how each can be divided, who may see it, and where it is read from.
 import { communityView, readCommunity } from '#community';
 import {
+  isTrade,
   ledgerView,
   MATERIAL_MEASURES,
   sumMaterials,
-  sumWentOutByParty,
+  sumTradeByParty,
   type FigureFilter,
   type MaterialMeasure,
 } from '#custody';
@@ -20,6 +21,7 @@ import { countVotes, protocolStatusView, type VoteCount } from '#governance';
 import type { Period, Unit } from '#kernel';
 import type { ReadView } from '../stories/index.ts';
 import type { Clearance } from './clearance.ts';
+import { PUBLIC_MEASURES } from './dashboard.ts';
 
 export const DIMENSIONS = ['material', 'protocol', 'party'] as const;
 export type Dimension = (typeof DIMENSIONS)[number];
@@ -62,9 +64,6 @@ export function mapSteps<T, R>(steps: readonly T[], convert: (step: T) => R): R[
   return steps.map((step) => results.get(step) as R);
 }
 
-/** The material measures that `/totals` has, and that the charter can therefore release. */
-const PUBLIC_MEASURES = ['takenIn', 'made', 'wentOut', 'inStock'] as const;
-
 export const isMaterialMeasure = (measure: Measure): measure is MaterialMeasure =>
   MATERIAL_MEASURES.some((one) => one === measure);
 
@@ -73,12 +72,12 @@ export const turnoutOf = ({ voted, eligible }: VoteCount): number | null =>
   eligible > 0 ? Math.round((voted / eligible) * 10_000) / 10_000 : null;
 
 const materialMeasure = (measure: MaterialMeasure): Definition => ({
-  dimensions: measure === 'wentOut' ? ['material', 'party'] : ['material'],
+  dimensions: isTrade(measure) ? ['material', 'party'] : ['material'],
   needs: PUBLIC_MEASURES.some((one) => one === measure) ? 'totals' : 'everything',
   async read(read, steps, byParty, filter) {
     const ledger = await read(ledgerView);
     if (byParty)
-      return sumWentOutByParty(ledger, steps, filter).map((step) =>
+      return sumTradeByParty(ledger, measure, steps, filter).map((step) =>
         step.map(({ party, material, ...quantity }) => ({ party: [party], material: [material], ...quantity })),
       );
     return mapSteps(sumMaterials(ledger, steps, filter), (step) =>

@@ -10,6 +10,7 @@ import {
   type Period,
   type Step,
 } from '#kernel';
+import type { ComparisonKind, Dashboard } from './dashboard.ts';
 import { dashboardRejections, MAX_YEARS } from './rejections.ts';
 
 /** Without an end, the period lasts until today. Without a start, it has twelve months. */
@@ -48,4 +49,23 @@ export function periodBefore(period: Period): Period {
       : addDays(from, -countDays(period)),
     to: addDays(from, -1),
   };
+}
+
+/** The same day a year earlier. The end of February stays the end of February. */
+function yearBefore(day: Day): Day {
+  const month = stepAround(day, 'month', -12);
+  return stepAround(day, 'month').to === day ? month.to : month.from.slice(0, 8) + day.slice(8);
+}
+
+/**
+ * The period to compare with. Undefined if the records do not reach back into it, if the two would overlap, or while
+ * days of the later one are still to come.
+ */
+export function findEarlierPeriod(
+  { from, to, today, recordsFrom }: Pick<Dashboard, 'from' | 'to' | 'today' | 'recordsFrom'>,
+  kind: ComparisonKind,
+): Period | undefined {
+  if (to > today || from <= recordsFrom) return undefined;
+  const earlier = kind === 'previous' ? periodBefore({ from, to }) : { from: yearBefore(from), to: yearBefore(to) };
+  return recordsFrom <= earlier.to && earlier.to < from ? earlier : undefined;
 }

@@ -1,6 +1,11 @@
 // English texts of the dashboard.
 import { message, sentence, type Link } from '#messages';
-import type { Step } from '#kernel';
+import type { Step, Unit } from '#kernel';
+
+export type Outcome = {
+  readonly outcome: 'kept' | 'moreLeft' | 'wentOut' | 'moreCame' | 'none';
+  readonly figure: string;
+};
 
 /** The page's first sentence. `when` is one of the phrases in `when`. */
 const headline = {
@@ -13,16 +18,21 @@ const headline = {
     day: message<{ day: string }>('On {day}'),
     days: message<{ period: string }>('From {period}'),
   },
-  reclaimed: sentence<{ when: string; amount: string; kept: string | undefined }>(
-    '{when} we reclaimed <b>{amount}</b>{hasKept, select, true { and kept <b>{kept}</b> here} other {}}.',
+  reclaimed: sentence<
+    Outcome & { when: string; amount: string | undefined; received: string | undefined; material: string | undefined }
+  >(
+    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}' +
+      '{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more left than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders} moreCame {, and outsiders gave us more than they got} other {}}.',
   ),
-  nothing: sentence<{ when: string }>('{when} we took in <b>no material</b>.'),
   protocols: sentence<{ when: string; count: number }>(
     '{when} we had <b>{count, plural, =0 {no protocol} =1 {one protocol} other {<spelled>{count}</spelled> protocols}}</b> in force.',
   ),
 };
 
 const page = {
+  print: 'Print',
+  ofMaterial: 'See its dashboard',
+  allMaterials: 'Show all materials',
   download: 'Download',
   downloadSources: 'Download where the stock came from',
   showElsewhere: 'Show elsewhere',
@@ -58,17 +68,91 @@ const periods = {
 
 const tiles = {
   keptHere: 'Kept here',
-  wentOut: message<{ amount: string }>('{amount} went to outsiders'),
-  noneWentOut: 'nothing went to outsiders',
-  cameBack: 'more came back than went out',
+  left: message<{ incoming: string; leaving: string | undefined }>(
+    '{incoming} came in, {hasLeaving, select, true {{leaving}} other {nothing}} left',
+  ),
+  moreLeft: 'More left than came in',
+  net: 'less what came from them',
+  moreCame: message<{ amount: string }>('on balance: {amount} more came from them'),
   kinds: message<{ count: number }>('of {count} materials'),
   besides: 'Also',
-  compared: message<{ change: 'more' | 'less' | 'same'; share: string; year: string | undefined }>(
-    '{change, select, more {{share} more than} less {{share} less than} other {as much as}} {hasYear, select, true {in {year}} other {the period before}}',
-  ),
-  allRefused: message<{ count: number }>('{count, plural, =0 {none was made} =1 {it was refused} other {all refused}}'),
   turnout: 'Turnout',
   votes: message<{ count: number; formatted: string }>('in {count, plural, =1 {1 vote} other {{formatted} votes}}'),
+};
+
+const comparison = {
+  with: message<{ period: string }>('Compared with {period}.'),
+  partly: message<{ day: string }>('Our records begin only on {day}.'),
+  impossible:
+    'These days cannot be compared: the earlier ones have no records, overlap them, or some are still to come.',
+  choose: { previous: 'Compare with the period before', 'last-year': 'Compare with last year' },
+  when: { previous: 'the period before', 'last-year': 'a year earlier' },
+  earlier: sentence<{ change: 'up' | 'down' | 'none'; share: string; figure: string; link: Link; when: string }>(
+    '{change, select, up {Up {share} from } down {Down {share} from } other {}}<link>{figure}</link> {when}',
+  ),
+  none: message<{ when: string }>('No figure {when}'),
+};
+
+const kept = {
+  title: 'Kept from outsiders',
+  times: message<{ count: number }>('{count, plural, =1 {time} other {times}}'),
+  none: 'nothing was refused',
+  siphonAttempts: message<{ count: number; formatted: string }>(
+    '{count, plural, =1 {1 siphon attempt} other {{formatted} siphon attempts}}',
+  ),
+  blockedOffers: message<{ count: number; formatted: string }>(
+    '{count, plural, =1 {1 blocked offer} other {{formatted} blocked offers}}',
+  ),
+  allOffers: message<{ count: number; formatted: string }>(
+    '{count, plural, =1 {1 offer to a member or facility blocked} other {{formatted} offers blocked in all}}',
+  ),
+};
+
+const outflow = {
+  title: 'Where it went',
+  none: 'Nothing was used up, and nothing left.',
+  gains: { made: 'Made here, beyond what was used', found: 'Got back after a loss or theft' },
+  keptHere: 'Of these, only what was used here counts as kept.',
+  diverted: 'Diverted from disposal',
+  divertedOf: message<{ amount: string }>(
+    'This much of the {amount} that came in was not burnt, landfilled, lost or stolen.',
+  ),
+  noShare: 'There is no share to give, because losses from earlier periods outweigh what came in.',
+  afterOutsiders: 'We do not know what outsiders did with what they got.',
+};
+
+const co2e = {
+  title: 'CO₂e avoided',
+  noFactors: 'This needs a factor for each material, which a steward enters with its source.',
+  enter: 'Enter factors',
+  estimate: 'An estimate from our own factors. It does not follow material through runs.',
+  ofMass: message<{ share: string }>('{share} of the mass'),
+  missing: message<{ what: string }>('Left out for lack of a factor: {what}.'),
+  missingEarlier: message<{ what: string }>('The earlier figure leaves out {what}.'),
+  table: 'How CO₂e is estimated',
+  counted: 'Came in and was not wasted',
+  factor: '× Factor',
+  avoided: '= kg CO₂e',
+  source: 'Source',
+  noFactor: 'no factor',
+};
+
+const beforeAndAfter = {
+  title: 'Before and after',
+  sentence: sentence<{ before: string; after: string; first: Link; second: Link; days: number; isNet: boolean }>(
+    'Of its materials, <first>{before}</first> went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before it, and <second>{after}</second> in the {days} days after.',
+  ),
+  neither: message<{ days: number; isNet: boolean }>(
+    'None of its materials went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before or after it.',
+  ),
+  nothing: 'nothing',
+  spans: message<{ before: string; after: string }>(
+    'This compares {before} with {after}. Other things may have changed as well, such as the season.',
+  ),
+  notYet: message<{ day: string }>('From {day}, you will see here how much went to outsiders before and after it.'),
+  tooShort: message<{ days: number }>(
+    'To compare what went to outsiders, we need {days} days of records before it took effect, and {days} days in force.',
+  ),
 };
 
 const charts = {
@@ -81,8 +165,8 @@ const protocols = {
   title: 'Protocol status',
   protocol: 'Protocol',
   now: 'Now',
+  atEnd: 'At the end',
   refused: 'Refused',
-  refusedAfterNumber: message<{ count: number }>('{count, plural, other {refused}}'),
   states: {
     proposed: 'Proposed',
     voting: 'Vote open',
@@ -91,6 +175,7 @@ const protocols = {
     suspended: 'Suspended',
     repealed: 'Repealed',
     expired: 'Expired',
+    ended: 'Ended',
   },
   covers: message<{ materials: string }>('Covers {materials}'),
   /** What a protocol does, by the kind of its main clause. */
@@ -106,25 +191,27 @@ const protocols = {
   votesSoFar: message<{ yes: string; no: string }>('{yes} yes, {no} no so far'),
   votedSoFar: message<{ voted: string; roll: string }>('{voted} of {roll} have voted so far'),
   andMore: message<{ count: number }>('{count} more'),
-  blocked: message<{ count: number; formatted: string }>(
-    '{count, plural, =1 {1 blocked offer} other {{formatted} blocked offers}}',
-  ),
   more: message<{ count: number }>('{count} more protocols'),
   discussed: 'Discussion and vote',
   inForce: 'In force',
   amended: 'In force; a gap is an amendment',
   ended: 'Was in force',
-  refusals: 'Refusals',
   since: message<{ day: string }>('since {day}'),
 };
 
 const custody = {
   title: 'Material custody',
-  scale: message<{ isTonnes: boolean; step: Step }>(
-    '{isTonnes, select, true {Tonnes} other {Kilograms}} by {step, select, day {day} week {week} month {month} quarter {quarter} other {year}}',
+  scale: message<{ unit: Unit; step: Step }>(
+    '{unit, select, TNE {Tonnes} LTR {Litres} H87 {Pieces} other {Kilograms}} by {step, select, day {day} week {week} month {month} quarter {quarter} other {year}}',
   ),
   start: message<{ title: string; day: string }>('{title} in force from {day}'),
+  partial: message<{ step: Step }>(
+    'Part of a {step, select, day {day} week {week} month {month} quarter {quarter} other {year}}',
+  ),
   wentToOutsiders: 'Went to outsiders',
+  wentToOutsidersNet: 'Went to outsiders, net',
+  wentOut: 'Went out',
+  lent: message<{ amount: string }>('{amount} lent'),
   material: 'Material',
   heldBy: 'Who holds it',
   holders: {
@@ -135,6 +222,9 @@ const custody = {
   },
   heldNow: 'Who holds how much now',
   protectedBy: 'Protected by',
+  protectedFor: message<{ from: string | undefined; until: string | undefined }>(
+    '{hasFrom, select, true {{hasUntil, select, true {{from} to {until}} other {from {from}}}} other {until {until}}}',
+  ),
   unprotected: sentence<{ link: Link; canPropose: boolean }>(
     'Nothing{canPropose, select, true {. <link>Propose a protocol</link>} other {}}',
   ),
@@ -150,8 +240,14 @@ const measures = {
   takenIn: 'Taken in',
   made: 'Made',
   found: 'Found',
-  wentOut: 'Went out',
+  received: 'Came from outsiders',
+  passedOn: 'Passed on to outsiders',
+  wentOut: 'Went out, net',
   used: 'Used',
+  usedHere: 'Used here',
+  recovered: 'Recycled or composted',
+  destroyed: 'Burnt or landfilled',
+  lostOrStolen: 'Lost or stolen',
   disposed: 'Disposed of',
   lost: 'Lost',
   stolen: 'Stolen',
@@ -159,15 +255,15 @@ const measures = {
 };
 
 const defence = {
-  attempts: 'Siphon attempts',
   who: 'Who',
+  times: 'Times',
   overTime: 'Over time',
   more: message<{ count: number }>('{count} more parties'),
   reported: sentence<{ link: Link; count: number; formatted: string }>(
     'Counted separately: <link>{count, plural, =1 {1 attempt} other {{formatted} attempts}} that members reported</link>.',
   ),
   blocked: sentence<{ link: Link; count: number; formatted: string }>(
-    '<link>{formatted} of our own offers</link> {count, plural, =1 {was} other {were}} blocked.',
+    'Counting those to members and facilities, <link>{formatted} of our own offers</link> {count, plural, =1 {was} other {were}} blocked.',
   ),
   sabotage: 'Sabotage',
   elsewhere: 'Not at a facility',
@@ -178,4 +274,19 @@ const defence = {
   ),
 };
 
-export const dashboards = { headline, page, periods, tiles, charts, protocols, custody, measures, defence };
+export const dashboards = {
+  headline,
+  page,
+  periods,
+  tiles,
+  comparison,
+  kept,
+  outflow,
+  co2e,
+  beforeAndAfter,
+  charts,
+  protocols,
+  custody,
+  measures,
+  defence,
+};

@@ -1,10 +1,12 @@
 // English texts of the wall and of embedded charts.
 import { message, sentence } from '#messages';
+import type { Outcome } from '../dashboards/texts.ts';
 
 const wall = {
   title: 'Wall',
-  year: sentence<{ amount: string; isYoung: boolean; kept: string | undefined }>(
-    'We {isYoung, select, true {have reclaimed <b>{amount}</b> so far} other {reclaimed <b>{amount}</b> in a year}}{hasKept, select, true { and kept <b>{kept}</b> here} other {}}.',
+  year: sentence<Outcome & { amount: string; isYoung: boolean; received: string | undefined }>(
+    'We {isYoung, select, true {have reclaimed <b>{amount}</b> so far} other {reclaimed <b>{amount}</b> in a year}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}' +
+      '{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more left than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders} moreCame {, and outsiders gave us more than they got} other {}}.',
   ),
   updated: message<{ time: string }>('Updated {time}'),
   /** The browser fills in `ago`, such as `5 minutes ago`. */
@@ -21,9 +23,7 @@ const wall = {
   voted: message<{ voted: string; roll: string }>('{voted} of {roll} voted'),
   moreOpen: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} open'),
   inForce: 'In force',
-  refused: message<{ count: number; days: number }>(
-    '{count, plural, =1 {siphon attempt} other {siphon attempts}} refused in {days} days',
-  ),
+  kept: message<{ parts: string; days: number }>('Kept from outsiders in {days} days: {parts}'),
   moreInForce: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} in force'),
   material: 'Material',
   stocks: 'Largest stocks',

@@ -31,7 +31,14 @@ export const figureTables = {
   ),
   /** What was passed on to an outside party, or received from it. Keyed by all columns but the amount. */
   trade: temporal(
-    { span: 'text', party: 'text', material: 'text', unit: oneOf<Unit>(), measure: oneOf<StockChange>(), amount: 'text' },
+    {
+      span: 'text',
+      party: 'text',
+      material: 'text',
+      unit: oneOf<Unit>(),
+      measure: oneOf<StockChange>(),
+      amount: 'text',
+    },
     [['span']],
   ),
   /** One row: the day that is not yet in its week, month and year, and the keys of its rows in the two tables above. */

@@ -137,8 +137,7 @@ function contributionsByDay(
     get: (key) => tables.contribution.get(key),
     seekOn: (day) => joinSeeks(lists.map((list) => tables.contribution.seeker({ day, ...list }, 'newest'))),
     toRow(part) {
-      if (!changes.includes(part.measure) || (outsideParty ?? part.party) !== part.party)
-        return undefined;
+      if (!changes.includes(part.measure) || (outsideParty ?? part.party) !== part.party) return undefined;
       const entry = tables.entry.get(part.entry);
       if (!entry || !fits(entry) || !maySeeLedgerEntry(viewer, entry)) return undefined;
       // The day and the outside party come from the entry that dates this part, so they are hidden together with it.

@@ -85,6 +85,8 @@ export const addAmounts = (a: string, b: string): string =>
 
 export const subtractAmounts = (a: string, b: string): string => (b === '0' ? a : new Exact(a).minus(b).toFixed());
 
+export const multiplyAmounts = (a: string, b: string): string => new Exact(a).times(b).toFixed();
+
 /** Exact difference a − b in the unit of a; may be negative. @throws UnitsDoNotAgree */
 export const subtract = (a: Quantity, b: Quantity): Quantity => ({
   amount: new Exact(a.amount).minus(convert(b, a.unit).amount).toFixed(),

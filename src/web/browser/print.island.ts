@@ -1,7 +1,7 @@
-// Enables the Print button. People look for one, and it cannot work without a script.
-for (const button of document.querySelectorAll<HTMLButtonElement>('button[data-print]')) {
-  button.hidden = false;
-  button.addEventListener('click', () => window.print());
-}
+// Shows the print buttons, which need this script. It listens on the document, because an update may replace a button.
+document.documentElement.classList.add('can-print');
+document.addEventListener('click', ({ target }) => {
+  if (target instanceof Element && target.closest('button[data-print]')) window.print();
+});
 
 export {};

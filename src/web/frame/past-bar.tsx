@@ -13,9 +13,12 @@ export interface Replay {
   readonly next?: number | undefined;
 }
 
+const SUBJECT = ['about', 'show', 'q'];
+const FIGURE = ['from', 'to', 'compare', 'measure', 'material', 'materials', 'unit', 'party', 'protocol', 'outsiders'];
+
 /** The parameters that say what a page is about. They stay when the reader goes to another moment. */
 export const keptQuery = ({ query }: Visit): [string, string][] =>
-  ['about', 'show', 'q'].flatMap((name): [string, string][] =>
+  [...SUBJECT, ...FIGURE].flatMap((name): [string, string][] =>
     query[name] === undefined ? [] : [[name, query[name]]],
   );
 

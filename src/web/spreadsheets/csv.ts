@@ -70,6 +70,7 @@ function buildScalarColumns(visit: Visit, shown: readonly Row[]): Omit<Column, '
 }
 
 export interface CsvParts {
+  readonly leading?: readonly Column[];
   /**
    * The rows from which the columns for top-level properties are read, one per list row. For an empty list, pass one
    * blank row to supply the headings.
@@ -78,17 +79,20 @@ export interface CsvParts {
   readonly columns?: readonly Column[];
 }
 
-export function toCsv(visit: Visit, rows: readonly Row[], { plain = rows, columns = [] }: CsvParts = {}): string {
+export function toCsv(visit: Visit, rows: readonly Row[], { leading = [], plain = rows, columns = [] }: CsvParts = {}): string {
   // In languages with a decimal comma, spreadsheets expect semicolons between columns.
   const separator = hasDecimalComma(visit) ? ';' : ',';
   const first = buildScalarColumns(visit, plain);
+  const cellsOf = (row: Row, some: readonly Column[]): string[] =>
+    some.map(({ kind, of }) =>
+      kind === 'number' || kind === 'share' ? localiseDecimal(visit, of(row)) : formatCsvValue(visit, '', of(row)),
+    );
   const lines = [
-    [...first, ...columns].map(({ heading }) => heading),
+    [...leading, ...first, ...columns].map(({ heading }) => heading),
     ...rows.map((row, index) => [
+      ...cellsOf(row, leading),
       ...first.map(({ of }) => of(plain[index] ?? row)),
-      ...columns.map(({ kind, of }) =>
-        kind === 'number' || kind === 'share' ? localiseDecimal(visit, of(row)) : formatCsvValue(visit, '', of(row)),
-      ),
+      ...cellsOf(row, columns),
     ]),
   ];
   // The byte order mark makes spreadsheets read the file as UTF-8.

@@ -113,7 +113,11 @@ const lotColumns = (make: Columns): Column[] => [
   ...lentLotColumns(make),
 ];
 
-/** The day on which an entry counts and, in the list of a measure, what it adds to that measure. */
+/** In the list of a measure, what each entry adds to it. An entry's own amount can differ: that of a sale is 0. */
+const countedAmountColumns = (make: Columns): Column[] =>
+  make.visit.query['measure'] === undefined ? [] : make.quantity('countedAmount', ({ counted }) => counted);
+
+/** The day on which an entry counts and, in the list of a measure, what it counts as. */
 function countingColumns(make: Columns): Column[] {
   const { query, words } = make.visit;
   const day = make.column('day', 'countsOn', (row) => row['day']);
@@ -121,7 +125,6 @@ function countingColumns(make: Columns): Column[] {
   return [
     day,
     make.choice('countsAs', words.spreadsheets.figures.names, 'measure'),
-    ...make.quantity('countedAmount', ({ counted }) => counted),
     make.name('outsideParty'),
   ];
 }
@@ -183,7 +186,7 @@ export const CUSTODY_LISTS: ListSheets = {
     columns: (make) => [...loanDetailColumns(make), make.name('borrower'), make.name('lender'), make.name('owner')],
     nested: loanDetailColumns,
   },
-  '/movements': { title: 'movements', columns: movementColumns, nested: nestedMovementColumns },
+  '/movements': { title: 'movements', leading: countedAmountColumns, columns: movementColumns, nested: nestedMovementColumns },
   '/ledger': { title: 'ledger', columns: ledgerAccountColumns },
   '/transfers': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },
   '/transfers/unexplained': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },

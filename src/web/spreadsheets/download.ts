@@ -40,7 +40,7 @@ function layOutList(make: Columns, { route, rows }: WholeList): Workbook {
   const title = words.spreadsheets.titles[sheet.title ?? 'list'];
   return {
     name: `${title} ${say.local(now).slice(0, 10)}`,
-    tables: [{ title, columns: chooseWorkbookColumns(make, sheet), rows }],
+    tables: [{ title, columns: [...(sheet.leading?.(make) ?? []), ...chooseWorkbookColumns(make, sheet)], rows }],
   };
 }
 
@@ -58,5 +58,5 @@ export async function exportAsCsv(visit: Visit, list: WholeList): Promise<SheetF
     (sheet.rowsIn ?? sheet.workbook)
       ? { plain: [], columns: chooseWorkbookColumns(make, sheet) }
       : { plain: withMaterialsNamed(visit, make.lookups, make.rows), columns: quantityAndNestedColumns(make, sheet) };
-  return { content: toCsv(visit, list.rows, parts) };
+  return { content: toCsv(visit, list.rows, { ...parts, leading: sheet.leading?.(make) ?? [] }) };
 }

@@ -9,6 +9,8 @@ export interface ListSheet {
   readonly title?: keyof Words['spreadsheets']['titles'];
   /** The columns of the workbook, which is meant for people. */
   readonly columns?: (make: Columns) => readonly Column[];
+  /** Columns that come before all others, in a workbook and in a CSV file. */
+  readonly leading?: (make: Columns) => readonly Column[];
   /** Extra columns for values that are nested inside the rows. In a CSV file they come last. */
   readonly nested?: (make: Columns) => readonly Column[];
   /** Extracts rows from a response that is not a page of rows. The CSV then has exactly the list's `columns`. */

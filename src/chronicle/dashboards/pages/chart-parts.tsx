@@ -5,7 +5,7 @@ import { maySee, type Period, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '../index.ts';
 import { entryLinks } from './links.ts';
-import { percent } from './time-axis.tsx';
+import { isPartial, percent } from './time-axis.tsx';
 import { formatAmount } from './wording.ts';
 
 export interface ChartProps {
@@ -13,10 +13,12 @@ export interface ChartProps {
   readonly dashboard: Dashboard;
   /** False where nothing can be clicked, or the links would lead nowhere. */
   readonly links?: boolean;
+  /** A published report keeps its figures, so it counts and rounds as it did when it came out. */
+  readonly isReport?: boolean;
 }
 
 /** The address of a list of entries, if the reader may open it. */
-export const linkEntries = ({ visit, links = true }: ChartProps, path: string): string | undefined =>
+export const linkEntries = ({ visit, links = true }: Omit<ChartProps, 'dashboard'>, path: string): string | undefined =>
   links && maySee(visit.viewer, ['community']) ? visit.to(path) : undefined;
 
 export const Linked = ({ to, children }: { readonly to: string | undefined; readonly children: ComponentChildren }) =>
@@ -26,36 +28,79 @@ interface AmountProps extends ChartProps {
   readonly period: Period;
   readonly measure: MaterialMeasure;
   readonly amount: string;
-  /** Everything that is weighed, by default. */
+  /** By default, the dashboard's material and unit. */
   readonly of?: { readonly material?: string; readonly unit: Unit };
   /** Replaces the rounded amount. */
   readonly text?: string;
 }
 
-/** An amount that opens its entries. Zero has none. */
-export function Amount({ period, measure, amount, of = { unit: 'KGM' }, text, ...props }: AmountProps) {
-  const to = Number(amount) === 0 ? undefined : linkEntries(props, entryLinks.movements(period, measure, of));
-  return <Linked to={to}>{text ?? formatAmount(props.visit, { amount, unit: of.unit })}</Linked>;
+const unitOf = ({ of, dashboard }: AmountProps): Unit => of?.unit ?? dashboard.custody?.unit ?? 'KGM';
+
+/** The address of an amount's entries. Zero has none. */
+export function linkAmount(props: AmountProps): string | undefined {
+  const { period, measure, amount, of, dashboard } = props;
+  const filter = { material: of?.material ?? dashboard.material ?? undefined, unit: unitOf(props) };
+  return Number(amount) === 0 ? undefined : linkEntries(props, entryLinks.movements(period, measure, filter));
 }
 
+export const Amount = (props: AmountProps) => (
+  <Linked to={linkAmount(props)}>
+    {props.text ?? formatAmount(props.visit, { amount: props.amount, unit: unitOf(props) })}
+  </Linked>
+);
+
 interface SparkProps {
+  readonly dashboard: Dashboard;
   readonly values: readonly (number | string | null)[];
   /** The class that it is drawn with. */
   readonly paint: string;
+  /** A stock is measured on one day, so no step of it is partial. */
+  readonly isStock?: boolean;
 }
 
 /** Small columns that show a figure's shape over the steps. They hang from the baseline if they are negative. */
-export function Spark({ values, paint }: SparkProps) {
+export function Spark({ dashboard, values, paint, isStock }: SparkProps) {
   const numbers = values.map(Number);
   const [top, bottom] = [Math.max(0, ...numbers), Math.min(0, ...numbers)];
   if (top === bottom || numbers.length < 2) return null;
   const scale = (value: number): number => Math.round((value / (top - bottom)) * 30);
-  const column = (value: number, index: number): string =>
-    value === 0 ? '' : `M${index} ${scale(top)}v${-scale(value) || -Math.sign(value)}`;
+  const { whole = [], partial } = Object.groupBy(
+    dashboard.steps.flatMap((step, index) => (numbers[index] ? { step, index, value: numbers[index] } : [])),
+    ({ step }) => (!isStock && isPartial(dashboard, step) ? 'partial' : 'whole'),
+  );
+  const draw = (columns: typeof whole): string =>
+    columns.map(({ index, value }) => `M${index} ${scale(top)}v${-scale(value) || -Math.sign(value)}`).join('');
   return (
     <svg class={`spark ${paint}`} viewBox={`-.5 0 ${numbers.length} 31`} preserveAspectRatio="none" aria-hidden="true">
       <path class="zero" d={`M-.38 ${scale(top) + 0.5}h${numbers.length}`} />
-      <path d={numbers.map(column).join('')} />
+      <path d={draw(whole)} />
+      {partial && <path class="partial" d={draw(partial)} />}
+    </svg>
+  );
+}
+
+interface BarProps {
+  /** Each part's class, and its positive amount. */
+  readonly parts: readonly { readonly paint: string; readonly amount: string }[];
+  /** What a screen reader says. Without it, the figures must stand beside the bar. */
+  readonly title?: string;
+}
+
+/** These parts are dotted, so that they differ from their neighbours by more than colour. */
+const DOTTED = new Set(['members', 'destroyed']);
+
+export function StackedBar({ parts, title }: BarProps) {
+  const sumFirst = (count: number): number => parts.slice(0, count).reduce((sum, one) => sum + Number(one.amount), 0);
+  return (
+    <svg class="stacked" {...(title ? { role: 'img' } : { 'aria-hidden': true })}>
+      {title && <title>{title}</title>}
+      {parts.map(({ paint }, index) => {
+        const [from, to] = [sumFirst(index) / sumFirst(parts.length), sumFirst(index + 1) / sumFirst(parts.length)];
+        return [
+          <rect class={paint} x={percent(from)} width={percent(to - from)} height="100%" />,
+          DOTTED.has(paint) && ['30%', '70%'].map((y) => <Dots from={from} to={to} y={y} />),
+        ];
+      })}
     </svg>
   );
 }

@@ -1,17 +1,17 @@
 // The dashboard's page, for any period and as of any moment.
 import { Controller } from '@nestjs/common';
-import { ledgerView, sumMaterials } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
 import { parsePeriod, SeeOther, type Html } from '#http';
-import { dayOf, lastTwelveMonths, msOf, Rejection, stepAround, type Day, type Period } from '#kernel';
+import { dayOf, lastTwelveMonths, msOf, Rejection, type Day } from '#kernel';
+import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import { marksOf } from '#web/today/marks.ts';
 import { NoCommunity } from '#web/today/visitors.page.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Dashboard } from '../index.ts';
+import { COMPARISONS, type Dashboard } from '../index.ts';
 import { DashboardPage } from './dashboard.page.tsx';
 import { loadDashboard } from './load.ts';
 import { loadNotes } from './notes.ts';
@@ -22,20 +22,17 @@ const foundingDayOf = ({ community, now, say }: Visit): Day => dayOf(msOf(commun
 
 /** Wrong dates are explained beside their form, above the default period. */
 async function loadAskedPeriod(visit: Visit): Promise<{ dashboard: Dashboard; wrongDates: Rejection | undefined }> {
+  const choices = {
+    material: visit.query['material'] || undefined,
+    compare: parseChoice(visit, 'compare', COMPARISONS),
+  };
   try {
     const period = parsePeriod(visit.query, visit.say.timeZone);
-    return { dashboard: await loadDashboard(visit, period), wrongDates: undefined };
+    return { dashboard: await loadDashboard(visit, period, choices), wrongDates: undefined };
   } catch (error) {
     if (!(error instanceof Rejection) || !WRONG_DATES.has(error.name)) throw error;
-    return { dashboard: await loadDashboard(visit), wrongDates: error };
+    return { dashboard: await loadDashboard(visit, undefined, choices), wrongDates: error };
   }
-}
-
-/** The last calendar year, if the community existed then or has entered loads for it since. */
-async function findLastYear(visit: Visit, { today, custody }: Dashboard): Promise<Period | undefined> {
-  const year = stepAround(today, 'year', -1);
-  if (foundingDayOf(visit) <= year.to) return year;
-  return custody && sumMaterials(await visit.read(ledgerView), [year]).flat().length > 0 ? year : undefined;
 }
 
 @Controller()
@@ -52,14 +49,13 @@ export class DashboardPages {
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
     const { dashboard, wrongDates } = await loadAskedPeriod(visit);
     const governance = await visit.read(protocolStatusView);
-    const notes = await loadNotes(visit, this.lookups, governance, dashboard.protocols);
-    const lastYear = await findLastYear(visit, dashboard);
+    const notes = await loadNotes(visit, this.lookups, governance, dashboard);
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,
       status: wrongDates?.status ?? 200,
       marks: visit.isPast ? marksOf(visit, governance, await visit.read(defenceLogView)) : [],
-      scripts: ['folds'],
-      main: DashboardPage({ visit, dashboard, wrongDates, lastYear, governance, notes }),
+      scripts: ['folds', 'print'],
+      main: DashboardPage({ visit, dashboard, wrongDates, notes }),
     });
   }
 

@@ -1,24 +1,26 @@
 // The dashboard: what is in force, where our material is, and whether the protocols worked.
-import type { GovernanceTables } from '#governance';
 import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '../../media/index.ts';
 import type { Dashboard } from '../index.ts';
 import type { ChartProps } from './chart-parts.tsx';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from './charts.tsx';
+import { ComparisonChoice } from './comparison.tsx';
 import { describeCustody } from './headline.ts';
+import { dashboardPath } from './links.ts';
 import { Materials } from './materials.tsx';
+import { WhereItWent } from './outflow.tsx';
 import { PeriodChoice, type PeriodChoiceProps } from './period-choice.tsx';
 import { Threats } from './threats.tsx';
 import { Tiles } from './tiles.tsx';
 import { formatPeriod } from './time-axis.tsx';
 
 interface Props extends PeriodChoiceProps {
-  readonly governance: GovernanceTables;
   readonly notes: ReadonlyMap<string, string>;
 }
 
@@ -27,23 +29,35 @@ const hasMaterial = ({ custody }: Dashboard): boolean => custody !== null && cus
 function listActions({ visit, dashboard }: ChartProps) {
   const { page } = visit.words.dashboards;
   const { from, to, custody, protocols } = dashboard;
+  const hasFigures = hasMaterial(dashboard) || protocols.length > 0;
   const rare = [
-    visit.viewer.member && <a href={visit.to('/flows.xlsx')}>{page.downloadSources}</a>,
-    mayWrite(visit) && <a href={visit.to('/stories/quote/totals')}>{visit.words.stories.totals.quote}</a>,
+    maySee(visit.viewer, ['community']) && !visit.isPast && <a href="/access-keys">{page.showElsewhere}</a>,
+    hasMaterial(dashboard) && visit.viewer.member && <a href={visit.to('/flows.xlsx')}>{page.downloadSources}</a>,
+    hasMaterial(dashboard) && mayWrite(visit) && (
+      <a href={visit.to('/stories/quote/totals')}>{visit.words.stories.totals.quote}</a>
+    ),
   ].filter(Boolean);
   return [
-    custody && (hasMaterial(dashboard) || protocols.length > 0) && (
-      <ButtonLink variant="secondary" href={visit.to(`/dashboard.xlsx?from=${from}&to=${to}`)}>
+    hasFigures && <PrintButton text={page.print} />,
+    custody && hasFigures && (
+      <ButtonLink variant="secondary" href={visit.to(dashboardPath(visit, { from, to }, '/dashboard.xlsx'))}>
         {page.download}
       </ButtonLink>
     ),
-    maySee(visit.viewer, ['community']) && !visit.isPast && (
-      <ButtonLink variant="secondary" href="/access-keys">
-        {page.showElsewhere}
-      </ButtonLink>
-    ),
-    hasMaterial(dashboard) && rare.length > 0 && <More visit={visit}>{rare}</More>,
+    rare.length > 0 && <More visit={visit}>{rare}</More>,
   ].filter(Boolean);
+}
+
+/** The line under the headline. */
+function explainScope({ visit, dashboard: { custody, material } }: ChartProps) {
+  const { page } = visit.words.dashboards;
+  if (!custody) return page.forMembers;
+  if (material === null) return visit.query['via'] === 'totals' && page.quotesDiffer;
+  return (
+    <a class="no-print" href={visit.to(dashboardPath(visit, { material: undefined }))}>
+      {page.allMaterials}
+    </a>
+  );
 }
 
 /** Stands in for the cards that would be empty. In a period that is still running, it says where to start. */
@@ -77,7 +91,7 @@ function Missing({ visit, dashboard }: ChartProps) {
 }
 
 export function DashboardPage(props: Props) {
-  const { visit, dashboard, governance, notes, wrongDates } = props;
+  const { visit, dashboard, notes, wrongDates } = props;
   const { page, protocols, custody: words } = visit.words.dashboards;
   const { custody } = dashboard;
   const shown = { visit, dashboard };
@@ -91,14 +105,13 @@ export function DashboardPage(props: Props) {
           day: visit.say.dayAndYear(visit.now),
         })}
       </p>
-      <Headline
-        detail={custody ? visit.query['via'] === 'totals' && page.quotesDiffer : page.forMembers}
-        actions={actions.length > 0 && actions}
-      >
+      <Headline detail={explainScope(shown)} actions={actions.length > 0 && actions}>
         <Phrase of={describeCustody(visit, dashboard)} />
       </Headline>
       <PeriodChoice {...props} />
+      <ComparisonChoice {...shown} />
       <Tiles {...shown} />
+      {custody && <WhereItWent {...shown} custody={custody} />}
       {dashboard.protocols.length > 0 && (
         <Section title={protocols.title}>
           <ProtocolTimeline {...shown} notes={notes} />
@@ -107,7 +120,7 @@ export function DashboardPage(props: Props) {
       {custody && hasMaterial(dashboard) && (
         <Section title={words.title}>
           {hasWeightMoved(dashboard) && <CustodyChart {...shown} />}
-          <Materials {...shown} custody={custody} governance={governance} />
+          <Materials {...shown} custody={custody} />
         </Section>
       )}
       <Threats {...shown} />

@@ -1,8 +1,8 @@
 // Every term from the stock at the start to the stock at the end, unrounded, so that anybody can add them up.
-import { GAINS, LOSSES } from '#custody';
-import { addAmounts, addDays, negated, type Unit } from '#kernel';
+import { GAINS } from '#custody';
+import { addDays, subtractAmounts, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
-import type { CustodyShown, ShownAmounts } from '../index.ts';
+import { total, listTerms, type CustodyShown, type ShownAmounts } from '../index.ts';
 import { Amount, FoldedTable, type ChartProps } from './chart-parts.tsx';
 import { withMinus } from './wording.ts';
 
@@ -10,11 +10,9 @@ type Row = ShownAmounts & { readonly name: string; readonly material?: string; r
 
 type Term = keyof ShownAmounts | 'others';
 
-const minus = (amount: string): string => negated({ amount, unit: 'KGM' }).amount;
-
 /** The terms that are only for members, as one. It follows from those that are public. */
 const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: Row): string =>
-  [inStock, wentOut, minus(stockAtStart), minus(takenIn), minus(made)].reduce(addAmounts);
+  subtractAmounts(total([inStock, wentOut]), total([stockAtStart, takenIn, made]));
 
 export function Equation({ custody, ...props }: ChartProps & { readonly custody: CustodyShown }) {
   const { visit, dashboard } = props;
@@ -24,8 +22,9 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
     ...(hasSum ? [{ ...custody, name: words.allByWeight, unit: 'KGM' as const }] : []),
     ...custody.materials,
   ];
-  const terms = [...GAINS, ...LOSSES].filter((term) => rows.some((row) => Number(row[term]) !== 0));
-  const hasOthers = custody.used === null && rows.some((row) => Number(sumOtherChanges(row)) !== 0);
+  const isVisitor = custody.used === null;
+  const terms = listTerms(custody).filter((term) => rows.some((row) => Number(row[term]) !== 0));
+  const hasOthers = isVisitor && rows.some((row) => Number(sumOtherChanges(row)) !== 0);
   const dayBefore = addDays(dashboard.from, -1);
   const exact = (amount: string): string => withMinus(formatExactNumber(visit, amount));
   const headingOf = (term: Term): string => {

@@ -1,18 +1,13 @@
 // The sentence that sums up a period.
-import { addAmounts, UNITS, type Quantity } from '#kernel';
+import type { Quantity } from '#kernel';
 import type { Sentence } from '#messages';
+import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
-import type { CustodyShown, Dashboard } from '../index.ts';
+import { sumLeaving, type CustodyShown, type Dashboard } from '../index.ts';
+import type { Outcome } from '../texts.ts';
 import { findNamedPeriod } from './named-periods.ts';
 import { dayIn, formatPeriod, isWhole } from './time-axis.tsx';
 import { formatShare } from './wording.ts';
-
-/** What was taken in, for each unit that has any. Kilograms come first. */
-export const sumIntake = ({ materials }: CustodyShown): Quantity[] =>
-  UNITS.map((unit) => ({
-    unit,
-    amount: materials.reduce((sum, one) => (one.unit === unit ? addAmounts(sum, one.takenIn) : sum), '0'),
-  })).filter(({ amount }) => Number(amount) > 0);
 
 function describeWhen(visit: Visit, dashboard: Dashboard): string {
   const { when } = visit.words.dashboards.headline;
@@ -25,7 +20,7 @@ function describeWhen(visit: Visit, dashboard: Dashboard): string {
 }
 
 /** A headline has room to spell out `tonnes`. */
-export function spellOut(visit: Visit, quantity: Quantity): string {
+function spellOut(visit: Visit, quantity: Quantity): string {
   const tonnes = Number(quantity.amount) / 1000;
   if (quantity.unit !== 'KGM' || tonnes < 10) return visit.formatQuantity(quantity);
   return visit.words.units.TNE({ amount: visit.say.decimal(tonnes), isPlural: true });
@@ -38,19 +33,34 @@ const countInForce = (dashboard: Dashboard): number =>
       phases.some((phase) => phase.kind === 'in-force' && dayIn(dashboard, phase.start) <= dashboard.to),
   ).length;
 
+/** How a sentence on the intake ends: with the share that stayed, or with what the reader may know instead. */
+function describeOutcome(visit: Visit, custody: CustodyShown): Outcome {
+  const { keptHere, wentOut, unit } = custody;
+  if (keptHere !== null) return { outcome: 'kept', figure: formatShare(visit, keptHere) };
+  if (custody.passedOn !== null) return { outcome: Number(sumLeaving(custody)) > 0 ? 'moreLeft' : 'none', figure: '' };
+  if (Number(wentOut) > 0) return { outcome: 'wentOut', figure: spellOut(visit, { amount: wentOut, unit }) };
+  return { outcome: Number(wentOut) < 0 ? 'moreCame' : 'none', figure: '' };
+}
+
+/** What came in and what became of it, for the dashboard's headline and the wall's. */
+export function summariseIntake(visit: Visit, custody: CustodyShown) {
+  const { intake, received, unit } = custody;
+  const ending = describeOutcome(visit, custody);
+  // The share is of one unit, so it must not seem to include the others.
+  const told = ending.outcome === 'kept' ? intake.filter((one) => one.unit === unit) : intake;
+  return {
+    amount: told.length > 0 ? visit.say.list(told.map((quantity) => spellOut(visit, quantity))) : undefined,
+    received: received !== null && Number(received) > 0 ? spellOut(visit, { amount: received, unit }) : undefined,
+    ...ending,
+  };
+}
+
 /** `In 2147 we reclaimed 1,382 tonnes and kept 89% here.` A reader who may not see that is told of the protocols. */
 export function describeCustody(visit: Visit, dashboard: Dashboard): Sentence {
   const { headline } = visit.words.dashboards;
-  const { custody } = dashboard;
+  const { custody, material } = dashboard;
   const when = describeWhen(visit, dashboard);
   if (!custody) return headline.protocols({ when, count: countInForce(dashboard) });
-  const intake = sumIntake(custody);
-  if (intake.length === 0) return headline.nothing({ when });
-  // The share is one of weight, so it must not seem to include litres or pieces.
-  const told = custody.keptHere === null ? intake : intake.slice(0, 1);
-  return headline.reclaimed({
-    when,
-    amount: visit.say.list(told.map((quantity) => spellOut(visit, quantity))),
-    kept: custody.keptHere === null ? undefined : formatShare(visit, custody.keptHere),
-  });
+  const name = material === null ? undefined : materialInWords(visit, material);
+  return headline.reclaimed({ when, material: name, ...summariseIntake(visit, custody) });
 }

@@ -1,14 +1,20 @@
 // Reads the dashboard's figures for a page.
 import { dayOf, type AskedPeriod } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { clearanceOf, closePeriod, readDashboard, type Dashboard } from '../index.ts';
+import { clearanceOf, closePeriod, readDashboard, type Dashboard, type DashboardQuery } from '../index.ts';
+
+/** Open ends of the period are closed, as on `/series`. */
+export function queryOf({ say, viewer }: Visit, period?: AskedPeriod): DashboardQuery {
+  const today = dayOf(say.now, say.timeZone);
+  return { period: closePeriod(period, today), today, clearance: clearanceOf(viewer) };
+}
 
 /**
- * The figures that the visit's reader may see. Open ends of the period are closed, as on `/series`.
- * @throws Rejection TooManyYears
+ * The figures that the visit's reader may see.
+ * @throws Rejection TooManyYears, UnknownSeriesFilter
  */
-export async function loadDashboard(visit: Visit, period?: AskedPeriod): Promise<Dashboard> {
-  const today = dayOf(visit.say.now, visit.say.timeZone);
-  const clearance = clearanceOf(visit.viewer);
-  return readDashboard((view) => visit.read(view), { period: closePeriod(period, today), today, clearance });
-}
+export const loadDashboard = (
+  visit: Visit,
+  period?: AskedPeriod,
+  choices: Pick<DashboardQuery, 'material' | 'compare'> = {},
+): Promise<Dashboard> => readDashboard((view) => visit.read(view), { ...queryOf(visit, period), ...choices });

@@ -1,50 +1,46 @@
 // Each material's figures, who holds it and what protects it.
-import type { GovernanceTables } from '#governance';
+import { isInPeriod } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
-import { findRuleLink } from '#web/kit/rules.ts';
-import { HOLDERS, type CustodyShown, type MaterialShown } from '../index.ts';
-import { Amount, Dots, FoldedTable, Legend, Spark, type ChartProps } from './chart-parts.tsx';
+import {
+  covers,
+  HOLDERS,
+  listInForce,
+  overlaps,
+  type CustodyShown,
+  type MaterialShown,
+  type ProtocolShown,
+} from '../index.ts';
+import { Amount, FoldedTable, Legend, Spark, StackedBar, type ChartProps } from './chart-parts.tsx';
+import { outwardMeasure } from './custody-chart.tsx';
 import { Equation } from './equation.tsx';
 import { foldRow, MoreRows } from './long-list.tsx';
-import { percent } from './time-axis.tsx';
-import { formatAmount } from './wording.ts';
-
-const MEASURES = ['takenIn', 'wentOut', 'inStock'] as const;
+import { dayIn } from './time-axis.tsx';
+import { formatAlike } from './wording.ts';
 
 interface Props extends ChartProps {
   readonly custody: CustodyShown;
-  /** Has the titles of protocols that came into force after the period. */
-  readonly governance: GovernanceTables;
 }
 
 type RowProps = Props & { readonly of: MaterialShown };
 
 function Holders({ visit, of: { holders, unit } }: RowProps) {
-  const held = HOLDERS.flatMap((holder) =>
-    holders && Number(holders[holder]) > 0 ? { holder, amount: holders[holder] } : [],
+  const held = HOLDERS.flatMap((paint) =>
+    holders && Number(holders[paint]) > 0 ? { paint, amount: holders[paint] } : [],
   );
   if (held.length === 0) return null;
-  const sumFirst = (count: number): number => held.slice(0, count).reduce((sum, one) => sum + Number(one.amount), 0);
   const names = visit.words.dashboards.custody.holders;
-  const told = held.map(({ holder, amount }) => `${names[holder]}: ${visit.formatQuantity({ amount, unit })}`);
-  return (
-    <svg class="held-by" role="img">
-      <title>{told.join('. ')}</title>
-      {held.map(({ holder }, index) => {
-        const [from, to] = [sumFirst(index) / sumFirst(held.length), sumFirst(index + 1) / sumFirst(held.length)];
-        return [
-          <rect class={holder} x={percent(from)} width={percent(to - from)} height="100%" />,
-          holder === 'members' && ['30%', '70%'].map((y) => <Dots from={from} to={to} y={y} />),
-        ];
-      })}
-    </svg>
-  );
+  const told = held.map(({ paint, amount }) => `${names[paint]}: ${visit.formatQuantity({ amount, unit })}`);
+  return <StackedBar parts={held} title={told.join('. ')} />;
 }
 
 /** The amounts that the bars stand for. */
 function HeldAmounts({ visit, custody, holders }: Props & { readonly holders: readonly (typeof HOLDERS)[number][] }) {
   const words = visit.words.dashboards.custody;
   const held = custody.materials.filter((one) => holders.some((holder) => Number(one.holders?.[holder]) > 0));
+  const format = formatAlike(
+    visit,
+    held.flatMap(({ unit, holders: amounts }) => holders.map((holder) => ({ amount: amounts?.[holder] ?? '0', unit }))),
+  );
   return (
     <FoldedTable id="holders" title={words.heldNow}>
       <thead>
@@ -60,7 +56,7 @@ function HeldAmounts({ visit, custody, holders }: Props & { readonly holders: re
           <tr>
             <th scope="row">{name}</th>
             {holders.map((holder) => (
-              <td class="n">{formatAmount(visit, { amount: amounts?.[holder] ?? '0', unit })}</td>
+              <td class="n">{format({ amount: amounts?.[holder] ?? '0', unit })}</td>
             ))}
           </tr>
         ))}
@@ -69,12 +65,33 @@ function HeldAmounts({ visit, custody, holders }: Props & { readonly holders: re
   );
 }
 
-function Protection({ visit, governance, of: { material, protectedBy } }: RowProps) {
-  const rules = protectedBy.flatMap((key) => findRuleLink(governance, key) ?? []);
-  if (rules.length > 0)
-    return <>{rules.map(({ title, to }, index) => [index > 0 && ', ', <a href={visit.to(to)}>{title}</a>])}</>;
-  const link = linkTo(`/proposals/new?rule=untouchable&materials=${encodeURIComponent(material)}`);
-  const canPropose = visit.viewer.member && !visit.isPast;
+/** `from 14 April`, `until 3 May` or both, if it covered the material for only a part of a period that is over. */
+function describeSpan({ visit: { words, say }, dashboard, of }: RowProps, protocol: ProtocolShown): string | undefined {
+  if (dashboard.to >= dashboard.today) return undefined;
+  const phases = listInForce(protocol).filter(
+    (phase) =>
+      overlaps(phase, dashboard, dashboard.timeZone) && covers(phase.materials ?? protocol.materials, of.material),
+  );
+  const [from, until] = [phases[0]?.start, phases.at(-1)?.end].map((at) =>
+    at && isInPeriod(dayIn(dashboard, at), dashboard) ? say.short(at) : undefined,
+  );
+  return (from ?? until) && words.dashboards.custody.protectedFor({ from, until });
+}
+
+function Protection(props: RowProps) {
+  const { visit, dashboard, of } = props;
+  const rules = dashboard.protocols.filter(({ key }) => of.protectedBy.includes(key));
+  const show = (rule: ProtocolShown, index: number) => {
+    const span = describeSpan(props, rule);
+    return [
+      index > 0 && ', ',
+      <a href={visit.to(`/${rule.kind}s/${rule.key}`)}>{rule.title}</a>,
+      span && <span class="soft"> ({span})</span>,
+    ];
+  };
+  if (rules.length > 0) return <>{rules.map(show)}</>;
+  const link = linkTo(`/proposals/new?rule=untouchable&materials=${encodeURIComponent(of.material)}`);
+  const canPropose = visit.viewer.member && !visit.isPast && dashboard.to >= dashboard.today;
   return (
     <span class="soft">
       <Phrase of={visit.words.dashboards.custody.unprotected({ link, canPropose })} />
@@ -87,14 +104,37 @@ export function Materials(props: Props) {
   const { materials } = props.custody;
   const { custody, measures } = visit.words.dashboards;
   const holders = HOLDERS.filter((holder) => materials.some((one) => Number(one.holders?.[holder]) > 0));
+  const columns = ['takenIn', outwardMeasure(dashboard), 'inStock'] as const;
+  const format = formatAlike(
+    visit,
+    materials.flatMap((one) => columns.map((measure) => ({ amount: one[measure] ?? '0', unit: one.unit }))),
+  );
+  const cell = (one: MaterialShown, measure: (typeof columns)[number]) => {
+    const [amount, { unit, lent }] = [one[measure] ?? '0', one];
+    return (
+      <td class="n">
+        <Amount
+          {...props}
+          period={dashboard}
+          measure={measure}
+          amount={amount}
+          of={one}
+          text={format({ amount, unit })}
+        />
+        {measure === 'inStock' && lent !== null && lent !== '0' && (
+          <small>{custody.lent({ amount: format({ amount: lent, unit }) })}</small>
+        )}
+      </td>
+    );
+  };
   return (
     <div class="chart material-table">
       <table>
         <thead>
           <tr>
             <th>{custody.material}</th>
-            {MEASURES.map((measure) => (
-              <th class="n">{measures[measure]}</th>
+            {columns.map((measure) => (
+              <th class="n">{measure === 'passedOn' ? custody.wentOut : measures[measure]}</th>
             ))}
             <td class="over-time" />
             {holders.length > 0 && <th class="held">{custody.heldBy}</th>}
@@ -107,13 +147,9 @@ export function Materials(props: Props) {
               <th scope="row">
                 <a href={visit.to(`/materials/${one.material}`)}>{one.name}</a>
               </th>
-              {MEASURES.map((measure) => (
-                <td class="n">
-                  <Amount {...props} period={dashboard} measure={measure} amount={one[measure]} of={one} />
-                </td>
-              ))}
+              {columns.map((measure) => cell(one, measure))}
               <td class="over-time">
-                <Spark paint="takenIn" values={one.stockBySteps} />
+                <Spark dashboard={dashboard} paint="takenIn" values={one.stockBySteps} isStock />
               </td>
               {holders.length > 0 && (
                 <td class="held">

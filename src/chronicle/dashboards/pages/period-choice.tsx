@@ -1,14 +1,13 @@
 // The row of periods to choose from, and the form for any other.
-import type { Period, Rejection } from '#kernel';
+import { stepAround, type Period, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { Field } from '#web/kit/form.tsx';
 import type { ChartProps } from './chart-parts.tsx';
+import { dashboardPath } from './links.ts';
 import { findNamedPeriod, isSamePeriod, namePeriods, PERIOD_NAMES } from './named-periods.ts';
 import { formatPeriod } from './time-axis.tsx';
 
 export interface PeriodChoiceProps extends ChartProps {
-  /** The last calendar year, if there is anything to show of it. */
-  readonly lastYear: Period | undefined;
   /** Why the dates that were asked for cannot be shown. */
   readonly wrongDates: Rejection | undefined;
 }
@@ -25,6 +24,9 @@ function DatesForm({ visit, dashboard, wrongDates }: PeriodChoiceProps) {
   return (
     <form action="/dashboard">
       {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      {['material', 'compare'].map(
+        (name) => visit.query[name] && <input type="hidden" name={name} value={visit.query[name]} />,
+      )}
       {(['from', 'to'] as const).map((end) => (
         <Field
           visit={visit}
@@ -46,11 +48,13 @@ function DatesForm({ visit, dashboard, wrongDates }: PeriodChoiceProps) {
 }
 
 export function PeriodChoice(props: PeriodChoiceProps) {
-  const { visit, dashboard, lastYear, wrongDates } = props;
+  const { visit, dashboard, wrongDates } = props;
   const { title, names, shortNames } = visit.words.dashboards.periods;
   const { last30Days, lastQuarter } = namePeriods(dashboard.today);
-  const pathOf = ({ from, to }: Period): string => `/dashboard?from=${from}&to=${to}`;
-  const paths = { last30Days: pathOf(last30Days), lastQuarter: pathOf(lastQuarter), last12Months: '/dashboard' };
+  const year = stepAround(dashboard.today, 'year', -1);
+  const lastYear = dashboard.recordsFrom <= year.to ? year : undefined;
+  const pathOf = (period?: Period): string => dashboardPath(visit, { from: period?.from, to: period?.to });
+  const paths = { last30Days: pathOf(last30Days), lastQuarter: pathOf(lastQuarter), last12Months: pathOf() };
   const chosen = findNamedPeriod(dashboard, dashboard.today);
   const isLastYear = lastYear !== undefined && isSamePeriod(lastYear, dashboard);
   const isOther = !chosen && !isLastYear;

@@ -3,8 +3,10 @@ import type { Phase, ProtocolState } from '#governance';
 import { addDays, countDays, type Period } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Dashboard, ProtocolShown } from '../index.ts';
+import { listInForce, RANKS, type Dashboard, type ProtocolShown } from '../index.ts';
+import { BeforeAndAfterSentence } from './before-and-after.tsx';
 import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
+import { KeptCount, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { foldRow, MoreRows } from './long-list.tsx';
 import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
@@ -15,7 +17,10 @@ interface Props extends ChartProps {
   readonly notes?: ReadonlyMap<string, string>;
 }
 
-const TONES: Partial<Record<ProtocolState, 'good' | 'due' | 'alarm'>> = {
+/** `ended` is for one that had ended by the end of the period, and came back later. */
+type Row = Omit<ProtocolShown, 'state'> & { readonly state: ProtocolState | 'ended' };
+
+const TONES: Partial<Record<Row['state'], 'good' | 'due' | 'alarm'>> = {
   'in-force': 'good',
   voting: 'due',
   suspended: 'alarm',
@@ -27,15 +32,43 @@ const NARROWEST = 0.005;
 const SCALE = 1000;
 
 const scale = (share: number): number => Math.round(share * SCALE);
-const hasEnded = ({ state }: ProtocolShown): boolean => state === 'repealed' || state === 'expired';
-const listInForce = ({ phases }: ProtocolShown): Phase[] => phases.filter(({ kind }) => kind === 'in-force');
+const hasEnded = ({ state }: Row): boolean => state === 'repealed' || state === 'expired' || state === 'ended';
 
-function pathOf(protocol: ProtocolShown): string {
+/** A protocol as it stood on the last day of a period that is over. */
+function asAtEnd(dashboard: Dashboard, protocol: ProtocolShown): Row {
+  const texts = listInForce(protocol);
+  const last = texts.findLast(({ start }) => dayIn(dashboard, start) <= dashboard.to);
+  if (!last) return { ...protocol, state: 'proposed', keptFromOutsiders: null, beforeAndAfter: null };
+  const lasted = last.end === null || dayIn(dashboard, last.end) > dashboard.to;
+  const state = lasted ? 'in-force' : last === texts.at(-1) ? protocol.state : 'ended';
+  return { ...protocol, state, materials: last.materials ?? protocol.materials };
+}
+
+const isLookingBack = ({ dashboard, isReport }: ChartProps): boolean => !isReport && dashboard.to < dashboard.today;
+
+/** A report counted only siphon attempts, and keeps to that. */
+function asPublished(protocol: ProtocolShown): Row {
+  const { refusals, refusalsOverTime } = protocol;
+  const attempts = (count: number) => ({ count, siphonAttempts: count, blockedOffers: 0 });
+  const overTime = refusalsOverTime?.map((week) => ({ ...week, ...attempts(week.count) })) ?? [];
+  const keptFromOutsiders = refusals === null ? null : { ...attempts(refusals), overTime };
+  return { ...protocol, keptFromOutsiders, beforeAndAfter: null };
+}
+
+function listRows(props: ChartProps): readonly Row[] {
+  const { dashboard } = props;
+  if (props.isReport) return dashboard.protocols.map(asPublished);
+  if (!isLookingBack(props)) return dashboard.protocols;
+  const rankOf = ({ state }: Row): number => RANKS[state === 'ended' ? 'expired' : state];
+  return dashboard.protocols.map((one) => asAtEnd(dashboard, one)).toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+function pathOf(protocol: Row): string {
   if (listInForce(protocol).length === 0) return `/proposals/${protocol.proposal}`;
   return `/${protocol.kind}s/${protocol.key}`;
 }
 
-function describeCover(visit: Visit, { materials }: ProtocolShown): string | undefined {
+function describeCover(visit: Visit, { materials }: Row): string | undefined {
   if (materials.length === 0) return undefined;
   return visit.words.dashboards.protocols.covers({ materials: nameMaterials(visit, materials) });
 }
@@ -48,11 +81,7 @@ function spanOf(dashboard: Dashboard, { start, end }: Phase) {
   return { from, to: Math.max(placeOf(dashboard, end === null ? addDays(last, 1) : last), from + NARROWEST) };
 }
 
-function Track({
-  dashboard,
-  protocol,
-  most,
-}: ChartProps & { readonly protocol: ProtocolShown; readonly most: number }) {
+function Track({ dashboard, protocol, most }: ChartProps & { readonly protocol: Row; readonly most: number }) {
   const { length } = dashboard.steps;
   const spansOf = (kind: Phase['kind']) =>
     protocol.phases.flatMap((phase) => (phase.kind === kind && spanOf(dashboard, phase)) || []);
@@ -75,9 +104,9 @@ function Track({
       <svg viewBox={`0 0 ${length} 1`} preserveAspectRatio="none">
         <path class="grid" d={grid} />
       </svg>
-      {protocol.refusalsOverTime && (
+      {protocol.keptFromOutsiders && (
         <svg viewBox={`0 0 ${SCALE} ${SCALE}`} preserveAspectRatio="none">
-          <path class="refusals" d={protocol.refusalsOverTime.map(column).join('')} />
+          <path class="refusals" d={protocol.keptFromOutsiders.overTime.map(column).join('')} />
         </svg>
       )}
       {spansOf('proposed').map((span) => [
@@ -93,12 +122,39 @@ function Track({
   );
 }
 
-function Row({ protocol, most, notes, ...props }: Props & { readonly protocol: ProtocolShown; readonly most: number }) {
-  const { visit, dashboard, links = true } = props;
-  const { protocols } = visit.words.dashboards;
-  const { key, title, state, refusals, blockedOffers } = protocol;
+function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row }) {
+  const { visit, dashboard, isReport } = props;
+  const { kept: words, protocols } = visit.words.dashboards;
+  const { key, keptFromOutsiders: kept, blockedOffers } = protocol;
+  if (!kept || listInForce(protocol).length === 0) return null;
+  const of = { protocol: key };
+  const allOffers = blockedOffers !== null && blockedOffers > kept.blockedOffers ? blockedOffers : 0;
+  const offersLink = entryLinks.blockedOffers(dashboard, { ...of, material: dashboard.material ?? undefined });
+  const offers = { count: allOffers, formatted: visit.say.number(allOffers) };
+  return (
+    <div class="refused" data-none={kept.count + allOffers === 0 ? '' : undefined}>
+      <span class="label">{isReport ? protocols.refused : words.title}: </span>
+      <KeptCount {...props} kept={kept} of={of} />{' '}
+      {kept.count > 0 && !isReport && (
+        <small>
+          <KeptParts {...props} kept={kept} of={of} />
+        </small>
+      )}{' '}
+      {allOffers > 0 && (
+        <small>
+          <Linked to={linkEntries(props, offersLink)}>
+            {isReport ? words.blockedOffers(offers) : words.allOffers(offers)}
+          </Linked>
+        </small>
+      )}
+    </div>
+  );
+}
+
+function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly protocol: Row; readonly most: number }) {
+  const { visit, links = true } = props;
+  const { key, title, state, beforeAndAfter } = protocol;
   const note = notes?.get(key) ?? describeCover(visit, protocol);
-  const hasApplied = listInForce(protocol).length > 0;
   return (
     <>
       <div class="what">
@@ -107,30 +163,19 @@ function Row({ protocol, most, notes, ...props }: Props & { readonly protocol: P
         </b>
         {note && <small>{note}</small>}
       </div>
-      <Badge tone={TONES[state]}>{protocols.states[state]}</Badge>
+      <Badge tone={TONES[state]}>{visit.words.dashboards.protocols.states[state]}</Badge>
       <Track {...props} protocol={protocol} most={most} />
-      {refusals !== null && hasApplied && (
-        <div class="refused" data-none={refusals === 0 && !blockedOffers ? '' : undefined}>
-          <Linked
-            to={refusals > 0 ? linkEntries(props, entryLinks.siphonAttempts(dashboard, { protocol: key })) : undefined}
-          >
-            {visit.say.number(refusals)}
-            <span> {protocols.refusedAfterNumber({ count: refusals })}</span>
-          </Linked>
-          {blockedOffers !== null && blockedOffers > 0 && (
-            <small>
-              <Linked to={linkEntries(props, entryLinks.blockedOffers(dashboard, { protocol: key }))}>
-                {protocols.blocked({ count: blockedOffers, formatted: visit.say.number(blockedOffers) })}
-              </Linked>
-            </small>
-          )}
-        </div>
+      <Refusals {...props} protocol={protocol} />
+      {links && beforeAndAfter && (
+        <small class="effect">
+          <BeforeAndAfterSentence visit={visit} of={beforeAndAfter} />
+        </small>
       )}
     </>
   );
 }
 
-function CourseTable(props: ChartProps) {
+function CourseTable({ rows, ...props }: ChartProps & { readonly rows: readonly Row[] }) {
   const { visit, dashboard } = props;
   const { protocols, charts } = visit.words.dashboards;
   const formatPhase = ({ start, end }: Phase): string =>
@@ -145,7 +190,7 @@ function CourseTable(props: ChartProps) {
   };
   return (
     <AsTable visit={visit} id="protocols-table">
-      {dashboard.protocols.map(({ key, title, phases, refusalsOverTime }) => (
+      {rows.map(({ key, title, phases, keptFromOutsiders }) => (
         <tbody>
           <tr>
             <th scope="rowgroup">
@@ -161,14 +206,12 @@ function CourseTable(props: ChartProps) {
                 <td>{formatPhase(phase)}</td>
               </tr>
             ))}
-          {refusalsOverTime?.map(({ count, ...period }) => (
+          {keptFromOutsiders?.overTime.map((week) => (
             <tr>
               <td>
-                <Linked to={linkEntries(props, entryLinks.siphonAttempts(period, { protocol: key }))}>
-                  {visit.say.number(count)} {protocols.refusedAfterNumber({ count })}
-                </Linked>
+                <KeptParts {...props} kept={week} period={week} of={{ protocol: key }} />
               </td>
-              <td>{labelOf(period)}</td>
+              <td>{labelOf(week)}</td>
             </tr>
           ))}
         </tbody>
@@ -178,8 +221,9 @@ function CourseTable(props: ChartProps) {
 }
 
 /** How much a protocol deserves a row while the list is folded. Those that have ended come last. */
-function weigh(protocol: ProtocolShown): number {
-  const { state, refusals, materials, kind } = protocol;
+function weigh(protocol: Row): number {
+  const { state, materials, kind } = protocol;
+  const refusals = protocol.keptFromOutsiders?.count;
   if (hasEnded(protocol)) return refusals && kind === 'protocol' ? 1 : 0;
   if (refusals) return 5;
   return state === 'voting' ? 4 : materials.length > 0 ? 3 : 2;
@@ -188,24 +232,28 @@ function weigh(protocol: ProtocolShown): number {
 /** Draws nothing if the period had no protocols. */
 export function ProtocolTimeline(props: Props) {
   const { visit, dashboard } = props;
-  const all = dashboard.protocols;
+  const all = listRows(props);
   if (all.length === 0) return null;
-  const { protocols } = visit.words.dashboards;
-  const most = Math.max(0, ...all.flatMap(({ refusalsOverTime }) => refusalsOverTime ?? []).map(({ count }) => count));
+  const { protocols, kept } = visit.words.dashboards;
+  const refused = props.isReport ? protocols.refused : kept.title;
+  const most = Math.max(
+    0,
+    ...all.flatMap(({ keptFromOutsiders }) => keptFromOutsiders?.overTime ?? []).map(({ count }) => count),
+  );
   const ranked = all.toSorted((a, b) => weigh(b) - weigh(a));
   const isAmended = all.some((one) => listInForce(one).filter((phase) => spanOf(dashboard, phase)).length > 1);
   return (
     <div class="chart protocol-timeline">
       <div class="heads" aria-hidden="true">
         <span>{protocols.protocol}</span>
-        <span>{protocols.now}</span>
+        <span>{isLookingBack(props) ? protocols.atEnd : protocols.now}</span>
         <TimeAxis visit={visit} dashboard={dashboard} />
-        <span>{all.some(({ refusals }) => refusals !== null) && protocols.refused}</span>
+        <span>{all.some(({ refusals }) => refusals !== null) && refused}</span>
       </div>
       <ul>
         {all.map((one) => (
           <li class={foldRow(ranked.indexOf(one), all.length)}>
-            <Row {...props} protocol={one} most={most} />
+            <ProtocolRow {...props} protocol={one} most={most} />
           </li>
         ))}
       </ul>
@@ -218,11 +266,11 @@ export function ProtocolTimeline(props: Props) {
             ],
             ['in-force', isAmended ? protocols.amended : protocols.inForce],
             all.some(hasEnded) && ['ended', protocols.ended],
-            most > 0 && ['refusals', protocols.refusals],
+            most > 0 && ['refusals', refused],
           ]}
         />
         <MoreRows id="more-protocols" count={all.length} label={protocols.more} />
-        <CourseTable {...props} />
+        <CourseTable {...props} rows={all} />
       </div>
     </div>
   );

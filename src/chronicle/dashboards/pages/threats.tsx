@@ -1,15 +1,16 @@
-// Who tried to siphon material off, and where sabotage was reported.
+// Who material was kept from, and where sabotage was reported.
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
-import type { AttemptsShown, SabotageShown } from '../index.ts';
+import type { KeptShown, SabotageShown } from '../index.ts';
 import { Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
+import { KeptCount, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { foldRow, MoreRows } from './long-list.tsx';
 
-function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNullable<AttemptsShown['parties']> }) {
+function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNullable<KeptShown['parties']> }) {
   const { visit, dashboard } = props;
-  const { defence, protocols } = visit.words.dashboards;
+  const { defence } = visit.words.dashboards;
   return (
     <div class="chart party-table">
       <table>
@@ -17,22 +18,25 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
           <tr>
             <th>{defence.who}</th>
             <th class="over-time">{defence.overTime}</th>
-            <th class="n">{protocols.refused}</th>
+            <th class="n">{defence.times}</th>
           </tr>
         </thead>
         <tbody>
-          {parties.map(({ party, name, count, bySteps }, index) => (
+          {parties.map(({ party, name, bySteps, ...kept }, index) => (
             <tr class={foldRow(index, parties.length)}>
               <th scope="row">
                 <Linked to={linkEntries(props, `/parties/${party}`)}>{name}</Linked>
+                {kept.blockedOffers > 0 && (
+                  <small>
+                    <KeptParts {...props} kept={kept} of={{ party }} />
+                  </small>
+                )}
               </th>
               <td class="over-time">
-                <Spark paint="refusals" values={bySteps} />
+                <Spark dashboard={dashboard} paint="refusals" values={bySteps} />
               </td>
               <td class="n">
-                <Linked to={linkEntries(props, entryLinks.siphonAttempts(dashboard, { party }))}>
-                  {visit.say.number(count)}
-                </Linked>
+                <KeptCount {...props} kept={kept} of={{ party }} />
               </td>
             </tr>
           ))}
@@ -74,17 +78,19 @@ function Sabotage({ reports: { count, latest }, ...props }: ChartProps & { reado
 export function Threats(props: ChartProps) {
   const { visit, dashboard } = props;
   const { defence } = visit.words.dashboards;
-  const { siphonAttempts, reportedAttempts, blockedOffers, sabotageReports } = dashboard;
-  const parties = siphonAttempts?.parties;
+  const { keptFromOutsiders: kept, reportedAttempts, blockedOffers, sabotageReports } = dashboard;
+  const parties = kept?.parties;
   if (!parties) return null;
+  const allOffers = blockedOffers && blockedOffers.count > kept.blockedOffers ? blockedOffers.count : 0;
+  const material = dashboard.material ?? undefined;
   const apart = [
     { phrase: defence.reported, count: reportedAttempts?.count ?? 0, path: entryLinks.reportedAttempts(dashboard) },
-    { phrase: defence.blocked, count: blockedOffers?.count ?? 0, path: entryLinks.blockedOffers(dashboard) },
+    { phrase: defence.blocked, count: allOffers, path: entryLinks.blockedOffers(dashboard, { material }) },
   ].filter(({ count }) => count > 0);
   return (
     <div class="threats">
       {parties.length + apart.length > 0 && (
-        <Section title={defence.attempts}>
+        <Section title={visit.words.dashboards.kept.title}>
           {parties.length > 0 && <Parties {...props} parties={parties} />}
           {apart.map(({ phrase, count, path }) => (
             <p class="aside">

@@ -1,130 +1,180 @@
 // The period's four main figures. One that the reader may not see, or that has nothing to say, is left out.
 import type { ComponentChildren } from 'preact';
-import { seesAllDecisions } from '#kernel';
-import type { Visit } from '#web/visit.ts';
-import type { CustodyShown } from '../index.ts';
-import { Amount, Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
-import { sumIntake } from './headline.ts';
+import { seesAllDecisions, type Period } from '#kernel';
+import { sumIncoming, sumLeaving, type CustodyShown, type KeptShown, type VotesShown } from '../index.ts';
+import { Amount, linkAmount, Linked, Spark, type ChartProps } from './chart-parts.tsx';
+import { Earlier } from './comparison.tsx';
+import { KeptCount, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
-import { formatPeriod, isWhole } from './time-axis.tsx';
-import { formatAmount, formatShare } from './wording.ts';
+import { formatAlike, formatShare } from './wording.ts';
 
 interface TileProps {
   readonly title: string;
   readonly spark: ComponentChildren;
-  readonly note: ComponentChildren;
+  readonly notes: readonly ComponentChildren[];
   readonly children: ComponentChildren;
 }
 
-const Tile = ({ title, spark, note, children }: TileProps) => (
+const Tile = ({ title, spark, notes, children }: TileProps) => (
   <div>
     <dt>{title}</dt>
     <dd class="figure">
       <b>{children}</b>
       {spark}
     </dd>
-    {note && <dd>{note}</dd>}
+    {notes.map((note) => note && <dd>{note}</dd>)}
   </div>
 );
 
 type CustodyProps = ChartProps & { readonly custody: CustodyShown };
 
-function compareIntake(visit: Visit, { takenIn, before }: CustodyShown): string | undefined {
-  if (!before || !(Number(before.takenIn) > 0)) return undefined;
-  const percent = Math.round((Number(takenIn) / Number(before.takenIn) - 1) * 100);
-  return visit.words.dashboards.tiles.compared({
-    change: percent > 0 ? 'more' : percent < 0 ? 'less' : 'same',
-    share: formatShare(visit, Math.abs(percent) / 100),
-    year: isWhole(before, 'year') ? formatPeriod(visit, before) : undefined,
-  });
-}
-
 function TakenIn({ custody, ...props }: CustodyProps) {
   const { visit, dashboard } = props;
   const { tiles, measures } = visit.words.dashboards;
-  const [{ amount, unit } = { amount: custody.takenIn, unit: 'KGM' as const }, ...others] = sumIntake(custody);
+  const [{ amount, unit } = { amount: custody.takenIn, unit: custody.unit }, ...others] = custody.intake;
   const besides = others.map((other, index) => [
     index === 0 ? `${tiles.besides} ` : ', ',
     <Amount {...props} period={dashboard} measure="takenIn" amount={other.amount} of={{ unit: other.unit }} />,
   ]);
   const kinds = custody.materials.filter((one) => one.unit === unit && Number(one.takenIn) > 0).length;
-  const compared = unit === 'KGM' ? compareIntake(visit, custody) : undefined;
-  const notes = [compared ?? (kinds > 1 && tiles.kinds({ count: kinds })), others.length > 0 && besides];
+  const { comparison } = dashboard;
+  const then = comparison?.custody?.intake.find((one) => one.unit === unit) ?? { amount: '0', unit };
+  const format = formatAlike(visit, [{ amount, unit }, then]);
+  const earlier = comparison && (
+    <Earlier
+      {...props}
+      text={format(then)}
+      to={linkAmount({ ...props, period: comparison, measure: 'takenIn', amount: then.amount, of: { unit } })}
+      amounts={[amount, then.amount]}
+    />
+  );
   return (
     <Tile
       title={measures.takenIn}
-      spark={<Spark paint="takenIn" values={custody.bySteps.map(({ takenIn }) => takenIn)} />}
-      note={notes.some(Boolean) && notes.map((note) => note && <div>{note}</div>)}
+      spark={<Spark {...props} paint="takenIn" values={custody.bySteps.map(({ takenIn }) => takenIn)} />}
+      notes={[others.length > 0 && besides, earlier ?? (kinds > 1 && tiles.kinds({ count: kinds }))]}
     >
-      <Amount {...props} period={dashboard} measure="takenIn" amount={amount} of={{ unit }} />
+      <Amount
+        {...props}
+        period={dashboard}
+        measure="takenIn"
+        amount={amount}
+        of={{ unit }}
+        text={format({ amount, unit })}
+      />
     </Tile>
   );
 }
 
-/** Where the share makes no sense, the tile says what went out instead. */
 function KeptHere({ custody, ...props }: CustodyProps) {
   const { visit, dashboard } = props;
-  const { tiles, custody: words } = visit.words.dashboards;
-  const { keptHere, wentOut, bySteps } = custody;
-  const showWentOut = (text: string) => (
-    <Amount {...props} period={dashboard} measure="wentOut" amount={wentOut} text={text} />
+  const { tiles } = visit.words.dashboards;
+  const { keptHere, bySteps, unit } = custody;
+  const [incoming, leaving] = [
+    { amount: sumIncoming(custody), unit },
+    { amount: sumLeaving(custody), unit },
+  ];
+  if (keptHere === null && !(Number(leaving.amount) > 0)) return null;
+  const format = formatAlike(visit, [incoming, leaving]);
+  const then = dashboard.comparison?.custody?.keptHere ?? null;
+  return (
+    <Tile
+      title={tiles.keptHere}
+      spark={keptHere !== null && <Spark {...props} paint="takenIn" values={bySteps.map((step) => step.keptHere)} />}
+      notes={[
+        keptHere === null && <strong>{tiles.moreLeft}</strong>,
+        tiles.left({ incoming: format(incoming), leaving: leaving.amount === '0' ? undefined : format(leaving) }),
+        dashboard.comparison && <Earlier {...props} text={then === null ? undefined : formatShare(visit, then)} />,
+      ]}
+    >
+      {keptHere !== null && <a href="#where-it-went">{formatShare(visit, keptHere)}</a>}
+    </Tile>
   );
-  const amount = formatAmount(visit, { amount: wentOut, unit: 'KGM' });
-  if (keptHere !== null)
-    return (
-      <Tile
-        title={tiles.keptHere}
-        spark={<Spark paint="takenIn" values={bySteps.map((step) => step.keptHere)} />}
-        note={Number(wentOut) === 0 ? tiles.noneWentOut : tiles.wentOut({ amount })}
-      >
-        {showWentOut(formatShare(visit, keptHere))}
-      </Tile>
-    );
-  if (Number(wentOut) === 0) return null;
+}
+
+/** Visitors get this net figure instead of the share. */
+function WentOut({ custody: { wentOut, unit, bySteps }, ...props }: CustodyProps) {
+  const { visit, dashboard } = props;
+  const { tiles, custody: words } = visit.words.dashboards;
+  const then = dashboard.comparison?.custody?.wentOut ?? '0';
+  const format = formatAlike(visit, [
+    { amount: wentOut, unit },
+    { amount: then, unit },
+  ]);
+  const show = (amount: string): string => format({ amount: Number(amount) > 0 ? amount : '0', unit });
   return (
     <Tile
       title={words.wentToOutsiders}
-      spark={<Spark paint="wentOut" values={bySteps.map((step) => step.wentOut)} />}
-      note={Number(wentOut) < 0 && tiles.cameBack}
+      spark={<Spark {...props} paint="wentOut" values={bySteps.map((step) => step.wentOut)} />}
+      notes={[
+        Number(wentOut) < 0 ? tiles.moreCame({ amount: show(wentOut.slice(1)) }) : tiles.net,
+        dashboard.comparison && <Earlier {...props} text={show(then)} />,
+      ]}
     >
-      {showWentOut(amount)}
+      {show(wentOut)}
+    </Tile>
+  );
+}
+
+function KeptFromOutsiders({ kept, ...props }: ChartProps & { readonly kept: KeptShown }) {
+  const { visit, dashboard } = props;
+  const words = visit.words.dashboards.kept;
+  const then = dashboard.comparison?.keptFromOutsiders;
+  return (
+    <Tile
+      title={words.title}
+      spark={<Spark {...props} paint="refusals" values={kept.bySteps} />}
+      notes={[
+        kept.count > 0 ? <KeptParts {...props} kept={kept} /> : words.none,
+        dashboard.comparison && <Earlier {...props} text={then ? visit.say.number(then.count) : undefined} />,
+      ]}
+    >
+      <KeptCount {...props} kept={kept} />
+      <small> {words.times({ count: kept.count })}</small>
+    </Tile>
+  );
+}
+
+function Turnout({ votes, ...props }: ChartProps & { readonly votes: VotesShown }) {
+  const { visit, dashboard } = props;
+  const { tiles } = visit.words.dashboards;
+  const { comparison } = dashboard;
+  if (votes.turnout === null) return null;
+  const linkVotes = (period: Period) =>
+    seesAllDecisions(visit.viewer) ? visit.to(entryLinks.votes(period)) : undefined;
+  const earlier = comparison && (
+    <Earlier
+      {...props}
+      text={comparison.turnout === null ? undefined : formatShare(visit, comparison.turnout)}
+      to={linkVotes(comparison)}
+    />
+  );
+  return (
+    <Tile
+      title={tiles.turnout}
+      spark={<Spark {...props} paint="turnout" values={votes.turnoutBySteps} />}
+      notes={[tiles.votes({ count: votes.votes, formatted: visit.say.number(votes.votes) }), earlier]}
+    >
+      <Linked to={linkVotes(dashboard)}>{formatShare(visit, votes.turnout)}</Linked>
     </Tile>
   );
 }
 
 export function Tiles(props: ChartProps) {
-  const { visit, dashboard } = props;
-  const { tiles, defence } = visit.words.dashboards;
-  const { custody, siphonAttempts: attempts, votes, protocols } = dashboard;
+  const { custody, keptFromOutsiders: kept, votes, protocols } = props.dashboard;
   const shown = [
     custody && custody.materials.length > 0 && (
       <>
         <TakenIn {...props} custody={custody} />
-        <KeptHere {...props} custody={custody} />
+        {custody.passedOn === null ? (
+          <WentOut {...props} custody={custody} />
+        ) : (
+          <KeptHere {...props} custody={custody} />
+        )}
       </>
     ),
-    attempts && (attempts.count > 0 || protocols.length > 0) && (
-      <Tile
-        title={defence.attempts}
-        spark={<Spark paint="refusals" values={attempts.bySteps} />}
-        note={tiles.allRefused({ count: attempts.count })}
-      >
-        <Linked to={attempts.count > 0 ? linkEntries(props, entryLinks.siphonAttempts(dashboard)) : undefined}>
-          {visit.say.number(attempts.count)}
-        </Linked>
-      </Tile>
-    ),
-    votes && votes.turnout !== null && (
-      <Tile
-        title={tiles.turnout}
-        spark={<Spark paint="turnout" values={votes.turnoutBySteps} />}
-        note={tiles.votes({ count: votes.votes, formatted: visit.say.number(votes.votes) })}
-      >
-        <Linked to={seesAllDecisions(visit.viewer) ? visit.to(entryLinks.votes(dashboard)) : undefined}>
-          {formatShare(visit, votes.turnout)}
-        </Linked>
-      </Tile>
-    ),
+    kept && (kept.count > 0 || protocols.length > 0) && <KeptFromOutsiders {...props} kept={kept} />,
+    votes && votes.turnout !== null && <Turnout {...props} votes={votes} />,
   ];
   return shown.some(Boolean) ? <dl class="tiles">{shown}</dl> : null;
 }

@@ -39,6 +39,14 @@ export function formatPeriod(visit: Visit, period: Period): string {
   return visit.words.dashboards.charts.period({ from: start, to: calendar.dayAndYear(to) });
 }
 
+export const formatDay = (visit: Visit, day: Day): string => formatPeriod(visit, { from: day, to: day });
+
+/** Whether a step is cut short by the period, or is still running. */
+export function isPartial({ step, today }: Dashboard, { from, to }: Period): boolean {
+  const whole = stepAround(from, step);
+  return from > whole.from || to < whole.to || today < whole.to;
+}
+
 /** The labels for a wide or a narrow axis, by the index of their step. */
 function labelSteps(visit: Visit, { steps, step }: Dashboard, width: keyof typeof ROOM): [number, string][] {
   const calendar = calendarOf(visit);

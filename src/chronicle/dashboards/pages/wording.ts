@@ -9,10 +9,15 @@ const NAMED_MATERIALS = 2;
 export const withMinus = (figure: string): string => figure.replace('-', '−');
 
 /** Like `visit.formatQuantity`, but also for negative amounts. */
-export const formatAmount = (visit: Visit, { amount, unit }: Quantity): string =>
-  amount.startsWith('-')
-    ? `−${visit.formatQuantity({ amount: amount.slice(1), unit })}`
-    : visit.formatQuantity({ amount, unit });
+export const formatAmount = (visit: Visit, { amount, unit }: Quantity, largestBeside?: number): string =>
+  (amount.startsWith('-') ? '−' : '') + visit.formatQuantity({ amount: amount.replace('-', ''), unit }, largestBeside);
+
+/** Formats amounts that are read together, such as a column: all weights are in tonnes, or all in kilograms. */
+export function formatAlike(visit: Visit, all: readonly Quantity[]): (one: Quantity) => string {
+  const largest = new Map<string, number>();
+  for (const { amount, unit } of all) largest.set(unit, Math.max(largest.get(unit) ?? 0, Math.abs(Number(amount))));
+  return (one) => formatAmount(visit, one, largest.get(one.unit));
+}
 
 /** A whole percentage. It is never rounded to "all" or to "nothing". */
 export function formatShare({ say }: Visit, share: number): string {

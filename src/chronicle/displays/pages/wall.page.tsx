@@ -7,8 +7,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '../../dashboards/index.ts';
-import { spellOut, sumIntake } from '../../dashboards/pages/headline.ts';
-import { formatShare } from '../../dashboards/pages/wording.ts';
+import { summariseIntake } from '../../dashboards/pages/headline.ts';
 import { showDisplay } from './display.tsx';
 import { renderCards } from './wall-cards.tsx';
 import { loadWall, type WallShown } from './wall.ts';
@@ -18,11 +17,11 @@ const SECONDS_WITHOUT_SCRIPT = 60;
 
 function describeYear(visit: Visit, { custody, from, timeZone }: Dashboard): Sentence {
   const { words, community } = visit;
-  const [intake] = custody ? sumIntake(custody) : [];
-  if (!custody || !community || !intake) return words.today.whatItIs({ name: community?.name ?? '' });
+  const summary = custody && summariseIntake(visit, custody);
+  if (!custody || !community || !summary?.amount) return words.today.whatItIs({ name: community?.name ?? '' });
   return words.displays.wall.year({
-    amount: spellOut(visit, intake),
-    kept: custody.keptHere === null ? undefined : formatShare(visit, custody.keptHere),
+    ...summary,
+    amount: summary.amount,
     isYoung: dayOf(msOf(community.foundedAt), timeZone) > from && Number(custody.stockAtStart) === 0,
   });
 }

@@ -88,7 +88,9 @@ function TonnageSummary(props: TotalsProps) {
           </div>
         ))}
       </dl>
-      {dashboard && hasWeightMoved(dashboard) && <CustodyChart visit={visit} dashboard={dashboard} links={false} />}
+      {dashboard && hasWeightMoved(dashboard) && (
+        <CustodyChart visit={visit} dashboard={dashboard} links={false} isReport />
+      )}
       {hasMaterials && (
         <details open={!isOnline}>
           <summary>{words.byMaterial}</summary>
@@ -127,7 +129,7 @@ export function ReportPage({ visit, report, link, isOnline = false }: Props) {
       </Section>
       {dashboard && dashboard.protocols.length > 0 && (
         <Section class="lead" title={visit.words.dashboards.protocols.title}>
-          <ProtocolTimeline visit={visit} dashboard={dashboard} links={false} />
+          <ProtocolTimeline visit={visit} dashboard={dashboard} links={false} isReport />
         </Section>
       )}
       <Section title={words.decisions}>

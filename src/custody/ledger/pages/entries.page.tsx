@@ -4,8 +4,7 @@ import { chainOfCustody, lotById, type LinkRow, type LoanTables } from '#custody
 import { quantityInUnit, type LedgerEntryRow, type LedgerTables } from '../index.ts';
 import { timingOfEntry } from '../ledger.queries.ts';
 import type { MovementFilter, MovementRow } from '../movements.queries.ts';
-import { formatPeriod } from '#chronicle/dashboards/pages/time-axis.tsx';
-import type { Day } from '#kernel';
+import { formatDay } from '#chronicle/dashboards/pages/time-axis.tsx';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -129,8 +128,6 @@ export function formatSignedAmount({ visit, row: { amount, unit } }: EntryProps)
     ? ''
     : `${amount.startsWith('-') ? '−' : '+'}${formatExactQuantity(visit, quantityInUnit(unit, amount.replace('-', '')))}`;
 }
-
-export const formatDay = (visit: Visit, day: Day): string => formatPeriod(visit, { from: day, to: day });
 
 /** In the list of a measure, an entry shows what it counts. Elsewhere it shows how it changed its lot. */
 function EntryAmount({ visit, row }: { readonly visit: Visit; readonly row: MovementRow }) {

@@ -1,13 +1,14 @@
 // Routes for tracing a lot, checking the books, listing movements and printing labels.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
+import { parseChoice } from '#web/kit/query.ts';
 import { heapsView } from '../../heaps/index.ts';
 import { loansView, searchLots, materialCustodyView } from '#custody';
 import { collectAllPages, listLedgerAccounts } from '../ledger.queries.ts';
 import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES } from '../index.ts';
 import { listMovements, sumMovements } from '../movements.queries.ts';
 import { traceLot } from '../trace.ts';
-import { edgeRejections, parsePeriod, runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
+import { parsePeriod, runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
 import { isUuid } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -25,14 +26,6 @@ const ENTRIES_PER_PAGE = 12;
 const uuidParamOf = ({ query }: Visit, name: string): string | undefined =>
   isUuid(query[name]) ? query[name] : undefined;
 const cursorOf = ({ query }: Visit): string | undefined => query['cursor'] || undefined;
-
-/** @throws Rejection MalformedRequest */
-function parseChoice<T extends string>({ query }: Visit, property: string, choices: readonly T[]): T | undefined {
-  const chosen = choices.find((choice) => choice === query[property]);
-  if (chosen !== undefined || !query[property]) return chosen;
-  const problem = `${property} must be one of the following values: ${choices.join(', ')}`;
-  throw edgeRejections.MalformedRequest({ problems: [{ property, problem }] });
-}
 
 @Controller()
 export class LedgerPages {

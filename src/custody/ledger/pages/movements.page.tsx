@@ -1,4 +1,5 @@
 // The list of movements: all of them, those of a lot or a period, or those that add up to one of the community's figures.
+import { formatDay } from '#chronicle/dashboards/pages/time-axis.tsx';
 import { LAST_DAY, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -11,7 +12,7 @@ import { formatLotName } from '../../lots/pages/naming.ts';
 import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
 import { isTrade, quantityInUnit } from '../index.ts';
 import { listedPeriod, type MovementFilter } from '../movements.queries.ts';
-import { formatDay, LedgerEntryList, type Listing } from './entries.page.tsx';
+import { LedgerEntryList, type Listing } from './entries.page.tsx';
 import { LedgerPager, materialName } from './links.tsx';
 
 interface Props extends Listing {

@@ -1,4 +1,5 @@
 // The catalogue, and a material's page with the protocols that cover it.
+import { clearanceOf } from '#chronicle/dashboards';
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
 import { protocolsCovering, type GovernanceTables } from '#governance';
 import type { Page } from '#runtime';
@@ -95,6 +96,11 @@ export function MaterialPage({ row, ...seen }: CatalogueData & { readonly row: M
   const actions = (
     <>
       {inStock && <ButtonLink href={visit.to(`/lots?material=${key}`)}>{catalogue.see}</ButtonLink>}
+      {clearanceOf(visit.viewer).totals && (
+        <ButtonLink variant="secondary" href={visit.to(`/dashboard?material=${key}`)}>
+          {visit.words.dashboards.page.ofMaterial}
+        </ButtonLink>
+      )}
       <More visit={visit}>
         {!visit.isPast && mayRename && (
           <a href={`/materials/${key}/name`}>{visit.words.custody.names.material.title}</a>

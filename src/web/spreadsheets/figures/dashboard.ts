@@ -1,56 +1,66 @@
 // A period's dashboard as a workbook for a funder. It has only what is in the route's own response.
-import type { Counted, CustodyShown, Dashboard, ProtocolShown, ShownAmounts } from '#chronicle/dashboards';
-import { MATERIAL_MEASURES } from '#custody';
+import { listInForce, listTerms, type Counted, type CustodyShown, type Dashboard, type Kept, type MaterialCo2e, type ProtocolShown, type ShownAmounts } from '#chronicle/dashboards';
+import { describeMissingFactors } from '#chronicle/dashboards/pages/co2e.tsx';
 import type { WholeList } from '#http';
 import { convert, dayOf, msOf, type Instant, type Unit } from '#kernel';
 import { formatReportDay, formatReportPeriod } from '#chronicle/documentaries/pages/period.ts';
 import { unitName } from '../../kit/amount.tsx';
 import type { Visit } from '../../visit.ts';
+import type { Words } from '../../words/index.ts';
 import type { Column, Columns } from '../columns.ts';
 import type { Table, Workbook } from '../workbook.ts';
 import { columnOf, describeFigures, nameFile, type Figure } from './about.ts';
 
-export const TERMS = ['stockAtStart', ...MATERIAL_MEASURES] as const;
-const COUNTS = ['siphonAttempts', 'blockedOffers', 'reportedAttempts', 'sabotageReports'] as const;
+const COUNTS = ['siphonAttempts', 'blockedOffers', 'keptFromOutsiders', 'reportedAttempts', 'sabotageReports'] as const;
 /** Shows tonnes to the kilogram. The cell keeps every digit. */
 const TONNES = '#,##0.000';
 
 interface MaterialLine extends ShownAmounts {
   readonly name: string;
   readonly unit: Unit;
-  /** The total has none. */
-  readonly material?: string;
+  readonly co2e: Partial<MaterialCo2e> | null;
 }
 
-/** The terms that the reader may see. */
-const listTerms = (amounts: ShownAmounts | null | undefined) =>
-  TERMS.filter((term) => amounts && amounts[term] !== null);
+/** The equation that the reader may see and, for members, the two parts of what was disposed of. */
+const listMeasures = (custody: CustodyShown) =>
+  ['stockAtStart', ...listTerms(custody), 'inStock', ...(custody.co2e ? (['recovered', 'destroyed'] as const) : [])] as const;
+
+export const co2eColumns = ({ spreadsheets: { figures } }: Words): Column[] => [
+  columnOf<MaterialLine>(figures.names.co2e, 'number', ({ co2e }) => co2e?.avoided),
+  columnOf<MaterialLine>(figures.factor, 'number', ({ co2e }) => co2e?.factor),
+  columnOf<MaterialLine>(figures.source, 'text', ({ co2e }) => co2e?.source),
+];
 
 const inTonnes = (amount: string | null | undefined): string | undefined =>
   amount ? convert({ amount, unit: 'KGM' }, 'TNE').amount : undefined;
 
 function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyShown): Table {
   const { titles, headings, figures } = visit.words.spreadsheets;
-  const terms = listTerms(custody);
+  const { co2e } = custody;
+  const missing = co2e?.avoided && describeMissingFactors(visit, co2e);
   const isWeighed = ({ unit }: MaterialLine): boolean => unit === 'KGM';
-  const total: MaterialLine = { ...custody, name: figures.totalByWeight, unit: 'KGM' };
+  const total: MaterialLine = { ...custody, name: figures.totalByWeight, co2e: null };
+  const totals = custody.unit === 'KGM' ? [total] : [];
   return {
     title: titles.materials,
     columns: [
       columnOf<MaterialLine>(headings.material, 'text', ({ name }) => name),
       columnOf<MaterialLine>(headings.unit, 'text', (line) => unitName(visit, isWeighed(line) ? 'TNE' : line.unit)),
-      ...terms.map((term) =>
+      ...listMeasures(custody).map((term) =>
         columnOf<MaterialLine>(figures.names[term], 'number', (line) =>
           isWeighed(line) ? inTonnes(line[term]) : line[term],
         ),
       ),
+      ...(co2e?.avoided ? co2eColumns(visit.words) : []),
     ],
     // Litres and pieces come below the total, so that nobody takes them for a part of it.
-    rows: [...custody.materials.filter(isWeighed), total, ...custody.materials.filter((one) => !isWeighed(one))],
+    rows: [...custody.materials.filter(isWeighed), ...totals, ...custody.materials.filter((one) => !isWeighed(one))],
     styleOf: (line) => ({ isBold: line === total, ...(isWeighed(line as MaterialLine) && { format: TONNES }) }),
     notes: [
       figures.caption({ community: visit.community?.name ?? '', period: formatReportPeriod(visit, dashboard) }),
-      terms.length === TERMS.length ? figures.equation : figures.partial,
+      co2e ? figures.equation : figures.partial,
+      ...(co2e?.avoided ? [`${figures.names.co2e}: ${visit.say.decimal(co2e.avoided)}. ${figures.definitions.co2e}`] : []),
+      ...(missing ? [visit.words.dashboards.co2e.missing({ what: missing })] : []),
     ],
   };
 }
@@ -61,23 +71,29 @@ interface StepLine {
 }
 
 /** The figures that the reader may see, each with its column on the steps' sheet. */
-function listStepColumns({ words }: Visit, dashboard: Dashboard): (readonly [Figure, Column])[] {
+function listStepColumns(visit: Visit, dashboard: Dashboard): (readonly [Figure, Column])[] {
+  const { words } = visit;
   const { custody, votes } = dashboard;
   const { names } = words.spreadsheets.figures;
-  const tonnes = words.shortTonnes({ amount: '' }).trim();
   const massesOf = ({ index }: StepLine) => (index === undefined ? custody : custody?.bySteps[index]);
   const countOf = (counted: Counted | null, { index }: StepLine) =>
     index === undefined ? counted?.count : counted?.bySteps[index];
   const turnoutOf = ({ index }: StepLine) => (index === undefined ? votes?.turnout : votes?.turnoutBySteps[index]);
+  const amountColumn = (term: keyof ShownAmounts, unit: Unit): Column =>
+    unit === 'KGM'
+      ? {
+          ...columnOf<StepLine>(`${names[term]} (${words.shortTonnes({ amount: '' }).trim()})`, 'number', (line) =>
+            inTonnes(massesOf(line)?.[term]),
+          ),
+          format: TONNES,
+        }
+      : columnOf<StepLine>(`${names[term]} (${unitName(visit, unit)})`, 'number', (line) => massesOf(line)?.[term]);
   const columns: (readonly [Figure, Column] | null)[] = [
-    ...listTerms(custody).map((term): [Figure, Column] => [
-      term,
-      {
-        ...columnOf<StepLine>(`${names[term]} (${tonnes})`, 'number', (line) => inTonnes(massesOf(line)?.[term])),
-        format: TONNES,
-      },
+    ...(custody ? listMeasures(custody).map((term) => [term, amountColumn(term, custody.unit)] as const) : []),
+    ...(custody?.co2e ? (['keptHere', 'diverted'] as const) : []).map((share): [Figure, Column] => [
+      share,
+      columnOf<StepLine>(names[share], 'share', (line) => massesOf(line)?.[share]),
     ]),
-    custody && ['keptHere', columnOf<StepLine>(names.keptHere, 'share', (line) => massesOf(line)?.keptHere)],
     ...COUNTS.filter((count) => dashboard[count]).map((count): [Figure, Column] => [
       count,
       columnOf<StepLine>(names[count], 'number', (line) => countOf(dashboard[count], line)),
@@ -109,10 +125,10 @@ function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, t
   const { titles, headings, figures } = visit.words.spreadsheets;
   const column = columnOf<ProtocolShown>;
   const toDay = (at: Instant | null | undefined) => at && dayOf(msOf(at), timeZone);
-  const inForce = ({ phases }: ProtocolShown) => phases.filter(({ kind }) => kind === 'in-force');
   const refusals = [
     column(figures.names.siphonAttempts, 'number', (one) => one.refusals),
     column(figures.names.blockedOffers, 'number', (one) => one.blockedOffers),
+    column(figures.names.keptFromOutsiders, 'number', (one) => one.keptFromOutsiders?.count),
   ];
   return {
     title: titles.protocols,
@@ -120,8 +136,8 @@ function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, t
       column(headings.title, 'text', ({ title }) => title),
       column(headings.kind, 'text', ({ kind }) => figures.kinds[kind]),
       column(headings.state, 'text', ({ state }) => visit.words.dashboards.protocols.states[state]),
-      column(figures.inForceFrom, 'day', (one) => toDay(inForce(one)[0]?.start)),
-      column(figures.endedOn, 'day', (one) => toDay(inForce(one).at(-1)?.end)),
+      column(figures.inForceFrom, 'day', (one) => toDay(listInForce(one)[0]?.start)),
+      column(figures.endedOn, 'day', (one) => toDay(listInForce(one).at(-1)?.end)),
       ...(siphonAttempts ? refusals : []),
     ],
     rows: protocols,
@@ -133,17 +149,20 @@ function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, t
   };
 }
 
-function tabulateParties({ words }: Visit, { siphonAttempts }: Dashboard): Table | undefined {
-  if (!siphonAttempts?.parties) return undefined;
+function tabulateParties({ words }: Visit, { keptFromOutsiders: kept }: Dashboard): Table | undefined {
+  if (!kept?.parties) return undefined;
   const { headings, figures } = words.spreadsheets;
-  const total = { name: figures.total, count: siphonAttempts.count };
+  const column = columnOf<Kept & { readonly name: string }>;
+  const total = { ...kept, name: figures.total };
   return {
-    title: figures.names.siphonAttempts,
+    title: figures.names.keptFromOutsiders,
     columns: [
-      columnOf<typeof total>(headings.party, 'text', ({ name }) => name),
-      columnOf<typeof total>(figures.names.siphonAttempts, 'number', ({ count }) => count),
+      column(headings.party, 'text', ({ name }) => name),
+      column(figures.names.siphonAttempts, 'number', ({ siphonAttempts }) => siphonAttempts),
+      column(figures.names.blockedOffers, 'number', ({ blockedOffers }) => blockedOffers),
+      column(figures.total, 'number', ({ count }) => count),
     ],
-    rows: [...siphonAttempts.parties, total],
+    rows: [...kept.parties, total],
     styleOf: (line) => ({ isBold: line === total }),
   };
 }
@@ -151,6 +170,9 @@ function tabulateParties({ words }: Visit, { siphonAttempts }: Dashboard): Table
 export function layOutDashboard({ visit }: Columns, { answer: { body, position } }: WholeList): Workbook {
   const dashboard = body as Dashboard;
   const bySteps = listStepColumns(visit, dashboard);
+  const { material } = dashboard;
+  const { dimensions } = visit.words.spreadsheets.figures;
+  const filters = material === null ? [] : [[dimensions.material, visit.materialName(material) ?? material] as const];
   const tables = [
     dashboard.custody && tabulateMaterials(visit, dashboard, dashboard.custody),
     bySteps.length > 0 &&
@@ -161,7 +183,7 @@ export function layOutDashboard({ visit }: Columns, { answer: { body, position }
       ),
     tabulateProtocols(visit, dashboard),
     tabulateParties(visit, dashboard),
-    describeFigures(visit, { period: dashboard, position, figures: bySteps.map(([figure]) => figure) }),
+    describeFigures(visit, { period: dashboard, position, figures: bySteps.map(([figure]) => figure), filters }),
   ];
   return {
     name: nameFile(visit, visit.community?.name ?? '', dashboard).trim(),

@@ -3,8 +3,12 @@ import { clearanceOf, dashboardRejections, type Dashboard } from '#chronicle/das
 import { MASSES, type Totals } from '#chronicle/stories';
 import type { Column, Columns } from '../columns.ts';
 import type { ListSheets } from '../list.ts';
-import { layOutDashboard, TERMS } from './dashboard.ts';
+import { co2eColumns, layOutDashboard } from './dashboard.ts';
 import { layOutSeries } from './series.ts';
+
+const TERMS = ['stockAtStart', 'takenIn', 'made', 'found', 'wentOut', 'used', 'disposed', 'lost', 'stolen', 'inStock'] as const;
+/** These came later, and follow the older columns. */
+const PARTS = ['passedOn', 'received', 'recovered', 'destroyed'] as const;
 
 const materialNameColumn = ({ text }: Columns): Column => text('material', ({ name }) => name);
 
@@ -12,11 +16,14 @@ const materialNameColumn = ({ text }: Columns): Column => text('material', ({ na
 function dashboardCsvColumns(make: Columns): Column[] {
   if (!clearanceOf(make.visit.viewer).totals) throw dashboardRejections.FigureNotPublic();
   const { names } = make.words.spreadsheets.figures;
+  const column = (term: keyof typeof names): Column => ({ ...make.column('number', term), heading: names[term] });
   return [
     materialNameColumn(make),
     make.text('unit'),
-    ...TERMS.map((term) => ({ ...make.column('number', term), heading: names[term] })),
+    ...TERMS.map(column),
     make.materialCode(),
+    ...PARTS.map(column),
+    ...co2eColumns(make.words),
   ];
 }
 

@@ -1,0 +1,53 @@
+// How much of a protocol's materials went to outsiders before and after it first took effect.
+import { sumMeasure, type LedgerTables } from '#custody';
+import type { ProtocolCourse } from '#governance';
+import { addDays, countDays, dayOf, msOf, type Day } from '#kernel';
+import type { BeforeAndAfter } from './dashboard.ts';
+import { covers, listInForce } from './protection.ts';
+import type { Scope } from './scope.ts';
+
+export const MIN_SPAN_DAYS = 14;
+const MAX_SPAN_DAYS = 90;
+
+const daysBetween = (from: Day, to: Day): number => countDays({ from, to }) - 1;
+
+/**
+ * The day on which a protocol first took effect, what it covered, and how many days on each side can be compared. That
+ * day is in neither span, because it has hours of both. Undefined for a barrier, or a protocol on no material.
+ */
+export function findFirstEffect({ timeZone, today, recordsFrom }: Scope, course: ProtocolCourse) {
+  const phases = listInForce(course);
+  const [first] = phases;
+  const materials = first?.materials ?? course.materials;
+  if (!first || course.kind === 'barrier' || materials.length === 0) return undefined;
+  const day = dayOf(msOf(first.start), timeZone);
+  // An amendment starts a phase as the one before it ends, and does not interrupt the protocol.
+  const end = phases.find((phase, index) => phases[index + 1]?.start !== phase.end)?.end;
+  const lastDay = end ? addDays(dayOf(msOf(end), timeZone), -1) : today;
+  return { day, materials, daysBefore: daysBetween(recordsFrom, day), daysAfter: daysBetween(day, lastDay) };
+}
+
+/** Null if either span would be too short. */
+export function compareBeforeAndAfter(
+  ledger: LedgerTables,
+  scope: Scope,
+  course: ProtocolCourse,
+): BeforeAndAfter | null {
+  const { material, clearance } = scope;
+  const effect = findFirstEffect(scope, course);
+  if (!effect || (material !== undefined && !covers(effect.materials, material))) return null;
+  const days = Math.min(effect.daysBefore, effect.daysAfter, MAX_SPAN_DAYS);
+  if (days < MIN_SPAN_DAYS) return null;
+  const before = { from: addDays(effect.day, -days), to: addDays(effect.day, -1) };
+  const after = { from: addDays(effect.day, 1), to: addDays(effect.day, days) };
+  const measure = clearance.everything ? 'passedOn' : 'wentOut';
+  const materials = material === undefined ? effect.materials : [material];
+  const filter = materials === 'all' ? {} : materials.length === 1 ? { material: materials[0] } : { materials };
+  const [amountsBefore = [], amountsAfter = []] = sumMeasure(ledger, measure, [before, after], filter);
+  return {
+    measure,
+    materials,
+    before: { ...before, amounts: amountsBefore },
+    after: { ...after, amounts: amountsAfter },
+  };
+}

@@ -1,0 +1,63 @@
+// The sentence on what went to outsiders before and after a protocol, for its row on the dashboard and for its own page.
+import { ledgerView } from '#custody';
+import { listProtocolCourses, protocolStatusView } from '#governance';
+import { addDays, countDays, isPositive } from '#kernel';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { compareBeforeAndAfter, findFirstEffect, MIN_SPAN_DAYS, readScope, type BeforeAndAfter } from '../index.ts';
+import { linkEntries } from './chart-parts.tsx';
+import { entryLinks } from './links.ts';
+import { queryOf } from './load.ts';
+import { formatDay, formatPeriod } from './time-axis.tsx';
+import { formatAlike } from './wording.ts';
+
+export function BeforeAndAfterSentence({ visit, of }: { readonly visit: Visit; readonly of: BeforeAndAfter }) {
+  const { sentence, neither, nothing } = visit.words.dashboards.beforeAndAfter;
+  const { measure, materials, before, after } = of;
+  const format = formatAlike(visit, [...before.amounts, ...after.amounts]);
+  const filter = materials === 'all' ? {} : { materials: materials.join() };
+  // A visitor's figure is net, and is negative if more came from outsiders than went to them.
+  const show = (span: typeof before) => {
+    const amounts = span.amounts.filter(isPositive).map(format);
+    if (amounts.length === 0) return { text: nothing, link: linkTo(undefined) };
+    const link = linkTo(linkEntries({ visit }, entryLinks.movements(span, measure, filter)));
+    return { text: visit.say.list(amounts), link };
+  };
+  const [first, second] = [show(before), show(after)];
+  const both = { days: countDays(before), isNet: measure === 'wentOut' };
+  if (first.text === nothing && second.text === nothing) return <>{neither(both)}</>;
+  return (
+    <Phrase
+      of={sentence({ ...both, before: first.text, after: second.text, first: first.link, second: second.link })}
+    />
+  );
+}
+
+/** For a protocol's page: the sentence with its dates, or why there is none. Nothing if the protocol covers no material. */
+export async function renderBeforeAndAfter(visit: Visit, protocol: string) {
+  const words = visit.words.dashboards.beforeAndAfter;
+  const scope = await readScope((view) => visit.read(view), queryOf(visit));
+  const courses = listProtocolCourses(await visit.read(protocolStatusView));
+  const course = courses.find(({ kind, key }) => kind === 'protocol' && key === protocol);
+  const effect = course && scope.clearance.totals && findFirstEffect(scope, course);
+  if (!effect) return undefined;
+  const compared = compareBeforeAndAfter(await visit.read(ledgerView), scope, course);
+  if (compared)
+    return (
+      <>
+        <p class="big">
+          <BeforeAndAfterSentence visit={visit} of={compared} />
+        </p>
+        <p class="soft small">
+          {words.spans({ before: formatPeriod(visit, compared.before), after: formatPeriod(visit, compared.after) })}
+        </p>
+      </>
+    );
+  const day = addDays(effect.day, MIN_SPAN_DAYS);
+  const isToCome = effect.daysBefore >= MIN_SPAN_DAYS && scope.today < day && course.phases.some(({ end }) => !end);
+  return (
+    <p class="soft">
+      {isToCome ? words.notYet({ day: formatDay(visit, day) }) : words.tooShort({ days: MIN_SPAN_DAYS })}
+    </p>
+  );
+}

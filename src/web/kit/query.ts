@@ -1,0 +1,15 @@
+// Reads a page's query parameters.
+import { edgeRejections } from '#http';
+import type { Visit } from '../visit.ts';
+
+/** @throws Rejection MalformedRequest */
+export function parseChoice<T extends string>(
+  { query }: Visit,
+  property: string,
+  choices: readonly T[],
+): T | undefined {
+  const chosen = choices.find((choice) => choice === query[property]);
+  if (chosen !== undefined || !query[property]) return chosen;
+  const problem = `${property} must be one of the following values: ${choices.join(', ')}`;
+  throw edgeRejections.MalformedRequest({ problems: [{ property, problem }] });
+}
