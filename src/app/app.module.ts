@@ -21,6 +21,7 @@ import { RegisterModule } from '#community/register/register.module.ts';
 import { ContainersModule } from '#custody/containers/containers.module.ts';
 import { CorrectionsModule } from '#custody/corrections/corrections.module.ts';
 import { CountsModule } from '#custody/counts/counts.module.ts';
+import { FactorsModule } from '#custody/factors/factors.module.ts';
 import { ImpactModule } from '#custody/impact/impact.module.ts';
 import { HandoversModule } from '#custody/handovers/handovers.module.ts';
 import { HeapsModule } from '#custody/heaps/heaps.module.ts';
@@ -102,6 +103,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   RunsModule,
   LedgerModule,
   NamesModule,
+  FactorsModule,
   SalesModule,
   LoansModule,
   FoundingModule,

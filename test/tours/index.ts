@@ -25,6 +25,7 @@ import { ledger } from '../custody/ledger/tour.ts';
 import { limits } from '../custody/limits/tour.ts';
 import { lots } from '../custody/lots/tour.ts';
 import { movements } from '../custody/movements/tour.ts';
+import { factors } from '../custody/factors/tour.ts';
 import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
 import { loans } from '../custody/loans/tour.ts';
@@ -107,6 +108,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   runs,
   ledger,
   names,
+  factors,
   record,
   cases,
   proofs,

@@ -109,6 +109,19 @@ export const dayKind: FieldKind = {
 
 const readAmount = createTextReader((typed, { say }) => parseAmount(typed, say.language));
 
+/** For an exact number without a unit to choose. */
+export const decimalKind: FieldKind = {
+  Input: ({ field, initial }) => (
+    <Field
+      {...field}
+      value={typeof initial === 'string' ? formatExactNumber(field.visit, initial) : ''}
+      inputMode="decimal"
+    />
+  ),
+  read: readAmount,
+  inWords: (value, visit) => formatExactNumber(visit, String(value)),
+};
+
 const quantityKind: FieldKind = {
   Input({ field, initial }) {
     const { visit, name } = field;

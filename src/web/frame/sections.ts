@@ -54,7 +54,7 @@ const SPECS = {
   dashboard: {
     section: 'today',
     path: '/dashboard',
-    covers: ['access-keys'],
+    covers: ['access-keys', 'co2e-factors'],
     content: [lots, protocols],
     starters: ['steward'],
   },

@@ -108,6 +108,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'HeapsController',
         'TheftController',
         'CustodyNamesController',
+        'FactorController',
       ],
     },
     {

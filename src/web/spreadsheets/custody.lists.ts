@@ -175,6 +175,18 @@ const transferColumns = (make: Columns): Column[] => [
 
 const nestedTransferColumns = (make: Columns): Column[] => [...arrivalColumns(make), ...loanTransferColumns(make)];
 
+/** A factor's `amount` and `unit` are no quantity, so they must not get the usual columns for kilograms and litres. */
+function factorColumns(make: Columns): Column[] {
+  const { amount, source } = make.words.custody.factors.form.fields;
+  return [
+    make.material(),
+    { ...make.column('number', 'amount'), heading: amount.label },
+    make.choice('unit', make.visit.words.custody.factors.form.fields.unit.options),
+    { ...make.column('text', 'source'), heading: source.label },
+    make.materialCode(),
+  ];
+}
+
 export const CUSTODY_LISTS: ListSheets = {
   '/lots': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
   '/lots/overdue': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
@@ -195,6 +207,13 @@ export const CUSTODY_LISTS: ListSheets = {
       text('productClass', ({ productClass }) => productClass !== UNCLASSIFIED && productClass),
       text('materialCode', ({ key }) => key),
     ],
+  },
+  '/co2e-factors': {
+    columns: factorColumns,
+    workbook(make, { rows }) {
+      const { title } = make.words.custody.factors;
+      return { name: title, tables: [{ title, columns: factorColumns(make), rows }] };
+    },
   },
   '/requests': {
     title: 'requests',

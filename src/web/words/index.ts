@@ -19,6 +19,7 @@ import { register } from '#community/register/texts.ts';
 import { containers } from '#custody/containers/texts.ts';
 import { corrections } from '#custody/corrections/texts.ts';
 import { counts } from '#custody/counts/texts.ts';
+import { factors } from '#custody/factors/texts.ts';
 import { handovers } from '#custody/handovers/texts.ts';
 import { heaps } from '#custody/heaps/texts.ts';
 import { holds } from '#custody/holds/texts.ts';
@@ -99,6 +100,7 @@ const textsIn = translatable('', {
     runs,
     ledger,
     names,
+    factors,
     rations,
     reports,
   },

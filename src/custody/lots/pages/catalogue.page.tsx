@@ -13,6 +13,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import { describeFactor, mayEnterFactors, type Factor } from '../../factors/pages/factors.ts';
 import { MaterialNames } from '../../names/pages/material-names.page.tsx';
 import { mayEditCatalogue } from './inline-registration.ts';
 import { UNCLASSIFIED } from './intake.form.ts';
@@ -78,7 +79,9 @@ export function CataloguePage({ rows, next, ...seen }: CatalogueData & Page<Mate
   );
 }
 
-export function MaterialPage({ row, ...seen }: CatalogueData & { readonly row: MaterialRow }) {
+type MaterialData = CatalogueData & { readonly row: MaterialRow; readonly factors: readonly Factor[] };
+
+export function MaterialPage({ row, factors, ...seen }: MaterialData) {
   const { visit, tables } = seen;
   const { key, name, wasteCode, productClass } = row;
   const { catalogue, rules, stock } = visit.words.materials;
@@ -99,6 +102,9 @@ export function MaterialPage({ row, ...seen }: CatalogueData & { readonly row: M
         {!visit.isPast && mayRename && (
           <a href={`/materials/${key}/name`}>{visit.words.custody.names.material.title}</a>
         )}
+        {mayEnterFactors(visit) && (
+          <a href={`/materials/${key}/co2e-factor`}>{visit.words.custody.factors.form.title}</a>
+        )}
       </More>
     </>
   );
@@ -111,6 +117,9 @@ export function MaterialPage({ row, ...seen }: CatalogueData & { readonly row: M
         <b>{name}</b>
       </Headline>
       <MaterialNames visit={visit} tables={tables} row={row} />
+      {factors.map((factor) => (
+        <p class="soft">{describeFactor(visit, factor)}</p>
+      ))}
       {bindings.length > 0 && (
         <Section class="lead" title={rules.title}>
           <List>

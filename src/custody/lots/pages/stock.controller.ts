@@ -9,6 +9,7 @@ import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CataloguePage, MaterialPage, type CatalogueData } from './catalogue.page.tsx';
 import { withoutOutsiders } from './community-stock.ts';
+import { loadFactorsOf } from '../../factors/pages/factors.ts';
 import { withLaterEntries } from '../../ledger/pages/later.page.tsx';
 import { paginate } from '../../ledger/pages/links.tsx';
 import { parseLotFilters, loadStockList } from './stock.ts';
@@ -62,7 +63,8 @@ export class StockPages {
     const tables = await visit.read(materialCustodyView);
     const code = visit.params['material'] ?? '';
     const row = tables.material.get(code) ?? notFound('material', code);
-    const main = MaterialPage({ ...(await loadCatalogueData(visit, tables)), row });
+    const factors = await loadFactorsOf(visit, code);
+    const main = MaterialPage({ ...(await loadCatalogueData(visit, tables)), row, factors });
     return this.pages.show(visit, { title: row.name, main });
   }
 }

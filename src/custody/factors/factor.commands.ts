@@ -1,0 +1,34 @@
+// Commands for entering and removing a material's CO₂e factors.
+import { IsIn, Matches } from 'class-validator';
+import { AMOUNT } from '#kernel';
+import { Doc, IsText } from '#validation';
+import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
+import { FACTOR_UNITS, type FactorUnit } from './factor.events.ts';
+
+const UNIT = 'Whether the factor is per kilogram, per litre or per piece.';
+
+export class SetCo2eFactor {
+  @IsMaterialCode()
+  readonly material!: string;
+
+  @Doc(UNIT)
+  @IsIn(FACTOR_UNITS)
+  readonly unit!: FactorUnit;
+
+  @Doc('The kilograms of CO₂e avoided by one `unit`, as a decimal in a string. Divide kilograms per tonne by 1,000.')
+  @Matches(AMOUNT, { message: 'amount must be zero or a positive decimal number, in a string' })
+  readonly amount!: string;
+
+  @Doc('Where the figure comes from, such as a study’s title or a web address. It is not encrypted.')
+  @IsText(500)
+  readonly source!: string;
+}
+
+export class RemoveCo2eFactor {
+  @IsMaterialCode()
+  readonly material!: string;
+
+  @Doc(UNIT)
+  @IsIn(FACTOR_UNITS)
+  readonly unit!: FactorUnit;
+}

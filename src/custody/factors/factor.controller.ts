@@ -1,0 +1,65 @@
+// API routes for CO₂e factors.
+import { Controller, Get, Post, Put } from '@nestjs/common';
+import { toPageOptions } from '#community';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  ForRoles,
+  Listing,
+  Paging,
+  Reading,
+  Rejects,
+  rowOf,
+  Views,
+} from '#http';
+import { RemoveCo2eFactor, SetCo2eFactor } from './factor.commands.ts';
+import { FACTOR_UNITS } from './factor.events.ts';
+import { factorsView } from './factors.view.ts';
+
+const factorRow = rowOf(factorsView.tables.factor, {
+  key: 'The material’s code and the unit, with a space between them.',
+  unit: { enum: FACTOR_UNITS, description: 'Whether the factor is per kilogram, per litre or per piece.' },
+  amount: 'The kilograms of CO₂e avoided by one `unit` of the material.',
+  source: 'Where the figure comes from.',
+});
+
+@Controller()
+export class FactorController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Put('materials/:material/co2e-factor')
+  @ForLinkedPersons()
+  @Describes(
+    'Enter a material’s CO₂e factor',
+    'For stewards. It replaces the factor for that unit, in all periods. A read with `asOf` uses the earlier one.',
+  )
+  @Rejects('StewardRequired', 'NotInTheCatalogue')
+  set(@Command(SetCo2eFactor) command: SetCo2eFactor, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('materials/:material/co2e-factor/:unit/removal')
+  @ForLinkedPersons()
+  @Describes('Remove a material’s CO₂e factor', 'For stewards. Its factors for other units stay.')
+  @Rejects('StewardRequired', 'NoSuchFactor')
+  remove(@Command(RemoveCo2eFactor) command: RemoveCo2eFactor, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('co2e-factors')
+  @ForRoles('member', 'auditor')
+  @Describes('List the CO₂e factors that stewards have entered')
+  @Answers('Co2eFactor', factorRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
+    const { position, tables } = await this.views.read(factorsView, at);
+    return answer(position, tables.factor.list(toPageOptions({ after: cursor, limit })));
+  }
+}

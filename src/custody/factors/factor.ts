@@ -1,0 +1,43 @@
+// Decides on a material's CO₂e factors. Only stewards enter and remove them.
+import { communityRejections, holdsRole, type Material, type Membership } from '#community';
+import { accept, decider, defineRejections, quantity, refuse, type Act, type Decision } from '#kernel';
+import type { RemoveCo2eFactor, SetCo2eFactor } from './factor.commands.ts';
+import type { FactorEvent, FactorUnit } from './factor.events.ts';
+
+const factorRejections = defineRejections({
+  NoSuchFactor: [404, 'this material has no CO₂e factor in that unit', 'Somebody may have removed it already.'],
+});
+
+/** The units in which the material has a factor. */
+type Units = readonly FactorUnit[];
+
+interface FactorContext extends Act {
+  readonly membership: Membership;
+  readonly material: Material;
+}
+
+export const factorDecider = decider<FactorEvent, Units>()({
+  name: 'co2e-factors',
+  initial: [],
+  evolve(units, { type, data }) {
+    const others = units.filter((unit) => unit !== data.unit);
+    return type === 'Co2eFactorSet' ? [...others, data.unit] : others;
+  },
+  decide: {
+    SetCo2eFactor(command: SetCo2eFactor, _: Units, context: FactorContext): Decision<FactorEvent> {
+      const { material, unit, amount, source } = command;
+      if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
+      if (context.material.status === 'absent')
+        return refuse(communityRejections.NotInTheCatalogue({ materials: [material] }));
+      const avoided = quantity(amount, 'KGM');
+      return accept({ type: 'Co2eFactorSet', data: { material, unit, avoided, source: source.trim() } });
+    },
+
+    RemoveCo2eFactor(command: RemoveCo2eFactor, units: Units, context: FactorContext): Decision<FactorEvent> {
+      const { material, unit } = command;
+      if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
+      if (!units.includes(unit)) return refuse(factorRejections.NoSuchFactor());
+      return accept({ type: 'Co2eFactorRemoved', data: { material, unit } });
+    },
+  },
+});

@@ -1,0 +1,68 @@
+// The list of materials with their CO₂e factors.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { FactorUnit } from '../factor.events.ts';
+import { describeFactor, mayEnterFactors, type Factor } from './factors.ts';
+
+/** A material has a line for each unit that needs a factor, or has one. */
+interface Line {
+  readonly material: string;
+  readonly name: string;
+  readonly unit: FactorUnit;
+  readonly factor: Factor | undefined;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly lines: readonly Line[];
+  readonly next: string | undefined;
+}
+
+function FactorLine({ visit, material, name, unit, factor }: Line & { readonly visit: Visit }) {
+  const { none, change, enter } = visit.words.custody.factors;
+  return (
+    <ListItem title={name} detail={factor ? describeFactor(visit, factor) : none({ unit })}>
+      {mayEnterFactors(visit) && (
+        <ButtonLink variant="secondary" href={`/materials/${material}/co2e-factor?unit=${unit}`}>
+          {factor ? change : enter}
+          <span class="unseen"> {name}</span>
+        </ButtonLink>
+      )}
+    </ListItem>
+  );
+}
+
+export function FactorsPage({ visit, lines, next }: Props) {
+  const { custody, frame, materials } = visit.words;
+  const { title, lead, empty } = custody.factors;
+  const actions = lines.some(({ factor }) => factor) && (
+    <More visit={visit}>
+      <SpreadsheetLink visit={visit} list="/co2e-factors" />
+    </More>
+  );
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/dashboard')}>{frame.tabs.dashboard}</a>
+      </p>
+      <Headline detail={lines.length > 0 ? lead : empty} actions={actions}>
+        <b>{title}</b>
+      </Headline>
+      {lines.length > 0 && (
+        <section>
+          <List>
+            {lines.map((line) => (
+              <FactorLine visit={visit} {...line} />
+            ))}
+          </List>
+          <Pager visit={visit} next={next} label={materials.catalogue.next} />
+        </section>
+      )}
+    </>
+  );
+}

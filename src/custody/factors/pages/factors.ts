@@ -1,0 +1,32 @@
+// Finds a material's factors, and puts them into words.
+import type { CustodyTables } from '#custody';
+import { maySee } from '#kernel';
+import type { Read } from '#runtime';
+import { formatExactNumber } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import { FACTOR_UNITS, type FactorUnit } from '../factor.events.ts';
+import { factorKey, factorsView } from '../factors.view.ts';
+
+export type Factor = Read<typeof factorsView.tables.factor.columns>;
+
+/** Empty if the reader may not see factors. */
+export async function loadFactorsOf(visit: Visit, material: string): Promise<Factor[]> {
+  if (!maySee(visit.viewer, ['community'])) return [];
+  const { factor } = await visit.read(factorsView);
+  return FACTOR_UNITS.flatMap((unit) => factor.get(factorKey(material, unit)) ?? []);
+}
+
+/** The units in which a material was ever kept, then those of its other factors. Kilograms if there are none. */
+export function unitsOf({ stock }: CustodyTables, material: string, factors: readonly Factor[]): FactorUnit[] {
+  const kept = FACTOR_UNITS.filter((unit) => stock.get(`${material} ${unit}`));
+  const units = [...new Set([...kept, ...factors.map(({ unit }) => unit)])];
+  return units.length > 0 ? units : ['KGM'];
+}
+
+export const mayEnterFactors = ({ isPast, viewer }: Visit): boolean => !isPast && viewer.roles.includes('steward');
+
+export const formatFactor = (visit: Visit, { amount, unit }: Factor): string =>
+  `${formatExactNumber(visit, amount)} ${visit.words.custody.factors.form.fields.unit.options[unit]}`;
+
+export const describeFactor = (visit: Visit, factor: Factor): string =>
+  visit.words.custody.factors.sourced({ factor: formatFactor(visit, factor), source: factor.source });

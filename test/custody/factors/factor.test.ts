@@ -1,0 +1,60 @@
+// The rules for entering and removing CO₂e factors.
+import { test } from '@jest/globals';
+import { material, membership } from '#community';
+import { factorsView } from '#custody';
+import type { FactorEvent, FactorUnit } from '#custody/factors/factor.events.ts';
+import { factorDecider } from '#custody/factors/factor.ts';
+import type { Role } from '#kernel';
+import { folded, given } from '../../support/given.ts';
+import { kg } from '../../support/town-builders.ts';
+
+const source = 'A made-up table';
+const set = (unit: FactorUnit, amount: string): FactorEvent => ({
+  type: 'Co2eFactorSet',
+  data: { material: 'glass', unit, avoided: kg(amount), source },
+});
+const removed = (unit: FactorUnit): FactorEvent => ({ type: 'Co2eFactorRemoved', data: { material: 'glass', unit } });
+
+const by = (role: Role) => ({
+  membership: folded(membership, {
+    type: 'MemberAdmitted',
+    data: { person: 'zara', as: 'founder', roles: ['member', role] },
+  }),
+  material: folded(material, {
+    type: 'MaterialRegistered',
+    data: { material: 'glass', name: 'Glass', productClass: 'reclaimed' },
+  }),
+});
+const perKilogram = { material: 'glass', unit: 'KGM', amount: '7', source } as const;
+
+test('a steward enters a factor, which is kept exactly and without padding', () => {
+  given(factorDecider, by('steward'))
+    .when('SetCo2eFactor', { ...perKilogram, amount: '7.000000010', source: ` ${source} ` })
+    .then(set('KGM', '7.00000001'));
+});
+
+test('a keeper neither enters nor removes a factor', () => {
+  const town = given(factorDecider, set('KGM', '7'), by('keeper'));
+  town.when('SetCo2eFactor', perKilogram).thenRefused('StewardRequired');
+  town.when('RemoveCo2eFactor', perKilogram).thenRefused('StewardRequired');
+});
+
+test('a material that is not in the catalogue gets no factor', () => {
+  given(factorDecider, { ...by('steward'), material: material.initial })
+    .when('SetCo2eFactor', perKilogram)
+    .thenRefused('NotInTheCatalogue');
+});
+
+test('a factor is removed once, however often it was entered, and those for other units stay', () => {
+  const town = given(factorDecider, set('KGM', '7'), set('H87', '9'), set('KGM', '8'), removed('KGM'), by('steward'));
+  town.when('RemoveCo2eFactor', perKilogram).thenRefused('NoSuchFactor');
+  town.when('RemoveCo2eFactor', { material: 'glass', unit: 'H87' }).then(removed('H87'));
+});
+
+test('the view holds the latest factor for each unit', () => {
+  const past = [set('KGM', '7'), set('LTR', '9'), set('H87', '9'), set('KGM', '0'), removed('LTR'), removed('H87')];
+  given(factorsView, past, set('H87', '3')).then('factor', {
+    'glass KGM': { material: 'glass', unit: 'KGM', amount: '0', source },
+    'glass H87': { material: 'glass', unit: 'H87', amount: '3', source },
+  });
+});
