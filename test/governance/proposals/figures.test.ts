@@ -222,6 +222,7 @@ describe('the timeline of a protocol', () => {
     proposal,
     start: day(start),
     end: end === undefined ? null : day(end),
+    ...(kind === 'in-force' && { materials: ['moss'] }),
   });
   const adopted = (proposal: string, from: number, to: number, revision = 2): Past[] => [
     ...admitted(proposal, from),
@@ -334,7 +335,7 @@ describe('the timeline of a protocol', () => {
         state: 'expired',
         proposal: 'order',
         materials: ['moss'],
-        phases: [phase('in-force', 'order', 0, 1), phase('in-force', 'order', 2, 3)],
+        phases: [phase('in-force', 'order', 0, 1), { ...phase('in-force', 'order', 2, 3), materials: undefined }],
       },
     ]);
     expect(listProtocolsByState(tables, { state: 'all' }).rows).toEqual([]);
