@@ -144,11 +144,14 @@ export {
 } from './protocol-status/awaiting.queries.ts';
 export {
   barriersCovering,
+  listDatedBindings,
   protocolsCovering,
   type BindingProtocol,
+  type DatedBinding,
   type StandingBarrier,
 } from './protocol-status/binding.queries.ts';
 export {
+  findTimeInForce,
   listProtocolCourses,
   PROTOCOL_STATES,
   type ProtocolCourse,

@@ -54,6 +54,6 @@ inBrowser('the first ten minutes', (browser) => {
     await sees(oren, '200 kg went to outsiders');
     await sees(oren, '1 blocked offer');
     await turnTo(oren, 'Defence');
-    await sees(oren, 'One of our own offers was blocked.');
+    await sees(oren, 'Material was kept from outsiders once in the last 30 days: 1 blocked offer.');
   });
 });

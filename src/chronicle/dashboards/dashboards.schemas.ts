@@ -95,7 +95,7 @@ const protocol = objectOf<ProtocolShown>({
   proposal: uuid('Id of the proposal that its latest text came from.'),
   materials: materialCodes('The codes of the materials that it covers.'),
   phases: listOf(
-    objectOf<Phase, 'materials'>(
+    objectOf<Phase, 'materials' | 'isAmendment'>(
       {
         kind: {
           enum: ['proposed', 'in-force'],
@@ -105,7 +105,10 @@ const protocol = objectOf<ProtocolShown>({
         start: instant('When the phase began.'),
         end: orNull(instant(), 'When it ended. Null while it lasts.'),
       },
-      { materials: materialCodes('The materials that were covered in this `in-force` phase.') },
+      {
+        materials: materialCodes('The materials that were covered in this `in-force` phase.'),
+        isAmendment: flag('True if its text replaced a different one. Left out for a renewal.'),
+      },
     ),
     'The phases that it has gone through. An amendment ends one `in-force` phase and starts the next.',
   ),

@@ -142,8 +142,8 @@ export const materials = {
 
   rules: {
     title: 'Restrictions',
-    saysSo: sentence<{ link: Link; title: string; since: string; until?: string | undefined }>(
-      '<link>{title}</link> has been in force since {since}{hasUntil, select, true { and ends on {until}} other {}}.',
+    saysSo: sentence<{ link: Link; title: string; since: string }>(
+      '<link>{title}</link> has been in force since {since}.',
     ),
     barrier: message<{ title: string; until: string }>('The barrier “{title}” keeps it here until {until}.'),
     suspended: sentence<{ link: Link; title: string }>(

@@ -108,12 +108,16 @@ export class DeniedOfferController {
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,
-    @Listing(OfferListing) { cursor, ...query }: OfferListing,
+    @Listing(OfferListing) { cursor, outsiders, ...query }: OfferListing,
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(defenceLogView, at);
-    const period = parsePeriod(query, timeZoneOf(tables));
-    return answer(position, listDeniedOffers(tables, viewer, { ...query, period, after: cursor }));
+    const filter = {
+      ...query,
+      outsiders: outsiders && (true as const),
+      period: parsePeriod(query, timeZoneOf(tables)),
+    };
+    return answer(position, listDeniedOffers(tables, viewer, { ...filter, after: cursor }));
   }
 }
 

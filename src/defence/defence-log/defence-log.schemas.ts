@@ -87,6 +87,11 @@ class RefusalListing extends DatedListing {
 }
 
 export class OfferListing extends RefusalListing {
+  @Doc('Only offers that were meant for outside parties.')
+  @Optional()
+  @IsIn(['true'])
+  readonly outsiders?: 'true';
+
   @Doc('Only offers that were meant for the party with this id.')
   @Optional()
   @IsUUID()

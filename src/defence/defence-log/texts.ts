@@ -1,5 +1,5 @@
 // Texts for recorded refusals and sabotage reports.
-import { message, sentence } from '#messages';
+import { message, sentence, type Link } from '#messages';
 import { defenceEvents } from './event.texts.ts';
 
 export const defence = {
@@ -25,9 +25,27 @@ export const defence = {
   lately: 'Lately',
   older: 'Show older',
   report: { title: 'Report something', attempt: 'Report a siphon attempt' },
-  refusedLately: message<{ count: number; times: string }>(
-    '{count, plural, =0 {No outsider was refused} =1 {Outsiders were refused once} other {Outsiders were refused {times} times}} in the last 30 days.',
-  ),
+  kept: {
+    none: message<{ days: number }>('Nothing had to be kept from outsiders in the last {days} days.'),
+    /** Without `days`, it is about all time. `parts` follows it. */
+    total: message<{ count: number; times: string; party?: string | undefined; days?: number | undefined }>(
+      'Material {hasDays, select, true {was} other {has been}} kept from {hasParty, select, true {{party}} other {outsiders}} {count, plural, =1 {once} other {{times} times}} {hasDays, select, true {in the last {days} days} other {so far}}:',
+    ),
+    parts: sentence<{
+      attemptCount: number;
+      attempts: string;
+      toAttempts: Link;
+      offerCount: number;
+      offers: string;
+      toOffers: Link;
+      isBoth: boolean;
+    }>(
+      '{attemptCount, plural, =0 {} =1 {<toAttempts>1 siphon attempt</toAttempts>} other {<toAttempts>{attempts} siphon attempts</toAttempts>}}{isBoth, select, true { and } other {}}{offerCount, plural, =0 {} =1 {<toOffers>1 blocked offer</toOffers>} other {<toOffers>{offers} blocked offers</toOffers>}}.',
+    ),
+    allOffers: sentence<{ link: Link; count: number; times: string; days: number; isMixed: boolean }>(
+      '{isMixed, select, true {Counting those to our own members and facilities, } other {In the last {days} days, }}{count, plural, =1 {<link>1 offer</link> was} other {<link>{times} offers</link> were}} blocked.',
+    ),
+  },
   attempts: {
     title: 'Siphon attempts',
     about: 'A siphon attempt is an outsider’s attempt to get material that a protocol or a barrier keeps here.',
@@ -75,13 +93,11 @@ export const defence = {
       rule?: string | undefined;
       party?: string | undefined;
       material?: string | undefined;
+      toOutsiders: boolean;
     }>(
-      '{count, plural, =0 {No offer} =1 {<b>One offer</b>} other {<b>{times} offers</b>}}{hasMaterial, select, true { of {material}} other {}}{hasParty, select, true { to {party}} other {}} {count, plural, =0 {was} =1 {was} other {were}} blocked{hasRule, select, true { by {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
+      '{count, plural, =0 {No offer} =1 {<b>One offer</b>} other {<b>{times} offers</b>}}{hasMaterial, select, true { of {material}} other {}}{hasParty, select, true { to {party}} other {{toOutsiders, select, true { to outsiders} other {}}}} {count, plural, =0 {was} =1 {was} other {were}} blocked{hasRule, select, true { by {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
     ),
     one: 'This offer was blocked.',
-    lately: message<{ count: number }>(
-      '{count, plural, =1 {One of our own offers was} other {{count} of our own offers were}} blocked.',
-    ),
     offered: message<{ name: string; goods: string; receiver: string }>('{name} offered {goods} to {receiver}'),
     by: message<{ when: string; rules: string }>('<capital>{when}</capital>. Blocked by {rules}.'),
   },

@@ -22,9 +22,6 @@ export type RuleCounts = Readonly<Record<string, number>>;
 
 export const tallyKey = (party: string, material: string): string => `${party}/${material}`;
 
-/** The key of the only row in the `stopped` table. */
-export const TOTAL_ROW = 'all';
-
 export const siphoningTables = {
   /**
    * One row for each outside party, keyed by party id. `activeAt` is null until the party requests or receives
@@ -95,8 +92,6 @@ export const siphoningTables = {
     { party: 'text', receiver: 'text', material: 'text', refusal: json<Entry>(), transfer: 'text', member: 'text' },
     [['party', 'receiver', 'material']],
   ),
-  /** A running count of the community's own offers that were denied. */
-  stopped: temporal({ offers: 'integer' }),
   /** Members' reports of attempts, keyed by report id. The statement is encrypted. */
   report: temporal(
     {

@@ -5,7 +5,7 @@ import { instantOf, msOf, negated, quantityOf, subtract, type Quantity, type Rec
 import { view, type Row, type RowsOf } from '#runtime';
 import { addEntry, removeEntry, setTimeZone } from '../day-counts/index.ts';
 import type { AttemptReportEvent } from './report.ts';
-import { TOTAL_ROW, siphoningTables, tallyKey } from './siphoning.tables.ts';
+import { siphoningTables, tallyKey } from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
 /** A handover is linked to an earlier refusal of the same material if it happens within this many days. */
@@ -159,7 +159,7 @@ function removeReport({ data: { report } }: RecordedOfType<'AttemptReportWithdra
 
 export const siphoningView = view<SiphoningEvent>()({
   name: 'siphoning',
-  version: 3,
+  version: 4,
   tables: siphoningTables,
   project: {
     CommunityFounded({ data }, rows) {
@@ -187,10 +187,5 @@ export const siphoningView = view<SiphoningEvent>()({
     OfferAccepted: recordHandover,
     AttemptReported: recordReport,
     AttemptReportWithdrawn: removeReport,
-    OfferDenied(_, rows) {
-      const offers = rows.stopped.cell(TOTAL_ROW, 'offers');
-      if (offers === undefined) rows.stopped.open(TOTAL_ROW, { offers: 1 });
-      else rows.stopped.change(TOTAL_ROW, { offers: offers + 1 });
-    },
   },
 });

@@ -2,13 +2,12 @@
 import { Injectable } from '@nestjs/common';
 import { LogReader, Views } from '#http';
 import type { SiphoningTables } from './patterns.queries.ts';
-import { TOTAL_ROW } from './siphoning.tables.ts';
 import { siphoningView } from './siphoning.view.ts';
 import type { Group } from './summaries.queries.ts';
 
 const WEEK = 7 * 86_400_000;
 const WEEKS = 8;
-export const MONTH = 30 * 86_400_000;
+const MONTH = 30 * 86_400_000;
 const MONTHS = 12;
 
 @Injectable()
@@ -37,12 +36,6 @@ export class Trends {
       );
       return totals.slice(1).map((total, n) => total - (totals[n] ?? 0));
     };
-  }
-
-  /** How many of the community's own offers were denied between the time `begins` (in ms) and `position`. */
-  async deniedOffersSince(begins: number, position: number): Promise<number> {
-    const countDeniedOffersAt = async (at: number) => (await this.tablesAt(at))?.stopped.get(TOTAL_ROW)?.offers ?? 0;
-    return (await countDeniedOffersAt(position)) - (await countDeniedOffersAt(this.positionAt(begins - 1, position)));
   }
 
   private positionAt(time: number, latest: number): number {

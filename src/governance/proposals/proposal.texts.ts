@@ -197,7 +197,9 @@ export const proposal = {
     about: 'A protocol is a rule that Biolithic enforces on every movement of material.',
     since: message<{ day: string }>('In force since {day}'),
     adopted: message<{ day: string }>('Adopted on {day}'),
+    amended: message<{ start: string; day: string }>('{start}, amended {day}'),
     until: message<{ day: string }>('until {day}'),
+    ends: message<{ day: string }>('It ends on {day}.'),
     suspendedCount: message<{ count: number }>(
       '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {clause is} other {clauses are}} suspended.',
     ),
@@ -207,12 +209,8 @@ export const proposal = {
     gone: 'This is no longer in force.',
     repeal: 'The vote that repealed it',
     says: 'What it says',
-    refusals: 'What it refused recently',
+    refusals: 'What it refused',
     noRefusals: message<{ days: number }>('It has refused nothing in the last {days} days.'),
-    refused: message<{ count: number; isMore: boolean; days: number }>(
-      'It refused {isMore, select, true {at least } other {}}<spelled>{count}</spelled> {count, plural, =1 {handover} other {handovers}} in the last {days} days.',
-    ),
-    inAll: sentence<{ link: Link; formatted: string }>('Siphon attempts refused in all: <link>{formatted}</link>.'),
     latest: sentence<{ link: Link; what: string }>('The latest: <link>{what}</link>.'),
     load: message<{ amount: string; material: string; party: string }>('{amount} of {material} for {party}'),
     vote: 'The vote that adopted it',

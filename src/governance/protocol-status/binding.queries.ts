@@ -3,6 +3,8 @@ import { coversMaterialOrInputs, barrierCoversMaterial, type BarrierScope, type 
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../sessions/mandates.view.ts';
+import { findTimeInForce, listProtocolPhases } from './courses.queries.ts';
+import type { Phase } from './courses.rows.ts';
 import type { GovernanceTables } from './protocol-status.queries.ts';
 
 /** A protocol in force, with only the clauses that cover the material. */
@@ -37,6 +39,27 @@ export function protocolsCovering(
       return [{ protocol: key, title, proposal, enactedAt, until, ...bound }];
     },
   );
+}
+
+export interface DatedBinding extends BindingProtocol {
+  readonly phases: readonly Phase[];
+  /** Later than the protocol's start if an amendment added the material. */
+  readonly coversSince: Instant;
+}
+
+/** Like `protocolsCovering`, with each protocol's past. */
+export function listDatedBindings(
+  tables: GovernanceTables,
+  material: string,
+  now: Instant,
+  madeOf: readonly string[],
+): DatedBinding[] {
+  const covers = ({ materials = [] }: Phase): boolean =>
+    materials === 'all' || [material, ...madeOf].some((one) => materials.includes(one));
+  return protocolsCovering(tables, material, now, madeOf).map((binding) => {
+    const phases = listProtocolPhases(tables, binding.protocol);
+    return { ...binding, phases, coversSince: findTimeInForce(phases.filter(covers))?.since ?? binding.enactedAt };
+  });
 }
 
 export interface StandingBarrier {

@@ -1,5 +1,5 @@
 // The part of the protocol status projection that follows the charter: protocols, barriers, rules and resolutions.
-import { instantOf, type Instant } from '#kernel';
+import { canonicalJson, instantOf, type Instant } from '#kernel';
 import type { CharterEvent } from '#community';
 import type { Projection, RowsOf } from '#runtime';
 import { recordCharterChange, recordCharterExpiry, recordRules, recordRulesChange } from './charter-changes.rows.ts';
@@ -10,6 +10,9 @@ type Rows = RowsOf<typeof tables>;
 
 const protocolRef = (rule: string) => ({ kind: 'protocol', rule }) as const;
 const barrierRef = (rule: string) => ({ kind: 'barrier', rule }) as const;
+
+const wordingOf = ({ title, prose, clauses }: Record<'title' | 'prose' | 'clauses', unknown>): string =>
+  canonicalJson([title, prose, clauses]);
 
 function setSuspendedClauses(rows: Rows, protocol: string, suspended: readonly SuspendedClause[]): void {
   rows.protocol.change(protocol, { suspended });
@@ -52,9 +55,12 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
       announcedAt: null,
       suspended: [],
     };
-    if (rows.protocol.current(protocol)) rows.protocol.change(protocol, row);
+    const before = rows.protocol.current(protocol);
+    const isAmendment = before !== undefined && wordingOf(before) !== wordingOf(row);
+    if (before) rows.protocol.change(protocol, row);
     else rows.protocol.open(protocol, row);
-    startInForce(rows, protocolRef(protocol), { title, proposal, materials: materialsCoveredBy(clauses) }, time);
+    const text = { title, proposal, materials: materialsCoveredBy(clauses) };
+    startInForce(rows, protocolRef(protocol), text, time, isAmendment);
     if (ifRatified === undefined) recordCharterChange(rows, `protocol ${protocol}`, charterRevision, proposal);
     addMilestone(rows, 'protocol-enacted', protocol, title, event);
   },

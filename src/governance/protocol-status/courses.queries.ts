@@ -1,4 +1,5 @@
 // Each protocol's course over time, with the proposals for it that are under way. Does no access control.
+import type { Instant } from '#kernel';
 import { courseKey, ENACTED_STATES, materialsCoveredBy, type Materials, type Phase } from './courses.rows.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { isElection } from '../proposal-state/measure.ts';
@@ -24,6 +25,26 @@ export interface ProtocolCourse {
   readonly materials: Materials;
   readonly phases: readonly Phase[];
 }
+
+export interface TimeInForce {
+  readonly since: Instant;
+  /** The latest amendment since then. */
+  readonly amendedAt: Instant | undefined;
+}
+
+/**
+ * The latest unbroken run in force, even if it has ended. Amendments and renewals do not interrupt it. Undefined for a
+ * protocol that has only been proposed.
+ */
+export function findTimeInForce(phases: readonly Phase[]): TimeInForce | undefined {
+  const inForce = phases.filter(({ kind }) => kind === 'in-force');
+  const [first, ...later] = inForce.slice(inForce.findLastIndex(({ start }, i) => inForce[i - 1]?.end !== start));
+  return first && { since: first.start, amendedAt: later.findLast(({ isAmendment }) => isAmendment)?.start };
+}
+
+/** Leaves out the proposals that are under way. */
+export const listProtocolPhases = ({ course }: Pick<GovernanceTables, 'course'>, code: string): readonly Phase[] =>
+  course.get(courseKey({ kind: 'protocol', rule: code }))?.phases ?? [];
 
 /** The states of admitted proposals that can still be enacted, those closest to it first. */
 const UNDER_WAY: readonly (readonly [ProtocolState, readonly ProposalState[]])[] = [

@@ -8,7 +8,7 @@ import type { protocolColumns } from './protocol-status.tables.ts';
 export const ENACTED_STATES = ['in-force', 'suspended', 'repealed', 'expired'] as const;
 export type EnactedState = (typeof ENACTED_STATES)[number];
 
-/** An amendment ends one `in-force` phase and starts the next. Its own `proposed` phase overlaps the earlier one. */
+/** An amendment or a renewal ends one `in-force` phase and starts the next. Its own `proposed` phase overlaps the earlier one. */
 export interface Phase {
   /** `proposed` lasts from admission to enactment. */
   readonly kind: 'proposed' | 'in-force';
@@ -18,6 +18,8 @@ export interface Phase {
   readonly end: Instant | null;
   /** What that text covered. Only for `in-force` phases, but not for a barrier that was restored. */
   readonly materials?: Materials;
+  /** Set if this text replaced a different one. A renewal repeats the text, and is not an amendment. */
+  readonly isAmendment?: true;
 }
 
 export type Materials = readonly string[] | 'all';
@@ -69,6 +71,7 @@ export function startInForce(
   ref: CourseRef,
   text: { readonly title: string; readonly proposal: string; readonly materials: Materials },
   time: number,
+  isAmendment = false,
 ): void {
   const { proposal, materials } = text;
   const [key, now] = [courseKey(ref), instantOf(time)];
@@ -77,7 +80,7 @@ export function startInForce(
   const phases: Phase[] = [
     ...endPhases(rows, ref, time),
     ...(admittedAt === undefined ? [] : [{ kind: 'proposed', proposal, start: admittedAt, end: now } as const]),
-    { kind: 'in-force', proposal, start: now, end: null, materials },
+    { kind: 'in-force', proposal, start: now, end: null, materials, ...(isAmendment && { isAmendment }) },
   ];
   const row = { ...ref, ...text, state: 'in-force', phases, lastText: null } as const;
   if (rows.course.current(key)) rows.course.change(key, row);

@@ -4,6 +4,7 @@ import { incidentsView, listWholeIncidents } from '#defence/incidents';
 import { describeIncidentNeeds } from '#defence/incidents/pages/open-incidents.tsx';
 import {
   delegationsView,
+  findTimeInForce,
   mandatesView,
   proposalsUnderWay,
   protocolStatusView,
@@ -76,12 +77,7 @@ async function findOpenSabotage(visit: Visit, viewer: Viewer): Promise<OpenSabot
 function listInForce({ protocols }: Dashboard): InForce[] {
   return protocols
     .filter(({ state }) => state === 'in-force' || state === 'suspended')
-    .map((protocol) => {
-      const phases = protocol.phases.filter(({ kind }) => kind === 'in-force');
-      // An amendment starts a phase as the one before it ends, and does not interrupt the protocol.
-      const unbroken = phases.findLast(({ start }, index) => phases[index - 1]?.end !== start);
-      return { ...protocol, since: unbroken?.start ?? '' };
-    })
+    .map((protocol) => ({ ...protocol, since: findTimeInForce(protocol.phases)?.since ?? '' }))
     .toSorted((a, b) => (b.refusals ?? 0) - (a.refusals ?? 0) || b.since.localeCompare(a.since));
 }
 

@@ -5,6 +5,7 @@ import { InviteRepresentative } from '../../people/invitation.commands.ts';
 import { RegisterParty, RemoveRepresentative, RetireParty, StrikeOffAffiliate } from '../party.commands.ts';
 import { materialCustodyView, listRequests, sumBalances } from '#custody';
 import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
+import { renderKeptSoFar } from '#defence/defence-log/pages/kept.tsx';
 import { protocolStatusView } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, runInSteps, SeeOther, type Html } from '#http';
 import { matchesSearch } from '#engine/kernel/search';
@@ -140,6 +141,7 @@ export class PartyPages {
           : summariseStock(visit, custody, asked, await runInSteps(sumBalances(custody, viewer, asked))).heading,
       requests: listRequests(custody, viewer, { party, limit: RECENT_REQUESTS_SHOWN }).rows,
       refused: listRefusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
+      kept: renderKeptSoFar(visit, defence, { party }),
       loans: await renderLoansOf(visit, party),
       reports: await renderPartyReports(visit, party),
     };

@@ -30,6 +30,8 @@ export interface Dealings {
   readonly requests: readonly RequestRow[];
   /** Whether a protocol has ever refused one of the party's requests. */
   readonly refused: boolean;
+  /** How often material was kept from it, if ever. */
+  readonly kept: VNode | undefined;
   /** The rendered section on the reports that the party has filed or must still file, if there are any. */
   readonly reports: VNode | undefined;
 }
@@ -206,7 +208,11 @@ export function PartyPage(props: PartyPageProps) {
   return (
     <>
       <Headline
-        detail={describeParty(props)}
+        detail={
+          <>
+            {describeParty(props)} {dealings?.kept}
+          </>
+        }
         actions={mayAct && <PartyActions visit={visit} party={party} mayRetire={mayRetire} />}
       >
         {party.name} <b>{visit.words.parties.is[party.kind]}</b>

@@ -1,5 +1,5 @@
 import type { LinkRow } from '#custody';
-import type { BindingProtocol } from '#governance';
+import type { DatedBinding } from '#governance';
 import { msOf } from '#kernel';
 import { toTimeLeft } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -158,7 +158,7 @@ function ProtocolBands({
   to,
 }: {
   readonly visit: Visit;
-  readonly bindings: readonly BindingProtocol[];
+  readonly bindings: readonly DatedBinding[];
   readonly from: number;
   readonly to: number;
 }) {
@@ -166,9 +166,9 @@ function ProtocolBands({
   const { hands } = visit.words.materials;
   return (
     <>
-      {bindings.map(({ protocol, title, enactedAt }) => {
-        const at = Math.max(0, (msOf(enactedAt) - from) / (to - from));
-        const [href, since] = [visit.to(`/protocols/${protocol}`), hands.since({ day: say.day(enactedAt) })];
+      {bindings.map(({ protocol, title, coversSince }) => {
+        const at = Math.max(0, (msOf(coversSince) - from) / (to - from));
+        const [href, since] = [visit.to(`/protocols/${protocol}`), hands.since({ day: say.day(coversSince) })];
         return (
           <div class={at > LATE ? 'late' : undefined}>
             <p>
@@ -203,7 +203,7 @@ export function CustodyTimeline({
 }: {
   readonly visit: Visit;
   readonly chain: readonly LinkRow[];
-  readonly bindings: readonly BindingProtocol[];
+  readonly bindings: readonly DatedBinding[];
 }) {
   const { say } = visit;
   const { hands } = visit.words.materials;

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
-import type { BindingProtocol, StandingBarrier } from '#governance';
+import type { DatedBinding, StandingBarrier } from '#governance';
+import { describeStart } from '#governance/proposals/pages/start.ts';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -36,7 +37,7 @@ export interface LotPageProps {
   readonly parts: readonly LotParts[];
   readonly mayITake: VNode | undefined;
   readonly chain: readonly LinkRow[];
-  readonly bindings: readonly BindingProtocol[];
+  readonly bindings: readonly DatedBinding[];
   readonly barriers: readonly StandingBarrier[];
   /** The open votes on protocols for this material that await the reader's ballot. */
   readonly votes: readonly { readonly proposal: string; readonly title: string }[];
@@ -60,7 +61,7 @@ function LotRules({ seen: { visit, row, bindings, barriers, votes, parts } }: { 
       {barriers.map(({ title, until }) => (
         <p class="big">{rules.barrier({ title, until: say.end.dayAndTime(until) })}</p>
       ))}
-      {bindings.map(({ protocol, title, enactedAt, until, clauses, suspended }) => {
+      {bindings.map(({ protocol, title, phases, until, clauses, suspended }) => {
         const link = linkTo(visit.to(`/protocols/${protocol}`));
         return (
           <>
@@ -71,15 +72,11 @@ function LotRules({ seen: { visit, row, bindings, barriers, votes, parts } }: { 
               <Phrase
                 of={
                   clauses.length > 0
-                    ? rules.saysSo({
-                        link,
-                        title,
-                        since: say.day(enactedAt),
-                        until: until === null ? undefined : say.end.day(until),
-                      })
+                    ? rules.saysSo({ link, title, since: describeStart(visit, phases) })
                     : rules.suspended({ link, title })
                 }
-              />
+              />{' '}
+              {until !== null && visit.words.decisions.protocols.ends({ day: say.end.day(until) })}
             </p>
             {clauses.length > 0 && suspended.length > 0 && (
               <p>

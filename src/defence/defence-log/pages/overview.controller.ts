@@ -11,8 +11,9 @@ import { sabotageSiteName } from '../../sabotage/pages/report.ts';
 import { listActiveGroups, maySeeAllParties, siphoningView, summariseGroup } from '../../siphoning/index.ts';
 import type { Group } from '../../siphoning/index.ts';
 import { loadSummaryNames } from '../../siphoning/pages/summary-names.ts';
-import { MONTH, Trends } from '../../siphoning/trends.service.ts';
+import { Trends } from '../../siphoning/trends.service.ts';
 import { countRefusedRequests, defenceLogView, listSabotageReports } from '../index.ts';
+import { renderKeptLately } from './kept.tsx';
 import { listLatestAttempts } from './lately.ts';
 import { DefenceOverviewPage } from './overview.page.tsx';
 import { renderLockedNotice } from '#governance/sessions/pages/mandates/locked-notice.tsx';
@@ -37,7 +38,6 @@ export class DefenceOverviewPages {
     );
     if (ofAttempts.size > 0) return new SeeOther(visit.to(`/refused-requests?${ofAttempts.toString()}`));
     const [defence, siphoning] = await Promise.all([visit.read(defenceLogView), visit.read(siphoningView)]);
-    const isInside = maySeeAllParties(viewer);
     const names = await loadSummaryNames(visit);
     const countRefusals = (group: Group): number =>
       group.reduce((sum, one) => sum + (siphoning.outsider.get(one)?.refused ?? 0), 0);
@@ -50,10 +50,8 @@ export class DefenceOverviewPages {
       visit,
       incidents: await loadOpenIncidents(visit),
       locked: await renderLockedNotice(visit),
-      refused: isInside
-        ? groups.reduce((sum, group) => sum + (monthsOf(group).at(-1) ?? 0), 0)
-        : countRefusedRequests(defence, viewer, {}),
-      blocked: isInside ? await this.trends.deniedOffersSince(say.now - MONTH, position) : 0,
+      kept: maySeeAllParties(viewer) ? renderKeptLately(visit, defence) : undefined,
+      refused: countRefusedRequests(defence, viewer, {}),
       summaries: {
         shown: groups
           .slice(0, MAX_SUMMARIES)

@@ -18,10 +18,10 @@ interface Props {
   readonly visit: Visit;
   readonly incidents: OpenIncidents;
   readonly locked: VNode | undefined;
-  /** For members, the refusals of the last 30 days. For a representative, all of their own. */
+  /** For members: what was kept from outsiders lately. */
+  readonly kept: VNode | undefined;
+  /** For a representative: how many of their requests were refused. */
   readonly refused: number;
-  /** How many of our own offers were blocked in the last 30 days. */
-  readonly blocked: number;
   readonly summaries: SummariesData;
   readonly lately: readonly Line[];
   readonly reports: Page<WithDecryptedStatement<SabotageRow>>;
@@ -46,17 +46,10 @@ function ReportButtons({ visit }: Props) {
 }
 
 function MembersHeadline(props: Props) {
-  const { visit, incidents, refused, blocked } = props;
-  const { defence, incidents: words } = visit.words;
-  const detail = (
-    <>
-      {defence.refusedLately({ count: refused, times: visit.say.number(refused) })}{' '}
-      {blocked > 0 && <a href={visit.to('/denied-offers')}>{defence.blocked.lately({ count: blocked })}</a>}
-    </>
-  );
+  const { visit, incidents, kept } = props;
   return (
-    <Headline detail={detail} actions={visit.viewer.member && !visit.isPast && <ReportButtons {...props} />}>
-      <Phrase of={words.list.heading({ count: incidents.count })} />
+    <Headline detail={kept} actions={visit.viewer.member && !visit.isPast && <ReportButtons {...props} />}>
+      <Phrase of={visit.words.incidents.list.heading({ count: incidents.count })} />
     </Headline>
   );
 }

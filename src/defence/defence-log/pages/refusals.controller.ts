@@ -42,6 +42,7 @@ const requestedFilter = (visit: Visit): RefusalFilter => ({
   protocol: visit.query['protocol'] || undefined,
   party: visit.query['party'] || undefined,
   material: visit.query['material'] || undefined,
+  outsiders: visit.query['outsiders'] === 'true' || undefined,
 });
 
 async function listMaterialsOpenTo(visit: Visit, party: string) {
@@ -65,7 +66,7 @@ export class RefusalPages {
     const { viewer } = visit;
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
     const [defence, names] = [await visit.read(defenceLogView), await loadSummaryNames(visit)];
-    const asked = { ...requestedFilter(visit), outsiders: visit.query['outsiders'] === 'true' || undefined };
+    const asked = requestedFilter(visit);
     const { period, party, protocol, material } = asked;
     const filter = { ...asked, party: party ?? findOnlyOwnParty(viewer) };
     const page = listRefusedRequests(defence, viewer, { ...filter, ...requestedPage(visit) });

@@ -26,8 +26,7 @@ export const LineList = ({ visit, lines }: { readonly visit: Visit; readonly lin
   </List>
 );
 
-const OFFER_FILTERS = [...PERIOD_FILTERS, 'protocol', 'party', 'material'];
-const ATTEMPT_FILTERS = [...OFFER_FILTERS, 'outsiders'];
+const FILTERS = [...PERIOD_FILTERS, 'protocol', 'party', 'material', 'outsiders'];
 
 interface Props {
   readonly visit: Visit;
@@ -58,7 +57,7 @@ function AttemptsHeadline(props: AttemptsProps) {
   const { party } = filter;
   const { defence, siphoning } = visit.words;
   const isInside = maySeeAllParties(visit.viewer);
-  const isWhole = Object.keys(givenFilters(visit, ATTEMPT_FILTERS)).length === 0;
+  const isWhole = Object.keys(givenFilters(visit, FILTERS)).length === 0;
   const actions = (
     <>
       <ReportAttemptButton visit={visit} party={party} />
@@ -66,13 +65,13 @@ function AttemptsHeadline(props: AttemptsProps) {
         {party !== undefined && count > 0 && <a href={visit.to(partySummaryPath(party))}>{siphoning.fromParty}</a>}
         {isInside && <a href={visit.to('/denied-offers')}>{defence.blocked.title}</a>}
         {hasThefts && <a href={visit.to('/thefts')}>{defence.attempts.thefts}</a>}
-        {count > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={ATTEMPT_FILTERS} />}
+        {count > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={FILTERS} />}
         {count > 0 && isWhole && mayWrite(visit) && <QuoteThisButton visit={visit} kind="total" subject="refusals" />}
       </More>
     </>
   );
   const detail = (isInside || !isWhole) && (
-    <AboutList visit={visit} filters={ATTEMPT_FILTERS}>
+    <AboutList visit={visit} filters={FILTERS}>
       {isInside && defence.attempts.about}
     </AboutList>
   );
@@ -85,7 +84,7 @@ function AttemptsHeadline(props: AttemptsProps) {
   );
 }
 
-function RefusalList({ visit, page, filters }: Props & { readonly filters: readonly string[] }) {
+function RefusalList({ visit, page }: Props) {
   if (page.rows.length === 0 && page.next === undefined) return null;
   return (
     <section>
@@ -93,7 +92,7 @@ function RefusalList({ visit, page, filters }: Props & { readonly filters: reado
       <Pager
         visit={visit}
         next={page.next}
-        query={givenFilters(visit, filters)}
+        query={givenFilters(visit, FILTERS)}
         label={visit.words.defence.older}
         class="foot"
       />
@@ -105,7 +104,7 @@ export const SiphonAttemptsPage = (props: AttemptsProps) => (
   <>
     <AttemptsHeadline {...props} />
     <div class="two">
-      <RefusalList {...props} filters={ATTEMPT_FILTERS} />
+      <RefusalList {...props} />
       {props.reported}
     </div>
   </>
@@ -115,21 +114,21 @@ export function BlockedOffersPage(props: Props) {
   const { visit, count } = props;
   const { blocked } = visit.words.defence;
   const detail = (
-    <AboutList visit={visit} filters={OFFER_FILTERS}>
+    <AboutList visit={visit} filters={FILTERS}>
       {blocked.about}
     </AboutList>
   );
   const more = count > 0 && (
     <More visit={visit}>
-      <SpreadsheetLink visit={visit} list="/denied-offers" filters={OFFER_FILTERS} />
+      <SpreadsheetLink visit={visit} list="/denied-offers" filters={FILTERS} />
     </More>
   );
   return (
     <>
       <Headline detail={detail} actions={more}>
-        <Phrase of={blocked.counted(describeList(props))} />
+        <Phrase of={blocked.counted({ ...describeList(props), toOutsiders: props.filter.outsiders === true })} />
       </Headline>
-      <RefusalList {...props} filters={OFFER_FILTERS} />
+      <RefusalList {...props} />
     </>
   );
 }

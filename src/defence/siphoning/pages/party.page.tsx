@@ -1,4 +1,5 @@
 // The page of one outside party and its affiliates: figures per material, suspicious patterns, and possible responses.
+import type { VNode } from 'preact';
 import type { Page } from '#runtime';
 import { PATTERN_KINDS, type Entry, type PatternWithEntries, type ReportedAttempt } from '../index.ts';
 import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
@@ -17,6 +18,8 @@ interface Props {
   readonly visit: Visit;
   readonly names: SummaryNames;
   readonly summary: SummaryWithTrend;
+  /** How often material was kept from the party, and from each affiliate. */
+  readonly kept: readonly VNode[];
   readonly patterns: readonly PatternWithEntries[];
   readonly handovers: readonly (Entry & { readonly material: string })[];
   /** Members' reports of attempts by this party. Empty for readers outside the community. */
@@ -185,12 +188,13 @@ function ProtectionFold(props: Props) {
   );
 }
 
-function PartyHeadline({ visit, summary: { party, affiliates, materials, asked, refused, trend } }: Props) {
+function PartyHeadline({ visit, kept, summary: { party, affiliates, materials, asked, refused, trend } }: Props) {
   const { say, words } = visit;
   const { siphoning } = words;
   const figures = { refusedCount: refused, refused: say.number(refused), askedCount: asked, asked: say.number(asked) };
   const detail = (
     <>
+      {kept}
       {materials.length === 0 && siphoning.noDealings}
       {asked > 0 && siphoning.refusedOf(figures)}{' '}
       {affiliates.length > 0 && siphoning.includes({ affiliates: say.list(affiliates.map((one) => visit.name(one))) })}

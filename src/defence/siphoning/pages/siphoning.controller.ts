@@ -3,6 +3,8 @@ import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#governance';
 import { notFound, SeeOther, type Html } from '#http';
 import { requestedPeriod } from '../../day-counts/pages/period.tsx';
+import { defenceLogView } from '../../defence-log/index.ts';
+import { renderKeptSoFar } from '../../defence-log/pages/kept.tsx';
 import {
   countVisibleReports,
   findGroup,
@@ -40,7 +42,7 @@ export class SiphoningPages {
     // Only outside parties have a summary page. Our own facilities can be refused material too, so redirect those to
     // their ordinary page.
     if (people.party.get(id)?.kind === 'facility') return new SeeOther(visit.to(`/parties/${id}`));
-    const tables = await visit.read(siphoningView);
+    const [tables, defence] = [await visit.read(siphoningView), await visit.read(defenceLogView)];
     const group = findGroup(tables, people, viewer, id) ?? notFound('party', id);
     const trendOf = await this.trends.monthlyRefusals(visit.position, visit.say.now);
     const summary = { ...summariseGroup(tables, viewer, group), trend: trendOf(group) };
@@ -54,6 +56,7 @@ export class SiphoningPages {
       main: PartySummaryPage({
         visit,
         summary,
+        kept: group.flatMap((party) => renderKeptSoFar(visit, defence, { party }) ?? []),
         names: await loadSummaryNames(visit),
         patterns: summary.patterns.map((pattern) => withPatternEntries(tables, pattern)),
         handovers: listLatestHandovers(tables, group, LATEST),

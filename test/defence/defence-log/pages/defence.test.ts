@@ -54,7 +54,9 @@ describe('a siphon attempt', () => {
     expect([await seen('oren'), await seen('rana'), await seen('other'), await seen('visitor')]).toEqual([
       200, 200, 404, 404,
     ]);
-    expect((await as('oren').open('/defence')).text).toContain('Outsiders were refused once in the last 30 days.');
+    expect((await as('oren').open('/defence')).text).toContain(
+      'Material was kept from outsiders once in the last 30 days: 1 siphon attempt',
+    );
     expect((await as('rana').open('/defence')).text).toContain('One of your requests has been refused.');
     for (const query of [`party=${meridian}`, 'cursor=7', `party=${meridian}&cursor=7`])
       expect((await as('oren').open(`/defence?${query}`)).location).toBe(`/refused-requests?${query}`);

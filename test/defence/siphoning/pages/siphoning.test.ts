@@ -94,7 +94,7 @@ describe('a member’s report', () => {
     const { location } = await mara.send('/reported-attempts/new', report);
     expect(location).toBe(`/defence/parties/${town.meridian}#reports`);
     expect(await summary(town.mara, town.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
-    expect((await mara.open('/defence')).text).toMatch(/No outsider was refused.*Lately “Offered cash.”/);
+    expect((await mara.open('/defence')).text).toMatch(/Nothing had to be kept from outsiders.*Lately “Offered cash.”/);
 
     expect(await town.reads(town.rana, '/defence')).toEqual({ rows: [] });
     expect(await town.reads(town.rana, '/reported-attempts')).toEqual({ rows: [] });
@@ -234,5 +234,5 @@ test('the front page counts every offer that was blocked in the last 30 days', a
   await Promise.all(Array.from({ length: 101 }, offer));
   await town.shown();
   const { text } = await (await browserOf(town.service, town.mara.id)).open('/defence');
-  expect(text).toContain('101 of our own offers were blocked');
+  expect(text).toContain('kept from outsiders 101 times in the last 30 days: 101 blocked offers');
 });

@@ -407,7 +407,7 @@ describe('a protocol', () => {
     });
     for (const path of [PROTOCOL, '/protocols'])
       expect((await browsers.mara.open(path)).text).toMatch(
-        /It refused one handover .* 40 kg of copper for Harbour Metals/,
+        /kept from outsiders once in the last 30 days: 1 siphon attempt.* 40 kg of copper for Harbour Metals/,
       );
     expect((await browsers.mara.open(`/protocols?asOf=${before}`)).text).toContain('It has refused nothing');
     const { text } = await visitor.open(PROTOCOL);
@@ -449,12 +449,12 @@ describe('a protocol', () => {
       state: 'in-force',
       refusals: 1,
     });
-    expect((await browsers.mara.open(PROTOCOL)).text).toContain('Siphon attempts refused in all: 1');
+    expect((await browsers.mara.open(PROTOCOL)).text).toContain('kept from outsiders once so far: 1 siphon attempt');
   });
 
   test('does not tell visitors how much it refused, unless totals are public', async () => {
     expect((await town.anybody.reads('/protocols?state=all')).body.rows).toMatchObject([{ refusals: null }]);
-    expect((await visitor.open(PROTOCOL)).text).not.toContain('refused in all');
+    expect((await visitor.open(PROTOCOL)).text).not.toContain('kept from outsiders');
   });
 });
 

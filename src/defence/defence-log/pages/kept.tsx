@@ -1,0 +1,63 @@
+// Says how often material was kept from outsiders: their siphon attempts, and our blocked offers to them. Outsiders
+// who cannot sign in only ever cause the second kind. Each part is counted with the filter of the list that it opens.
+import type { VNode } from 'preact';
+import { addDays, dayOf, defined, maySee, type Period } from '#kernel';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { countDeniedOffers, countRefusedRequests, type DefenceTables, type RefusalFilter } from '../index.ts';
+
+export const RECENT_DAYS = 30;
+
+/** Ends today, and counts today as a whole day, like the dashboard. */
+export function recentPeriod({ say }: Visit): Period {
+  const today = dayOf(say.now, say.timeZone);
+  return { from: addDays(today, 1 - RECENT_DAYS), to: today };
+}
+
+function linkToList(visit: Visit, path: string, { outsiders, period, protocol, party }: RefusalFilter) {
+  const query = new URLSearchParams(defined({ outsiders: outsiders && 'true', ...period, protocol, party }));
+  return linkTo(visit.to(`${path}?${query.toString()}`));
+}
+
+function describeKept(visit: Visit, defence: DefenceTables, asked: RefusalFilter, days?: number) {
+  const { viewer, say, words } = visit;
+  const filter = { ...asked, outsiders: true } as const;
+  const attemptCount = countRefusedRequests(defence, viewer, filter);
+  const offerCount = countDeniedOffers(defence, viewer, filter);
+  const count = attemptCount + offerCount;
+  const party = asked.party && visit.name(asked.party);
+  const parts = words.defence.kept.parts({
+    attemptCount,
+    attempts: say.number(attemptCount),
+    toAttempts: linkToList(visit, '/refused-requests', filter),
+    offerCount,
+    offers: say.number(offerCount),
+    toOffers: linkToList(visit, '/denied-offers', filter),
+    isBoth: attemptCount > 0 && offerCount > 0,
+  });
+  const total = words.defence.kept.total({ count, times: say.number(count), party, days });
+  return { count, offerCount, sentence: count === 0 ? [] : [total, ' ', ...parts, ' '] };
+}
+
+/** For all time. Undefined if nothing was kept, or if the reader is an outsider, who may not know of our offers. */
+export function renderKeptSoFar(
+  visit: Visit,
+  defence: DefenceTables,
+  of: Pick<RefusalFilter, 'protocol' | 'party'>,
+): VNode | undefined {
+  if (!maySee(visit.viewer, ['community'])) return undefined;
+  const { count, sentence } = describeKept(visit, defence, of);
+  return count === 0 ? undefined : <Phrase of={sentence} />;
+}
+
+/** For members. Also mentions the offers that were blocked within the community, such as those over a ration. */
+export function renderKeptLately(visit: Visit, defence: DefenceTables, protocol?: string): VNode {
+  const { kept } = visit.words.defence;
+  const [filter, days] = [{ period: recentPeriod(visit), protocol }, RECENT_DAYS];
+  const { offerCount, sentence } = describeKept(visit, defence, filter, days);
+  const count = countDeniedOffers(defence, visit.viewer, filter);
+  const link = linkToList(visit, '/denied-offers', filter);
+  const allOffers = kept.allOffers({ link, count, times: visit.say.number(count), days, isMixed: sentence.length > 0 });
+  const said = count > offerCount ? [...sentence, ...allOffers] : sentence;
+  return <Phrase of={said.length > 0 ? said : [kept.none({ days })]} />;
+}
