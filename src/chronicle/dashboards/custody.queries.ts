@@ -1,6 +1,7 @@
 // The material half of the dashboard: what came and went, and who holds the rest.
 import {
   completeAmounts,
+  factorKey,
   factorsView,
   ledgerView,
   materialCustodyView,
@@ -66,7 +67,7 @@ type Estimate = (of: MaterialFigures) => MaterialCo2e;
 async function readEstimate(read: ReadView, { clearance }: Scope): Promise<Estimate | undefined> {
   if (!clearance.everything) return undefined;
   const { factor } = await read(factorsView);
-  return (of) => estimateMaterialCo2e(of, factor.get(keyOf(of)));
+  return (of) => estimateMaterialCo2e(of, factor.get(factorKey(of.material, of.unit)));
 }
 
 const sumTotals = (scope: Scope, materials: readonly MaterialFigures[], unit: Unit, estimate?: Estimate) => ({

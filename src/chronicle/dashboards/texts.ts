@@ -68,10 +68,11 @@ const periods = {
 
 const tiles = {
   keptHere: 'Kept here',
-  left: message<{ incoming: string; leaving: string | undefined }>(
-    '{incoming} came in, {hasLeaving, select, true {{leaving}} other {nothing}} left',
+  gone: message<{ incoming: string; leaving: string | undefined }>(
+    '{hasLeaving, select, true {{leaving}} other {none}} of {incoming} has gone',
   ),
   moreLeft: 'More left than came in',
+  inAndOut: message<{ incoming: string; leaving: string }>('{leaving} left, {incoming} came in'),
   net: 'less what came from them',
   moreCame: message<{ amount: string }>('on balance: {amount} more came from them'),
   kinds: message<{ count: number }>('of {count} materials'),
@@ -86,11 +87,9 @@ const comparison = {
   impossible:
     'These days cannot be compared: the earlier ones have no records, overlap them, or some are still to come.',
   choose: { previous: 'Compare with the period before', 'last-year': 'Compare with last year' },
-  when: { previous: 'the period before', 'last-year': 'a year earlier' },
-  earlier: sentence<{ change: 'up' | 'down' | 'none'; share: string; figure: string; link: Link; when: string }>(
-    '{change, select, up {Up {share} from } down {Down {share} from } other {}}<link>{figure}</link> {when}',
-  ),
-  none: message<{ when: string }>('No figure {when}'),
+  when: { previous: 'Before', 'last-year': 'Last year' },
+  change: message<{ isMore: boolean; share: string }>('{share} {isMore, select, true {more} other {less}}.'),
+  none: 'no figure',
 };
 
 const kept = {
@@ -112,18 +111,16 @@ const outflow = {
   title: 'Where it went',
   none: 'Nothing was used up, and nothing left.',
   gains: { made: 'Made here, beyond what was used', found: 'Got back after a loss or theft' },
-  keptHere: 'Of these, only what was used here counts as kept.',
+  keptHere: '“Kept here” subtracts all but what was used.',
   diverted: 'Diverted from disposal',
-  divertedOf: message<{ amount: string }>(
-    'This much of the {amount} that came in was not burnt, landfilled, lost or stolen.',
-  ),
+  divertedOf: message<{ amount: string }>('Not burnt, landfilled, lost or stolen, of the {amount} that came in.'),
   noShare: 'There is no share to give, because losses from earlier periods outweigh what came in.',
   afterOutsiders: 'We do not know what outsiders did with what they got.',
 };
 
 const co2e = {
   title: 'CO₂e avoided',
-  noFactors: 'This needs a factor for each material, which a steward enters with its source.',
+  noFactors: 'No steward has entered factors for these materials.',
   enter: 'Enter factors',
   estimate: 'An estimate from our own factors. It does not follow material through runs.',
   ofMass: message<{ share: string }>('{share} of the mass'),
@@ -194,6 +191,7 @@ const protocols = {
   more: message<{ count: number }>('{count} more protocols'),
   discussed: 'Discussion and vote',
   inForce: 'In force',
+  asAmended: 'In force as amended',
   amended: 'In force; a gap is an amendment',
   ended: 'Was in force',
   since: message<{ day: string }>('since {day}'),

@@ -79,7 +79,11 @@ export interface CsvParts {
   readonly columns?: readonly Column[];
 }
 
-export function toCsv(visit: Visit, rows: readonly Row[], { leading = [], plain = rows, columns = [] }: CsvParts = {}): string {
+export function toCsv(
+  visit: Visit,
+  rows: readonly Row[],
+  { leading = [], plain = rows, columns = [] }: CsvParts = {},
+): string {
   // In languages with a decimal comma, spreadsheets expect semicolons between columns.
   const separator = hasDecimalComma(visit) ? ';' : ',';
   const first = buildScalarColumns(visit, plain);

@@ -122,11 +122,7 @@ function countingColumns(make: Columns): Column[] {
   const { query, words } = make.visit;
   const day = make.column('day', 'countsOn', (row) => row['day']);
   if (query['measure'] === undefined) return [day];
-  return [
-    day,
-    make.choice('countsAs', words.spreadsheets.figures.names, 'measure'),
-    make.name('outsideParty'),
-  ];
+  return [day, make.choice('countsAs', words.spreadsheets.figures.names, 'measure'), make.name('outsideParty')];
 }
 
 const nestedMovementColumns = (make: Columns): Column[] => [...countingColumns(make), ...loanMovementColumns(make)];
@@ -198,7 +194,12 @@ export const CUSTODY_LISTS: ListSheets = {
     columns: (make) => [...loanDetailColumns(make), make.name('borrower'), make.name('lender'), make.name('owner')],
     nested: loanDetailColumns,
   },
-  '/movements': { title: 'movements', leading: countedAmountColumns, columns: movementColumns, nested: nestedMovementColumns },
+  '/movements': {
+    title: 'movements',
+    leading: countedAmountColumns,
+    columns: movementColumns,
+    nested: nestedMovementColumns,
+  },
   '/ledger': { title: 'ledger', columns: ledgerAccountColumns },
   '/transfers': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },
   '/transfers/unexplained': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },

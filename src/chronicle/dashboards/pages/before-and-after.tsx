@@ -3,6 +3,7 @@ import { ledgerView } from '#custody';
 import { listProtocolCourses, protocolStatusView } from '#governance';
 import { addDays, countDays, isPositive } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { compareBeforeAndAfter, findFirstEffect, MIN_SPAN_DAYS, readScope, type BeforeAndAfter } from '../index.ts';
 import { linkEntries } from './chart-parts.tsx';
@@ -44,20 +45,21 @@ export async function renderBeforeAndAfter(visit: Visit, protocol: string) {
   const compared = compareBeforeAndAfter(await visit.read(ledgerView), scope, course);
   if (compared)
     return (
-      <>
+      <Section title={words.title}>
         <p class="big">
           <BeforeAndAfterSentence visit={visit} of={compared} />
         </p>
         <p class="soft small">
           {words.spans({ before: formatPeriod(visit, compared.before), after: formatPeriod(visit, compared.after) })}
         </p>
-      </>
+      </Section>
     );
   const day = addDays(effect.day, MIN_SPAN_DAYS);
   const isToCome = effect.daysBefore >= MIN_SPAN_DAYS && scope.today < day && course.phases.some(({ end }) => !end);
+  const why = isToCome ? words.notYet({ day: formatDay(visit, day) }) : words.tooShort({ days: MIN_SPAN_DAYS });
   return (
-    <p class="soft">
-      {isToCome ? words.notYet({ day: formatDay(visit, day) }) : words.tooShort({ days: MIN_SPAN_DAYS })}
-    </p>
+    <Section title={words.title}>
+      <p class="soft">{why}</p>
+    </Section>
   );
 }

@@ -38,7 +38,10 @@ export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2
       </div>
     );
   const earlier = dashboard.comparison?.custody?.co2e;
-  const [missing, missingEarlier] = [describeMissingFactors(visit, co2e), earlier && describeMissingFactors(visit, earlier)];
+  const [missing, missingEarlier] = [
+    describeMissingFactors(visit, co2e),
+    earlier && describeMissingFactors(visit, earlier),
+  ];
   const format = formatAlike(visit, [co2e.avoided, earlier?.avoided ?? '0'].map(inKilograms));
   return (
     <div>

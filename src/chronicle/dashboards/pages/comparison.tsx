@@ -1,8 +1,6 @@
 // The choice of an earlier period, and the line that puts its figure beside a present one.
-import type { ComponentChildren } from 'preact';
-import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { COMPARISONS, findEarlierPeriod } from '../index.ts';
-import type { ChartProps } from './chart-parts.tsx';
+import { Linked, type ChartProps } from './chart-parts.tsx';
 import { dashboardPath } from './links.ts';
 import { isSamePeriod } from './named-periods.ts';
 import { formatDay, formatPeriod } from './time-axis.tsx';
@@ -20,39 +18,35 @@ interface EarlierProps extends ChartProps {
   readonly amounts?: readonly [now: string, then: string];
 }
 
-/** `Up 18% from 120 t a year earlier`, or only `120 t a year earlier`. Nothing without a comparison. */
+/** `18% more. Last year: 120 t`, or only `Last year: 120 t`. Nothing without a comparison. */
 export function Earlier({ visit, dashboard: { comparison, recordsFrom }, text, to, amounts }: EarlierProps) {
   if (!comparison) return null;
-  const { earlier, none, when } = visit.words.dashboards.comparison;
+  const words = visit.words.dashboards.comparison;
   const [now = 0, then = 0] = amounts?.map(Number) ?? [];
   const hasBase = recordsFrom <= comparison.from && then >= SMALLEST_BASE && now <= then * MAX_GROWTH;
   const percent = hasBase ? Math.round((now / then - 1) * 100) : 0;
-  const sentence = (figure: string): ComponentChildren => (
-    <Phrase
-      of={earlier({
-        change: percent > 0 ? 'up' : percent < 0 ? 'down' : 'none',
-        share: formatShare(visit, Math.abs(percent) / 100),
-        figure,
-        link: linkTo(to),
-        when: when[comparison.kind],
-      })}
-    />
+  return (
+    <div class="earlier">
+      {percent !== 0 && `${words.change({ isMore: percent > 0, share: formatShare(visit, Math.abs(percent) / 100) })} `}
+      <span>
+        {words.when[comparison.kind]}: {text === undefined ? words.none : <Linked to={to}>{text}</Linked>}
+      </span>
+    </div>
   );
-  return <div class="earlier">{text === undefined ? none({ when: when[comparison.kind] }) : sentence(text)}</div>;
 }
 
 export function ComparisonChoice({ visit, dashboard }: ChartProps) {
   const words = visit.words.dashboards.comparison;
   const { comparison, recordsFrom } = dashboard;
-  // The period before a whole year is also last year, so a choice that is no different from one before it is left out.
-  const periods = COMPARISONS.map((kind) => ({ kind, period: findEarlierPeriod(dashboard, kind) }));
-  const others = periods.filter(
-    ({ period }, index) =>
-      period &&
-      ![comparison, ...periods.slice(index + 1).map((one) => one.period)].some(
-        (one) => one && isSamePeriod(one, period),
-      ),
-  );
+  const [previous, lastYear] = COMPARISONS.map((kind) => ({ kind, period: findEarlierPeriod(dashboard, kind) }));
+  const others = [previous, lastYear].flatMap((one) => {
+    const period = one?.period;
+    // Only somebody who reports on a period that is over has a use for a part of the earlier one.
+    if (!period || (period.from < recordsFrom && dashboard.to >= dashboard.today)) return [];
+    const isShown = comparison && isSamePeriod(comparison, period);
+    const isLastYearToo = one === previous && lastYear?.period && isSamePeriod(lastYear.period, period);
+    return isShown || isLastYearToo ? [] : one.kind;
+  });
   const isInVain = !comparison && visit.query['compare'] !== undefined;
   if (!comparison && !isInVain && others.length === 0) return null;
   return (
@@ -60,7 +54,7 @@ export function ComparisonChoice({ visit, dashboard }: ChartProps) {
       {comparison && words.with({ period: formatPeriod(visit, comparison) })}
       {comparison && comparison.from < recordsFrom && ` ${words.partly({ day: formatDay(visit, recordsFrom) })}`}
       {isInVain && <span class="no-print">{words.impossible}</span>}
-      {others.map(({ kind }) => [
+      {others.map((kind) => [
         ' ',
         <a class="no-print" href={visit.to(dashboardPath(visit, { compare: kind }))}>
           {words.choose[kind]}

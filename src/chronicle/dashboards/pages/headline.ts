@@ -9,6 +9,9 @@ import { findNamedPeriod } from './named-periods.ts';
 import { dayIn, formatPeriod, isWhole } from './time-axis.tsx';
 import { formatShare } from './wording.ts';
 
+/** What came from outsiders is mentioned if it is more than this share of the intake. */
+const NOTABLE = 0.05;
+
 function describeWhen(visit: Visit, dashboard: Dashboard): string {
   const { when } = visit.words.dashboards.headline;
   const period = formatPeriod(visit, dashboard);
@@ -44,13 +47,16 @@ function describeOutcome(visit: Visit, custody: CustodyShown): Outcome {
 
 /** What came in and what became of it, for the dashboard's headline and the wall's. */
 export function summariseIntake(visit: Visit, custody: CustodyShown) {
-  const { intake, received, unit } = custody;
+  const { intake, takenIn, received, unit } = custody;
   const ending = describeOutcome(visit, custody);
   // The share is of one unit, so it must not seem to include the others.
   const told = ending.outcome === 'kept' ? intake.filter((one) => one.unit === unit) : intake;
   return {
     amount: told.length > 0 ? visit.say.list(told.map((quantity) => spellOut(visit, quantity))) : undefined,
-    received: received !== null && Number(received) > 0 ? spellOut(visit, { amount: received, unit }) : undefined,
+    received:
+      received !== null && Number(received) > Number(takenIn) * NOTABLE
+        ? spellOut(visit, { amount: received, unit })
+        : undefined,
     ...ending,
   };
 }

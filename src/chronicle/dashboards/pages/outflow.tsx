@@ -47,7 +47,7 @@ function Outflows({ custody, ...props }: Props) {
       ) : (
         <p>{outflow.none}</p>
       )}
-      {outflows.length > 0 && <ul class="key">{outflows.map(line)}</ul>}
+      {outflows.length > 0 && <ul class="outflows">{outflows.map(line)}</ul>}
       {custody.keptHere !== null && gone.length > 0 && <p class="aside">{outflow.keptHere}</p>}
     </div>
   );

@@ -133,7 +133,7 @@ function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row 
   const offers = { count: allOffers, formatted: visit.say.number(allOffers) };
   return (
     <div class="refused" data-none={kept.count + allOffers === 0 ? '' : undefined}>
-      <span class="label">{isReport ? protocols.refused : words.title}: </span>
+      <span class="of-what">{isReport ? protocols.refused : words.title}: </span>
       <KeptCount {...props} kept={kept} of={of} />{' '}
       {kept.count > 0 && !isReport && (
         <small>
@@ -202,7 +202,11 @@ function CourseTable({ rows, ...props }: ChartProps & { readonly rows: readonly 
             .filter((phase) => spanOf(dashboard, phase))
             .map((phase) => (
               <tr>
-                <td>{phase.kind === 'proposed' ? protocols.discussed : protocols.inForce}</td>
+                <td>
+                  {phase.kind === 'proposed'
+                    ? protocols.discussed
+                    : protocols[phase.isAmendment ? 'asAmended' : 'inForce']}
+                </td>
                 <td>{formatPhase(phase)}</td>
               </tr>
             ))}

@@ -83,7 +83,9 @@ function KeptHere({ custody, ...props }: CustodyProps) {
       spark={keptHere !== null && <Spark {...props} paint="takenIn" values={bySteps.map((step) => step.keptHere)} />}
       notes={[
         keptHere === null && <strong>{tiles.moreLeft}</strong>,
-        tiles.left({ incoming: format(incoming), leaving: leaving.amount === '0' ? undefined : format(leaving) }),
+        keptHere === null
+          ? tiles.inAndOut({ incoming: format(incoming), leaving: format(leaving) })
+          : tiles.gone({ incoming: format(incoming), leaving: leaving.amount === '0' ? undefined : format(leaving) }),
         dashboard.comparison && <Earlier {...props} text={then === null ? undefined : formatShare(visit, then)} />,
       ]}
     >

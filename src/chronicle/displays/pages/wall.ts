@@ -1,5 +1,6 @@
 // What the wall shows. It hangs in a hall, so it names no person and no storage place, whoever has opened it.
 import { PUBLIC } from '#community';
+import { recentPeriod } from '#defence/defence-log/pages/kept.tsx';
 import { incidentsView, listWholeIncidents } from '#defence/incidents';
 import { describeIncidentNeeds } from '#defence/incidents/pages/open-incidents.tsx';
 import {
@@ -11,7 +12,7 @@ import {
   upcomingExpiries,
   type Clock,
 } from '#governance';
-import { addDays, type Instant, type Viewer } from '#kernel';
+import { type Instant, type Viewer } from '#kernel';
 import { listUpcomingDeadlines, type UpcomingDeadline } from '#personal/my-page';
 import { decidedSince, type Decided } from '#web/today/decided.ts';
 import type { Lookups } from '#web/today/lookups.ts';
@@ -20,7 +21,6 @@ import type { Visit } from '#web/visit.ts';
 import { clearanceOf, type Dashboard, type MaterialShown, type ProtocolShown } from '../../dashboards/index.ts';
 import { loadDashboard } from '../../dashboards/pages/load.ts';
 
-export const RECENT_DAYS = 30;
 /** No card has room for more rows. */
 export const MAX_ROWS = 10;
 const LAST_DECIDED = 3;
@@ -48,7 +48,7 @@ export interface WallShown {
   readonly votes: readonly VoteShown[];
   readonly decided: readonly Decided[];
   readonly deadlines: readonly UpcomingDeadline[];
-  /** With the refusals of the last `RECENT_DAYS` days, the most first. */
+  /** With the refusals of the recent period, the most first. */
   readonly inForce: readonly InForce[];
   /** The largest first. */
   readonly stocks: readonly MaterialShown[];
@@ -78,7 +78,9 @@ function listInForce({ protocols }: Dashboard): InForce[] {
   return protocols
     .filter(({ state }) => state === 'in-force' || state === 'suspended')
     .map((protocol) => ({ ...protocol, since: findTimeInForce(protocol.phases)?.since ?? '' }))
-    .toSorted((a, b) => (b.refusals ?? 0) - (a.refusals ?? 0) || b.since.localeCompare(a.since));
+    .toSorted(
+      (a, b) => (b.keptFromOutsiders?.count ?? 0) - (a.keptFromOutsiders?.count ?? 0) || b.since.localeCompare(a.since),
+    );
 }
 
 /** Weights come first, because litres and pieces cannot be compared with them. */
@@ -111,7 +113,7 @@ export async function loadWall(visit: Visit, lookups: Lookups): Promise<WallShow
     votes: everything ? votes : votes.map(({ proposal, title, closesAt }) => ({ proposal, title, closesAt })),
     decided: decidedSince(nameless, governance, undefined, LAST_DECIDED, viewer).filter(({ vote }) => vote),
     deadlines: listUpcomingDeadlines({ underWay: waiting, endings, materials: (code) => code }, visit.now, MAX_ROWS),
-    inForce: listInForce(await loadDashboard(visit, { from: addDays(year.today, 1 - RECENT_DAYS), to: year.today })),
+    inForce: listInForce(await loadDashboard(visit, recentPeriod(visit))),
     stocks: listStocks(year),
   };
 }

@@ -1,5 +1,15 @@
 // A period's dashboard as a workbook for a funder. It has only what is in the route's own response.
-import { listInForce, listTerms, type Counted, type CustodyShown, type Dashboard, type Kept, type MaterialCo2e, type ProtocolShown, type ShownAmounts } from '#chronicle/dashboards';
+import {
+  listInForce,
+  listTerms,
+  type Counted,
+  type CustodyShown,
+  type Dashboard,
+  type Kept,
+  type MaterialCo2e,
+  type ProtocolShown,
+  type ShownAmounts,
+} from '#chronicle/dashboards';
 import { describeMissingFactors } from '#chronicle/dashboards/pages/co2e.tsx';
 import type { WholeList } from '#http';
 import { convert, dayOf, msOf, type Instant, type Unit } from '#kernel';
@@ -23,7 +33,12 @@ interface MaterialLine extends ShownAmounts {
 
 /** The equation that the reader may see and, for members, the two parts of what was disposed of. */
 const listMeasures = (custody: CustodyShown) =>
-  ['stockAtStart', ...listTerms(custody), 'inStock', ...(custody.co2e ? (['recovered', 'destroyed'] as const) : [])] as const;
+  [
+    'stockAtStart',
+    ...listTerms(custody),
+    'inStock',
+    ...(custody.co2e ? (['recovered', 'destroyed'] as const) : []),
+  ] as const;
 
 export const co2eColumns = ({ spreadsheets: { figures } }: Words): Column[] => [
   columnOf<MaterialLine>(figures.names.co2e, 'number', ({ co2e }) => co2e?.avoided),
@@ -59,7 +74,9 @@ function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyS
     notes: [
       figures.caption({ community: visit.community?.name ?? '', period: formatReportPeriod(visit, dashboard) }),
       co2e ? figures.equation : figures.partial,
-      ...(co2e?.avoided ? [`${figures.names.co2e}: ${visit.say.decimal(co2e.avoided)}. ${figures.definitions.co2e}`] : []),
+      ...(co2e?.avoided
+        ? [`${figures.names.co2e}: ${visit.say.decimal(co2e.avoided)}. ${figures.definitions.co2e}`]
+        : []),
       ...(missing ? [visit.words.dashboards.co2e.missing({ what: missing })] : []),
     ],
   };

@@ -6,7 +6,18 @@ import type { ListSheets } from '../list.ts';
 import { co2eColumns, layOutDashboard } from './dashboard.ts';
 import { layOutSeries } from './series.ts';
 
-const TERMS = ['stockAtStart', 'takenIn', 'made', 'found', 'wentOut', 'used', 'disposed', 'lost', 'stolen', 'inStock'] as const;
+const TERMS = [
+  'stockAtStart',
+  'takenIn',
+  'made',
+  'found',
+  'wentOut',
+  'used',
+  'disposed',
+  'lost',
+  'stolen',
+  'inStock',
+] as const;
 /** These came later, and follow the older columns. */
 const PARTS = ['passedOn', 'received', 'recovered', 'destroyed'] as const;
 
