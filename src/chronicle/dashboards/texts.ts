@@ -114,7 +114,8 @@ const outflow = {
   keptHere: '“Kept here” subtracts all but what was used.',
   diverted: 'Diverted from disposal',
   divertedOf: message<{ amount: string }>('Not burnt, landfilled, lost or stolen, of the {amount} that came in.'),
-  noShare: 'There is no share to give, because losses from earlier periods outweigh what came in.',
+  noShare: message<{ isGain: boolean }>(
+'There is no share, because {isGain, select, true {we got back more from earlier thefts than was wasted} other {more was burnt, landfilled, lost or stolen than came in}}.'),
   afterOutsiders: 'We do not know what outsiders did with what they got.',
 };
 

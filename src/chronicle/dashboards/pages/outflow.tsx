@@ -1,7 +1,7 @@
 // Where the period's material went, and the two figures that funders ask for.
 import type { ComponentChildren } from 'preact';
 import { Section } from '#web/kit/section.tsx';
-import { sumIncoming, type CustodyShown } from '../index.ts';
+import { sumIncoming, sumWasted, type CustodyShown } from '../index.ts';
 import { Amount, StackedBar, type ChartProps } from './chart-parts.tsx';
 import { Co2eFactors, Co2eFigure } from './co2e.tsx';
 import { Earlier } from './comparison.tsx';
@@ -67,7 +67,7 @@ function Diverted({ custody, ...props }: Props) {
       <dd>
         <Earlier {...props} text={earlier === null ? undefined : formatShare(visit, earlier)} />
         {diverted === null
-          ? outflow.noShare
+          ? outflow.noShare({ isGain: Number(sumWasted(custody)) < 0 })
           : outflow.divertedOf({ amount: formatAmount(visit, { amount: incoming, unit }) })}{' '}
         {custody.passedOn !== '0' && outflow.afterOutsiders}
       </dd>
