@@ -102,7 +102,11 @@ export function randomActs(
     move: on('moves', { place }),
     find: on('finds', { quantity: amount(), reason: 'Behind the press' }),
     writeOff: on('write-offs', {
-      ...pick([{ cause: 'used' }, { cause: 'lost' }, { cause: 'disposed', operation: 'R3' }]),
+      ...pick([
+        { cause: 'used' },
+        { cause: 'lost' },
+        { cause: 'disposed', operation: pick(['R1', 'R3', 'R12', 'D1']) },
+      ]),
       ...pick([{}, { quantity: amount() }]),
       reason: 'Gone',
     }),

@@ -7,6 +7,7 @@
 // `jobs-of-a-week.json.br` has the first attachments, reminder, loan, corrected texts and changed charter text.
 // `loans-and-damage.json.br` has the first extended loan, dated return, reminder of a loan, damage alarm and log of pieces.
 // `weekly-meetings.json.br` has the first series, agreements, poll, ration, entered ballot, vote taken back and board.
+// `co2e-factors.json.br` has the first CO₂e factors, one of them removed.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -303,4 +304,12 @@ test('weekly meetings, a poll, a ration, an entered ballot and a board read as b
   ]);
   for (const vote of [board, shed])
     expect(await read(`/proposals/${vote!.key}/recount`)).toMatchObject({ agrees: true });
+});
+
+test('CO₂e factors read as before', async () => {
+  const { read, rows } = await openedAsFounder('co2e-factors.json.br');
+  expect(await rows('/co2e-factors')).toMatchObject([
+    { material: 'slate', unit: 'KGM', amount: '0.25', source: 'Our own study' },
+  ]);
+  expect(await read('/dashboard')).toMatchObject({ custody: { co2e: { avoided: '250' } } });
 });

@@ -186,22 +186,37 @@ describe('the figures', () => {
       'Materials',
       'By week',
       'Protocols',
-      'Siphon attempts',
+      'Kept from outsiders',
       'About these figures',
     ]);
     expect(sheets['Materials']?.slice(1, 6)).toEqual([
-      ['Film, from farms', 'tonnes', 0, 1.78, 0, 0, 0, 0, 0, 0, 0, 1.78],
-      ['Leaves', 'tonnes', 0, 0.1, 0, 0, 0, 0.1, 0, 0, 0, 0],
-      ['Compost', 'tonnes', 0, 0, 0.08, 0, 0, 0, 0, 0, 0, 0.08],
-      ['Total by weight', 'tonnes', 0, 1.88, 0.08, 0, 0, 0.1, 0, 0, 0, 1.86],
-      ['Film, from farms', 'litres', 0, 2000, 0, 0, 0, 0, 0, 0, 0, 2000],
+      ['Film, from farms', 'tonnes', 0, 1.78, 0, 0, 0, 0, 0, 0, 0, 0, 1.78, 0, 0],
+      ['Leaves', 'tonnes', 0, 0.1, 0, 0, 0, 0, 0.1, 0, 0, 0, 0, 0, 0],
+      ['Compost', 'tonnes', 0, 0, 0, 0.08, 0, 0, 0, 0, 0, 0, 0.08, 0, 0],
+      ['Total by weight', 'tonnes', 0, 1.88, 0, 0.08, 0, 0, 0.1, 0, 0, 0, 1.86, 0, 0],
+      ['Film, from farms', 'litres', 0, 2000, 0, 0, 0, 0, 0, 0, 0, 0, 2000, 0, 0],
     ]);
     expect(sheets['By week']?.[1]?.slice(0, 4)).toEqual([new Date('2147-03-01'), new Date('2147-03-05'), 0, 1.78]);
-    expect(sheets['Protocols']?.[1]).toEqual(['ours', 'Protocol', 'In force', expect.any(Date), null, 1, 0]);
-    expect(sheets['Siphon attempts']?.slice(1)).toEqual([
-      ['Meridian', 1],
-      ['Total', 1],
+    expect(sheets['Protocols']?.[1]).toEqual(['ours', 'Protocol', 'In force', expect.any(Date), null, 1, 0, 1]);
+    expect(sheets['Kept from outsiders']?.slice(1)).toEqual([
+      ['Meridian', 1, 0, 1],
+      ['Total', 1, 0, 1],
     ]);
+  });
+
+  test('of one material have its CO₂e with the source, after the older columns of the CSV', async () => {
+    await town.does(town.zara, 'PUT /materials/film/co2e-factor', { unit: 'LTR', amount: '0.5', source: '=Study' });
+    const asked = `${SPRING}&material=film`;
+    expect(await csvHeadings(`/dashboard.csv?${asked}`)).toMatch(
+      /^Material,Unit,Stock at the start,Taken in,Made,Found,Went to outsiders,Used,Disposed of,Lost,Stolen,Stock at the end,Material code,Passed on/,
+    );
+    expect(await csv(`/dashboard.csv?${asked}`)).toMatchObject([
+      { 'CO₂e avoided (kg)': '' },
+      { 'CO₂e avoided (kg)': '1000', 'Source of the factor': "'=Study" },
+    ]);
+    const sheets = await sheetsOf(await get(`/dashboard.xlsx?${asked}`));
+    expect(sheets['Materials']?.at(-1)?.[0]).toContain('Left out for lack of a factor');
+    expect(sheets['About these figures']).toContainEqual(['Material', 'Film, from farms']);
   });
 
   test('of a past moment say how to get them again', async () => {
@@ -267,7 +282,7 @@ describe('the figures', () => {
     );
     expect(await csvHeadings('/movements.csv')).toMatch(/,Log position,Kilograms,Litres,Counts on$/);
     expect(await csvHeadings(`/movements.csv?${asked}`)).toMatch(
-      /,Kilograms,Counts on,Counts as,Counted \(kg\),Outside party$/,
+      /^Counted \(kg\),.*,Kilograms,Counts on,Counts as,Outside party$/,
     );
     expect(await csv('/refused-requests.csv?from=2147-06-01')).toEqual([]);
   });

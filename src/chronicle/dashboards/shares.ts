@@ -14,7 +14,8 @@ export const sumIncoming = ({ takenIn, received }: Terms<'takenIn' | 'received'>
 export const sumLeaving = (amounts: Terms<'passedOn' | 'disposed' | 'lostOrStolen'>): string =>
   total([amounts.passedOn, amounts.disposed, amounts.lostOrStolen]);
 
-export const sumWasted = ({ destroyed, lostOrStolen }: Terms<'destroyed' | 'lostOrStolen'>): string => total([destroyed, lostOrStolen]);
+export const sumWasted = ({ destroyed, lostOrStolen }: Terms<'destroyed' | 'lostOrStolen'>): string =>
+  total([destroyed, lostOrStolen]);
 
 /** The terms between the stock at the start and at the end that the reader may see. */
 export const listTerms = ({ passedOn }: Terms<'passedOn'>): readonly MaterialMeasure[] =>

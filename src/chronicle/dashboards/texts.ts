@@ -2,10 +2,8 @@
 import { message, sentence, type Link } from '#messages';
 import type { Step, Unit } from '#kernel';
 
-export type Outcome = {
-  readonly outcome: 'kept' | 'moreLeft' | 'wentOut' | 'moreCame' | 'none';
-  readonly figure: string;
-};
+/** How a sentence on the intake ends. `kept` and `wentOut` come with a figure. */
+export type Outcome = 'kept' | 'moreLeft' | 'wentOut' | 'moreCame' | 'none';
 
 /** The page's first sentence. `when` is one of the phrases in `when`. */
 const headline = {
@@ -18,11 +16,15 @@ const headline = {
     day: message<{ day: string }>('On {day}'),
     days: message<{ period: string }>('From {period}'),
   },
-  reclaimed: sentence<
-    Outcome & { when: string; amount: string | undefined; received: string | undefined; material: string | undefined }
-  >(
-    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}' +
-      '{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more left than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders} moreCame {, and outsiders gave us more than they got} other {}}.',
+  reclaimed: sentence<{
+    outcome: Outcome;
+    figure: string;
+    when: string;
+    amount: string | undefined;
+    received: string | undefined;
+    material: string | undefined;
+  }>(
+    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more left than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders} moreCame {, and outsiders gave us more than they got} other {}}.',
   ),
   protocols: sentence<{ when: string; count: number }>(
     '{when} we had <b>{count, plural, =0 {no protocol} =1 {one protocol} other {<spelled>{count}</spelled> protocols}}</b> in force.',
@@ -115,7 +117,8 @@ const outflow = {
   diverted: 'Diverted from disposal',
   divertedOf: message<{ amount: string }>('Not burnt, landfilled, lost or stolen, of the {amount} that came in.'),
   noShare: message<{ isGain: boolean }>(
-'There is no share, because {isGain, select, true {we got back more from earlier thefts than was wasted} other {more was burnt, landfilled, lost or stolen than came in}}.'),
+    'There is no share, because {isGain, select, true {we got back more from earlier thefts than was wasted} other {more was burnt, landfilled, lost or stolen than came in}}.',
+  ),
   afterOutsiders: 'We do not know what outsiders did with what they got.',
 };
 

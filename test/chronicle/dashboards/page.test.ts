@@ -39,7 +39,7 @@ afterAll(() => town.close());
 
 const mainOf = (html: string): string => /<main.*<\/main>/s.exec(html)?.[0] ?? '';
 const linksOn = (html: string): string[] => [
-  ...new Set([...mainOf(html).matchAll(/href="([^"]+)"/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'))),
+  ...new Set([...mainOf(html).matchAll(/href="([^"#]+)"/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'))),
 ];
 const linkOn = (html: string, label: string): string =>
   (new RegExp(`href="([^"]+)"[^>]*>${label}<`).exec(html)?.[1] ?? `no link ${label}`).replaceAll('&amp;', '&');
@@ -69,8 +69,10 @@ test.each([
 
 test('a member sees what a protocol does, what it refused and to whom, and what is left unprotected', async () => {
   const { text, html } = await member.open('/dashboard');
-  expect(text).toMatch(/glass-stays Keeps glass here In force .*?2 refused 1 blocked offer/);
-  expect(text).toMatch(/Meridian 2 1 of our own offers was blocked/);
+  expect(text).toMatch(
+    /glass-stays Keeps glass here In force Kept from outsiders: 3 2 siphon attempts 1 blocked offer/,
+  );
+  expect(text).toMatch(/Meridian 2 siphon attempts 1 blocked offer 3/);
   expect(text).toMatch(/Oil 200 litres 0 litres 200 litres Nothing\. Propose a protocol/);
   expect(linkOn(html, 'Propose a protocol')).toContain(`materials=${oil}`);
   expect(text).toMatch(/Who holds how much now Material The community Glass 40\.3 t\w* Oil 200 litres/);
@@ -81,7 +83,7 @@ test('a member sees what a protocol does, what it refused and to whom, and what 
 test('the stock table adds up without rounding, and the opening stock links to its entries', async () => {
   const { text, html } = await member.open(APRIL);
   expect(text).toContain(
-    'Stock at the start + Taken in − Went out = Stock at the end Glass (kg) 40,400 0 50.25 40,349.75',
+    'Stock at the start + Taken in − Passed on to outsiders = Stock at the end Glass (kg) 40,400 0 50.25 40,349.75',
   );
   expect((await member.open(linkOn(html, '40,400'))).text).toMatch(/40\.4 t|40,400 kg/);
 });

@@ -41,6 +41,7 @@ interface Fields {
   readonly into?: string;
   readonly load?: string;
   readonly cause?: string;
+  readonly operation?: string;
   readonly corrects?: number;
   readonly occurredAt?: string;
 }
@@ -76,8 +77,8 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
     const common = { row: rowOfLot(after), isCorrection: corrects !== undefined };
     const pass = ({ day, from, to }: Step, amount: bigint): void => {
       if (isOurs(from) === isOurs(to)) return;
-      const [party, change] = isOurs(from) ? [to, -amount] : [from, amount];
-      effects.push({ ...common, day, measure: 'wentOut', change, party });
+      if (isOurs(from)) effects.push({ ...common, day, measure: 'passedOn', change: -amount, party: to });
+      else effects.push({ ...common, day, measure: 'received', change: amount, party: from });
     };
     steps.push(own);
     pass(own, amountIn(after));
@@ -86,7 +87,10 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
     const change = amountIn(after) - amountIn(before);
     const replay = steps.filter(({ position }) => position >= (corrects ?? event.position));
     const { day, from } = replay[0]!;
-    if (isOurs(from)) effects.push({ ...common, day, measure: MEASURES[cause] ?? (cause as StockChange), change });
+    const { operation } = history.find(({ position }) => position === replay[0]!.position)!.data as Fields;
+    const disposal = operation === 'R1' || operation?.startsWith('D') ? 'destroyed' : 'recovered';
+    const measure = cause === 'disposed' ? disposal : (MEASURES[cause] ?? (cause as StockChange));
+    if (isOurs(from)) effects.push({ ...common, day, measure, change });
     let carrier = load;
     for (const step of replay) {
       if (step.lot !== carrier) continue;
@@ -106,17 +110,38 @@ export function sumByName(amounts: readonly (readonly [name: string, amount: big
   return Object.fromEntries(Object.entries(sums).filter(([, amount]) => amount !== 0n));
 }
 
+/** The measures that each change counts in. They rise with the stock, or as it falls. */
+const COUNTS_IN: Record<StockChange, { readonly rising?: string[]; readonly falling?: string[] }> = {
+  takenIn: { rising: ['takenIn'] },
+  found: { rising: ['found'] },
+  made: { rising: ['made'], falling: ['usedHere'] },
+  received: { rising: ['received'], falling: ['wentOut'] },
+  passedOn: { falling: ['passedOn', 'wentOut'] },
+  used: { falling: ['used', 'usedHere'] },
+  recovered: { falling: ['recovered', 'disposed'] },
+  destroyed: { falling: ['destroyed', 'disposed'] },
+  lost: { falling: ['lost', 'lostOrStolen'] },
+  stolen: { falling: ['stolen', 'lostOrStolen'] },
+};
+
+export function countEffect({ measure, change }: StockEffect): [measure: string, amount: bigint][] {
+  const { rising = [], falling = [] } = COUNTS_IN[measure];
+  return [
+    ...rising.map((one): [string, bigint] => [one, change]),
+    ...falling.map((one): [string, bigint] => [one, -change]),
+  ];
+}
+
 /** A period's figures, named like `glass KGM takenIn`. */
 export const expectedFigures = (effects: readonly StockEffect[], { from, to }: Period): Figures =>
   sumByName(
     effects
       .filter(({ day }) => day <= to)
-      .flatMap(({ day, row, measure, change }) => [
-        [`${row} inStock`, change],
-        day < from
-          ? [`${row} stockAtStart`, change]
-          : [`${row} ${measure}`, ['takenIn', 'made', 'found'].includes(measure) ? change : -change],
-      ]),
+      .flatMap((effect) => {
+        const { day, row, change } = effect;
+        const counted = day < from ? [['stockAtStart', change] as const] : countEffect(effect);
+        return [['inStock', change] as const, ...counted].map(([name, amount]) => [`${row} ${name}`, amount] as const);
+      }),
   );
 
 export const nameFigures = (rows: readonly MaterialFigures[]): Figures =>

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { Dashboard } from '#chronicle/dashboards';
+import type { Dashboard, ShownAmounts } from '#chronicle/dashboards';
 import { entryLinks } from '#chronicle/dashboards/pages/links.ts';
 import type { SeriesRow } from '#chronicle/dashboards/series.queries.ts';
 import type { HeldLot } from '#custody';
@@ -13,7 +13,7 @@ import {
   MATERIAL_MEASURES,
   STOCK_CHANGES,
   sumMaterials,
-  sumWentOutByParty,
+  sumTradeByParty,
 } from '#custody/ledger';
 import type { MovementRow } from '#custody/ledger/movements.queries.ts';
 import {
@@ -37,6 +37,7 @@ import { kg, openTownWithYard, type TownWithYard } from '../../support/town-buil
 import { foldInto, randomActs } from '../random-acts.ts';
 import {
   amountIn,
+  countEffect,
   expectedFigures,
   listStockEffects,
   nameFigures,
@@ -48,6 +49,7 @@ import {
 } from './figures-model.ts';
 
 const SALE = { passes: 'ownership-and-custody' };
+const TRADE = ['passedOn', 'received', 'wentOut'] as const;
 
 /** The dealer is an outsider without an account. The town is in Lisbon, and its clock starts on 1 March 2147. */
 let town: TownWithYard & { readonly dealer: string };
@@ -109,7 +111,7 @@ describe('in a random history', () => {
     }
   }
 
-  /** Chance seldom corrects a load that has gone out and come back, or meets litres and pieces. */
+  /** Chance seldom corrects a disposal, or a load that has gone out and come back, or meets litres and pieces. */
   async function playRareActs(material: string, [a = 0, b = 0]: readonly number[]): Promise<void> {
     const { kim, lee, dealer, community, place } = town;
     const unit = ['KGM', 'LTR', 'TNE', 'H87', 'MTQ'][a % 5];
@@ -122,6 +124,10 @@ describe('in a random history', () => {
       const correction = await town.makes(kim, `POST /lots/${lot}/corrections`, { quantity: { amount, unit } });
       await town.does(lee, `POST /corrections/${correction}/confirmation`);
     }
+    const heap = await takeIn(material, kg(50), town.in({ days: -3 }));
+    const disposal = { cause: 'disposed', operation: ['R1', 'R10', 'D5', 'R2'][a % 4], quantity: kg(20) };
+    const { position: entry } = (await town.does(kim, `POST /lots/${heap}/write-offs`, disposal)).body;
+    await town.does(kim, `POST /lots/${heap}/corrections`, { entry, quantity: kg(12) });
   }
 
   beforeAll(async () => {
@@ -148,7 +154,16 @@ describe('in a random history', () => {
   test('there is something of every measure and unit, with returns and corrections that were passed on', () => {
     const effects = effectsUpTo();
     const kinds = effects.map(({ measure, isCorrection, change }) => `${measure} ${isCorrection} ${change > 0n}`);
-    expect(kinds).toEqual(expect.arrayContaining(['wentOut false true', 'wentOut true true', 'wentOut true false']));
+    expect(kinds).toEqual(
+      expect.arrayContaining([
+        'received false true',
+        'received true true',
+        'passedOn true true',
+        'passedOn true false',
+        'recovered true true',
+        'destroyed true true',
+      ]),
+    );
     // A few measures need a rare state.
     expect(new Set(effects.map(({ measure }) => measure)).size).toBeGreaterThanOrEqual(STOCK_CHANGES.length - 1);
     expect(new Set(effects.map(({ row }) => row.slice(-3))).size).toBe(3);
@@ -164,16 +179,56 @@ describe('in a random history', () => {
           total(names.map((name) => toBillionths(row[name])));
         expect(toBillionths(row.stockAtStart) + sum(GAINS) - sum(LOSSES)).toBe(toBillionths(row.inStock));
       }
-      const wentOut = sumWentOutByParty(ledger, [period]).flat();
-      expect(
-        sumByName(wentOut.map((one) => [`${one.party} ${one.material} ${one.unit}`, toBillionths(one.amount)])),
-      ).toEqual(
+      const traded = TRADE.flatMap((measure) =>
+        sumTradeByParty(ledger, measure, [period])
+          .flat()
+          .map((one) => [`${one.party} ${one.material} ${one.unit} ${measure}`, toBillionths(one.amount)] as const),
+      );
+      expect(sumByName(traded)).toEqual(
         sumByName(
           effects
             .filter(({ party, day }) => party && isInPeriod(day, period))
-            .map(({ party, row, change }) => [`${party} ${row}`, -change]),
+            .flatMap((one) =>
+              countEffect(one).map(([name, amount]) => [`${one.party} ${one.row} ${name}`, amount] as const),
+            ),
         ),
       );
+    }
+  });
+
+  test('the five outflows are all that came in and is no longer in stock, and the shares follow from them', async () => {
+    const shares = new Set<boolean>();
+    for (const { from, to } of periods) {
+      const custody = (await town.reads<Dashboard>(town.mara, `/dashboard?from=${from}&to=${to}`)).custody!;
+      for (const figures of [custody, ...custody.bySteps, ...custody.materials]) {
+        const sum = (...names: (keyof ShownAmounts)[]) => total(names.map((name) => toBillionths(figures[name]!)));
+        expect(sum('usedHere', 'passedOn', 'recovered', 'destroyed', 'lostOrStolen')).toBe(
+          sum('stockAtStart', 'takenIn', 'received', 'found') - sum('inStock'),
+        );
+        if (!('keptHere' in figures)) continue;
+        for (const [share, gone] of [
+          [figures.keptHere, sum('passedOn', 'disposed', 'lost', 'stolen')],
+          [figures.diverted, sum('destroyed', 'lost', 'stolen')],
+        ] as const) {
+          const incoming = sum('takenIn', 'received');
+          const isShare = incoming > 0n && gone >= 0n && gone <= incoming;
+          expect(share).toEqual(isShare ? expect.closeTo(1 - Number(gone) / Number(incoming), 3) : null);
+          shares.add(isShare);
+        }
+      }
+    }
+    expect(shares.size).toBe(2);
+  });
+
+  test('the dashboard of one material has that material’s figures of the whole', async () => {
+    const { from, to } = periods[0]!;
+    const read = async (more = '') =>
+      (await town.reads<Dashboard>(town.mara, `/dashboard?from=${from}&to=${to}${more}`)).custody!;
+    const { materials } = await read();
+    for (const [material, rows] of Map.groupBy(materials, (one) => one.material)) {
+      const alone = await read(`&material=${material}`);
+      expect(alone.materials).toEqual(rows);
+      expect(MATERIAL_MEASURES.map((one) => alone[one])).toEqual(MATERIAL_MEASURES.map((one) => rows[0]![one]));
     }
   });
 
@@ -249,14 +304,15 @@ describe('in a random history', () => {
       const rows = sumMaterials(ledger, [period]).flat();
       for (const measure of MATERIAL_MEASURES) {
         const weighed = rows.filter(({ unit }) => unit === 'KGM').map((row) => toBillionths(row[measure]));
-        expect(await sumOf(entryLinks.movements(period, measure))).toBe(total(weighed));
+        expect(await sumOf(entryLinks.movements(period, measure, { unit: 'KGM' }))).toBe(total(weighed));
         for (const row of rows.filter((one) => one[measure] !== '0'))
           expect(await sumOf(entryLinks.movements(period, measure, row))).toBe(toBillionths(row[measure]));
       }
-      for (const one of sumWentOutByParty(ledger, [period]).flat())
-        expect(await sumOf(`${entryLinks.movements(period, 'wentOut', one)}&party=${one.party}`)).toBe(
-          toBillionths(one.amount),
-        );
+      for (const measure of TRADE)
+        for (const one of sumTradeByParty(ledger, measure, [period]).flat())
+          expect(await sumOf(`${entryLinks.movements(period, measure, one)}&party=${one.party}`)).toBe(
+            toBillionths(one.amount),
+          );
     }
   });
 
@@ -327,7 +383,7 @@ describe('for example', () => {
   test('a correction counts on the day of the load, and again on the day of its sale', async () => {
     const material = await correctSoldLoad('Slate');
     expect(await figuresOf(material, '2146-01-10')).toEqual({ takenIn: '90', inStock: '90' });
-    expect(await figuresOf(material, '2146-02-10')).toEqual({ stockAtStart: '90', wentOut: '90' });
+    expect(await figuresOf(material, '2146-02-10')).toEqual({ stockAtStart: '90', passedOn: '90', wentOut: '90' });
     expect(await figuresOf(material, '2146-02-11', LAST_DAY)).toEqual({});
   });
 
@@ -337,20 +393,34 @@ describe('for example', () => {
     const lot = await town.lot(material, 40, { owner: dealer, custodian: dealer });
     expect(await figuresOf(material, FIRST_DAY, LAST_DAY)).toEqual({});
     await town.does(kim, `POST /lots/${lot}/handovers`, { ...SALE, to: community, place });
-    expect(await figuresOf(material, FIRST_DAY, LAST_DAY)).toEqual({ wentOut: '-40', inStock: '40' });
+    expect(await figuresOf(material, FIRST_DAY, LAST_DAY)).toEqual({ received: '40', wentOut: '-40', inStock: '40' });
   });
 
   test('the page of a figure says what it lists and the sum, and its download keeps the filters', async () => {
     const material = await correctSoldLoad('Flint');
     const mara = await browserOf(town.service, town.mara.id);
-    const path = entryLinks.movements({ from: '2146-02-01', to: '2146-02-28' }, 'wentOut', { material });
+    const path = entryLinks.movements({ from: '2146-02-01', to: '2146-02-28' }, 'passedOn', { material });
     const { text, html } = await mara.open(path);
-    expect(text).toMatch(/Went out \(Flint\) in February 2146: 90\skg/);
+    expect(text).toMatch(/Passed on to outsiders \(Flint\) in February 2146: 90\skg/);
     expect(text).toMatch(/Changes what went to Dealer on 10 February 2146 −10\skg.*Went to Dealer.*\+100\skg/);
     const [, download = ''] = /href="(\/movements\.xlsx[^"]+)"/.exec(html) ?? [];
     const filtersOf = (address: string) => Object.fromEntries(new URLSearchParams(address.split('?')[1]));
     expect(filtersOf(download.replaceAll('&amp;', '&'))).toEqual(filtersOf(path));
     expect((await mara.open('/movements?measure=sold')).status).toBe(400);
+  });
+
+  test('the file of a figure has the counted amount first, and the list of the stock keeps its names', async () => {
+    const material = await correctSoldLoad('Chert');
+    const mara = await browserOf(town.service, town.mara.id);
+    const lines = (await mara.open(`/movements.csv?measure=passedOn&material=${material}`)).html.trim().split('\r\n');
+    expect(lines.map((line) => line.split(',')[0])).toEqual(['Counted (kg)', '-10', '100']);
+    const rows = await listAll(`/movements?measure=inStock&material=${material}`);
+    expect(rows.map(({ measure, counted }) => `${measure} ${counted}`)).toEqual([
+      'wentOut 10',
+      'wentOut -100',
+      'takenIn -10',
+      'takenIn 100',
+    ]);
   });
 
   test('the Materials page gives the same stock as the figures, and /flows leads to the dashboard', async () => {

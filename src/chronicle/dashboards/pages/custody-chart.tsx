@@ -183,7 +183,7 @@ export function CustodyChart(props: ChartProps) {
             <tr>
               <th>{charts.when}</th>
               {shown.map((measure) => (
-                <th class="n">{measures[measure]}</th>
+                <th class="n">{measure === 'wentOut' && isReport ? custody.wentOut : measures[measure]}</th>
               ))}
             </tr>
           </thead>

@@ -37,8 +37,10 @@ const countInForce = (dashboard: Dashboard): number =>
   ).length;
 
 /** How a sentence on the intake ends: with the share that stayed, or with what the reader may know instead. */
-function describeOutcome(visit: Visit, custody: CustodyShown): Outcome {
-  const { keptHere, wentOut, unit } = custody;
+function describeOutcome(visit: Visit, custody: CustodyShown): { outcome: Outcome; figure: string } {
+  const { keptHere, wentOut, unit, intake } = custody;
+  // Weights say nothing about an intake that had only litres or pieces.
+  if (keptHere === null && intake.length > 0 && intake[0]?.unit !== unit) return { outcome: 'none', figure: '' };
   if (keptHere !== null) return { outcome: 'kept', figure: formatShare(visit, keptHere) };
   if (custody.passedOn !== null) return { outcome: Number(sumLeaving(custody)) > 0 ? 'moreLeft' : 'none', figure: '' };
   if (Number(wentOut) > 0) return { outcome: 'wentOut', figure: spellOut(visit, { amount: wentOut, unit }) };

@@ -89,7 +89,7 @@ test('the report has the decisions and tonnage of its period, and of no other', 
   expect(text).toContain('3 yes, 0 no and 0 abstaining, with 6 on the roll. It passed. Status: In force.');
   expect(text).toMatch(/Taken in 1,200 kg .* Siphon attempts 1 Blocked offers 0/);
   expect(text).toContain('Copper 1,200 kg 0 kg 0 kg 1,200 kg');
-  expect(text).toMatch(/Kilograms by month.*do not add up to the stock.*Protocol status.*keep-copper.*1 refused/);
+  expect(text).toMatch(/Kilograms by month.*do not add up to the stock.*Protocol status.*keep-copper.*Refused: 1/);
 
   const between = await visitor.open(`${await publishes({ from: '2147-03-02', to: '2147-03-03' })}/report`);
   expect(between.text).toContain('Copper 0 kg 0 kg 0 kg 1,200 kg');
