@@ -34,7 +34,7 @@ inBrowser('a page for a funder', (browser) => {
     await follow(zara, 'Disposed of');
     await zara.getByLabel('Amount').fill('150');
     await zara.getByLabel('Recovery or disposal code').selectOption('D1');
-    await zara.getByText().click();
+    await zara.getByText('It happened earlier').click();
     await zara.getByLabel('When did it happen?').fill('2147-03-20T10:00');
     await submit(zara, 'Record it');
 
