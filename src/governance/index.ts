@@ -153,6 +153,7 @@ export {
 export {
   findTimeInForce,
   listProtocolCourses,
+  listProtocolPhases,
   PROTOCOL_STATES,
   type ProtocolCourse,
   type ProtocolState,

@@ -15,7 +15,7 @@ const daysBetween = (from: Day, to: Day): number => countDays({ from, to }) - 1;
  * The day on which a protocol first took effect, what it covered, and how many days on each side can be compared. That
  * day is in neither span, because it has hours of both. Undefined for a barrier, or a protocol on no material.
  */
-export function findFirstEffect({ timeZone, today, recordsFrom }: Scope, course: ProtocolCourse) {
+export function findFirstEffect({ timeZone, today, salesFrom }: Scope, course: ProtocolCourse) {
   const phases = listInForce(course);
   const [first] = phases;
   const materials = first?.materials ?? course.materials;
@@ -24,7 +24,7 @@ export function findFirstEffect({ timeZone, today, recordsFrom }: Scope, course:
   // An amendment starts a phase as the one before it ends, and does not interrupt the protocol.
   const end = phases.find((phase, index) => phases[index + 1]?.start !== phase.end)?.end;
   const lastDay = end ? addDays(dayOf(msOf(end), timeZone), -1) : today;
-  return { day, materials, daysBefore: daysBetween(recordsFrom, day), daysAfter: daysBetween(day, lastDay) };
+  return { day, materials, daysBefore: daysBetween(salesFrom, day), daysAfter: daysBetween(day, lastDay) };
 }
 
 /** Null if either span would be too short. */

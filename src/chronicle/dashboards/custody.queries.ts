@@ -1,7 +1,6 @@
 // The material half of the dashboard: what came and went, and who holds the rest.
 import {
   completeAmounts,
-  factorKey,
   factorsView,
   ledgerView,
   materialCustodyView,
@@ -9,6 +8,7 @@ import {
   sumChanges,
   sumMaterials,
   sumMeasure,
+  materialKey,
   type Amounts,
   type MaterialFigures,
 } from '#custody';
@@ -16,9 +16,9 @@ import type { ProtocolCourse } from '#governance';
 import { UNITS, type Period, type Unit } from '#kernel';
 import type { ReadView } from '../stories/index.ts';
 import type { CustodyShown, CustodyTotals, ForMembers, Masses, MaterialCo2e } from './dashboard.ts';
-import { keyOf, readHolders } from './holders.queries.ts';
+import { readHolders } from './holders.queries.ts';
 import { periodBefore } from './periods.ts';
-import { listProtecting } from './protection.ts';
+import { createProtectionLookup } from './protection.ts';
 import type { Scope } from './scope.ts';
 import { computeShares, estimateMaterialCo2e, sumCo2e, total } from './shares.ts';
 
@@ -46,8 +46,8 @@ function sumMasses({ clearance }: Scope, materials: readonly MaterialFigures[], 
 
 /** Joins each material's steps into its figures for the whole period. */
 function joinSteps(steps: readonly (readonly MaterialFigures[])[]) {
-  const byKey = steps.map((step) => new Map(step.map((one) => [keyOf(one), one])));
-  return [...Map.groupBy(steps.flat(), keyOf)].map(([key, rows]) => {
+  const byKey = steps.map((step) => new Map(step.map((one) => [materialKey(one), one])));
+  return [...Map.groupBy(steps.flat(), materialKey)].map(([key, rows]) => {
     const { material, unit } = rows[0] as MaterialFigures;
     const stockBySteps = byKey.map((step) => step.get(key)?.inStock ?? '0');
     const amounts: Amounts = completeAmounts(byKey[0]?.get(key)?.stockAtStart ?? '0', sumChanges(rows));
@@ -67,7 +67,7 @@ type Estimate = (of: MaterialFigures) => MaterialCo2e;
 async function readEstimate(read: ReadView, { clearance }: Scope): Promise<Estimate | undefined> {
   if (!clearance.everything) return undefined;
   const { factor } = await read(factorsView);
-  return (of) => estimateMaterialCo2e(of, factor.get(factorKey(of.material, of.unit)));
+  return (of) => estimateMaterialCo2e(of, factor.get(materialKey(of)));
 }
 
 const sumTotals = (scope: Scope, materials: readonly MaterialFigures[], unit: Unit, estimate?: Estimate) => ({
@@ -104,7 +104,7 @@ export async function readCustody(
   const unit = (material !== undefined && materials[0]?.unit) || 'KGM';
   const before = periodBefore(period);
   const sumIntakeBefore = () => sumMeasure(ledger, 'takenIn', [before], { material, unit }).flat()[0]?.amount ?? '0';
-  const protecting = listProtecting(scope, courses);
+  const protecting = createProtectionLookup(scope, courses);
   return {
     unit,
     ...sumTotals(scope, materials, unit, estimate),

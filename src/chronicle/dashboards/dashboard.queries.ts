@@ -38,7 +38,7 @@ function showSabotage(
   return { ...counted(countSabotageReports(defence, steps)), latest };
 }
 
-/** Unasked, it compares with the period before, and only if the records cover all of that. */
+/** Unasked, it compares with the period before, and only if the community existed for all of that. */
 async function readComparison(
   read: ReadView,
   scope: Scope,
@@ -46,7 +46,7 @@ async function readComparison(
 ): Promise<Comparison | null> {
   const kind = scope.compare ?? 'previous';
   const period = findEarlierPeriod(shown, kind);
-  if (!period || (scope.compare === undefined && period.from < scope.recordsFrom)) return null;
+  if (!period || (scope.compare === undefined && period.from < scope.foundedOn)) return null;
   const wasFounded = scope.foundedOn <= period.to;
   const [governance, defence] = await Promise.all([read(protocolStatusView), read(defenceLogView)]);
   return {
@@ -58,10 +58,10 @@ async function readComparison(
   };
 }
 
-/** @throws Rejection TooManyYears, UnknownSeriesFilter */
+/** @throws Rejection TooManyYears */
 export async function readDashboard(read: ReadView, query: DashboardQuery): Promise<Dashboard> {
   const scope = await readScope(read, query);
-  const { period, today, timeZone, recordsFrom, step, steps, material = null } = scope;
+  const { period, today, timeZone, foundedOn, recordsFrom, step, steps, material = null } = scope;
   const { everything, totals, decisions } = scope.clearance;
   const [people, governance, ledger, defence, siphoning] = await Promise.all([
     read(communityView),
@@ -82,6 +82,7 @@ export async function readDashboard(read: ReadView, query: DashboardQuery): Prom
     ...period,
     timeZone,
     today,
+    foundedOn,
     recordsFrom,
     material,
     step,

@@ -47,7 +47,7 @@ export interface MaterialCo2e {
 }
 
 export interface Co2e {
-  /** Kilograms. Null if nothing that counts has a factor. */
+  /** Kilograms. Null if none of the materials has a factor. */
   readonly avoided: string | null;
   /** What counts but has no factor, by unit. */
   readonly withoutFactor: readonly Quantity[];
@@ -153,6 +153,7 @@ export interface Dashboard extends Period {
   readonly timeZone: string;
   /** The day that the figures are read on. */
   readonly today: Day;
+  readonly foundedOn: Day;
   /** The day of the founding, or of an earlier load that was entered later. */
   readonly recordsFrom: Day;
   /** The one material that it is for. Figures that have no material are then null. */

@@ -29,8 +29,7 @@ import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
 import { dashboardSchema, seriesSchema } from './dashboards.schemas.ts';
 import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
 import { closePeriod } from './periods.ts';
-import { dashboardRejections } from './rejections.ts';
-import { assertMayRead, readNames, readSeries } from './series.queries.ts';
+import { assertFiltersExist, assertMayRead, readSeries } from './series.queries.ts';
 
 class SeriesListing extends PeriodQuery {
   @Doc('What to measure. `inStock` is the stock at the end of each step, and `turnout` a share between 0 and 1.')
@@ -79,7 +78,7 @@ class DashboardListing extends PeriodQuery {
 
   @Doc(
     'What `comparison` is for: the period before, or the same days a year earlier. Default: the period before, ' +
-      'if the records cover all of it.',
+      'if the community existed for all of it.',
   )
   @Optional()
   @IsIn(COMPARISONS)
@@ -114,11 +113,7 @@ export class DashboardsController {
     const { measure, step = 'month', by, material, unit, protocol, party } = listing;
     const query = { measure, period, step, by, material, unit, protocol, party };
     assertMayRead(query, clearance);
-    for (const dimension of DIMENSIONS) {
-      const key = query[dimension];
-      if (key !== undefined && (await readNames(read, dimension))(key) === undefined)
-        throw dashboardRejections.UnknownSeriesFilter({ [dimension]: key });
-    }
+    await assertFiltersExist(read, query);
     return timeDependentAnswer(position, { rows: await readSeries(read, query) });
   }
 
@@ -138,6 +133,7 @@ export class DashboardsController {
   ) {
     const { position, read, ...query } = await this.open(at, asked, viewer);
     const { material, compare } = asked;
+    await assertFiltersExist(read, { material });
     return timeDependentAnswer(position, await readDashboard(read, { ...query, material, compare }));
   }
 

@@ -77,7 +77,7 @@ const totals = {
   intake: listOf(quantity(), 'What was taken in, for each unit that has any.'),
   co2e: orNull(
     objectOf<Co2e>({
-      avoided: textOrNull('Kilograms of CO₂e avoided. Null if nothing that counts has a factor.'),
+      avoided: textOrNull('Kilograms of CO₂e avoided. Null if none of the materials has a factor.'),
       withoutFactor: listOf(quantity(), 'What counts but has no factor, by unit.'),
       shareWithoutFactor: share('The same as a share of the mass that counts. Null if none does.'),
     }),
@@ -108,7 +108,7 @@ const material = objectOf<MaterialShown>({
   ),
   co2e: orNull(
     objectOf<MaterialCo2e>({
-      counted: text('What came in and was not destroyed, lost or stolen. It is never negative.'),
+      counted: text('What came in and was not destroyed, lost or stolen. It lies between 0 and what came in.'),
       factor: textOrNull('Kilograms of CO₂e avoided for each unit, if a steward has entered that.'),
       source: textOrNull('Where the factor comes from.'),
       avoided: textOrNull('`counted × factor`.'),
@@ -242,6 +242,7 @@ export const dashboardSchema = objectOf<Dashboard>({
   ...period,
   timeZone: text('The community’s time zone.'),
   today: day('Today’s date, or the date at `asOf`.'),
+  foundedOn: day('The day of the founding.'),
   recordsFrom: day('The day of the founding, or of an earlier load that was entered later.'),
   material: textOrNull('The material that was asked for. With one, votes and members’ reports are null.'),
   step: { enum: STEPS, description: 'The length of a step.' },

@@ -37,7 +37,7 @@ export function selectCourses({ period, clearance, timeZone, material }: Scope, 
 }
 
 /** Looks up the keys of what protects a material now or, for a period that is over, did at some time in it. */
-export function listProtecting({ period, today, timeZone }: Scope, courses: readonly ProtocolCourse[]) {
+export function createProtectionLookup({ period, today, timeZone }: Scope, courses: readonly ProtocolCourse[]) {
   const applies = (phase: Phase) => (period.to < today ? overlaps(phase, period, timeZone) : phase.end === null);
   const texts = courses.flatMap((course) =>
     listInForce(course)

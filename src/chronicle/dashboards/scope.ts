@@ -1,30 +1,34 @@
 // A dashboard's query, with what every part of it needs to know about the community.
 import { communityView, readCommunity } from '#community';
-import { findFirstDayWithEntries, ledgerView, materialCustodyView } from '#custody';
-import { dayOf, divideIntoSteps, msOf, type Day, type Period, type Step } from '#kernel';
+import { findFirstDayWithEntries, ledgerView, sumMeasure } from '#custody';
+import { addDays, dayOf, divideIntoSteps, msOf, type Day, type Period, type Step } from '#kernel';
 import type { ReadView } from '../stories/index.ts';
 import type { DashboardQuery } from './dashboard.ts';
 import { chooseStep } from './periods.ts';
-import { dashboardRejections } from './rejections.ts';
 
 export interface Scope extends DashboardQuery {
   readonly timeZone: string;
   readonly foundedOn: Day;
   readonly recordsFrom: Day;
+  /** Like `recordsFrom`, but only if old sales were entered too. Imported tickets alone say nothing about sales. */
+  readonly salesFrom: Day;
   readonly step: Step;
   readonly steps: readonly Period[];
 }
 
-/** @throws Rejection TooManyYears, UnknownSeriesFilter */
+/** @throws Rejection TooManyYears */
 export async function readScope(read: ReadView, query: DashboardQuery): Promise<Scope> {
-  const { period, today, material, clearance } = query;
+  const { period, today, clearance } = query;
   const step = chooseStep(period);
-  if (material !== undefined && !(await read(materialCustodyView)).material.get(material))
-    throw dashboardRejections.UnknownSeriesFilter({ material });
   const community = readCommunity(await read(communityView));
   const timeZone = community?.timeZone ?? 'UTC';
   const foundedOn = community ? dayOf(msOf(community.foundedAt), timeZone) : today;
-  const firstEntry = clearance.totals ? findFirstDayWithEntries(await read(ledgerView)) : undefined;
+  const ledger = clearance.totals ? await read(ledgerView) : undefined;
+  const firstEntry = ledger && findFirstDayWithEntries(ledger);
   const recordsFrom = firstEntry !== undefined && firstEntry < foundedOn ? firstEntry : foundedOn;
-  return { ...query, timeZone, foundedOn, recordsFrom, step, steps: divideIntoSteps(period, step) };
+  const older = { from: recordsFrom, to: addDays(foundedOn, -1) };
+  const hasOlderSales =
+    ledger && recordsFrom < foundedOn && sumMeasure(ledger, 'passedOn', [older], {}).flat().length > 0;
+  const salesFrom = hasOlderSales ? recordsFrom : foundedOn;
+  return { ...query, timeZone, foundedOn, recordsFrom, salesFrom, step, steps: divideIntoSteps(period, step) };
 }

@@ -55,7 +55,7 @@ export function assertMayRead(query: SeriesQuery, clearance: Clearance): void {
 }
 
 /** Looks up the names of materials, outside parties, or protocols and barriers that have been in force. */
-export async function readNames(read: ReadView, dimension: Dimension): Promise<(key: string) => string | undefined> {
+async function readNames(read: ReadView, dimension: Dimension): Promise<(key: string) => string | undefined> {
   if (dimension === 'protocol') {
     const courses = listProtocolCourses(await read(protocolStatusView));
     const enacted = courses.filter(({ phases }) => phases.some(({ kind }) => kind === 'in-force'));
@@ -72,6 +72,15 @@ export async function readNames(read: ReadView, dimension: Dimension): Promise<(
     const party = people.party.get(key);
     return party?.kind === 'facility' ? undefined : party?.name;
   };
+}
+
+/** @throws Rejection UnknownSeriesFilter */
+export async function assertFiltersExist(read: ReadView, filters: Pick<SeriesQuery, Dimension>): Promise<void> {
+  for (const dimension of DIMENSIONS) {
+    const key = filters[dimension];
+    if (key !== undefined && (await readNames(read, dimension))(key) === undefined)
+      throw dashboardRejections.UnknownSeriesFilter({ [dimension]: key });
+  }
 }
 
 /** One step's amounts, keyed by their line. */

@@ -17,9 +17,12 @@ export const sumLeaving = (amounts: Terms<'passedOn' | 'disposed' | 'lostOrStole
 export const sumWasted = ({ destroyed, lostOrStolen }: Terms<'destroyed' | 'lostOrStolen'>): string =>
   total([destroyed, lostOrStolen]);
 
+/** False for visitors. */
+export const showsLosses = ({ lost }: Terms<'lost'>): boolean => lost !== null;
+
 /** The terms between the stock at the start and at the end that the reader may see. */
-export const listTerms = ({ passedOn }: Terms<'passedOn'>): readonly MaterialMeasure[] =>
-  passedOn === null ? ['takenIn', 'made', 'wentOut'] : [...GAINS, 'passedOn', 'used', 'disposed', 'lost', 'stolen'];
+export const listTerms = (amounts: Terms<'lost'>): readonly MaterialMeasure[] =>
+  showsLosses(amounts) ? [...GAINS, 'passedOn', 'used', 'disposed', 'lost', 'stolen'] : ['takenIn', 'made', 'wentOut'];
 
 /** Rounded to four decimals, but never to all or nothing. Null unless it is between 0 and 1. */
 function shareOf(part: string, whole: string): number | null {
@@ -42,8 +45,9 @@ export interface Factor {
 }
 
 export function estimateMaterialCo2e(amounts: Amounts, factor: Factor | undefined): MaterialCo2e {
-  const rest = subtractAmounts(sumIncoming(amounts), sumWasted(amounts));
-  // Older stock can be destroyed in a period in which less came in.
+  const [incoming, wasted] = [sumIncoming(amounts), sumWasted(amounts)];
+  // It stays between nothing and what came in, even if older stock was destroyed or an older theft was recovered.
+  const rest = wasted.startsWith('-') ? incoming : subtractAmounts(incoming, wasted);
   const counted = rest.startsWith('-') ? '0' : rest;
   return {
     counted,
@@ -58,7 +62,7 @@ export function sumCo2e(materials: readonly (Pick<MaterialFigures, 'unit'> & Mat
   const lacking = counting.filter(({ factor }) => factor === null);
   const massOf = (some: typeof materials) => total(some.map(({ unit, counted }) => (unit === 'KGM' ? counted : '0')));
   return {
-    avoided: lacking.length === counting.length ? null : total(counting.map(({ avoided }) => avoided)),
+    avoided: materials.every(({ factor }) => factor === null) ? null : total(counting.map(({ avoided }) => avoided)),
     withoutFactor: sumByUnit(lacking.map(({ counted, unit }) => ({ amount: counted, unit }))),
     shareWithoutFactor: shareOf(massOf(lacking), massOf(counting)),
   };

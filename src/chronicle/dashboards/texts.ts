@@ -24,7 +24,7 @@ const headline = {
     received: string | undefined;
     material: string | undefined;
   }>(
-    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more left than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders} moreCame {, and outsiders gave us more than they got} other {}}.',
+    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more left than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders on balance} moreCame {, and outsiders gave us more than they got} other {}}.',
   ),
   protocols: sentence<{ when: string; count: number }>(
     '{when} we had <b>{count, plural, =0 {no protocol} =1 {one protocol} other {<spelled>{count}</spelled> protocols}}</b> in force.',
@@ -86,6 +86,7 @@ const tiles = {
 const comparison = {
   with: message<{ period: string }>('Compared with {period}.'),
   partly: message<{ day: string }>('Our records begin only on {day}.'),
+  entered: message<{ day: string }>('For the time before {day}, we have only what was entered afterwards.'),
   impossible:
     'These days cannot be compared: the earlier ones have no records, overlap them, or some are still to come.',
   choose: { previous: 'Compare with the period before', 'last-year': 'Compare with last year' },
@@ -127,6 +128,7 @@ const co2e = {
   noFactors: 'No steward has entered factors for these materials.',
   enter: 'Enter factors',
   estimate: 'An estimate from our own factors. It does not follow material through runs.',
+  olderWaste: 'Older stock that was wasted in this period is not subtracted.',
   ofMass: message<{ share: string }>('{share} of the mass'),
   missing: message<{ what: string }>('Left out for lack of a factor: {what}.'),
   missingEarlier: message<{ what: string }>('The earlier figure leaves out {what}.'),
@@ -140,11 +142,20 @@ const co2e = {
 
 const beforeAndAfter = {
   title: 'Before and after',
-  sentence: sentence<{ before: string; after: string; first: Link; second: Link; days: number; isNet: boolean }>(
-    'Of its materials, <first>{before}</first> went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before it, and <second>{after}</second> in the {days} days after.',
+  sentence: sentence<{
+    materials: string;
+    day: string;
+    days: number;
+    isNet: boolean;
+    before: string;
+    after: string;
+    first: Link;
+    second: Link;
+  }>(
+    'Of {materials}, <first>{before}</first> went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before {day}, and <second>{after}</second> in the {days} days after.',
   ),
-  neither: message<{ days: number; isNet: boolean }>(
-    'None of its materials went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before or after it.',
+  neither: message<{ materials: string; day: string; days: number; isNet: boolean }>(
+    'Of {materials}, nothing went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before or after {day}.',
   ),
   nothing: 'nothing',
   spans: message<{ before: string; after: string }>(

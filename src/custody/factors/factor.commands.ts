@@ -2,8 +2,8 @@
 import { IsIn, Matches } from 'class-validator';
 import { AMOUNT } from '#kernel';
 import { Doc, IsText } from '#validation';
+import { FIGURE_UNITS, type FigureUnit } from '../ledger/figures.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
-import { FACTOR_UNITS, type FactorUnit } from './factor.events.ts';
 
 const UNIT = 'Whether the factor is per kilogram, per litre or per piece.';
 
@@ -12,8 +12,8 @@ export class SetCo2eFactor {
   readonly material!: string;
 
   @Doc(UNIT)
-  @IsIn(FACTOR_UNITS)
-  readonly unit!: FactorUnit;
+  @IsIn(FIGURE_UNITS)
+  readonly unit!: FigureUnit;
 
   @Doc('The kilograms of CO₂e avoided by one `unit`, as a decimal in a string. Divide kilograms per tonne by 1,000.')
   @Matches(AMOUNT, { message: 'amount must be zero or a positive decimal number, in a string' })
@@ -29,6 +29,6 @@ export class RemoveCo2eFactor {
   readonly material!: string;
 
   @Doc(UNIT)
-  @IsIn(FACTOR_UNITS)
-  readonly unit!: FactorUnit;
+  @IsIn(FIGURE_UNITS)
+  readonly unit!: FigureUnit;
 }

@@ -17,13 +17,13 @@ import {
   rowOf,
   Views,
 } from '#http';
+import { FIGURE_UNITS } from '../ledger/figures.ts';
 import { RemoveCo2eFactor, SetCo2eFactor } from './factor.commands.ts';
-import { FACTOR_UNITS } from './factor.events.ts';
 import { factorsView } from './factors.view.ts';
 
 const factorRow = rowOf(factorsView.tables.factor, {
   key: 'The material’s code and the unit, with a space between them.',
-  unit: { enum: FACTOR_UNITS, description: 'Whether the factor is per kilogram, per litre or per piece.' },
+  unit: { enum: FIGURE_UNITS, description: 'Whether the factor is per kilogram, per litre or per piece.' },
   amount: 'The kilograms of CO₂e avoided by one `unit` of the material.',
   source: 'Where the figure comes from.',
 });

@@ -1,15 +1,16 @@
 // Decides on a material's CO₂e factors. Only stewards enter and remove them.
 import { communityRejections, holdsRole, type Material, type Membership } from '#community';
 import { accept, decider, defineRejections, quantity, refuse, type Act, type Decision } from '#kernel';
+import type { FigureUnit } from '../ledger/figures.ts';
 import type { RemoveCo2eFactor, SetCo2eFactor } from './factor.commands.ts';
-import type { FactorEvent, FactorUnit } from './factor.events.ts';
+import type { FactorEvent } from './factor.events.ts';
 
 const factorRejections = defineRejections({
   NoSuchFactor: [404, 'this material has no CO₂e factor in that unit', 'Somebody may have removed it already.'],
 });
 
 /** The units in which the material has a factor. */
-type Units = readonly FactorUnit[];
+type Units = readonly FigureUnit[];
 
 interface FactorContext extends Act {
   readonly membership: Membership;

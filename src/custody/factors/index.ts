@@ -1,7 +1,7 @@
 import type { Registered } from '#runtime';
 import { factorEvents } from './factor.events.ts';
-import { factorKey, factorsView } from './factors.view.ts';
+import { factorsView } from './factors.view.ts';
 
-export { factorKey, factorsView };
+export { factorsView };
 
 export const factorsRegistry: Registered = { events: [factorEvents], views: [factorsView] };

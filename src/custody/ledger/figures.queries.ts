@@ -7,6 +7,7 @@ import {
   amountOf,
   completeAmounts,
   FIGURE_UNITS,
+  materialKey,
   STOCK_CHANGES,
   sumChanges,
   type MaterialFigures,
@@ -48,21 +49,20 @@ function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][]
   });
 }
 
-const keyOf = ({ material, unit }: Record<'material' | 'unit', string>): string => `${material} ${unit}`;
-
 const hasAnyFigure = (figures: MaterialFigures): boolean =>
   figures.inStock !== '0' || STOCK_CHANGES.some((measure) => figures[measure] !== '0');
 
 export interface FigureFilter {
   readonly material?: string | undefined;
+  /** Applies only without `material`. */
   readonly materials?: readonly string[] | undefined;
   readonly unit?: string | undefined;
 }
 
 export const matchesFilter = (row: Record<'material' | 'unit', string>, filter: FigureFilter): boolean =>
-  (filter.material ?? row.material) === row.material &&
-  (filter.materials?.includes(row.material) ?? true) &&
-  (filter.unit ?? row.unit) === row.unit;
+  (filter.material === undefined
+    ? (filter.materials?.includes(row.material) ?? true)
+    : filter.material === row.material) && (filter.unit ?? row.unit) === row.unit;
 
 function readSums({ sum }: LedgerTables, span: string, filter: FigureFilter) {
   const { material } = filter;
@@ -74,8 +74,11 @@ function readSums({ sum }: LedgerTables, span: string, filter: FigureFilter) {
 }
 
 function sumStep(sums: ReturnType<typeof readSums>, before: readonly MaterialFigures[]): MaterialFigures[] {
-  const [stocks, changes] = [new Map(before.map((one) => [keyOf(one), one.inStock])), Map.groupBy(sums, keyOf)];
-  return [...new Map([...before, ...sums].map((one) => [keyOf(one), one]))]
+  const [stocks, changes] = [
+    new Map(before.map((one) => [materialKey(one), one.inStock])),
+    Map.groupBy(sums, materialKey),
+  ];
+  return [...new Map([...before, ...sums].map((one) => [materialKey(one), one]))]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, { material, unit }]) => ({
       material,
@@ -143,7 +146,7 @@ export function sumTradeByParty(
     const step = new Map<string, PartyFigure>();
     for (const row of spans.flatMap((span) => [...ledger.trade.scan({ span })])) {
       if (!matchesFilter(row, filter)) continue;
-      const key = `${row.party} ${keyOf(row)}`;
+      const key = `${row.party} ${materialKey(row)}`;
       const amount = addAmounts(step.get(key)?.amount ?? '0', amountOf(measure, { [row.measure]: row.amount }));
       step.set(key, { party: row.party, material: row.material, unit: row.unit, amount });
     }

@@ -61,6 +61,9 @@ export const isTrade = (measure: MaterialMeasure | undefined): boolean =>
   measure === 'passedOn' || measure === 'received' || measure === 'wentOut';
 
 export const FIGURE_UNITS = ['KGM', 'LTR', 'H87'] as const;
+export type FigureUnit = (typeof FIGURE_UNITS)[number];
+
+export const materialKey = ({ material, unit }: Record<'material' | 'unit', string>): string => `${material} ${unit}`;
 
 /** Exact decimals. */
 export type Amounts = Readonly<Record<MaterialMeasure | 'stockAtStart', string>>;

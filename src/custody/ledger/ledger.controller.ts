@@ -69,7 +69,7 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
   @IsMaterialCode()
   readonly material?: string;
 
-  @Doc('Only the materials with these codes, separated by commas.')
+  @Doc('Only the materials with these codes, separated by commas. `material` replaces it.')
   @Optional()
   @IsString()
   readonly materials?: string;

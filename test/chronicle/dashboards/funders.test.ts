@@ -169,7 +169,7 @@ describe('a protocol', () => {
     expect((await figuresOf('/dashboard')).protocols).toMatchObject([{ beforeAndAfter: null }]);
     await town.passes({ days: 1 });
     expect(await textOf('/dashboard')).toContain(
-      'None of its materials went to outsiders in the 14 days before or after it.',
+      'Of glass, nothing went to outsiders in the 14 days before or after 12 May 2147.',
     );
   });
 
@@ -190,14 +190,12 @@ describe('a protocol', () => {
     await skipTo('2147-10-01');
     await town.enacts('glass-stays', keep(glass, slate));
     const days = (Date.parse(start) - Date.parse('2147-03-01')) / 86_400_000;
-    const sentence = `Of its materials, 650 kg went to outsiders in the ${days} days before it, and nothing in the ${days} days after.`;
+    const sentence = `Of glass, 650 kg went to outsiders in the ${days} days before 12 May 2147, and nothing in the ${days} days after.`;
     for (const path of ['/dashboard', '/protocols/glass-stays']) expect(await textOf(path)).toContain(sentence);
     expect(await textOf(await linkOn('/protocols/glass-stays', '650 kg'))).toMatch(
       /\(Glass\) between 1 March.*: 650 kg/,
     );
-    expect(await textOf('/protocols/glass-stays', visitor)).toContain(
-      'None of its materials went to outsiders on balance',
-    );
+    expect(await textOf('/protocols/glass-stays', visitor)).toContain('Of glass, nothing went to outsiders on balance');
   });
 
   test('protects in a past period only what it covered then', async () => {
@@ -260,4 +258,37 @@ describe('a comparison', () => {
       [...form.matchAll(/type="hidden" name="(\w+)" value="([^"]+)"/g)].map(([, ...pair]) => pair.join('=')),
     ).toEqual(['from=2148-04-01', 'to=2148-06-30', 'compare=last-year', `material=${glass}`]);
   });
+});
+
+describe('loads from before the founding', () => {
+  test('allow a comparison that says what it rests on, but not a longer “before” without old sales', async () => {
+    const spanOf = async () => (await figuresOf(MAY)).protocols[0]?.beforeAndAfter?.before.from;
+    const { kim, community, place } = town;
+    const load = {
+      material: glass,
+      quantity: kg(20),
+      provenance: 'Quay',
+      owner: community,
+      custodian: community,
+      place,
+    };
+    const lot = await town.makes(kim, 'POST /intakes', { ...load, occurredAt: '2146-01-05T12:00:00Z' });
+    expect((await figuresOf(MARCH)).comparison).toBeNull();
+    expect(await textOf(`${MARCH}&compare=last-year`)).toContain('before 1 March 2147, we have only what was entered');
+    expect(await spanOf()).toBe('2147-03-01');
+    await town.does(kim, `POST /lots/${lot}/handovers`, { ...SALE, to: dealer, occurredAt: '2146-02-05T12:00:00Z' });
+    expect(await spanOf()).toBe('2147-02-11');
+  });
+});
+
+test('a published report keeps its figures: net of gifts, and without our blocked offers among the refusals', async () => {
+  const story = await town.makes(town.zara, 'POST /documentaries', {
+    title: 'Spring',
+    from: '2147-04-01',
+    to: '2147-05-31',
+  });
+  const text = await textOf(`/documentaries/${story}/report`, visitor);
+  expect(text).toMatch(/Went to outsiders [−-]1,050 kg/);
+  expect(text).toMatch(/glass-stays .*?Refused: 0 1 blocked offer/);
+  expect(text).not.toMatch(/Kept from outsiders|days before/);
 });

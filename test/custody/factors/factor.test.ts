@@ -2,18 +2,19 @@
 import { test } from '@jest/globals';
 import { material, membership } from '#community';
 import { factorsView } from '#custody';
-import type { FactorEvent, FactorUnit } from '#custody/factors/factor.events.ts';
+import type { FactorEvent } from '#custody/factors/factor.events.ts';
 import { factorDecider } from '#custody/factors/factor.ts';
+import type { FigureUnit } from '#custody/ledger';
 import type { Role } from '#kernel';
 import { folded, given } from '../../support/given.ts';
 import { kg } from '../../support/town-builders.ts';
 
 const source = 'A made-up table';
-const set = (unit: FactorUnit, amount: string): FactorEvent => ({
+const set = (unit: FigureUnit, amount: string): FactorEvent => ({
   type: 'Co2eFactorSet',
   data: { material: 'glass', unit, avoided: kg(amount), source },
 });
-const removed = (unit: FactorUnit): FactorEvent => ({ type: 'Co2eFactorRemoved', data: { material: 'glass', unit } });
+const removed = (unit: FigureUnit): FactorEvent => ({ type: 'Co2eFactorRemoved', data: { material: 'glass', unit } });
 
 const by = (role: Role) => ({
   membership: folded(membership, {

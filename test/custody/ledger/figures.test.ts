@@ -220,6 +220,31 @@ describe('in a random history', () => {
     expect(shares.size).toBe(2);
   });
 
+  test('CO₂e avoided is the factor times what came in and was not wasted, and the rest is named as missing', async () => {
+    const material = [...lots.values()][0]!.material;
+    await town.does(town.zara, `PUT /materials/${material}/co2e-factor`, {
+      unit: 'KGM',
+      amount: '3',
+      source: 'A study',
+    });
+    for (const period of periods) {
+      const figures = expectedFigures(effectsUpTo(), period);
+      const countedIn = (row: string) => {
+        const sum = (...names: string[]) => total(names.map((name) => figures[`${row} ${name}`] ?? 0n));
+        const [incoming, wasted] = [sum('takenIn', 'received'), sum('destroyed', 'lost', 'stolen')];
+        return wasted > incoming ? 0n : incoming - (wasted > 0n ? wasted : 0n);
+      };
+      const rows = new Set(Object.keys(figures).map((name) => name.replace(/ \w+$/, '')));
+      const { co2e } = (await town.reads<Dashboard>(town.mara, `/dashboard?from=${period.from}&to=${period.to}`))
+        .custody!;
+      expect(toBillionths(co2e!.avoided ?? '0')).toBe(3n * countedIn(`${material} KGM`));
+      rows.delete(`${material} KGM`);
+      expect(sumByName(co2e!.withoutFactor.map(({ unit, amount }) => [unit, toBillionths(amount)]))).toEqual(
+        sumByName([...rows].map((row) => [row.slice(-3), countedIn(row)])),
+      );
+    }
+  });
+
   test('the dashboard of one material has that material’s figures of the whole', async () => {
     const { from, to } = periods[0]!;
     const read = async (more = '') =>

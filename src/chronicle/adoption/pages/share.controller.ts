@@ -1,9 +1,10 @@
 // The public page that shares a protocol with other communities.
 import { Controller } from '@nestjs/common';
+import { describeStart } from '#governance/proposals/pages/start.ts';
 import { latestProtocolText, buildProtocolFile } from '../index.ts';
 import { materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import { protocolStatusView, textsView, findVisibleProposal } from '#governance';
+import { protocolStatusView, textsView, findVisibleProposal, listProtocolPhases } from '#governance';
 import { notFound, PublicUrl, type Html } from '#http';
 import { describeVoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -32,10 +33,17 @@ export class SharePages {
     const file = buildProtocolFile(tables, visit.viewer, protocol, this.site.url) ?? notFound('protocol', protocol);
     const { proposal } = latestProtocolText(texts, protocol) ?? notFound('protocol', protocol);
     const vote = findVisibleProposal(governance, visit.viewer, proposal);
+    const start = describeStart(visit, listProtocolPhases(governance, protocol));
     return this.pages.show(visit, {
       title: file.title,
       preview: { url: this.site.url + visit.path, description: shortenToExcerpt(file.prose) },
-      main: SharePage({ visit, file, proposal, standing: vote && describeVoteStanding(visit, governance, vote) }),
+      main: SharePage({
+        visit,
+        file,
+        proposal,
+        start,
+        standing: vote && describeVoteStanding(visit, governance, vote),
+      }),
     });
   }
 }

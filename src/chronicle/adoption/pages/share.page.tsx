@@ -1,6 +1,6 @@
-// The page that shares a protocol with other communities. Apart from the vote, it is rendered from the exported file,
+// The page that shares a protocol with other communities. Apart from the vote and its start, it is rendered from the exported file,
 // so it reveals no more than that file.
-import type { ProtocolRecord, SharedProtocol } from '../index.ts';
+import type { SharedProtocol } from '../index.ts';
 import type { VoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -17,13 +17,16 @@ interface Props {
   readonly file: SharedProtocol;
   /** The id of the proposal that enacted the text. */
   readonly proposal: string;
+  /** When it came into force, and was last amended. The file has only the day of its text. */
+  readonly start: string;
   readonly standing: VoteStanding | undefined;
 }
 
-function describeTimeInForce({ words, say }: Visit, { enactedAt, until, endedAt }: ProtocolRecord): string {
+function describeTimeInForce({ visit: { words, say }, file, start }: Props): string {
+  const { until, endedAt } = file.record;
   const { protocols } = words.decisions;
-  if (endedAt !== null) return words.adoption.share.wasInForce({ start: say.day(enactedAt), end: say.day(endedAt) });
-  const since = protocols.since({ day: say.day(enactedAt) });
+  if (endedAt !== null) return words.adoption.share.wasInForce({ start, end: say.day(endedAt) });
+  const since = protocols.since({ day: start });
   return until === null ? since : `${since}, ${protocols.until({ day: say.end.day(until) })}`;
 }
 
@@ -79,7 +82,7 @@ export function SharePage(props: Props) {
   return (
     <>
       <p class="when">
-        {words.of({ community: file.source.community })} · {describeTimeInForce(visit, file.record)}
+        {words.of({ community: file.source.community })} · {describeTimeInForce(props)}
       </p>
       <h1>
         <b>{file.title}</b>

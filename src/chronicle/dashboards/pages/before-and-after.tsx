@@ -10,7 +10,7 @@ import { linkEntries } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { queryOf } from './load.ts';
 import { formatDay, formatPeriod } from './time-axis.tsx';
-import { formatAlike } from './wording.ts';
+import { formatAlike, nameMaterials } from './wording.ts';
 
 export function BeforeAndAfterSentence({ visit, of }: { readonly visit: Visit; readonly of: BeforeAndAfter }) {
   const { sentence, neither, nothing } = visit.words.dashboards.beforeAndAfter;
@@ -25,7 +25,12 @@ export function BeforeAndAfterSentence({ visit, of }: { readonly visit: Visit; r
     return { text: visit.say.list(amounts), link };
   };
   const [first, second] = [show(before), show(after)];
-  const both = { days: countDays(before), isNet: measure === 'wentOut' };
+  const both = {
+    materials: nameMaterials(visit, materials),
+    day: formatDay(visit, addDays(before.to, 1)),
+    days: countDays(before),
+    isNet: measure === 'wentOut',
+  };
   if (first.text === nothing && second.text === nothing) return <>{neither(both)}</>;
   return (
     <Phrase

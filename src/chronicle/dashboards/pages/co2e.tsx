@@ -1,12 +1,11 @@
 // The estimate of CO₂e avoided: the figure, what it leaves out, and the factors that it rests on.
+import { mayEnterFactors } from '#custody/factors/pages/factors.ts';
 import { formatExactNumber, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Co2e, CustodyShown } from '../index.ts';
+import { sumIncoming, sumWasted, type Co2e, type CustodyShown } from '../index.ts';
 import { FoldedTable, type ChartProps } from './chart-parts.tsx';
 import { Earlier } from './comparison.tsx';
 import { formatAlike, formatShare } from './wording.ts';
-
-const mayEnterFactors = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('steward') && !isPast;
 
 const inKilograms = (amount: string) => ({ amount, unit: 'KGM' as const });
 
@@ -42,6 +41,9 @@ export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2
     describeMissingFactors(visit, co2e),
     earlier && describeMissingFactors(visit, earlier),
   ];
+  const hasOlderWaste = dashboard.custody?.materials.some(
+    (one) => one.co2e?.factor && Number(sumWasted(one)) > Number(sumIncoming(one)),
+  );
   const format = formatAlike(visit, [co2e.avoided, earlier?.avoided ?? '0'].map(inKilograms));
   return (
     <div>
@@ -49,7 +51,7 @@ export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2
       <dd class="figure">{format(inKilograms(co2e.avoided))}</dd>
       <dd>
         <Earlier {...props} text={earlier?.avoided ? format(inKilograms(earlier.avoided)) : undefined} />
-        {words.estimate} {missing && <b>{words.missing({ what: missing })}</b>}{' '}
+        {words.estimate} {hasOlderWaste && words.olderWaste} {missing && <b>{words.missing({ what: missing })}</b>}{' '}
         {earlier?.avoided && missingEarlier && words.missingEarlier({ what: missingEarlier })} {missing && enter}
       </dd>
     </div>
@@ -58,8 +60,8 @@ export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2
 
 export function Co2eFactors({ visit, custody }: ChartProps & { readonly custody: CustodyShown }) {
   const { co2e: words, custody: headings } = visit.words.dashboards;
-  const rows = custody.materials.flatMap(({ name, unit, co2e }) =>
-    co2e && co2e.counted !== '0' ? { name, unit, ...co2e } : [],
+  const rows = custody.materials.flatMap((one) =>
+    one.co2e && Number(sumIncoming(one)) > 0 ? { name: one.name, unit: one.unit, ...one.co2e } : [],
   );
   return (
     <FoldedTable id="co2e" title={words.table}>

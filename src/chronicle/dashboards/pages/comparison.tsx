@@ -37,7 +37,7 @@ export function Earlier({ visit, dashboard: { comparison, recordsFrom }, text, t
 
 export function ComparisonChoice({ visit, dashboard }: ChartProps) {
   const words = visit.words.dashboards.comparison;
-  const { comparison, recordsFrom } = dashboard;
+  const { comparison, foundedOn, recordsFrom } = dashboard;
   const [previous, lastYear] = COMPARISONS.map((kind) => ({ kind, period: findEarlierPeriod(dashboard, kind) }));
   const others = [previous, lastYear].flatMap((one) => {
     const period = one?.period;
@@ -53,6 +53,10 @@ export function ComparisonChoice({ visit, dashboard }: ChartProps) {
     <p class="comparison">
       {comparison && words.with({ period: formatPeriod(visit, comparison) })}
       {comparison && comparison.from < recordsFrom && ` ${words.partly({ day: formatDay(visit, recordsFrom) })}`}
+      {comparison &&
+        comparison.from < foundedOn &&
+        recordsFrom < foundedOn &&
+        ` ${words.entered({ day: formatDay(visit, foundedOn) })}`}
       {isInVain && <span class="no-print">{words.impossible}</span>}
       {others.map((kind) => [
         ' ',

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
-import { parsePeriod, SeeOther, type Html } from '#http';
+import { parsePeriod, SeeOther, notFound, type Html } from '#http';
 import { dayOf, lastTwelveMonths, msOf, Rejection, type Day } from '#kernel';
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
@@ -48,13 +48,16 @@ export class DashboardPages {
     if (visit.query['wall'] !== undefined) return new SeeOther(visit.to('/?wall'));
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
     const { dashboard, wrongDates } = await loadAskedPeriod(visit);
+    // At an earlier moment, the material may not have been in the catalogue yet.
+    if (dashboard.material !== null && !visit.isPast && visit.materialName(dashboard.material) === undefined)
+      notFound('material', dashboard.material);
     const governance = await visit.read(protocolStatusView);
     const notes = await loadNotes(visit, this.lookups, governance, dashboard);
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,
       status: wrongDates?.status ?? 200,
       marks: visit.isPast ? marksOf(visit, governance, await visit.read(defenceLogView)) : [],
-      scripts: ['folds', 'print'],
+      scripts: ['folds'],
       main: DashboardPage({ visit, dashboard, wrongDates, notes }),
     });
   }

@@ -2,7 +2,7 @@
 import { GAINS } from '#custody';
 import { addDays, subtractAmounts, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
-import { total, listTerms, type CustodyShown, type ShownAmounts } from '../index.ts';
+import { total, listTerms, showsLosses, type CustodyShown, type ShownAmounts } from '../index.ts';
 import { Amount, FoldedTable, type ChartProps } from './chart-parts.tsx';
 import { withMinus } from './wording.ts';
 
@@ -22,9 +22,8 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
     ...(hasSum ? [{ ...custody, name: words.allByWeight, unit: 'KGM' as const }] : []),
     ...custody.materials,
   ];
-  const isVisitor = custody.used === null;
   const terms = listTerms(custody).filter((term) => rows.some((row) => Number(row[term]) !== 0));
-  const hasOthers = isVisitor && rows.some((row) => Number(sumOtherChanges(row)) !== 0);
+  const hasOthers = !showsLosses(custody) && rows.some((row) => Number(sumOtherChanges(row)) !== 0);
   const dayBefore = addDays(dashboard.from, -1);
   const exact = (amount: string): string => withMinus(formatExactNumber(visit, amount));
   const headingOf = (term: Term): string => {

@@ -3,7 +3,7 @@ import type { Quantity } from '#kernel';
 import type { Sentence } from '#messages';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
-import { sumLeaving, type CustodyShown, type Dashboard } from '../index.ts';
+import { sumLeaving, showsLosses, type CustodyShown, type Dashboard } from '../index.ts';
 import type { Outcome } from '../texts.ts';
 import { findNamedPeriod } from './named-periods.ts';
 import { dayIn, formatPeriod, isWhole } from './time-axis.tsx';
@@ -42,7 +42,7 @@ function describeOutcome(visit: Visit, custody: CustodyShown): { outcome: Outcom
   // Weights say nothing about an intake that had only litres or pieces.
   if (keptHere === null && intake.length > 0 && intake[0]?.unit !== unit) return { outcome: 'none', figure: '' };
   if (keptHere !== null) return { outcome: 'kept', figure: formatShare(visit, keptHere) };
-  if (custody.passedOn !== null) return { outcome: Number(sumLeaving(custody)) > 0 ? 'moreLeft' : 'none', figure: '' };
+  if (showsLosses(custody)) return { outcome: Number(sumLeaving(custody)) > 0 ? 'moreLeft' : 'none', figure: '' };
   if (Number(wentOut) > 0) return { outcome: 'wentOut', figure: spellOut(visit, { amount: wentOut, unit }) };
   return { outcome: Number(wentOut) < 0 ? 'moreCame' : 'none', figure: '' };
 }

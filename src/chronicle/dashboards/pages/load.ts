@@ -11,7 +11,7 @@ export function queryOf({ say, viewer }: Visit, period?: AskedPeriod): Dashboard
 
 /**
  * The figures that the visit's reader may see.
- * @throws Rejection TooManyYears, UnknownSeriesFilter
+ * @throws Rejection TooManyYears
  */
 export const loadDashboard = (
   visit: Visit,

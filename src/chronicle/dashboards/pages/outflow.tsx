@@ -80,7 +80,7 @@ export function WhereItWent(props: Props) {
   const { visit, custody } = props;
   const { co2e } = custody;
   const hasMoved = Number(sumIncoming(custody)) > 0 || listOutflows(custody).length > 0;
-  const hasCo2e = co2e !== null && (co2e.avoided !== null || co2e.withoutFactor.length > 0);
+  const hasCo2e = custody.materials.some((one) => Number(sumIncoming(one)) > 0);
   if (!co2e || !(hasMoved || hasCo2e)) return null;
   return (
     <Section id="where-it-went" title={visit.words.dashboards.outflow.title}>
@@ -92,7 +92,7 @@ export function WhereItWent(props: Props) {
             {hasCo2e && <Co2eFigure {...props} co2e={co2e} />}
           </dl>
         </div>
-        {co2e.avoided !== null && <Co2eFactors {...props} />}
+        {hasCo2e && co2e.avoided !== null && <Co2eFactors {...props} />}
       </div>
     </Section>
   );

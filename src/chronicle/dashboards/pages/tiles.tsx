@@ -1,7 +1,7 @@
 // The period's four main figures. One that the reader may not see, or that has nothing to say, is left out.
 import type { ComponentChildren } from 'preact';
 import { seesAllDecisions, type Period } from '#kernel';
-import { sumIncoming, sumLeaving, type CustodyShown, type KeptShown, type VotesShown } from '../index.ts';
+import { sumIncoming, sumLeaving, showsLosses, type CustodyShown, type KeptShown, type VotesShown } from '../index.ts';
 import { Amount, linkAmount, Linked, Spark, type ChartProps } from './chart-parts.tsx';
 import { Earlier } from './comparison.tsx';
 import { KeptCount, KeptParts } from './kept.tsx';
@@ -168,11 +168,7 @@ export function Tiles(props: ChartProps) {
     custody && custody.materials.length > 0 && (
       <>
         <TakenIn {...props} custody={custody} />
-        {custody.passedOn === null ? (
-          <WentOut {...props} custody={custody} />
-        ) : (
-          <KeptHere {...props} custody={custody} />
-        )}
+        {showsLosses(custody) ? <KeptHere {...props} custody={custody} /> : <WentOut {...props} custody={custody} />}
       </>
     ),
     kept && (kept.count > 0 || protocols.length > 0) && <KeptFromOutsiders {...props} kept={kept} />,

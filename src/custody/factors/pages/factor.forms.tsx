@@ -5,8 +5,8 @@ import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { decimalKind, lineKind } from '#web/command-form/fields.tsx';
 import type { Visit } from '#web/visit.ts';
+import { FIGURE_UNITS } from '../../ledger/figures.ts';
 import { RemoveCo2eFactor, SetCo2eFactor } from '../factor.commands.ts';
-import { FACTOR_UNITS } from '../factor.events.ts';
 import { describeFactor, formatFactor, loadFactorsOf, unitsOf } from './factors.ts';
 
 /** The unit that the form was opened for. It is sent back, so that a concurrent change to that factor is noticed. */
@@ -27,7 +27,7 @@ export const factorForm = commandForm(SetCo2eFactor, {
   async subject(visit) {
     const { list, name, factors, units } = await loadMaterial(visit);
     const asked = visit.submittedField(OPENED_FOR) ?? visit.query['unit'];
-    const unit = FACTOR_UNITS.find((one) => one === asked) ?? units[0] ?? 'KGM';
+    const unit = FIGURE_UNITS.find((one) => one === asked) ?? units[0] ?? 'KGM';
     const present = factors.find((one) => one.unit === unit);
     const details = (
       <>
@@ -47,7 +47,7 @@ export const factorForm = commandForm(SetCo2eFactor, {
   },
   text: (words) => words.custody.factors.form,
   pickers: {
-    unit: ({ words }) => FACTOR_UNITS.map((id) => ({ id, name: words.custody.factors.form.fields.unit.options[id] })),
+    unit: ({ words }) => FIGURE_UNITS.map((id) => ({ id, name: words.custody.factors.form.fields.unit.options[id] })),
   },
   lists: { amount: decimalKind, source: lineKind },
   saved: ({ saved }) => saved,

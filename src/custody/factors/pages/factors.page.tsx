@@ -6,14 +6,14 @@ import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { FactorUnit } from '../factor.events.ts';
+import type { FigureUnit } from '../../ledger/figures.ts';
 import { describeFactor, mayEnterFactors, type Factor } from './factors.ts';
 
 /** A material has a line for each unit that needs a factor, or has one. */
 interface Line {
   readonly material: string;
   readonly name: string;
-  readonly unit: FactorUnit;
+  readonly unit: FigureUnit;
   readonly factor: Factor | undefined;
 }
 

@@ -4,8 +4,8 @@ import { maySee } from '#kernel';
 import type { Read } from '#runtime';
 import { formatExactNumber } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FACTOR_UNITS, type FactorUnit } from '../factor.events.ts';
-import { factorKey, factorsView } from '../factors.view.ts';
+import { FIGURE_UNITS, materialKey, type FigureUnit } from '../../ledger/figures.ts';
+import { factorsView } from '../factors.view.ts';
 
 export type Factor = Read<typeof factorsView.tables.factor.columns>;
 
@@ -13,12 +13,12 @@ export type Factor = Read<typeof factorsView.tables.factor.columns>;
 export async function loadFactorsOf(visit: Visit, material: string): Promise<Factor[]> {
   if (!maySee(visit.viewer, ['community'])) return [];
   const { factor } = await visit.read(factorsView);
-  return FACTOR_UNITS.flatMap((unit) => factor.get(factorKey(material, unit)) ?? []);
+  return FIGURE_UNITS.flatMap((unit) => factor.get(materialKey({ material, unit })) ?? []);
 }
 
 /** The units in which a material was ever kept, then those of its other factors. Kilograms if there are none. */
-export function unitsOf({ stock }: CustodyTables, material: string, factors: readonly Factor[]): FactorUnit[] {
-  const kept = FACTOR_UNITS.filter((unit) => stock.get(`${material} ${unit}`));
+export function unitsOf({ stock }: CustodyTables, material: string, factors: readonly Factor[]): FigureUnit[] {
+  const kept = FIGURE_UNITS.filter((unit) => stock.get(materialKey({ material, unit })));
   const units = [...new Set([...kept, ...factors.map(({ unit }) => unit)])];
   return units.length > 0 ? units : ['KGM'];
 }

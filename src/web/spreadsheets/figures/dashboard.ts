@@ -2,6 +2,7 @@
 import {
   listInForce,
   listTerms,
+  showsLosses,
   type Counted,
   type CustodyShown,
   type Dashboard,
@@ -37,7 +38,7 @@ const listMeasures = (custody: CustodyShown) =>
     'stockAtStart',
     ...listTerms(custody),
     'inStock',
-    ...(custody.co2e ? (['recovered', 'destroyed'] as const) : []),
+    ...(showsLosses(custody) ? (['recovered', 'destroyed'] as const) : []),
   ] as const;
 
 export const co2eColumns = ({ spreadsheets: { figures } }: Words): Column[] => [
@@ -73,7 +74,7 @@ function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyS
     styleOf: (line) => ({ isBold: line === total, ...(isWeighed(line as MaterialLine) && { format: TONNES }) }),
     notes: [
       figures.caption({ community: visit.community?.name ?? '', period: formatReportPeriod(visit, dashboard) }),
-      co2e ? figures.equation : figures.partial,
+      showsLosses(custody) ? figures.equation : figures.partial,
       ...(co2e?.avoided
         ? [`${figures.names.co2e}: ${visit.say.decimal(co2e.avoided)}. ${figures.definitions.co2e}`]
         : []),
@@ -107,7 +108,7 @@ function listStepColumns(visit: Visit, dashboard: Dashboard): (readonly [Figure,
       : columnOf<StepLine>(`${names[term]} (${unitName(visit, unit)})`, 'number', (line) => massesOf(line)?.[term]);
   const columns: (readonly [Figure, Column] | null)[] = [
     ...(custody ? listMeasures(custody).map((term) => [term, amountColumn(term, custody.unit)] as const) : []),
-    ...(custody?.co2e ? (['keptHere', 'diverted'] as const) : []).map((share): [Figure, Column] => [
+    ...(custody && showsLosses(custody) ? (['keptHere', 'diverted'] as const) : []).map((share): [Figure, Column] => [
       share,
       columnOf<StepLine>(names[share], 'share', (line) => massesOf(line)?.[share]),
     ]),
