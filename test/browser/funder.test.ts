@@ -57,7 +57,7 @@ inBrowser('a page for a funder', (browser) => {
     await zara.emulateMedia({ media: 'print' });
     for (const printed of [
       /Last quarter we reclaimed 1,000\skg and kept 85% here/,
-      'Compared with 1 January to 31 March 2146.',
+      'compared with 1 January to 31 March 2146.',
       /100% more\. Last year: 500\skg/,
       'Burnt or landfilled',
       'Left out for lack of a factor: 6% of the mass.',

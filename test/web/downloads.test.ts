@@ -219,6 +219,15 @@ describe('the figures', () => {
     expect(sheets['About these figures']).toContainEqual(['Material', 'Film, from farms']);
   });
 
+  test('have the earlier period beside them if the reader compares', async () => {
+    const sheets = await sheetsOf(await get('/dashboard.xlsx?from=2147-03-02&to=2147-03-02&compare=previous'));
+    expect(sheets['Compared']?.slice(1).map((row) => row.slice(0, 1))).toEqual([
+      [new Date('2147-03-02')],
+      [new Date('2147-03-01')],
+    ]);
+    expect(sheets['Compared']?.[2]?.[2]).toBeGreaterThanOrEqual(1780);
+  });
+
   test('of a past moment say how to get them again', async () => {
     const then = await sheetsOf(await get(`/dashboard.xlsx?asOf=${afterFirstLot}`));
     const [, address] = then['About these figures']?.find(([item]) => item === 'The same figures again') ?? [];

@@ -38,7 +38,7 @@ export interface Masses extends ShownAmounts {
 }
 
 export interface MaterialCo2e {
-  /** What came in and was not destroyed, lost or stolen. */
+  /** What came in, less what was destroyed, lost or stolen. Wasting older stock can make it negative. */
   readonly counted: string;
   /** Kilograms of CO₂e for each unit. */
   readonly factor: string | null;

@@ -108,7 +108,7 @@ const material = objectOf<MaterialShown>({
   ),
   co2e: orNull(
     objectOf<MaterialCo2e>({
-      counted: text('What came in and was not destroyed, lost or stolen. It lies between 0 and what came in.'),
+      counted: text('What came in, less what was destroyed, lost or stolen. Wasting older stock can make it negative.'),
       factor: textOrNull('Kilograms of CO₂e avoided for each unit, if a steward has entered that.'),
       source: textOrNull('Where the factor comes from.'),
       avoided: textOrNull('`counted × factor`.'),

@@ -46,9 +46,9 @@ export interface Factor {
 
 export function estimateMaterialCo2e(amounts: Amounts, factor: Factor | undefined): MaterialCo2e {
   const [incoming, wasted] = [sumIncoming(amounts), sumWasted(amounts)];
-  // It stays between nothing and what came in, even if older stock was destroyed or an older theft was recovered.
-  const rest = wasted.startsWith('-') ? incoming : subtractAmounts(incoming, wasted);
-  const counted = rest.startsWith('-') ? '0' : rest;
+  // Wasting older stock takes back the credit that it got, and getting back an older theft earns none. So periods
+  // never add up to more than the whole.
+  const counted = wasted.startsWith('-') ? incoming : subtractAmounts(incoming, wasted);
   return {
     counted,
     factor: factor?.amount ?? null,
@@ -58,11 +58,11 @@ export function estimateMaterialCo2e(amounts: Amounts, factor: Factor | undefine
 }
 
 export function sumCo2e(materials: readonly (Pick<MaterialFigures, 'unit'> & MaterialCo2e)[]): Co2e {
-  const counting = materials.filter(({ counted }) => counted !== '0');
+  const counting = materials.filter(({ counted }) => Number(counted) > 0);
   const lacking = counting.filter(({ factor }) => factor === null);
   const massOf = (some: typeof materials) => total(some.map(({ unit, counted }) => (unit === 'KGM' ? counted : '0')));
   return {
-    avoided: materials.every(({ factor }) => factor === null) ? null : total(counting.map(({ avoided }) => avoided)),
+    avoided: materials.every(({ factor }) => factor === null) ? null : total(materials.map(({ avoided }) => avoided)),
     withoutFactor: sumByUnit(lacking.map(({ counted, unit }) => ({ amount: counted, unit }))),
     shareWithoutFactor: shareOf(massOf(lacking), massOf(counting)),
   };

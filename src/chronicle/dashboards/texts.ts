@@ -24,7 +24,7 @@ const headline = {
     received: string | undefined;
     material: string | undefined;
   }>(
-    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more left than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders on balance} moreCame {, and outsiders gave us more than they got} other {}}.',
+    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more went out than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders on balance} moreCame {, and outsiders gave us more than they got} other {}}.',
   ),
   protocols: sentence<{ when: string; count: number }>(
     '{when} we had <b>{count, plural, =0 {no protocol} =1 {one protocol} other {<spelled>{count}</spelled> protocols}}</b> in force.',
@@ -39,6 +39,7 @@ const page = {
   downloadSources: 'Download where the stock came from',
   showElsewhere: 'Show elsewhere',
   forMembers: 'Only members can see the figures on material.',
+  moreForMembers: 'Members also see where the rest went, and how much of it was kept.',
   quotesDiffer:
     'A total quoted in a story can differ from these figures, because it counts each load on the day it was recorded and includes what we took in for outside owners.',
   printed: message<{ community: string; period: string; day: string }>('{community}, {period}. As known on {day}.'),
@@ -48,6 +49,7 @@ const page = {
     material: 'Once a keeper has taken in material, you will see how much came, who holds it and how much went out.',
     noMaterial: 'No material was recorded for these days.',
     noProtocols: 'No protocol was proposed or in force on these days.',
+    noneOnIt: 'No protocol on this material was proposed or in force on these days.',
     propose: 'Propose a protocol',
     takeIn: 'Take in material',
   },
@@ -70,11 +72,8 @@ const periods = {
 
 const tiles = {
   keptHere: 'Kept here',
-  gone: message<{ incoming: string; leaving: string | undefined }>(
-    '{hasLeaving, select, true {{leaving}} other {none}} of {incoming} has gone',
-  ),
-  moreLeft: 'More left than came in',
-  inAndOut: message<{ incoming: string; leaving: string }>('{leaving} left, {incoming} came in'),
+  moreOut: 'More out than in',
+  inAndOut: message<{ incoming: string; leaving: string }>('{incoming} in, {leaving} out'),
   net: 'less what came from them',
   moreCame: message<{ amount: string }>('on balance: {amount} more came from them'),
   kinds: message<{ count: number }>('of {count} materials'),
@@ -84,7 +83,7 @@ const tiles = {
 };
 
 const comparison = {
-  with: message<{ period: string }>('Compared with {period}.'),
+  with: message<{ period: string; earlier: string }>('{period}, compared with {earlier}.'),
   partly: message<{ day: string }>('Our records begin only on {day}.'),
   entered: message<{ day: string }>('For the time before {day}, we have only what was entered afterwards.'),
   impossible:
@@ -116,10 +115,12 @@ const outflow = {
   gains: { made: 'Made here, beyond what was used', found: 'Got back after a loss or theft' },
   keptHere: '“Kept here” subtracts all but what was used.',
   diverted: 'Diverted from disposal',
-  divertedOf: message<{ amount: string }>('Not burnt, landfilled, lost or stolen, of the {amount} that came in.'),
-  noShare: message<{ isGain: boolean }>(
-    'There is no share, because {isGain, select, true {we got back more from earlier thefts than was wasted} other {more was burnt, landfilled, lost or stolen than came in}}.',
+  wasted: message<{ wasted: string; incoming: string }>(
+    '{incoming} came in. Burnt, landfilled, lost or stolen, older stock included: {wasted}.',
   ),
+  gotBack: 'We got back more from earlier thefts than was burnt, landfilled, lost or stolen.',
+  noShare: 'So there is no share to give.',
+  unweighed: 'The bar and the shares leave out litres and pieces:',
   afterOutsiders: 'We do not know what outsiders did with what they got.',
 };
 
@@ -127,13 +128,13 @@ const co2e = {
   title: 'CO₂e avoided',
   noFactors: 'No steward has entered factors for these materials.',
   enter: 'Enter factors',
-  estimate: 'An estimate from our own factors. It does not follow material through runs.',
-  olderWaste: 'Older stock that was wasted in this period is not subtracted.',
+  estimate: 'An estimate from our own factors. It does not follow material into what we make of it.',
+  olderWaste: 'Older stock that was wasted in this period counts against it.',
   ofMass: message<{ share: string }>('{share} of the mass'),
   missing: message<{ what: string }>('Left out for lack of a factor: {what}.'),
   missingEarlier: message<{ what: string }>('The earlier figure leaves out {what}.'),
   table: 'How CO₂e is estimated',
-  counted: 'Came in and was not wasted',
+  counted: 'Came in, less what was wasted',
   factor: '× Factor',
   avoided: '= kg CO₂e',
   source: 'Source',
@@ -224,6 +225,7 @@ const custody = {
   wentToOutsiders: 'Went to outsiders',
   wentToOutsidersNet: 'Went to outsiders, net',
   wentOut: 'Went out',
+  toOutsiders: 'To outsiders',
   lent: message<{ amount: string }>('{amount} lent'),
   material: 'Material',
   heldBy: 'Who holds it',

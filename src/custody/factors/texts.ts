@@ -8,6 +8,7 @@ export const factors = {
   lead: 'The dashboard estimates the CO₂e avoided from these factors. A steward enters each one, with its source.',
   empty: 'There are no materials yet. Once there are, a steward can enter their factors here.',
   sourced: message<{ factor: string; source: string }>('Avoids {factor}. Source: {source}'),
+  high: 'Unusually high! A figure per tonne must be divided by 1,000.',
   none: message<{ unit: string }>('No factor per {unit, select, LTR {litre} H87 {piece} other {kilogram}} yet'),
   enter: 'Enter',
   change: 'Change',

@@ -35,7 +35,7 @@ export const heaps = {
       name: 'Disposed of',
       title: 'Record a disposal',
       act: 'Record it',
-      note: 'It leaves the stock. If another party takes it, hand it over instead.',
+      note: 'It leaves the stock. That includes what a waste collector takes. If somebody takes it to use it, hand it over instead.',
     },
     lost: {
       name: 'Lost',

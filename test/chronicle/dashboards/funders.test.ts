@@ -99,7 +99,7 @@ describe('where it went', () => {
     await skipTo('2147-05-02');
     await town.lot(glass, 10);
     await sell(rubble, 300);
-    expect(await textOf(MAY)).toContain('we reclaimed 10 kg , and more left than came in .');
+    expect(await textOf(MAY)).toContain('we reclaimed 10 kg , and more went out than came in .');
     expect((await figuresOf(MAY)).custody?.keptHere).toBeNull();
   });
 });
@@ -114,6 +114,7 @@ describe('CO₂e avoided', () => {
     await enterFactor(slate, '0.25');
     const text = await textOf('/dashboard');
     expect(text).toMatch(/CO₂e avoided 725 kg .*Left out for lack of a factor: 41% of the mass and 12 pieces\./);
+    expect(text).toContain('The bar and the shares leave out litres and pieces: Ladders');
     expect(text).toContain('Slate 2,900 kg 0.25 725 Our own <study>');
   });
 
@@ -224,7 +225,7 @@ describe('a comparison', () => {
     await town.enacts('slate-stays', keep(slate));
     await skipTo('2148-07-03');
     const text = await textOf(await linkOn(SPRING, 'Compare with last year'));
-    expect(text).toContain('Compared with 1 April to 30 June 2147.');
+    expect(text).toContain('1 April to 30 June 2148, compared with 1 April to 30 June 2147.');
     expect(text).toMatch(/Taken in 12 kg 20% more\. Last year: 10 kg Kept here 75% .*?Last year: 53%/);
     expect(text).toMatch(/Kept from outsiders 0 times .*?Last year: 1 Turnout 50% in 1 vote Last year: 50%/);
   });
@@ -291,4 +292,19 @@ test('a published report keeps its figures: net of gifts, and without our blocke
   expect(text).toMatch(/Went to outsiders [−-]1,050 kg/);
   expect(text).toMatch(/glass-stays .*?Refused: 0 1 blocked offer/);
   expect(text).not.toMatch(/Kept from outsiders|days before/);
+});
+
+test('landfilling older stock takes back its CO₂e, so that periods add up', async () => {
+  await writeOff(100, { cause: 'disposed', operation: 'D1' });
+  const avoidedIn = async (from: string, to: string) =>
+    Number((await figuresOf(`/dashboard?from=${from}&to=${to}`)).custody?.co2e?.avoided);
+  const [earlier, july] = [await avoidedIn('2147-01-01', '2148-06-30'), await avoidedIn('2148-07-01', '2148-07-31')];
+  expect([july, earlier + july]).toEqual([-50, await avoidedIn('2147-01-01', '2148-07-31')]);
+  expect(await textOf('/dashboard?from=2148-07-01')).toMatch(/CO₂e avoided −50 kg.*counts against it/);
+});
+
+test('a factor that looks like one per tonne is pointed out', async () => {
+  expect(await textOf('/co2e-factors')).not.toContain('Unusually high');
+  await enterFactor(glass, '300');
+  expect(await textOf('/co2e-factors')).toContain('Glass Unusually high');
 });

@@ -232,7 +232,7 @@ describe('in a random history', () => {
       const countedIn = (row: string) => {
         const sum = (...names: string[]) => total(names.map((name) => figures[`${row} ${name}`] ?? 0n));
         const [incoming, wasted] = [sum('takenIn', 'received'), sum('destroyed', 'lost', 'stolen')];
-        return wasted > incoming ? 0n : incoming - (wasted > 0n ? wasted : 0n);
+        return incoming - (wasted > 0n ? wasted : 0n);
       };
       const rows = new Set(Object.keys(figures).map((name) => name.replace(/ \w+$/, '')));
       const { co2e } = (await town.reads<Dashboard>(town.mara, `/dashboard?from=${period.from}&to=${period.to}`))
@@ -240,7 +240,7 @@ describe('in a random history', () => {
       expect(toBillionths(co2e!.avoided ?? '0')).toBe(3n * countedIn(`${material} KGM`));
       rows.delete(`${material} KGM`);
       expect(sumByName(co2e!.withoutFactor.map(({ unit, amount }) => [unit, toBillionths(amount)]))).toEqual(
-        sumByName([...rows].map((row) => [row.slice(-3), countedIn(row)])),
+        sumByName([...rows].filter((row) => countedIn(row) > 0n).map((row) => [row.slice(-3), countedIn(row)])),
       );
     }
   });

@@ -2,10 +2,14 @@
 import { mayEnterFactors } from '#custody/factors/pages/factors.ts';
 import { formatExactNumber, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { sumIncoming, sumWasted, type Co2e, type CustodyShown } from '../index.ts';
+import { sumIncoming, type Co2e, type CustodyShown, type MaterialShown } from '../index.ts';
 import { FoldedTable, type ChartProps } from './chart-parts.tsx';
 import { Earlier } from './comparison.tsx';
-import { formatAlike, formatShare } from './wording.ts';
+import { formatAlike, formatShare, withMinus } from './wording.ts';
+
+/** Whether a material has a part in the estimate, or would have with a factor. */
+export const countsForCo2e = (material: MaterialShown): boolean =>
+  Number(sumIncoming(material)) > 0 || Number(material.co2e?.avoided) < 0;
 
 const inKilograms = (amount: string) => ({ amount, unit: 'KGM' as const });
 
@@ -41,9 +45,7 @@ export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2
     describeMissingFactors(visit, co2e),
     earlier && describeMissingFactors(visit, earlier),
   ];
-  const hasOlderWaste = dashboard.custody?.materials.some(
-    (one) => one.co2e?.factor && Number(sumWasted(one)) > Number(sumIncoming(one)),
-  );
+  const hasOlderWaste = dashboard.custody?.materials.some((one) => Number(one.co2e?.avoided) < 0);
   const format = formatAlike(visit, [co2e.avoided, earlier?.avoided ?? '0'].map(inKilograms));
   return (
     <div>
@@ -61,7 +63,7 @@ export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2
 export function Co2eFactors({ visit, custody }: ChartProps & { readonly custody: CustodyShown }) {
   const { co2e: words, custody: headings } = visit.words.dashboards;
   const rows = custody.materials.flatMap((one) =>
-    one.co2e && Number(sumIncoming(one)) > 0 ? { name: one.name, unit: one.unit, ...one.co2e } : [],
+    one.co2e && countsForCo2e(one) ? { name: one.name, unit: one.unit, ...one.co2e } : [],
   );
   return (
     <FoldedTable id="co2e" title={words.table}>
@@ -79,13 +81,13 @@ export function Co2eFactors({ visit, custody }: ChartProps & { readonly custody:
           <tr>
             <th scope="row">{name}</th>
             <td class="n" data-label={words.counted}>
-              {formatExactQuantity(visit, { amount: counted, unit })}
+              {withMinus(formatExactQuantity(visit, { amount: counted, unit }))}
             </td>
             <td class="n" data-label={words.factor}>
               {factor === null ? words.noFactor : formatExactNumber(visit, factor)}
             </td>
             <td class="n" data-label={words.avoided} data-zero={avoided === null ? '' : undefined}>
-              {avoided !== null && visit.say.decimal(avoided)}
+              {avoided !== null && withMinus(visit.say.decimal(avoided))}
             </td>
             <td class="source" data-label={words.source} data-zero={source === null ? '' : undefined}>
               {source}

@@ -1,5 +1,6 @@
 // The choice of an earlier period, and the line that puts its figure beside a present one.
-import { COMPARISONS, findEarlierPeriod } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+import { COMPARISONS, findEarlierPeriod, type Dashboard } from '../index.ts';
 import { Linked, type ChartProps } from './chart-parts.tsx';
 import { dashboardPath } from './links.ts';
 import { isSamePeriod } from './named-periods.ts';
@@ -35,9 +36,19 @@ export function Earlier({ visit, dashboard: { comparison, recordsFrom }, text, t
   );
 }
 
+/** What the earlier figures may lack, if their period began before the founding. */
+export function explainEarlierRecords(visit: Visit, { comparison, foundedOn, recordsFrom }: Dashboard): string[] {
+  const { partly, entered } = visit.words.dashboards.comparison;
+  if (!comparison || comparison.from >= foundedOn) return [];
+  return [
+    ...(comparison.from < recordsFrom ? [partly({ day: formatDay(visit, recordsFrom) })] : []),
+    ...(recordsFrom < foundedOn ? [entered({ day: formatDay(visit, foundedOn) })] : []),
+  ];
+}
+
 export function ComparisonChoice({ visit, dashboard }: ChartProps) {
   const words = visit.words.dashboards.comparison;
-  const { comparison, foundedOn, recordsFrom } = dashboard;
+  const { comparison, recordsFrom } = dashboard;
   const [previous, lastYear] = COMPARISONS.map((kind) => ({ kind, period: findEarlierPeriod(dashboard, kind) }));
   const others = [previous, lastYear].flatMap((one) => {
     const period = one?.period;
@@ -51,12 +62,8 @@ export function ComparisonChoice({ visit, dashboard }: ChartProps) {
   if (!comparison && !isInVain && others.length === 0) return null;
   return (
     <p class="comparison">
-      {comparison && words.with({ period: formatPeriod(visit, comparison) })}
-      {comparison && comparison.from < recordsFrom && ` ${words.partly({ day: formatDay(visit, recordsFrom) })}`}
-      {comparison &&
-        comparison.from < foundedOn &&
-        recordsFrom < foundedOn &&
-        ` ${words.entered({ day: formatDay(visit, foundedOn) })}`}
+      {comparison && words.with({ period: formatPeriod(visit, dashboard), earlier: formatPeriod(visit, comparison) })}
+      {explainEarlierRecords(visit, dashboard).map((note) => ` ${note}`)}
       {isInVain && <span class="no-print">{words.impossible}</span>}
       {others.map((kind) => [
         ' ',

@@ -7,7 +7,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '../../media/index.ts';
-import type { Dashboard } from '../index.ts';
+import { showsLosses, type Dashboard } from '../index.ts';
 import type { ChartProps } from './chart-parts.tsx';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from './charts.tsx';
 import { ComparisonChoice } from './comparison.tsx';
@@ -52,7 +52,8 @@ function listActions({ visit, dashboard }: ChartProps) {
 function explainScope({ visit, dashboard: { custody, material } }: ChartProps) {
   const { page } = visit.words.dashboards;
   if (!custody) return page.forMembers;
-  if (material === null) return visit.query['via'] === 'totals' && page.quotesDiffer;
+  if (visit.query['via'] === 'totals') return page.quotesDiffer;
+  if (material === null) return !showsLosses(custody) && custody.materials.length > 0 && page.moreForMembers;
   return (
     <a class="no-print" href={visit.to(dashboardPath(visit, { material: undefined }))}>
       {page.allMaterials}
@@ -69,7 +70,8 @@ function Missing({ visit, dashboard }: ChartProps) {
   if (visit.isPast || dashboard.to < dashboard.today || dashboard.from > dashboard.today)
     return (
       <p class="soft">
-        {lacksProtocols && empty.noProtocols} {lacksMaterial && empty.noMaterial}
+        {lacksProtocols && (dashboard.material === null ? empty.noProtocols : empty.noneOnIt)}{' '}
+        {lacksMaterial && empty.noMaterial}
       </p>
     );
   const { member, roles } = visit.viewer;

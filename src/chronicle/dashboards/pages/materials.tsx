@@ -134,7 +134,7 @@ export function Materials(props: Props) {
           <tr>
             <th>{custody.material}</th>
             {columns.map((measure) => (
-              <th class="n">{measure === 'passedOn' ? custody.wentOut : measures[measure]}</th>
+              <th class="n">{measure === 'passedOn' ? custody.toOutsiders : measures[measure]}</th>
             ))}
             <td class="over-time" />
             {holders.length > 0 && <th class="held">{custody.heldBy}</th>}

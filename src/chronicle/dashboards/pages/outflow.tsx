@@ -1,15 +1,21 @@
 // Where the period's material went, and the two figures that funders ask for.
 import type { ComponentChildren } from 'preact';
 import { Section } from '#web/kit/section.tsx';
-import { sumIncoming, sumWasted, type CustodyShown } from '../index.ts';
-import { Amount, StackedBar, type ChartProps } from './chart-parts.tsx';
-import { Co2eFactors, Co2eFigure } from './co2e.tsx';
+import { sumIncoming, sumWasted, type CustodyShown, type MaterialShown, type ShownAmounts } from '../index.ts';
+import { Amount, Linked, StackedBar, type ChartProps } from './chart-parts.tsx';
+import { Co2eFactors, Co2eFigure, countsForCo2e } from './co2e.tsx';
 import { Earlier } from './comparison.tsx';
-import { formatAlike, formatAmount, formatShare } from './wording.ts';
+import { dashboardPath } from './links.ts';
+import { formatAlike, formatShare } from './wording.ts';
 
 const OUTFLOWS = ['usedHere', 'passedOn', 'recovered', 'destroyed', 'lostOrStolen'] as const;
 
 type Props = ChartProps & { readonly custody: CustodyShown };
+
+const MAX_UNWEIGHED = 5;
+
+const hasMoved = (amounts: ShownAmounts): boolean =>
+  Number(sumIncoming(amounts)) > 0 || OUTFLOWS.some((measure) => Number(amounts[measure]) !== 0);
 
 const listOutflows = (custody: CustodyShown) =>
   OUTFLOWS.map((measure) => ({ measure, amount: custody[measure] ?? '0', unit: custody.unit })).filter(
@@ -48,7 +54,7 @@ function Outflows({ custody, ...props }: Props) {
         <p>{outflow.none}</p>
       )}
       {outflows.length > 0 && <ul class="outflows">{outflows.map(line)}</ul>}
-      {custody.keptHere !== null && gone.length > 0 && <p class="aside">{outflow.keptHere}</p>}
+      {gone.some(({ measure }) => measure === 'usedHere') && <p class="aside">{outflow.keptHere}</p>}
     </div>
   );
 }
@@ -57,8 +63,10 @@ function Diverted({ custody, ...props }: Props) {
   const { visit, dashboard } = props;
   const { outflow } = visit.words.dashboards;
   const { diverted, unit } = custody;
-  const incoming = sumIncoming(custody);
-  if (!(Number(incoming) > 0)) return null;
+  const incoming = { amount: sumIncoming(custody), unit };
+  const wasted = { amount: sumWasted(custody), unit };
+  if (!(Number(incoming.amount) > 0)) return null;
+  const format = formatAlike(visit, [incoming, wasted]);
   const earlier = dashboard.comparison?.custody?.diverted ?? null;
   return (
     <div>
@@ -66,12 +74,37 @@ function Diverted({ custody, ...props }: Props) {
       {diverted !== null && <dd class="figure">{formatShare(visit, diverted)}</dd>}
       <dd>
         <Earlier {...props} text={earlier === null ? undefined : formatShare(visit, earlier)} />
-        {diverted === null
-          ? outflow.noShare({ isGain: Number(sumWasted(custody)) < 0 })
-          : outflow.divertedOf({ amount: formatAmount(visit, { amount: incoming, unit }) })}{' '}
-        {custody.passedOn !== '0' && outflow.afterOutsiders}
+        {Number(wasted.amount) < 0
+          ? outflow.gotBack
+          : outflow.wasted({ wasted: format(wasted), incoming: format(incoming) })}{' '}
+        {diverted === null && outflow.noShare} {custody.passedOn !== '0' && outflow.afterOutsiders}
       </dd>
     </div>
+  );
+}
+
+/** The materials whose litres or pieces came or went. Each has figures of its own, on its dashboard. */
+const listUnweighed = ({ materials, unit }: CustodyShown): MaterialShown[] =>
+  materials.filter((one) => one.unit !== unit && hasMoved(one));
+
+function Unweighed({ visit, dashboard, custody }: Props) {
+  const unweighed = listUnweighed(custody);
+  const { outflow, protocols } = visit.words.dashboards;
+  if (unweighed.length === 0) return null;
+  // A material that is also weighed has no other figures to go to.
+  const linkOf = ({ material }: MaterialShown) =>
+    custody.materials.some((one) => one.material === material && one.unit === custody.unit)
+      ? undefined
+      : visit.to(dashboardPath(visit, { material, from: dashboard.from, to: dashboard.to }));
+  const more = unweighed.length - MAX_UNWEIGHED;
+  return (
+    <p class="aside">
+      {outflow.unweighed}{' '}
+      {unweighed
+        .slice(0, MAX_UNWEIGHED)
+        .map((one, index) => [index > 0 && ', ', <Linked to={linkOf(one)}>{one.name}</Linked>])}
+      {more > 0 && `, ${protocols.andMore({ count: more })}`}
+    </p>
   );
 }
 
@@ -79,19 +112,19 @@ function Diverted({ custody, ...props }: Props) {
 export function WhereItWent(props: Props) {
   const { visit, custody } = props;
   const { co2e } = custody;
-  const hasMoved = Number(sumIncoming(custody)) > 0 || listOutflows(custody).length > 0;
-  const hasCo2e = custody.materials.some((one) => Number(sumIncoming(one)) > 0);
-  if (!co2e || !(hasMoved || hasCo2e)) return null;
+  const hasCo2e = custody.materials.some(countsForCo2e);
+  if (!co2e || !custody.materials.some(hasMoved)) return null;
   return (
     <Section id="where-it-went" title={visit.words.dashboards.outflow.title}>
       <div class="chart outflow">
         <div class="sides">
-          {hasMoved && <Outflows {...props} />}
+          {hasMoved(custody) && <Outflows {...props} />}
           <dl>
             <Diverted {...props} />
             {hasCo2e && <Co2eFigure {...props} co2e={co2e} />}
           </dl>
         </div>
+        <Unweighed {...props} />
         {hasCo2e && co2e.avoided !== null && <Co2eFactors {...props} />}
       </div>
     </Section>

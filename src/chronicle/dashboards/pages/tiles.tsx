@@ -76,17 +76,18 @@ function KeptHere({ custody, ...props }: CustodyProps) {
   ];
   if (keptHere === null && !(Number(leaving.amount) > 0)) return null;
   const format = formatAlike(visit, [incoming, leaving]);
-  const then = dashboard.comparison?.custody?.keptHere ?? null;
+  const then = dashboard.comparison?.custody;
+  const wasMoreOut = then && Number(sumLeaving(then)) > 0 ? tiles.moreOut : undefined;
   return (
     <Tile
       title={tiles.keptHere}
       spark={keptHere !== null && <Spark {...props} paint="takenIn" values={bySteps.map((step) => step.keptHere)} />}
       notes={[
-        keptHere === null && <strong>{tiles.moreLeft}</strong>,
-        keptHere === null
-          ? tiles.inAndOut({ incoming: format(incoming), leaving: format(leaving) })
-          : tiles.gone({ incoming: format(incoming), leaving: leaving.amount === '0' ? undefined : format(leaving) }),
-        dashboard.comparison && <Earlier {...props} text={then === null ? undefined : formatShare(visit, then)} />,
+        keptHere === null && <strong>{tiles.moreOut}</strong>,
+        tiles.inAndOut({ incoming: format(incoming), leaving: format(leaving) }),
+        dashboard.comparison && (
+          <Earlier {...props} text={then && then.keptHere !== null ? formatShare(visit, then.keptHere) : wasMoreOut} />
+        ),
       ]}
     >
       {keptHere !== null && <a href="#where-it-went">{formatShare(visit, keptHere)}</a>}

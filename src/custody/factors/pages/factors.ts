@@ -28,5 +28,11 @@ export const mayEnterFactors = ({ isPast, viewer }: Visit): boolean => !isPast &
 export const formatFactor = (visit: Visit, { amount, unit }: Factor): string =>
   `${formatExactNumber(visit, amount)} ${visit.words.custody.factors.form.fields.unit.options[unit]}`;
 
-export const describeFactor = (visit: Visit, factor: Factor): string =>
-  visit.words.custody.factors.sourced({ factor: formatFactor(visit, factor), source: factor.source });
+/** Above this many kilograms for a kilogram or a litre, the source probably gave the factor per tonne. */
+const UNUSUALLY_HIGH = 50;
+
+export function describeFactor(visit: Visit, factor: Factor): string {
+  const { sourced, high } = visit.words.custody.factors;
+  const said = sourced({ factor: formatFactor(visit, factor), source: factor.source });
+  return factor.unit !== 'H87' && Number(factor.amount) > UNUSUALLY_HIGH ? `${high} ${said}` : said;
+}

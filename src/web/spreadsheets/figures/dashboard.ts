@@ -3,6 +3,7 @@ import {
   listInForce,
   listTerms,
   showsLosses,
+  type Comparison,
   type Counted,
   type CustodyShown,
   type Dashboard,
@@ -12,6 +13,7 @@ import {
   type ShownAmounts,
 } from '#chronicle/dashboards';
 import { describeMissingFactors } from '#chronicle/dashboards/pages/co2e.tsx';
+import { explainEarlierRecords } from '#chronicle/dashboards/pages/comparison.tsx';
 import type { WholeList } from '#http';
 import { convert, dayOf, msOf, type Instant, type Unit } from '#kernel';
 import { formatReportDay, formatReportPeriod } from '#chronicle/documentaries/pages/period.ts';
@@ -185,6 +187,35 @@ function tabulateParties({ words }: Visit, { keptFromOutsiders: kept }: Dashboar
   };
 }
 
+/** The main figures beside those of the earlier period, if the reader asked for one. */
+function tabulateComparison(visit: Visit, dashboard: Dashboard): Table | undefined {
+  const { comparison, custody, keptFromOutsiders, votes } = dashboard;
+  if (!comparison || visit.query['compare'] === undefined) return undefined;
+  const { names, firstDay, lastDay, compared } = visit.words.spreadsheets.figures;
+  const column = columnOf<Comparison>;
+  const ofMembers = [
+    column(names.keptHere, 'share', (one) => one.custody?.keptHere),
+    column(names.diverted, 'share', (one) => one.custody?.diverted),
+    column(names.co2e, 'number', (one) => one.custody?.co2e?.avoided),
+  ];
+  return {
+    title: compared,
+    columns: [
+      column(firstDay, 'day', ({ from }) => from),
+      column(lastDay, 'day', ({ to }) => to),
+      column(`${names.takenIn} (${unitName(visit, custody?.unit ?? 'KGM')})`, 'number', (one) => one.custody?.takenIn),
+      ...(custody && showsLosses(custody) ? ofMembers : []),
+      column(names.keptFromOutsiders, 'number', (one) => one.keptFromOutsiders?.count),
+      column(names.turnout, 'share', (one) => one.turnout),
+    ],
+    rows: [
+      { ...comparison, from: dashboard.from, to: dashboard.to, custody, keptFromOutsiders, turnout: votes?.turnout },
+      comparison,
+    ],
+    notes: explainEarlierRecords(visit, dashboard),
+  };
+}
+
 export function layOutDashboard({ visit }: Columns, { answer: { body, position } }: WholeList): Workbook {
   const dashboard = body as Dashboard;
   const bySteps = listStepColumns(visit, dashboard);
@@ -199,6 +230,7 @@ export function layOutDashboard({ visit }: Columns, { answer: { body, position }
         dashboard,
         bySteps.map(([, column]) => column),
       ),
+    tabulateComparison(visit, dashboard),
     tabulateProtocols(visit, dashboard),
     tabulateParties(visit, dashboard),
     describeFigures(visit, { period: dashboard, position, figures: bySteps.map(([figure]) => figure), filters }),

@@ -51,7 +51,7 @@ export const figures = {
       '1 − (passed on + disposed of + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%.',
     diverted:
       '1 − (burnt or landfilled + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%. We do not know what outsiders did with what they got.',
-    co2e: 'An estimate: a material’s factor times what came in of it and was not burnt, landfilled, lost or stolen. It does not follow material through runs.',
+    co2e: 'An estimate: a material’s factor times what came in of it, less what was burnt, landfilled, lost or stolen. It does not follow material into what we make of it.',
     keptFromOutsiders: 'Siphon attempts, and those of our blocked offers that were meant for an outside party.',
     siphonAttempts: 'Requests and acceptances by outside parties that a protocol or a barrier refused.',
     blockedOffers: 'Our own offers that a protocol or a barrier refused.',
@@ -70,6 +70,7 @@ export const figures = {
   endedOn: 'Ended on',
   factor: 'CO₂e factor (kg for each kg, litre or piece)',
   source: 'Source of the factor',
+  compared: 'Compared',
   total: 'Total',
   totalByWeight: 'Total by weight',
   fileName: message<{ name: string; start: string; end: string }>('{name} {start} to {end}'),
