@@ -1,5 +1,5 @@
 // Each material's figures, who holds it and what protects it.
-import { isInPeriod } from '#kernel';
+import { isInPeriod, countDays } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import {
   covers,
@@ -72,8 +72,9 @@ function describeSpan({ visit: { words, say }, dashboard, of }: RowProps, protoc
     (phase) =>
       overlaps(phase, dashboard, dashboard.timeZone) && covers(phase.materials ?? protocol.materials, of.material),
   );
+  const formatDay = countDays(dashboard) > 366 ? say.dayAndYear : say.short;
   const [from, until] = [phases[0]?.start, phases.at(-1)?.end].map((at) =>
-    at && isInPeriod(dayIn(dashboard, at), dashboard) ? say.short(at) : undefined,
+    at && isInPeriod(dayIn(dashboard, at), dashboard) ? formatDay(at) : undefined,
   );
   return (from ?? until) && words.dashboards.custody.protectedFor({ from, until });
 }
