@@ -308,7 +308,7 @@ test('weekly meetings, a poll, a ration, an entered ballot and a board read as b
 
 test('CO₂e factors read as before', async () => {
   const { read, rows } = await openedAsFounder('co2e-factors.json.br');
-  expect(await rows('/co2e-factors')).toMatchObject([
+  expect(await rows('/carbon-factors')).toMatchObject([
     { material: 'slate', unit: 'KGM', amount: '0.25', source: 'Our own study' },
   ]);
   expect(await read('/dashboard')).toMatchObject({ custody: { co2e: { avoided: '250' } } });

@@ -15,6 +15,7 @@ journey();
 
 /** Parts of paths that are no ids. */
 const NAMED: Readonly<Record<string, string>> = {
+  unit: 'KGM',
   role: 'keeper',
   scope: 'all',
   medium: 'a1'.repeat(32),

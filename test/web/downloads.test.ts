@@ -205,7 +205,7 @@ describe('the figures', () => {
   });
 
   test('of one material have its CO₂e with the source, after the older columns of the CSV', async () => {
-    await town.does(town.zara, 'PUT /materials/film/co2e-factor', { unit: 'LTR', amount: '0.5', source: '=Study' });
+    await town.does(town.zara, 'PUT /materials/film/carbon-factor', { unit: 'LTR', amount: '0.5', source: '=Study' });
     const asked = `${SPRING}&material=film`;
     expect(await csvHeadings(`/dashboard.csv?${asked}`)).toMatch(
       /^Material,Unit,Stock at the start,Taken in,Made,Found,Went to outsiders,Used,Disposed of,Lost,Stolen,Stock at the end,Material code,Passed on/,

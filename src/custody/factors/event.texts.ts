@@ -3,9 +3,9 @@
 export const factorsEvents = {
   acts: { Co2eFactorSet: 'Entered a CO₂e factor', Co2eFactorRemoved: 'Removed a CO₂e factor' },
   recordSentences: {
-    Co2eFactorSet: '{actor} set the [CO₂e factor](/co2e-factors) of {material} to {avoided} per kilogram.',
-    'Co2eFactorSet unit=LTR': '{actor} set the [CO₂e factor](/co2e-factors) of {material} to {avoided} per litre.',
-    'Co2eFactorSet unit=H87': '{actor} set the [CO₂e factor](/co2e-factors) of {material} to {avoided} per piece.',
-    Co2eFactorRemoved: '{actor} removed a [CO₂e factor](/co2e-factors) of {material}.',
+    Co2eFactorSet: '{actor} set the [CO₂e factor](/carbon-factors) of {material} to {avoided} per kilogram.',
+    'Co2eFactorSet unit=LTR': '{actor} set the [CO₂e factor](/carbon-factors) of {material} to {avoided} per litre.',
+    'Co2eFactorSet unit=H87': '{actor} set the [CO₂e factor](/carbon-factors) of {material} to {avoided} per piece.',
+    Co2eFactorRemoved: '{actor} removed a [CO₂e factor](/carbon-factors) of {material}.',
   },
 };

@@ -35,7 +35,7 @@ export class FactorController {
     private readonly views: Views,
   ) {}
 
-  @Put('materials/:material/co2e-factor')
+  @Put('materials/:material/carbon-factor')
   @ForLinkedPersons()
   @Describes(
     'Enter a material’s CO₂e factor',
@@ -46,7 +46,7 @@ export class FactorController {
     return this.commands.run(command, acting);
   }
 
-  @Post('materials/:material/co2e-factor/:unit/removal')
+  @Post('materials/:material/carbon-factor/:unit/removal')
   @ForLinkedPersons()
   @Describes('Remove a material’s CO₂e factor', 'For stewards. Its factors for other units stay.')
   @Rejects('StewardRequired', 'NoSuchFactor')
@@ -54,7 +54,7 @@ export class FactorController {
     return this.commands.run(command, acting);
   }
 
-  @Get('co2e-factors')
+  @Get('carbon-factors')
   @ForRoles('member', 'auditor')
   @Describes('List the CO₂e factors that stewards have entered')
   @Answers('Co2eFactor', factorRow, 'page')

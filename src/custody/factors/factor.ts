@@ -18,7 +18,7 @@ interface FactorContext extends Act {
 }
 
 export const factorDecider = decider<FactorEvent, Units>()({
-  name: 'co2e-factors',
+  name: 'carbon-factors',
   initial: [],
   evolve(units, { type, data }) {
     const others = units.filter((unit) => unit !== data.unit);

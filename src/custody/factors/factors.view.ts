@@ -4,7 +4,7 @@ import { materialKey, type FigureUnit } from '../ledger/figures.ts';
 import type { FactorEvent } from './factor.events.ts';
 
 export const factorsView = view<FactorEvent>()({
-  name: 'co2e-factors',
+  name: 'carbon-factors',
   version: 1,
   tables: {
     /** Keyed by `materialKey`. `amount` is the kilograms of CO₂e avoided by one `unit` of the material. */

@@ -54,7 +54,7 @@ const SPECS = {
   dashboard: {
     section: 'today',
     path: '/dashboard',
-    covers: ['access-keys', 'co2e-factors'],
+    covers: ['access-keys', 'carbon-factors'],
     content: [lots, protocols],
     starters: ['steward'],
   },

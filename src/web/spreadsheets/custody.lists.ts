@@ -212,7 +212,7 @@ export const CUSTODY_LISTS: ListSheets = {
       text('materialCode', ({ key }) => key),
     ],
   },
-  '/co2e-factors': {
+  '/carbon-factors': {
     columns: factorColumns,
     workbook(make, { rows }) {
       const { title } = make.words.custody.factors;

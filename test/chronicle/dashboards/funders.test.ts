@@ -23,7 +23,7 @@ const sell = (lot: string, amount: number) =>
 const writeOff = (amount: number, how: object) =>
   town.does(town.kim, `POST /lots/${rubble}/write-offs`, { ...how, quantity: kg(amount) });
 const enterFactor = (material: string, amount: string, unit = 'KGM') =>
-  town.does(town.zara, `PUT /materials/${material}/co2e-factor`, { unit, amount, source: 'Our own <study>' });
+  town.does(town.zara, `PUT /materials/${material}/carbon-factor`, { unit, amount, source: 'Our own <study>' });
 const keep = (...materials: string[]) => [{ kind: 'untouchable', id: 'keep', materials, parties: 'all-external' }];
 
 async function linkOn(path: string, label: string): Promise<string> {
@@ -304,7 +304,7 @@ test('landfilling older stock takes back its CO₂e, so that periods add up', as
 });
 
 test('a factor that looks like one per tonne is pointed out', async () => {
-  expect(await textOf('/co2e-factors')).not.toContain('Unusually high');
+  expect(await textOf('/carbon-factors')).not.toContain('Unusually high');
   await enterFactor(glass, '300');
-  expect(await textOf('/co2e-factors')).toContain('Glass Unusually high');
+  expect(await textOf('/carbon-factors')).toContain('Glass Unusually high');
 });

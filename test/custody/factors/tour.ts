@@ -6,10 +6,10 @@ export const factors: YardTour = {
   sight: { Co2eFactorSet: MEMBERS, Co2eFactorRemoved: MEMBERS },
   async walk(town) {
     const { zara, mara, does, reads } = town;
-    const factor = `/materials/${await town.material()}/co2e-factor`;
+    const factor = `/materials/${await town.material()}/carbon-factor`;
     for (const unit of ['KGM', 'LTR', 'H87'])
       await does(zara, `PUT ${factor}`, { unit, amount: '7.5', source: 'A made-up table' });
     await does(zara, `POST ${factor}/LTR/removal`);
-    await reads(mara, '/co2e-factors');
+    await reads(mara, '/carbon-factors');
   },
 };

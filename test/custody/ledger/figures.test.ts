@@ -222,7 +222,7 @@ describe('in a random history', () => {
 
   test('CO₂e avoided is the factor times what came in and was not wasted, and the rest is named as missing', async () => {
     const material = [...lots.values()][0]!.material;
-    await town.does(town.zara, `PUT /materials/${material}/co2e-factor`, {
+    await town.does(town.zara, `PUT /materials/${material}/carbon-factor`, {
       unit: 'KGM',
       amount: '3',
       source: 'A study',

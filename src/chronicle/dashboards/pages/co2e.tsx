@@ -27,7 +27,7 @@ export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2
   const { visit, dashboard } = props;
   const words = visit.words.dashboards.co2e;
   const enter = mayEnterFactors(visit) && (
-    <a class="no-print" href="/co2e-factors">
+    <a class="no-print" href="/carbon-factors">
       {words.enter}
     </a>
   );

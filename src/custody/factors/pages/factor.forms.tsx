@@ -18,12 +18,12 @@ async function loadMaterial(visit: Visit) {
   const tables = await visit.read(materialCustodyView);
   const { name } = tables.material.get(code) ?? notFound('material', code);
   const factors = await loadFactorsOf(visit, code);
-  const list = { title: visit.words.custody.factors.title, href: '/co2e-factors' };
+  const list = { title: visit.words.custody.factors.title, href: '/carbon-factors' };
   return { list, name, factors, units: unitsOf(tables, code, factors) };
 }
 
 export const factorForm = commandForm(SetCo2eFactor, {
-  path: 'materials/:material/co2e-factor',
+  path: 'materials/:material/carbon-factor',
   async subject(visit) {
     const { list, name, factors, units } = await loadMaterial(visit);
     const asked = visit.submittedField(OPENED_FOR) ?? visit.query['unit'];
@@ -36,7 +36,7 @@ export const factorForm = commandForm(SetCo2eFactor, {
         {factors.map((one) => (
           <p>
             {formatFactor(visit, one)} ·{' '}
-            <a href={`/materials/${one.material}/co2e-factor/${one.unit}/removal`}>
+            <a href={`/materials/${one.material}/carbon-factor/${one.unit}/removal`}>
               {visit.words.custody.factors.removal.title}
             </a>
           </p>
@@ -56,7 +56,7 @@ export const factorForm = commandForm(SetCo2eFactor, {
 });
 
 export const removalForm = commandForm(RemoveCo2eFactor, {
-  path: 'materials/:material/co2e-factor/:unit/removal',
+  path: 'materials/:material/carbon-factor/:unit/removal',
   async subject(visit) {
     const { list, name, factors } = await loadMaterial(visit);
     const factor = factors.find(({ unit }) => unit === visit.params['unit']);

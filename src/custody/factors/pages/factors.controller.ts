@@ -17,7 +17,7 @@ const MATERIALS_PER_PAGE = 50;
 export class FactorPages {
   constructor(private readonly pages: Pages) {}
 
-  @Page('co2e-factors')
+  @Page('carbon-factors')
   async list(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const tables = await visit.read(materialCustodyView);

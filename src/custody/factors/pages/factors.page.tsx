@@ -28,7 +28,7 @@ function FactorLine({ visit, material, name, unit, factor }: Line & { readonly v
   return (
     <ListItem title={name} detail={factor ? describeFactor(visit, factor) : none({ unit })}>
       {mayEnterFactors(visit) && (
-        <ButtonLink variant="secondary" href={`/materials/${material}/co2e-factor?unit=${unit}`}>
+        <ButtonLink variant="secondary" href={`/materials/${material}/carbon-factor?unit=${unit}`}>
           {factor ? change : enter}
           <span class="unseen"> {name}</span>
         </ButtonLink>
@@ -42,7 +42,7 @@ export function FactorsPage({ visit, lines, next }: Props) {
   const { title, lead, empty } = custody.factors;
   const actions = lines.some(({ factor }) => factor) && (
     <More visit={visit}>
-      <SpreadsheetLink visit={visit} list="/co2e-factors" />
+      <SpreadsheetLink visit={visit} list="/carbon-factors" />
     </More>
   );
   return (

@@ -109,7 +109,7 @@ export function MaterialPage({ row, factors, ...seen }: MaterialData) {
           <a href={`/materials/${key}/name`}>{visit.words.custody.names.material.title}</a>
         )}
         {mayEnterFactors(visit) && (
-          <a href={`/materials/${key}/co2e-factor`}>{visit.words.custody.factors.form.title}</a>
+          <a href={`/materials/${key}/carbon-factor`}>{visit.words.custody.factors.form.title}</a>
         )}
       </More>
     </>

@@ -121,7 +121,7 @@ test('a steward answers a claim with quotes, and readers see what has changed si
   const follow = async (href: string) => visitor.open((await visitor.open(href)).location ?? href);
   const opened = await Promise.all(links.map(follow));
   expect(opened.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
-  expect(opened.at(-1)?.text).toContain('Siphon attempts 1');
+  expect(opened.at(-1)?.text).toContain('1 siphon attempt');
   expect((await visitor.open('/')).text).toContain('Our answer');
 
   const everything = [await allPublicAbout(path), ...opened.map((page) => page.html)].join();

@@ -4,7 +4,7 @@ import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { openTown, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
-const LIST = '/co2e-factors';
+const LIST = '/carbon-factors';
 const source = 'A made-up table';
 let town: TownWithYard;
 let zara: Browser;
@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-const formOf = (material: string) => `/materials/${material}/co2e-factor`;
+const formOf = (material: string) => `/materials/${material}/carbon-factor`;
 const enter = (material: string, unit: string, amount: string) =>
   town.does(town.zara, `PUT ${formOf(material)}`, { unit, amount, source });
 
