@@ -152,8 +152,10 @@ export {
 } from './protocol-status/binding.queries.ts';
 export {
   findTimeInForce,
+  listInForce,
   listProtocolCourses,
   listProtocolPhases,
+  listRunsInForce,
   PROTOCOL_STATES,
   type ProtocolCourse,
   type ProtocolState,

@@ -1,9 +1,9 @@
 // How much of a protocol's materials went to outsiders before and after it first took effect.
+import { coversMaterial } from '#community';
 import { sumMeasure, type LedgerTables } from '#custody';
-import type { ProtocolCourse } from '#governance';
+import { listRunsInForce, type ProtocolCourse } from '#governance';
 import { addDays, countDays, dayOf, msOf, type Day } from '#kernel';
 import type { BeforeAndAfter } from './dashboard.ts';
-import { covers, listInForce } from './protection.ts';
 import type { Scope } from './scope.ts';
 
 export const MIN_SPAN_DAYS = 14;
@@ -16,13 +16,12 @@ const daysBetween = (from: Day, to: Day): number => countDays({ from, to }) - 1;
  * day is in neither span, because it has hours of both. Undefined for a barrier, or a protocol on no material.
  */
 export function findFirstEffect({ timeZone, today, salesFrom }: Scope, course: ProtocolCourse) {
-  const phases = listInForce(course);
-  const [first] = phases;
+  const [run = []] = listRunsInForce(course);
+  const [first] = run;
   const materials = first?.materials ?? course.materials;
   if (!first || course.kind === 'barrier' || materials.length === 0) return undefined;
   const day = dayOf(msOf(first.start), timeZone);
-  // An amendment starts a phase as the one before it ends, and does not interrupt the protocol.
-  const end = phases.find((phase, index) => phases[index + 1]?.start !== phase.end)?.end;
+  const end = run.at(-1)?.end;
   const lastDay = end ? addDays(dayOf(msOf(end), timeZone), -1) : today;
   return { day, materials, daysBefore: daysBetween(salesFrom, day), daysAfter: daysBetween(day, lastDay) };
 }
@@ -35,7 +34,7 @@ export function compareBeforeAndAfter(
 ): BeforeAndAfter | null {
   const { material, clearance } = scope;
   const effect = findFirstEffect(scope, course);
-  if (!effect || (material !== undefined && !covers(effect.materials, material))) return null;
+  if (!effect || (material !== undefined && !coversMaterial(effect, material))) return null;
   const days = Math.min(effect.daysBefore, effect.daysAfter, MAX_SPAN_DAYS);
   if (days < MIN_SPAN_DAYS) return null;
   const before = { from: addDays(effect.day, -days), to: addDays(effect.day, -1) };

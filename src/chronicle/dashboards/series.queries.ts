@@ -1,7 +1,7 @@
 // One measure over time, as flat rows that any charting tool can draw.
 import { communityView, readCommunity } from '#community';
 import { materialCustodyView } from '#custody';
-import { listProtocolCourses, protocolStatusView } from '#governance';
+import { listProtocolCourses, protocolStatusView, listInForce } from '#governance';
 import { addAmounts, countSteps, divideIntoSteps, STEPS, type Day, type Period, type Step, type Unit } from '#kernel';
 import type { ReadView } from '../stories/index.ts';
 import type { Clearance } from './clearance.ts';
@@ -58,7 +58,7 @@ export function assertMayRead(query: SeriesQuery, clearance: Clearance): void {
 async function readNames(read: ReadView, dimension: Dimension): Promise<(key: string) => string | undefined> {
   if (dimension === 'protocol') {
     const courses = listProtocolCourses(await read(protocolStatusView));
-    const enacted = courses.filter(({ phases }) => phases.some(({ kind }) => kind === 'in-force'));
+    const enacted = courses.filter((course) => listInForce(course).length > 0);
     const titles = new Map(enacted.map(({ key, title }) => [key, title]));
     return (key) => titles.get(key);
   }

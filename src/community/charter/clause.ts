@@ -165,7 +165,7 @@ export function partiesNamedIn(clause: Clause): readonly string[] {
   }
 }
 
-export const coversMaterial = ({ materials }: Clause, material: string): boolean =>
+export const coversMaterial = ({ materials }: Pick<Clause, 'materials'>, material: string): boolean =>
   materials === 'all' || materials.includes(material);
 
 export const freesProducts = (clause: Clause): boolean => 'freesProducts' in clause && clause.freesProducts === true;

@@ -1,5 +1,11 @@
 // Queries for the protocols and barriers that currently apply to a material.
-import { coversMaterialOrInputs, barrierCoversMaterial, type BarrierScope, type Clause } from '#community';
+import {
+  coversMaterialOrInputs,
+  barrierCoversMaterial,
+  coversMaterial,
+  type BarrierScope,
+  type Clause,
+} from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../sessions/mandates.view.ts';
@@ -55,7 +61,7 @@ export function listDatedBindings(
   madeOf: readonly string[],
 ): DatedBinding[] {
   const covers = ({ materials = [] }: Phase): boolean =>
-    materials === 'all' || [material, ...madeOf].some((one) => materials.includes(one));
+    [material, ...madeOf].some((one) => coversMaterial({ materials }, one));
   return protocolsCovering(tables, material, now, madeOf).map((binding) => {
     const phases = listProtocolPhases(tables, binding.protocol);
     return { ...binding, phases, coversSince: findTimeInForce(phases.filter(covers))?.since ?? binding.enactedAt };

@@ -32,13 +32,23 @@ export interface TimeInForce {
   readonly amendedAt: Instant | undefined;
 }
 
-/**
- * The latest unbroken run in force, even if it has ended. Amendments and renewals do not interrupt it. Undefined for a
- * protocol that has only been proposed.
- */
+export const listInForce = ({ phases }: Pick<ProtocolCourse, 'phases'>): Phase[] =>
+  phases.filter(({ kind }) => kind === 'in-force');
+
+/** The phases in force, by unbroken runs. An amendment or a renewal starts a phase as the one before it ends. */
+export function listRunsInForce(course: Pick<ProtocolCourse, 'phases'>): Phase[][] {
+  const runs: Phase[][] = [];
+  for (const phase of listInForce(course)) {
+    const run = runs.at(-1);
+    if (run?.at(-1)?.end === phase.start) run.push(phase);
+    else runs.push([phase]);
+  }
+  return runs;
+}
+
+/** The latest run in force, even if it has ended. Undefined for a protocol that has only been proposed. */
 export function findTimeInForce(phases: readonly Phase[]): TimeInForce | undefined {
-  const inForce = phases.filter(({ kind }) => kind === 'in-force');
-  const [first, ...later] = inForce.slice(inForce.findLastIndex(({ start }, i) => inForce[i - 1]?.end !== start));
+  const [first, ...later] = listRunsInForce({ phases }).at(-1) ?? [];
   return first && { since: first.start, amendedAt: later.findLast(({ isAmendment }) => isAmendment)?.start };
 }
 

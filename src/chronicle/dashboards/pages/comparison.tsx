@@ -1,6 +1,6 @@
 // The choice of an earlier period, and the line that puts its figure beside a present one.
 import type { Visit } from '#web/visit.ts';
-import { COMPARISONS, findEarlierPeriod, type Dashboard } from '../index.ts';
+import { COMPARISONS, findEarlierPeriod, isOver, type Dashboard } from '../index.ts';
 import { Linked, type ChartProps } from './chart-parts.tsx';
 import { dashboardPath } from './links.ts';
 import { isSamePeriod } from './named-periods.ts';
@@ -53,7 +53,7 @@ export function ComparisonChoice({ visit, dashboard }: ChartProps) {
   const others = [previous, lastYear].flatMap((one) => {
     const period = one?.period;
     // Only somebody who reports on a period that is over has a use for a part of the earlier one.
-    if (!period || (period.from < recordsFrom && dashboard.to >= dashboard.today)) return [];
+    if (!period || (period.from < recordsFrom && !isOver(dashboard))) return [];
     const isShown = comparison && isSamePeriod(comparison, period);
     const isLastYearToo = one === previous && lastYear?.period && isSamePeriod(lastYear.period, period);
     return isShown || isLastYearToo ? [] : one.kind;

@@ -1,4 +1,5 @@
 // Columns of what was taken in and what went out, with the days on which protocols came into force.
+import { listInForce } from '#governance';
 import { countDays, isInPeriod } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Dashboard, Masses } from '../index.ts';
@@ -32,9 +33,9 @@ function reachOf({ takenIn, passedOn, wentOut }: Masses) {
 /** The protocols on material that came into force in the period. If there are many, those that refused most. */
 function listStarts({ visit: { words, say }, dashboard, isReport }: ChartProps) {
   const formatDay = countDays(dashboard) > 366 ? say.dayAndYear : say.dayAndMonth;
-  const starts = dashboard.protocols.flatMap(({ title, phases, ...protocol }) => {
+  const starts = dashboard.protocols.flatMap(({ title, ...protocol }) => {
     if (protocol.kind === 'barrier' || protocol.materials.length === 0) return [];
-    const start = phases.find(({ kind }) => kind === 'in-force')?.start;
+    const start = listInForce(protocol)[0]?.start;
     if (start === undefined || !isInPeriod(dayIn(dashboard, start), dashboard)) return [];
     const refusals = (isReport ? protocol.refusals : protocol.keptFromOutsiders?.count) ?? 0;
     const label = words.dashboards.custody.start({

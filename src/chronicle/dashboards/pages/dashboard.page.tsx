@@ -7,7 +7,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '../../media/index.ts';
-import { showsLosses, type Dashboard } from '../index.ts';
+import { showsLosses, isOver, type Dashboard } from '../index.ts';
 import type { ChartProps } from './chart-parts.tsx';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from './charts.tsx';
 import { ComparisonChoice } from './comparison.tsx';
@@ -67,7 +67,7 @@ function Missing({ visit, dashboard }: ChartProps) {
   const lacksProtocols = dashboard.protocols.length === 0;
   const lacksMaterial = dashboard.custody !== null && !hasMaterial(dashboard);
   if (!lacksProtocols && !lacksMaterial) return null;
-  if (visit.isPast || dashboard.to < dashboard.today || dashboard.from > dashboard.today)
+  if (visit.isPast || isOver(dashboard) || dashboard.from > dashboard.today)
     return (
       <p class="soft">
         {lacksProtocols && (dashboard.material === null ? empty.noProtocols : empty.noneOnIt)}{' '}

@@ -1,4 +1,5 @@
 // The sentence that sums up a period.
+import { listInForce } from '#governance';
 import type { Quantity } from '#kernel';
 import type { Sentence } from '#messages';
 import { materialInWords } from '#web/kit/clause.ts';
@@ -31,9 +32,7 @@ function spellOut(visit: Visit, quantity: Quantity): string {
 
 const countInForce = (dashboard: Dashboard): number =>
   dashboard.protocols.filter(
-    ({ kind, phases }) =>
-      kind === 'protocol' &&
-      phases.some((phase) => phase.kind === 'in-force' && dayIn(dashboard, phase.start) <= dashboard.to),
+    (one) => one.kind === 'protocol' && listInForce(one).some(({ start }) => dayIn(dashboard, start) <= dashboard.to),
   ).length;
 
 /** How a sentence on the intake ends: with the share that stayed, or with what the reader may know instead. */

@@ -1,11 +1,12 @@
 // Each material's figures, who holds it and what protects it.
+import { listInForce } from '#governance';
 import { isInPeriod, countDays } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import {
-  covers,
   HOLDERS,
-  listInForce,
   overlaps,
+  phaseCovers,
+  isOver,
   type CustodyShown,
   type MaterialShown,
   type ProtocolShown,
@@ -67,10 +68,9 @@ function HeldAmounts({ visit, custody, holders }: Props & { readonly holders: re
 
 /** `from 14 April`, `until 3 May` or both, if it covered the material for only a part of a period that is over. */
 function describeSpan({ visit: { words, say }, dashboard, of }: RowProps, protocol: ProtocolShown): string | undefined {
-  if (dashboard.to >= dashboard.today) return undefined;
+  if (!isOver(dashboard)) return undefined;
   const phases = listInForce(protocol).filter(
-    (phase) =>
-      overlaps(phase, dashboard, dashboard.timeZone) && covers(phase.materials ?? protocol.materials, of.material),
+    (phase) => overlaps(phase, dashboard, dashboard.timeZone) && phaseCovers(protocol, phase, of.material),
   );
   const formatDay = countDays(dashboard) > 366 ? say.dayAndYear : say.short;
   const [from, until] = [phases[0]?.start, phases.at(-1)?.end].map((at) =>
@@ -92,7 +92,7 @@ function Protection(props: RowProps) {
   };
   if (rules.length > 0) return <>{rules.map(show)}</>;
   const link = linkTo(`/proposals/new?rule=untouchable&materials=${encodeURIComponent(of.material)}`);
-  const canPropose = visit.viewer.member && !visit.isPast && dashboard.to >= dashboard.today;
+  const canPropose = visit.viewer.member && !visit.isPast && !isOver(dashboard);
   return (
     <span class="soft">
       <Phrase of={visit.words.dashboards.custody.unprotected({ link, canPropose })} />

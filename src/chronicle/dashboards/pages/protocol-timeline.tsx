@@ -1,9 +1,9 @@
 // Each protocol's state, and its course over the period: discussion and vote, the time in force, and what it refused.
-import type { Phase, ProtocolState } from '#governance';
+import { listInForce, type Phase, type ProtocolState } from '#governance';
 import { addDays, countDays, type Period } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
-import { listInForce, RANKS, type Dashboard, type ProtocolShown } from '../index.ts';
+import { RANKS, isOver, type Dashboard, type ProtocolShown } from '../index.ts';
 import { BeforeAndAfterSentence } from './before-and-after.tsx';
 import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { KeptCount, KeptParts } from './kept.tsx';
@@ -44,7 +44,7 @@ function asAtEnd(dashboard: Dashboard, protocol: ProtocolShown): Row {
   return { ...protocol, state, materials: last.materials ?? protocol.materials };
 }
 
-const isLookingBack = ({ dashboard, isReport }: ChartProps): boolean => !isReport && dashboard.to < dashboard.today;
+const isLookingBack = ({ dashboard, isReport }: ChartProps): boolean => !isReport && isOver(dashboard);
 
 /** A report counted only siphon attempts, and keeps to that. */
 function asPublished(protocol: ProtocolShown): Row {

@@ -1,6 +1,5 @@
 // A period's dashboard as a workbook for a funder. It has only what is in the route's own response.
 import {
-  listInForce,
   listTerms,
   showsLosses,
   type Comparison,
@@ -14,6 +13,7 @@ import {
 } from '#chronicle/dashboards';
 import { describeMissingFactors } from '#chronicle/dashboards/pages/co2e.tsx';
 import { explainEarlierRecords } from '#chronicle/dashboards/pages/comparison.tsx';
+import { listInForce } from '#governance';
 import type { WholeList } from '#http';
 import { convert, dayOf, msOf, type Instant, type Unit } from '#kernel';
 import { formatReportDay, formatReportPeriod } from '#chronicle/documentaries/pages/period.ts';
