@@ -39,11 +39,7 @@ function showSabotage(
 }
 
 /** Unasked, it compares with the period before, and only if the community existed for all of that. */
-async function readComparison(
-  read: ReadView,
-  scope: Scope,
-  shown: Omit<Dashboard, 'comparison'>,
-): Promise<Comparison | null> {
+async function readComparison(read: ReadView, scope: Scope, shown: Dashboard): Promise<Comparison | null> {
   const kind = scope.compare ?? 'previous';
   const period = findEarlierPeriod(shown, kind);
   if (!period || (scope.compare === undefined && period.from < scope.foundedOn)) return null;
@@ -58,15 +54,12 @@ async function readComparison(
   };
 }
 
-/** @throws Rejection TooManyYears */
-export async function readDashboard(read: ReadView, query: DashboardQuery): Promise<Dashboard> {
-  const scope = await readScope(read, query);
+async function readFigures(read: ReadView, scope: Scope): Promise<Dashboard> {
   const { period, today, timeZone, foundedOn, recordsFrom, step, steps, material = null } = scope;
   const { everything, totals, decisions } = scope.clearance;
-  const [people, governance, ledger, defence, siphoning] = await Promise.all([
+  const [people, governance, defence, siphoning] = await Promise.all([
     read(communityView),
     read(protocolStatusView),
-    totals ? read(ledgerView) : null,
     read(defenceLogView),
     read(siphoningView),
   ]);
@@ -75,10 +68,10 @@ export async function readDashboard(read: ReadView, query: DashboardQuery): Prom
   const protocols = selectCourses(scope, courses).map((course) => ({
     ...course,
     ...refusals.under(course.key),
-    beforeAndAfter: ledger && compareBeforeAndAfter(ledger, scope, course),
+    beforeAndAfter: null,
   }));
   const isWhole = material === null;
-  const shown = {
+  return {
     ...period,
     timeZone,
     today,
@@ -93,6 +86,31 @@ export async function readDashboard(read: ReadView, query: DashboardQuery): Prom
     reportedAttempts: everything && isWhole ? counted(countReportedAttempts(siphoning, steps)) : null,
     votes: decisions && isWhole ? showVotes(countVotes(governance, steps, timeZone)) : null,
     sabotageReports: everything && isWhole ? showSabotage(defence, people, period, steps) : null,
+    comparison: null,
   };
-  return { ...shown, comparison: await readComparison(read, scope, shown) };
+}
+
+/**
+ * The period's own figures, which are all that the wall, embeds and reports show.
+ * @throws Rejection TooManyYears
+ */
+export const readDashboard = async (read: ReadView, query: DashboardQuery): Promise<Dashboard> =>
+  readFigures(read, await readScope(read, query));
+
+/**
+ * Also compares: with an earlier period, and each protocol's before and after.
+ * @throws Rejection TooManyYears
+ */
+export async function readComparedDashboard(read: ReadView, query: DashboardQuery): Promise<Dashboard> {
+  const scope = await readScope(read, query);
+  const shown = await readFigures(read, scope);
+  const ledger = scope.clearance.totals ? await read(ledgerView) : null;
+  return {
+    ...shown,
+    protocols: shown.protocols.map((one) => ({
+      ...one,
+      beforeAndAfter: ledger && compareBeforeAndAfter(ledger, scope, one),
+    })),
+    comparison: await readComparison(read, scope, shown),
+  };
 }

@@ -24,7 +24,7 @@ import { dayOf, msOf, STEPS, type Step, type Unit, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import type { ReadView } from '../stories/index.ts';
 import { clearanceOf } from './clearance.ts';
-import { readDashboard } from './dashboard.queries.ts';
+import { readComparedDashboard } from './dashboard.queries.ts';
 import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
 import { dashboardSchema, seriesSchema } from './dashboards.schemas.ts';
 import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
@@ -134,7 +134,7 @@ export class DashboardsController {
     const { position, read, ...query } = await this.open(at, asked, viewer);
     const { material, compare } = asked;
     await assertFiltersExist(read, { material });
-    return timeDependentAnswer(position, await readDashboard(read, { ...query, material, compare }));
+    return timeDependentAnswer(position, await readComparedDashboard(read, { ...query, material, compare }));
   }
 
   private async open(at: Reading, asked: PeriodQuery, viewer: Viewer) {

@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
 import { parsePeriod, SeeOther, notFound, type Html } from '#http';
-import { dayOf, lastTwelveMonths, msOf, Rejection, type Day } from '#kernel';
+import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day } from '#kernel';
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -11,9 +11,9 @@ import { Lookups } from '#web/today/lookups.ts';
 import { marksOf } from '#web/today/marks.ts';
 import { NoCommunity } from '#web/today/visitors.page.tsx';
 import type { Visit } from '#web/visit.ts';
-import { COMPARISONS, type Dashboard } from '../index.ts';
+import { COMPARISONS, readComparedDashboard, type Dashboard } from '../index.ts';
 import { DashboardPage } from './dashboard.page.tsx';
-import { loadDashboard } from './load.ts';
+import { queryOf } from './load.ts';
 import { loadNotes } from './notes.ts';
 
 const WRONG_DATES = new Set(['InvalidDay', 'PeriodEndsBeforeStart', 'TooManyYears']);
@@ -26,12 +26,14 @@ async function loadAskedPeriod(visit: Visit): Promise<{ dashboard: Dashboard; wr
     material: visit.query['material'] || undefined,
     compare: parseChoice(visit, 'compare', COMPARISONS),
   };
+  const load = (period?: AskedPeriod) =>
+    readComparedDashboard((view) => visit.read(view), { ...queryOf(visit, period), ...choices });
   try {
     const period = parsePeriod(visit.query, visit.say.timeZone);
-    return { dashboard: await loadDashboard(visit, period, choices), wrongDates: undefined };
+    return { dashboard: await load(period), wrongDates: undefined };
   } catch (error) {
     if (!(error instanceof Rejection) || !WRONG_DATES.has(error.name)) throw error;
-    return { dashboard: await loadDashboard(visit, undefined, choices), wrongDates: error };
+    return { dashboard: await load(), wrongDates: error };
   }
 }
 

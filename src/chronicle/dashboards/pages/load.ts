@@ -13,8 +13,5 @@ export function queryOf({ say, viewer }: Visit, period?: AskedPeriod): Dashboard
  * The figures that the visit's reader may see.
  * @throws Rejection TooManyYears
  */
-export const loadDashboard = (
-  visit: Visit,
-  period?: AskedPeriod,
-  choices: Pick<DashboardQuery, 'material' | 'compare'> = {},
-): Promise<Dashboard> => readDashboard((view) => visit.read(view), { ...queryOf(visit, period), ...choices });
+export const loadDashboard = (visit: Visit, period?: AskedPeriod): Promise<Dashboard> =>
+  readDashboard((view) => visit.read(view), queryOf(visit, period));

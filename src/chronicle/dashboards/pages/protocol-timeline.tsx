@@ -52,7 +52,7 @@ function asPublished(protocol: ProtocolShown): Row {
   const attempts = (count: number) => ({ count, siphonAttempts: count, blockedOffers: 0 });
   const overTime = refusalsOverTime?.map((week) => ({ ...week, ...attempts(week.count) })) ?? [];
   const keptFromOutsiders = refusals === null ? null : { ...attempts(refusals), overTime };
-  return { ...protocol, keptFromOutsiders, beforeAndAfter: null };
+  return { ...protocol, keptFromOutsiders };
 }
 
 function listRows(props: ChartProps): readonly Row[] {
@@ -166,7 +166,7 @@ function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly pro
       <Badge tone={TONES[state]}>{visit.words.dashboards.protocols.states[state]}</Badge>
       <Track {...props} protocol={protocol} most={most} />
       <Refusals {...props} protocol={protocol} />
-      {links && beforeAndAfter && (
+      {beforeAndAfter && (
         <small class="effect">
           <BeforeAndAfterSentence visit={visit} of={beforeAndAfter} />
         </small>
