@@ -64,7 +64,8 @@ const SCRIPTABLE_TYPES: Types = {
 };
 
 const KNOWN = Object.entries({ ...SAFE_TYPES, ...SCRIPTABLE_TYPES });
-const extensionOf = (mediaType: string): string => KNOWN.find(([, types]) => types.includes(mediaType))?.[0] ?? 'bin';
+export const extensionOf = (mediaType: string): string =>
+  KNOWN.find(([, types]) => types.includes(mediaType))?.[0] ?? 'bin';
 
 export const EVIDENCE_TYPE_BY_EXTENSION = Object.fromEntries(KNOWN.map(([ending, [usual]]) => [ending, usual]));
 

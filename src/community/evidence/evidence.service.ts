@@ -74,14 +74,17 @@ export class EvidenceFiles {
    */
   async downloadWithoutMetadata(file: FileOnRecord): Promise<StreamableFile> {
     if (!canStripMetadata(file)) throw evidenceRejections.PictureNotCleanable();
-    const cleaned = this.cleaning.then(async () => {
-      const { content } = await this.loadBlob(file.key);
-      return stripPictureMetadata(Buffer.concat(await content.toArray()));
-    });
+    const cleaned = this.cleaning.then(async () => stripPictureMetadata(await this.readWhole(file.key)));
     this.cleaning = Promise.allSettled([cleaned]).then(() => undefined);
     const picture = await cleaned;
     if (!picture) throw evidenceRejections.PictureNotCleanable();
     return new StreamableFile(picture.bytes, { type: picture.type });
+  }
+
+  /** @throws Rejection EvidenceStoreUnavailable, or Error if the file is damaged */
+  async readWhole(hash: string): Promise<Buffer> {
+    const { content } = await this.loadBlob(hash);
+    return Buffer.concat(await content.toArray());
   }
 
   private async loadBlob(hash: string) {

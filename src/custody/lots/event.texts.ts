@@ -19,13 +19,22 @@ export const materialsEvents = {
     LotRegistered: '{custodian} took in {what} as lot {lot}.',
     'LotRegistered cause=made': '{custodian} made {what} as lot {lot}.',
     CustodyOffered: '{from} offered {what} (lot {lot}) to {to}.',
+    'CustodyOffered loan_returnBy': '{from} offered to lend {what} (lot {lot}) to {to} until {loan_returnBy}.',
     'CustodyOffered loan': '{from} offered to lend {what} (lot {lot}) to {to}.',
+    'CustodyOffered loanStep=returned': '{from} offered to return the loan of {what} (lot {lot}) to {to}.',
     TransferConfirmed: '{by} confirmed the [handover](/transfers/{transfer}) of lot {lot} to {to}.',
     OfferAccepted: '{to} [accepted](/transfers/{transfer}) {what} (lot {lot}) from {from}.',
+    'OfferAccepted entered loan':
+      '{actor} recorded a [loan](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
+    'OfferAccepted entered loanStep=returned':
+      '{actor} recorded the [return](/transfers/{transfer}) of the loan of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted entered':
       '{actor} recorded a [handover](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted arrival':
       '{to} [accepted](/transfers/{transfer}) lot {lot} from {from}: {what} sent, {arrival_arrived} arrived.',
+    'OfferAccepted loan': '{to} [accepted](/transfers/{transfer}) {what} (lot {lot}) as a loan from {from}.',
+    'OfferAccepted loanStep=returned':
+      '{to} [accepted](/transfers/{transfer}) the return of the loan of {what} (lot {lot}) from {from}.',
     OfferLapsed: 'The offer of lot {lot} to {to} expired.',
     LoanExtended: '{actor} set the day for {borrower} to give back lot {lot}: {returnBy}.',
     'LoanExtended formerReturnBy':

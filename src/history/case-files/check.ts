@@ -11,6 +11,7 @@ import {
 } from '../proofs/index.ts';
 import { toRecordedEvent, type Inquiry } from '#runtime';
 import { assertBoundedJson } from './bounded-json.ts';
+import { isEvidenceAsListed } from './evidence.ts';
 import { findContradiction, deriveFindings, type Findings } from './findings.ts';
 import { readSignedBlock, type Cover } from './format.ts';
 import { caseFileRejections as rejections, MAX_ENTRIES, MAX_VALUES_IN_ENTRIES } from './rejections.ts';
@@ -69,6 +70,7 @@ export const verifyCaseFile = (file: Buffer, key: string, catalogue: EventCatalo
     const findings = deriveFindings(catalogue, events, cover, cover.stated);
     const fault = Object.keys(findings).length === 0 ? 'its subject is not among them' : findContradiction(findings);
     if (fault !== undefined) throw rejections.CaseFileContradicts({ fault });
+    if (!isEvidenceAsListed(file, cover.disclosed?.evidence ?? [], events)) throw rejections.CaseFileWrongEvidence();
     return { summary: { ...cover, shown: events.length, findings }, excerpt };
   });
 

@@ -2,12 +2,14 @@
 // recompute the outcome. Entries that the reader may not see are left out.
 import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
-import type { Inquiry } from '#runtime';
+import type { Inquiry, WholeLog } from '#runtime';
+import { listCasesAbout, readCaseEvents } from './cases.ts';
 import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
 import { readStreamEvents, filterLog } from './partial-log.ts';
 import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts, Subject } from './subject.ts';
 import { caseFileRejections, MAX_ENTRIES } from './rejections.ts';
+import { listIdsInOrder } from './roster.ts';
 import { chooseVoteEntries } from './vote.ts';
 
 export interface Selection {
@@ -22,6 +24,8 @@ export interface Selection {
   readonly hidden: number;
   readonly stated: StatedFacts;
   readonly findings: Findings;
+  /** The ids in the history of the lot, refusal or vote, in an order that is the same for every reader and every copy. */
+  readonly roster: readonly string[];
 }
 
 interface CaseFileRequest {
@@ -31,13 +35,15 @@ interface CaseFileRequest {
   readonly isInvolved: boolean;
 }
 
+const ANY_MEMBER: Viewer = { linked: true, member: true, roles: [], parties: [] };
+
 /**
  * Case files get passed on, so the viewer's rights are capped at an ordinary member's. Entries for officers only, or
  * for this member only, are left out.
  */
 function limitToMemberRights({ subject, viewer, isInvolved }: CaseFileRequest): Viewer {
   const { person, linked, member, roles, parties, decisionsArePublic } = viewer;
-  if (member || roles.includes('auditor')) return { linked, member: true, roles: [], parties: [] };
+  if (member || roles.includes('auditor')) return ANY_MEMBER;
   const isInvolvedIn = (proposal: string): boolean => isInvolved && proposal === subject.id;
   return { ...defined({ person, decisionsArePublic }), linked, member, roles: [], parties, isInvolvedIn };
 }
@@ -51,23 +57,42 @@ function isShownTo(reader: Viewer, catalogue: EventCatalogue, event: Recorded): 
   return maySee(reader, catalogue.audienceOf(event)) && !withheld.some((name) => name in (event.data as object));
 }
 
-function chooseEntries({ kind, id, lot = '' }: Subject, choosing: SelectionContext): ChosenEntries {
-  switch (kind) {
-    case 'vote':
-      return chooseVoteEntries(id, choosing);
-    case 'lot':
-      return chooseLotEntries(id, choosing);
-    case 'handover':
-      return chooseHandoverEntries(id, lot, choosing);
-    case 'refusal':
-      return chooseRefusalEntries(id, choosing);
-    case 'case': {
-      const subject = subjectOfCase(filterLog(choosing.whole, choosing.maySee), id);
-      if (!subject) return { story: [] };
-      const chosen = chooseEntries(subject, choosing);
-      return { ...chosen, story: [...chosen.story, ...readStreamEvents(choosing.whole, caseStream(id))] };
-    }
-  }
+/** The entries about a vote or material. Those about material do not include its cases. */
+function chooseMatterEntries({ kind, id, lot = '' }: Subject, choosing: SelectionContext): ChosenEntries {
+  if (kind === 'vote') return chooseVoteEntries(id, choosing);
+  if (kind === 'lot') return chooseLotEntries(id, choosing);
+  return kind === 'handover' ? chooseHandoverEntries(id, lot, choosing) : chooseRefusalEntries(id, choosing);
+}
+
+/** Adds the cases about a matter. A lot's file also gets each disputed handover, which may be that of a part. */
+function chooseEntriesWithCases(matter: Subject, choosing: SelectionContext): ChosenEntries {
+  const { story, stated } = chooseMatterEntries(matter, choosing);
+  const cases = story.some(choosing.maySee) ? listCasesAbout(choosing.whole, matter) : [];
+  const disputed = new Map(
+    cases.filter(({ data }) => data.subject !== matter.id).map(({ data }) => [data.subject, data]),
+  );
+  const handovers = [...disputed].map(([id, { lot = '' }]) => ({ id, ...chooseHandoverEntries(id, lot, choosing) }));
+  const offers = handovers.flatMap((one) => (one.stated?.offered ? [[one.id, one.stated.offered] as const] : []));
+  return {
+    story: [...story, ...handovers.flatMap((one) => one.story), ...readCaseEvents(choosing.whole, cases)],
+    stated: { ...stated, ...(offers.length > 0 && { offers: Object.fromEntries(offers) }) },
+  };
+}
+
+function chooseCaseEntries(id: string, matter: Subject, choosing: SelectionContext): ChosenEntries {
+  const chosen = chooseMatterEntries(matter, choosing);
+  return { ...chosen, story: [...chosen.story, ...readStreamEvents(choosing.whole, caseStream(id))] };
+}
+
+/**
+ * All files about one lot or its handovers share the lot's roster. It comes from what any member sees, because the order
+ * must not depend on the reader, or hint at who is behind a confidential entry.
+ */
+function listRoster(whole: WholeLog, matter: Subject): string[] {
+  const root: Subject = matter.kind === 'handover' && matter.lot ? { kind: 'lot', id: matter.lot } : matter;
+  const isShown = (event: Recorded): boolean => isShownTo(ANY_MEMBER, whole.catalogue, event);
+  const { story } = chooseMatterEntries(root, { whole, view: 'limited', maySee: isShown, support: () => {} });
+  return listIdsInOrder([...story, ...readCaseEvents(whole, listCasesAbout(whole, root))].filter(isShown));
 }
 
 /** Selects a case file's entries. Returns undefined if the subject does not exist or the reader may see none of it. */
@@ -87,7 +112,13 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
     const includeSupportingEntries: SelectionContext['support'] = (work, concerns) =>
       void work(filterLog(whole, (one) => concerns(one) && includeIfVisible(one)));
 
-    const chosen = chooseEntries(subject, { whole, view, maySee: isShown, support: includeSupportingEntries });
+    const choosing = { whole, view, maySee: isShown, support: includeSupportingEntries } as const;
+    const matter = subject.kind === 'case' ? subjectOfCase(filterLog(whole, isShown), subject.id) : subject;
+    if (!matter) return undefined;
+    const chosen =
+      subject.kind === 'case'
+        ? chooseCaseEntries(subject.id, matter, choosing)
+        : chooseEntriesWithCases(matter, choosing);
     const story = new Set(chosen.story.filter(includeIfVisible).map(({ position }) => position));
     if (story.size === 0) return undefined;
     const entries = [...taken.values()].toSorted((a, b) => a.position - b.position);
@@ -98,6 +129,7 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
       hidden: new Set(chosen.story.map(({ position }) => position)).size - story.size,
       stated,
       findings: deriveFindings(whole.catalogue, entries, subject, stated),
+      roster: listRoster(whole, matter),
     };
   },
 };

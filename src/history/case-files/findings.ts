@@ -3,6 +3,7 @@
 import { caseFold, caseStream } from '../cases/index.ts';
 import { defined, type EventCatalogue, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
+import { listCasesAbout } from './cases.ts';
 import { logFromEvents } from './partial-log.ts';
 import {
   deriveHandoverFindings,
@@ -40,30 +41,41 @@ export function deriveFindings(
   stated: StatedFacts,
 ): Findings {
   const log = logFromEvents(catalogue, entries);
-  function deriveFindingsAbout({ kind, id }: Subject): Findings {
-    switch (kind) {
-      case 'vote':
-        return { votes: deriveVoteFindings(log, id, stated), rulings: deriveDisputeFindings(log, id, stated) };
-      case 'lot':
-        return { lot: deriveLotFindings(log, id, stated) };
-      case 'handover':
-        return defined({ handover: deriveHandoverFindings(log, entries, id, stated) });
-      case 'refusal':
-        return defined({ refusal: deriveRefusalFindings(log, id, stated) });
-      case 'case': {
-        const [matter, ruling] = [subjectOfCase(log, id), deriveCaseRulingFindings(log, id)];
-        return matter && ruling ? { ...deriveFindingsAbout(matter), rulings: [ruling] } : {};
-      }
-    }
+  const { kind, id } = subject;
+  if (kind === 'vote')
+    return { votes: deriveVoteFindings(log, id, stated), rulings: deriveDisputeFindings(log, id, stated) };
+
+  function deriveFindingsAbout(matter: Subject): Findings {
+    if (matter.kind === 'lot') return { lot: deriveLotFindings(log, matter.id, stated) };
+    return matter.kind === 'handover'
+      ? defined({ handover: deriveHandoverFindings(log, entries, matter.id, stated) })
+      : defined({ refusal: deriveRefusalFindings(log, matter.id, stated) });
   }
-  return deriveFindingsAbout(subject);
+  if (kind === 'case') {
+    const [matter, ruling] = [subjectOfCase(log, id), deriveCaseRulingFindings(log, id)];
+    return matter && ruling ? { ...deriveFindingsAbout(matter), rulings: [ruling] } : {};
+  }
+
+  const found = deriveFindingsAbout(subject);
+  const rulings = listCasesAbout(log, subject).flatMap(({ data }) => {
+    const [ruling, offered] = [deriveCaseRulingFindings(log, data.case), stated.offers?.[data.subject]];
+    const handover = offered && deriveHandoverFindings(log, entries, data.subject, { view: stated.view, offered });
+    return ruling ? [{ ...ruling, ...defined({ handover }) }] : [];
+  });
+  return Object.keys(found).length > 0 && rulings.length > 0 ? { ...found, rulings } : found;
 }
 
+/** The handover that the file is about, or the disputed ones in a lot's file. */
+export const listHandoversFound = ({ handover, rulings = [] }: Findings): HandoverFound[] =>
+  [handover, ...rulings.map((ruling) => ruling.handover)].filter((one) => one !== undefined);
+
 /** Describes the first finding that the entries contradict, if there is one. */
-export function findContradiction({ votes, lot, handover, rulings }: Findings): string | undefined {
+export function findContradiction(findings: Findings): string | undefined {
+  const { votes, lot, rulings } = findings;
   if (votes?.some(({ agrees }) => !agrees)) return 'the ballots and the roll do not give the certified result';
   if (lot?.agrees === false) return 'the lot’s history does not give the stated amount, owner and holder';
-  if (handover?.agrees === false) return 'the lot’s history does not give the amount offered';
+  if (listHandoversFound(findings).some(({ agrees }) => !agrees))
+    return 'the lot’s history does not give the amount offered';
   if (rulings?.some(({ isDrawWrong }) => isDrawWrong)) return 'the draw does not give these judges';
   return rulings?.some(({ agrees }) => !agrees) ? 'the judges’ opinions do not give the ruling' : undefined;
 }

@@ -4,6 +4,7 @@ import type { Irregularity, Remedy } from '#governance';
 import { isUuid, type Instant } from '#kernel';
 import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
 import { assertBoundedJson } from './bounded-json.ts';
+import { REASONS_LEFT_OUT, type ListedEvidence } from './evidence.ts';
 import { FILE_KINDS, type StatedFacts, type Subject } from './subject.ts';
 import { caseFileRejections as rejections, MAX_FILE_BYTES, MAX_VALUES_IN_BLOCK } from './rejections.ts';
 
@@ -27,6 +28,28 @@ export interface Disclosure {
   /** The texts of complaints and answers, by the position of their entry. */
   readonly statements: Readonly<Record<string, string>>;
   readonly claims?: readonly OwnClaim[];
+  /** Omitted by earlier versions, whose files enclose no evidence. */
+  readonly evidence?: readonly ListedEvidence[];
+}
+
+const LABELLED_PARTS = ['complainant', 'judge', 'person'] as const;
+
+/** What the file calls somebody whose name it lacks. Numbers start at 1, and that of a `person` is written as a letter. */
+export interface Label {
+  readonly part: (typeof LABELLED_PARTS)[number];
+  readonly number: number;
+}
+
+/** What the entries alone do not give, so that a verifier can say what the page says. Sentences are in the page's language. */
+export interface Wording {
+  /** By the person's id. */
+  readonly labels: Readonly<Record<string, Label>>;
+  /** What each case is about, by its id. */
+  readonly matters: Readonly<Record<string, string>>;
+  /** The terms of a loan, by the id of its transfer or lot. */
+  readonly loans: Readonly<Record<string, string>>;
+  /** Why a refusal was made, as its page says it. */
+  readonly grounds: readonly string[];
 }
 
 /** A case file's metadata. The service asserts these values; the log does not prove them. */
@@ -39,6 +62,8 @@ export interface Cover extends Subject {
   /** Names of the parties and materials in the outcome, by id or code. */
   readonly names: Readonly<Record<string, string>>;
   readonly disclosed?: Disclosure;
+  /** Omitted by earlier versions. */
+  readonly wording?: Wording;
   /** How many entries about the subject are left out because the reader may not see them. */
   readonly hidden: number;
   readonly stated: StatedFacts;
@@ -76,19 +101,32 @@ const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): un
   ...claims.map(({ text = '' }) => text),
 ];
 
+const listWordedTexts = ({ matters, loans, grounds }: Wording): unknown[] => [
+  ...Object.values(matters),
+  ...Object.values(loans),
+  ...grounds,
+];
+
+const isLabel = ({ part, number }: Label): boolean =>
+  LABELLED_PARTS.includes(part) && Number.isSafeInteger(number) && number > 0;
+
 function isCover(value: Partial<Cover> | null): boolean {
-  const { kind, id, title, position, at, timeZone, names, disclosed, hidden, stated } = value ?? {};
+  const { kind, id, title, position, at, timeZone, names, disclosed, wording, hidden, stated } = value ?? {};
   const texts = [
     title,
     at,
     timeZone,
     ...Object.values(names ?? [0]),
     ...(disclosed ? listDisclosedTexts(disclosed) : []),
+    ...(wording ? listWordedTexts(wording) : []),
   ];
   const hasTexts = texts.every((text) => typeof text === 'string');
   const hasCounts = [position, hidden].every(Number.isSafeInteger);
   const hasView = stated?.view === 'member' || stated?.view === 'limited';
-  return FILE_KINDS.some((one) => one === kind) && isUuid(id) && hasTexts && hasCounts && hasView;
+  const hasLabels = Object.values(wording?.labels ?? {}).every(isLabel);
+  const hasReasons = (disclosed?.evidence ?? []).every(({ leftOut }) => !leftOut || REASONS_LEFT_OUT.includes(leftOut));
+  const isSubject = FILE_KINDS.some((one) => one === kind) && isUuid(id);
+  return isSubject && hasTexts && hasCounts && hasView && hasLabels && hasReasons;
 }
 
 /**

@@ -2,9 +2,11 @@ import type { Registered } from '#runtime';
 import { caseFileCheck } from './check.ts';
 import { caseFileEntries } from './choose.ts';
 
+export type { CaseOpening } from './cases.ts';
 export * from './check.ts';
 export * from './choose.ts';
-export type { Findings } from './findings.ts';
+export { evidenceIn, type ListedEvidence, type ReasonLeftOut } from './evidence.ts';
+export { listHandoversFound, type Findings } from './findings.ts';
 export * from './format.ts';
 export { listPeopleHeard, type Hearing, type StatementFound } from './hearing.ts';
 export type { HandoverFound, LotFound, RefusalFound } from './material.ts';

@@ -40,6 +40,7 @@ const withCorrections = (log: WholeLog, events: readonly OnLot[]): Recorded[] =>
 ];
 
 export interface LotFound {
+  readonly lot: string;
   /**
    * The lot's amount, owner and holder. Omitted if the file has only part of the lot's history, because they cannot be
    * computed from a part.
@@ -55,10 +56,10 @@ export function chooseLotEntries(lot: string, { whole, maySee }: SelectionContex
 }
 
 export function deriveLotFindings(log: WholeLog, id: string, { holding }: StatedFacts): LotFound {
-  if (!holding) return { agrees: true };
+  if (!holding) return { lot: id, agrees: true };
   const lot = foldLot(log, id);
-  if (lot.status === 'absent') return { agrees: false };
-  return { held: { ...holding, material: lot.material }, agrees: hasSameContent(toHolding(lot), holding) };
+  if (lot.status === 'absent') return { lot: id, agrees: false };
+  return { lot: id, held: { ...holding, material: lot.material }, agrees: hasSameContent(toHolding(lot), holding) };
 }
 
 type End = 'accepted' | 'declined' | 'withdrawn' | 'lapsed';
@@ -70,6 +71,7 @@ const ENDS: Readonly<Partial<Record<OnLot['type'], End>>> = {
 };
 
 export interface HandoverFound {
+  readonly transfer: string;
   readonly material: string;
   readonly from: string;
   readonly to: string;
@@ -143,6 +145,7 @@ export function deriveHandoverFindings(
   const reweighed = correction?.data.reweighed;
   const [explained] = filterEventsByType(events, 'DifferenceExplained');
   return {
+    transfer,
     material,
     from,
     to,
@@ -161,6 +164,7 @@ export function deriveHandoverFindings(
 }
 
 export interface RefusalFound {
+  readonly attempt: string;
   /** The party that was refused the material. */
   readonly party: string;
   readonly material: string;
@@ -211,6 +215,7 @@ export function deriveRefusalFindings(log: WholeLog, attempt: string, { view }: 
   if (!refusal) return undefined;
   const { material, quantity, clauses, barriers = [] } = refusal.data;
   return {
+    attempt,
     party: refusal.type === 'OfferDenied' ? refusal.data.intendedReceiver : refusal.data.party,
     material,
     quantity,

@@ -51,6 +51,11 @@ export const caseFileRejections = defineRejections({
     'the file is signed, but its entries do not match the signed history',
     'Keep the file and show it to the community’s auditors: their service signed it.',
   ],
+  CaseFileWrongEvidence: [
+    422,
+    'the file is signed, but its evidence is not what its entries refer to',
+    'Keep the file and show it to the community’s auditors: their service signed it.',
+  ],
   CaseFileContradicts: [
     422,
     'the file is signed, but its entries do not give the outcome that it states',

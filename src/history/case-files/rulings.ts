@@ -1,10 +1,18 @@
 // Finds the rulings on disputes and cases, and checks them against the judges' opinions.
-import { caseFold, caseStream, tallyOpinions, type CaseEvent, type CaseState } from '../cases/index.ts';
+import {
+  caseFold,
+  caseStream,
+  tallyOpinions,
+  type CaseEvent,
+  type CaseState,
+  type SubjectKind,
+} from '../cases/index.ts';
 import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
 import { defined, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { areDrawsRight } from './draws.ts';
 import { deriveCaseHearing, deriveVoteHearing, type Hearing } from './hearing.ts';
+import type { HandoverFound } from './material.ts';
 import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
 import type { StatedFacts } from './subject.ts';
 
@@ -23,6 +31,10 @@ export interface RulingFound {
   readonly agrees: boolean;
   /** Set if repeating a draw gives other judges, or one whom the complaint names. */
   readonly isDrawWrong?: true;
+  /** Set only for a case. */
+  readonly about?: SubjectKind;
+  /** The disputed handover. Set only in a lot's file. */
+  readonly handover?: HandoverFound;
   /** This field and the next three are set only for a dispute about a vote. */
   readonly remedy?: Remedy;
   readonly ground?: Irregularity;
@@ -98,7 +110,13 @@ export function deriveCaseRulingFindings(log: WholeLog, id: string): RulingFound
   if (state.status === 'absent') return undefined;
   const events = readStreamEvents<CaseEvent>(log, caseStream(id));
   const hearing = deriveCaseHearing(events, state);
-  const found = { dispute: id, hearing, ...defined({ closed: findEnding(events) }), ...checkDraws(events) };
+  const found = {
+    dispute: id,
+    about: state.about,
+    hearing,
+    ...defined({ closed: findEnding(events) }),
+    ...checkDraws(events),
+  };
   const [ruled] = filterEventsByType(events, 'CaseRuled');
   if (!ruled) return { ...found, ...findingWithoutRuling(state.status) };
   const { finding, for: inFavour, against } = ruled.data;

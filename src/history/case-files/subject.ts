@@ -36,6 +36,8 @@ export interface StatedFacts {
    * The amount offered in a handover. It is not in the offer's event, and can only be derived from the lot's history.
    */
   readonly offered?: Quantity;
+  /** The same for each disputed handover in a lot's file, by the id of its transfer. */
+  readonly offers?: Readonly<Record<string, Quantity>>;
 }
 
 /** The context passed to each function that selects a case file's entries. */

@@ -7,22 +7,36 @@ export const caseFiles = {
     purpose: 'A case file tells what happened, and is signed by the community. Anybody can read, print and check it.',
     anonymous:
       'The file calls people “the complainant” or “person A”. A name appears only if somebody typed it into a text.',
-    partiesOnly: 'Only the parties and judges of a dispute can include names and statements.',
+    partiesOnly:
+      'Only the parties and judges of a dispute can include names, statements and evidence, from the dispute’s own page.',
     mayInclude:
       'You have a part in this dispute, so you can include the names and statements that you see on its page. Without them, a mediator cannot read what each side said.',
+    evidence: message<{ size: string }>(
+      'That copy also holds the evidence that you can open. Photos go without their GPS position, and documents unchanged. It stays under {size}, and says what it leaves out.',
+    ),
     ballots: 'It shows how each person voted, without their names.',
     namedBallots: 'The file also shows how each person voted, including anybody it names.',
     warning: 'Once you pass the file on, it cannot be recalled, even if somebody later has their name or words erased.',
     download: 'Download the case file',
     withNames: 'Download with names and statements',
+    withEvidence: 'Download with names, statements and evidence',
     withoutNames: 'Download the case file without them',
     check: 'Check a case file',
   },
   titles: {
     vote: message<{ proposal: string }>('The vote on {proposal}'),
-    lot: message<{ number: string }>('The history of lot {number}'),
-    handover: message<{ material: string; giver: string; receiver: string }>(
-      'A handover of {material} from {giver} to {receiver}',
+    lot: message<{ number: string; material: string | undefined }>(
+      'The history of lot {number}{hasMaterial, select, true { ({material})} other {}}',
+    ),
+    disputedLot: message<{ goods: string; number: string; holder: string | undefined }>(
+      '{goods}{hasHolder, select, true { held by {holder}} other {}} (lot {number})',
+    ),
+    handover: message<{ goods: string; giver: string; receiver: string }>(
+      'A handover of {goods} from {giver} to {receiver}',
+    ),
+    loan: message<{ goods: string; giver: string; receiver: string }>('A loan of {goods} from {giver} to {receiver}'),
+    returned: message<{ goods: string; giver: string; receiver: string }>(
+      'The return of a loan of {goods} from {giver} to {receiver}',
     ),
     refusal: message<{ material: string; party: string }>('A refusal to give {material} to {party}'),
     case: message<{ matter: string }>('Dispute: {matter}'),
@@ -32,6 +46,7 @@ export const caseFiles = {
     complaint: 'The complaint',
     answer: 'What the other side said',
     record: 'What the record shows',
+    handover: 'The disputed handover',
     opinions: 'How each judge ruled',
     ending: 'How it ended',
     standing: 'Where it stands',
@@ -75,6 +90,7 @@ export const caseFiles = {
     corrected: message<{ first: string; last: string }>(
       'The amount that arrived was first recorded as {first}, and later corrected to {last}.',
     ),
+    short: message<{ amount: string }>('It was {amount} short on arrival.'),
     refusedPart: message<{ amount: string }>('The receiver refused {amount} of that.'),
     answers: { agreed: 'The giver agreed with the difference.', disputed: 'The giver disputed the difference.' },
     refusal: message<{ party: string; goods: string }>('{party} was not allowed to have {goods}, on these grounds:'),
@@ -87,6 +103,7 @@ export const caseFiles = {
     other: message<{ letter: string }>('person {letter}'),
   },
   account: {
+    inBrief: message<{ matter: string; ending: string }>('{matter}. {ending}'),
     speaksFor: message<{ name: string; party: string }>('{name}, speaking for {party},'),
     otherSide: 'the other side',
     complained: {
@@ -147,6 +164,12 @@ export const caseFiles = {
     refusal: 'The rules in force at the time forbid it on these grounds.',
     ruling: 'The judges’ opinions add up to the ruling.',
     draw: 'Repeating the random draw gives the same judges.',
+    photos: message<{ count: number }>(
+      '{count, plural, =1 {The photo is the copy} other {The {count} photos are the copies}} that the service signed.',
+    ),
+    files: message<{ count: number }>(
+      '{count, plural, =1 {The enclosed document is} other {The {count} enclosed documents are}} exactly what was attached at the time.',
+    ),
   },
   word: {
     disclosed:
@@ -155,6 +178,9 @@ export const caseFiles = {
     actors: 'Who made each entry, and when.',
     inEffect: 'That each entry took effect, and was not overtaken by another made at the same moment.',
     names: 'The title, and the names of parties and materials.',
+    wording: 'Titles, the names of parties and materials, and how rules and loans are put into words.',
+    photos:
+      'That each photo is the attached original, without its GPS position. The entries hold only the original’s fingerprint.',
     turnout: message<{ day: string }>('How the votes were split in the result of {day}. The ballots cannot be read.'),
     certificate: message<{ day: string }>('The count certified on {day}. Only a member’s file has the ballots.'),
     loads: 'How many votes each delegate carried. Delegations are private.',
@@ -168,13 +194,37 @@ export const caseFiles = {
     truth: 'Whether weights, counts of paper or hands, entered ballots, and statements are true.',
     oneHistory: 'Whether everybody is shown this same history.',
     personal:
-      'People’s names and statements, and attached files. The parties and judges of a dispute can download a copy with names and statements.',
+      'People’s names and statements, and attached files. The parties and judges of a dispute can download a copy that has them.',
     otherPersonal:
       'Attached files, and any name or statement that was erased or that the person who downloaded the file may not include.',
+    withheld: 'Any name or statement that was erased, or that the person who downloaded the file may not include.',
     later: 'Anything that was recorded later.',
     hidden: message<{ count: number; formatted: string }>(
       '{formatted} {count, plural, =1 {entry} other {entries}} that the person who downloaded the file may not see.',
     ),
+  },
+  evidence: {
+    title: 'Evidence',
+    caption: message<{ number: number; who: string; day: string; entry: number }>(
+      'Evidence {number}, attached by {who} on {day} (#{entry})',
+    ),
+    save: message<{ name: string; size: string }>('Save {name} ({size})'),
+    original: 'SHA-256 fingerprint of the original:',
+    cleaned: 'Of this copy, which has no GPS position:',
+    leftOut: {
+      notAllowed: message<{ number: number }>(
+        'Evidence {number} is left out, because the person who downloaded the file may not open it.',
+      ),
+      position: message<{ number: number }>(
+        'Evidence {number} is left out, because it is a picture or video whose GPS position cannot be removed.',
+      ),
+      tooLarge: message<{ number: number }>(
+        'Evidence {number} is left out, because the file would be too large to check. Ask for it separately, and compare its fingerprint.',
+      ),
+      unreadable: message<{ number: number }>(
+        'Evidence {number} is left out, because the service’s copy is missing or damaged.',
+      ),
+    },
   },
   file: {
     from: message<{ community: string }>('Case file from {community}'),
@@ -182,13 +232,14 @@ export const caseFiles = {
     effect: 'What it would do',
     onlyResolves: 'It is a resolution: it states the community’s position, and Biolithic enforces nothing.',
     people: 'Who is who',
+    sameLetters: 'A letter stands for the same person in every copy of this file, so some letters may be missing here.',
     parts: {
       proposer: 'made the proposal',
       called: 'called the vote',
       closed: 'closed the vote',
       vetoed: 'cast a veto, as a guardian',
       complainant: 'made the complaint',
-      judge: 'was drawn to judge it',
+      judge: 'was drawn to judge a dispute',
       statement: 'gave a statement',
       intake: 'recorded the lot',
       offered: 'offered the material',

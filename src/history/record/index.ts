@@ -8,6 +8,7 @@ export {
   protocolSubjectKey,
   parseSubjectCode,
   isBookkeepingEvent,
+  subjectsMentionedIn,
   SUBJECT_PATTERN,
 } from './subjects.ts';
 

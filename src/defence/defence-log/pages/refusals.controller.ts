@@ -6,7 +6,7 @@ import { describeMaterialAmount, materialInSentence } from '#custody/lots/pages/
 import { assertMembersOnly, mandatesView, protocolStatusView } from '#governance';
 import { renderRefusalCases } from '#history/cases/pages/on-subject.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
-import { notFound, Views, type Html } from '#http';
+import { notFound, type Html } from '#http';
 import { quantityOf } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -28,7 +28,7 @@ import {
 } from '../index.ts';
 import { describeRefusedRequest, findOnlyOwnParty, nameDecidingRules } from './lately.ts';
 import { BlockedOfferPage, RefusalPage } from './refusal.page.tsx';
-import { describeBlockingRules, type RuleShown } from './refusal.ts';
+import { loadBlockingRules, type RuleShown } from './refusal.ts';
 import { BlockedOffersPage, SiphonAttemptsPage } from './refusals.page.tsx';
 
 const ROWS = 10;
@@ -53,10 +53,14 @@ async function listMaterialsOpenTo(visit: Visit, party: string) {
   return catalogue.filter(({ key }) => open.has(key)).map(({ key, name }) => ({ code: key, name }));
 }
 
+async function loadRulesOfRefusal(visit: Visit, id: string): Promise<readonly RuleShown[]> {
+  const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, id) ?? notFound('refusal', id);
+  return loadBlockingRules(visit, refusal);
+}
+
 @Controller()
 export class RefusalPages {
   constructor(
-    private readonly views: Views,
     private readonly pages: Pages,
     private readonly histories: Histories,
   ) {}
@@ -99,7 +103,7 @@ export class RefusalPages {
       row,
       stuff: materialInSentence(visit, custody, row.material),
       what: describeMaterialAmount(visit, custody, row),
-      rules: await this.loadBlockingRules(visit, id),
+      rules: await loadRulesOfRefusal(visit, id),
       cases: await renderRefusalCases(visit, row),
       instead: viewer.parties.includes(row.party) ? await listMaterialsOpenTo(visit, row.party) : undefined,
     });
@@ -141,18 +145,8 @@ export class RefusalPages {
       visit,
       row,
       what: describeMaterialAmount(visit, await visit.read(materialCustodyView), row),
-      rules: await this.loadBlockingRules(visit, id),
+      rules: await loadRulesOfRefusal(visit, id),
     });
     return this.pages.show(visit, { title: visit.words.defence.blocked.one, tab: 'handovers', main });
-  }
-
-  private async loadBlockingRules(visit: Visit, id: string): Promise<readonly RuleShown[]> {
-    const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, id) ?? notFound('refusal', id);
-    const asOf = refusal.position - 1;
-    const [governance, mandates] = await Promise.all([
-      this.views.read(protocolStatusView, { asOf, waitFor: asOf }),
-      this.views.read(mandatesView, { asOf, waitFor: asOf }),
-    ]);
-    return describeBlockingRules(visit, refusal, { governance: governance.tables, mandates: mandates.tables });
   }
 }

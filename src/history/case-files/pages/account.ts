@@ -1,5 +1,6 @@
 // Tells a dispute to somebody who has nothing but its case file: the complaint, the answer, the opinions and the end.
-import type { Hearing, OwnClaim, RulingFound, StatementFound, Summary } from '../index.ts';
+import type { HandoverFound, Hearing, OwnClaim, RulingFound, StatementFound, Summary } from '../index.ts';
+import type { Quantity } from '#kernel';
 import type { Formats } from '#web/formats.ts';
 import type { Words } from '#web/words';
 import { capitalise, type CaseFileNames } from './names.ts';
@@ -17,8 +18,8 @@ export interface Telling {
   readonly words: Words;
   readonly say: Formats;
   readonly names: CaseFileNames;
-  /** The amount that arrived, if it was corrected. */
-  readonly correctedTo: string | undefined;
+  readonly formatAmount: (quantity: Quantity) => string;
+  readonly tellHandover: (found: HandoverFound) => string;
 }
 
 /** A dispute as far as the file has it. Somebody who is no member has only their own claim and the ruling. */
@@ -28,6 +29,8 @@ interface Dispute extends Partial<RulingFound> {
 
 /** Paragraphs that do not apply are `false` or undefined, and are dropped. */
 type Drafts = readonly (Paragraph | false | undefined)[];
+
+type Draft = readonly [heading: string, drafts: Drafts];
 
 const joinSentences = (...sentences: (string | false | undefined)[]): string =>
   sentences.flatMap((one) => (one ? capitalise(one) : [])).join(' ');
@@ -58,16 +61,16 @@ function quoteStatement(telling: Telling, opening: string, statement: StatementF
 
 function describeDemand(
   telling: Telling,
-  { remedy, ground, claim }: Dispute,
+  { about = 'refusal', remedy, ground, claim }: Dispute,
   first?: Omit<StatementFound, 'position'>,
 ) {
   const { summary, words, say } = telling;
   const { account } = words.caseFiles;
-  const { votes = [], handover, lot } = summary.findings;
+  const { votes = [] } = summary.findings;
   const [asked, reason] = [claim?.remedy ?? remedy, claim?.ground ?? ground];
   if (!first) return account.somebodyDisputed;
   const said = { who: describeAuthor(telling, first), day: say.full(first.time) };
-  if (!asked) return account.complained[handover ? 'handover' : lot ? 'lot' : 'refusal'](said);
+  if (!asked) return account.complained[about](said);
   const vote = votes.length > 1 ? votes.findLast(({ time }) => time <= first.time) : undefined;
   return joinSentences(
     account.asked[asked](said),
@@ -125,12 +128,13 @@ function tellOpinions({ words, names }: Telling, { judges = [] }: Hearing, isOpe
   });
 }
 
-function tellEnding({ summary, words, say, correctedTo }: Telling, dispute: Dispute): Drafts {
+function tellEnding({ summary, words, say, formatAmount }: Telling, dispute: Dispute): Drafts {
   const { account } = words.caseFiles;
   const { status = 'open', closed, votes, remedy, recount, isAnnulled, hearing } = dispute;
   const nobody = hearing?.judges?.length === 0 && words.disputes.judges.nobody;
   if (status === 'open' || !closed) return [joinSentences(account.open, nobody)];
-  const isCorrected = (summary.findings.handover?.correctedAt ?? 0) > closed.position;
+  const { correctedAt = 0, arrived } = dispute.handover ?? summary.findings.handover ?? {};
+  const isCorrected = correctedAt > closed.position;
   return [
     joinSentences(
       account.ended[status]({ day: say.full(closed.time) }),
@@ -138,7 +142,7 @@ function tellEnding({ summary, words, say, correctedTo }: Telling, dispute: Disp
       nobody,
       recount && account.recounts[recount],
       isAnnulled && words.disputes.remedied.annulled,
-      isCorrected && correctedTo !== undefined && account.corrected({ amount: correctedTo }),
+      isCorrected && arrived && account.corrected({ amount: formatAmount(arrived) }),
       status === 'upheld' && !remedy && !isCorrected && account.changesNothing,
     ),
   ];
@@ -152,27 +156,50 @@ function listDisputes({ findings: { rulings = [] }, disclosed }: Summary): Dispu
   ];
 }
 
-/** @param record what the entries show about the vote or the material. It is told once, within the first dispute. */
+/** Says in a line what a dispute was about and how it ended, for a file that is about more than the dispute. */
+function summariseDispute(
+  { summary, words, say }: Telling,
+  { dispute = '', status = 'open', closed }: Dispute,
+): string {
+  const { account } = words.caseFiles;
+  const ending = status === 'open' || !closed ? account.open : account.ended[status]({ day: say.full(closed.time) });
+  return account.inBrief({ matter: summary.wording?.matters[dispute] ?? '', ending });
+}
+
+/**
+ * @param record what the entries show about the vote or the material. It is told once: within the first dispute, or
+ *   before the disputes if the file is about material and only includes them.
+ */
 export function tellAccount(telling: Telling, record: readonly string[]): Chapter[] {
-  const { headings } = telling.words.caseFiles;
-  const disputes = listDisputes(telling.summary);
-  if (disputes.length === 0) return [{ heading: headings.record, paragraphs: record }];
-  return disputes.flatMap((dispute, index) => {
-    const { hearing, status } = dispute;
-    const numbered = (heading: string): string =>
-      disputes.length === 1 ? heading : headings.ofDispute({ number: index + 1, heading });
-    const chapters: readonly (readonly [heading: string, drafts: Drafts])[] = [
-      [numbered(headings.complaint), tellComplaint(telling, dispute)],
-      [numbered(headings.answer), hearing ? tellAnswers(telling, hearing, status === 'open') : []],
-      [headings.record, index === 0 ? record : []],
-      [numbered(headings.opinions), hearing ? tellOpinions(telling, hearing, status === 'open') : []],
-      [numbered(status && status !== 'open' ? headings.ending : headings.standing), tellEnding(telling, dispute)],
+  const { summary, words, tellHandover } = telling;
+  const { headings, titles } = words.caseFiles;
+  const disputes = listDisputes(summary);
+  const isRecordFirst = disputes.length === 0 || (summary.kind !== 'case' && summary.kind !== 'vote');
+  const numbered = (index: number, heading: string): string =>
+    disputes.length === 1 ? heading : headings.ofDispute({ number: index + 1, heading });
+  function tellDispute(dispute: Dispute, index: number): Draft[] {
+    const { hearing, status, handover } = dispute;
+    return [
+      [numbered(index, headings.complaint), tellComplaint(telling, dispute)],
+      [numbered(index, headings.answer), hearing ? tellAnswers(telling, hearing, status === 'open') : []],
+      [headings.record, index === 0 && !isRecordFirst ? record : []],
+      [numbered(index, headings.handover), [handover && tellHandover(handover)]],
+      [numbered(index, headings.opinions), hearing ? tellOpinions(telling, hearing, status === 'open') : []],
+      [
+        numbered(index, status && status !== 'open' ? headings.ending : headings.standing),
+        tellEnding(telling, dispute),
+      ],
     ];
-    return chapters
-      .map(([heading, drafts]) => ({
-        heading,
-        paragraphs: drafts.flatMap((one) => (one ? [typeof one === 'string' ? capitalise(one) : one] : [])),
-      }))
-      .filter(({ paragraphs }) => paragraphs.length > 0);
+  }
+  const inBrief = disputes.map((dispute, index) => {
+    const matter = summariseDispute(telling, dispute);
+    return disputes.length === 1 ? titles.case({ matter }) : numbered(index, matter);
   });
+  const opening: Draft = [headings.record, isRecordFirst ? [...record, ...inBrief] : []];
+  return [opening, ...disputes.flatMap(tellDispute)]
+    .map(([heading, drafts]) => ({
+      heading,
+      paragraphs: drafts.flatMap((one) => (one ? [typeof one === 'string' ? capitalise(one) : one] : [])),
+    }))
+    .filter(({ paragraphs }) => paragraphs.length > 0);
 }

@@ -1,11 +1,16 @@
-// The title of a case file, and the names in it.
-import type { CaseEvent } from '../../cases/index.ts';
-import type { Cover, Findings, Selection, Subject } from '../index.ts';
+// The names and labels in a case file.
+import {
+  listHandoversFound,
+  listPeopleHeard,
+  type Cover,
+  type Findings,
+  type Selection,
+  type Wording,
+} from '../index.ts';
 import type { RecordNames } from '../../record/pages/record-names.ts';
 import type { Visit } from '#web/visit.ts';
-import { listPartiesToMaterial, type CaseFileNames } from './names.ts';
-
-type Opened = Extract<CaseEvent, { type: 'CaseOpened' }>['data'];
+import { listHearings, listPartiesToMaterial, numberPeople, type CaseFileNames } from './names.ts';
+import { listPeopleAs } from './people.ts';
 
 const isOrganisation = ({ people, community }: Visit, id: string): boolean =>
   people.party.get(id) !== undefined || id === community?.community;
@@ -16,43 +21,38 @@ export const withNamesOfFile = (visit: Visit, names: CaseFileNames): Visit =>
     visit.people.person.get(id) ? names.person(id) : (visit.nameOf(id) ?? visit.words.people.somebody),
   );
 
+/** The parties to the material and to its disputes. */
+const listParties = (findings: Findings): string[] => [
+  ...listPartiesToMaterial(findings),
+  ...listHearings(findings).flatMap(({ complaints, answers, silent }) => [
+    ...[...complaints, ...answers].flatMap(({ party }) => party ?? []),
+    ...silent,
+  ]),
+];
+
 export function collectNames(visit: Visit, things: RecordNames, findings: Findings): Cover['names'] {
-  const { lot, handover, refusal, rulings = [] } = findings;
-  const sides = rulings
-    .flatMap(({ hearing }) => hearing ?? [])
-    .flatMap(({ complaints, answers, silent }) => [
-      ...[...complaints, ...answers].flatMap(({ party }) => party ?? []),
-      ...silent,
-    ]);
-  const parties = [...listPartiesToMaterial(findings), ...sides].filter((id) => isOrganisation(visit, id));
-  const materials = [lot?.held?.material, handover?.material, refusal?.material].filter((code) => code !== undefined);
+  const { lot, refusal } = findings;
+  const parties = listParties(findings).filter((id) => isOrganisation(visit, id));
+  const materials = [lot?.held, refusal, ...listHandoversFound(findings)].flatMap((one) => one?.material ?? []);
   return Object.fromEntries([
     ...parties.map((id) => [id, visit.name(id)]),
     ...materials.map((code) => [code, things.material(code)]),
   ]);
 }
 
-export function buildCaseFileTitle(
-  visit: Visit,
-  things: RecordNames,
-  { kind, id }: Subject,
-  { findings, entries }: Selection,
-): string {
-  const { titles } = visit.words.caseFiles;
-  if (kind === 'vote') return titles.vote({ proposal: things.proposalLink(id)?.text ?? '' });
-  const { handover, refusal } = findings;
-  const opened = entries.find(({ type }) => type === 'CaseOpened')?.data as Opened | undefined;
-  function describeSubject(): string {
-    if (handover)
-      return titles.handover({
-        material: things.material(handover.material),
-        giver: visit.name(handover.from),
-        receiver: visit.name(handover.to),
-      });
-    const refused = refusal ?? (opened?.about === 'refusal' ? opened : undefined);
-    if (refused)
-      return titles.refusal({ material: things.material(refused.material), party: visit.name(refused.party) });
-    return titles.lot({ number: things.lot(opened?.lot ?? id).text });
-  }
-  return opened ? titles.case({ matter: describeSubject() }) : describeSubject();
+/**
+ * Gives everybody on the roster a letter. Complainants and judges are called by their part instead, unless the file
+ * has several cases, in which one person can have different parts.
+ */
+export function labelPeople({ people }: Visit, { roster, entries, findings }: Selection): Wording['labels'] {
+  const persons = roster.filter((id) => people.person.get(id));
+  const hasParts = findings.votes !== undefined || findings.rulings?.length === 1;
+  const numberAs = (part: 'judge' | 'complainant') => (hasParts ? numberPeople(part, listPeopleAs(part, entries)) : {});
+  return { ...numberPeople('person', persons), ...numberAs('judge'), ...numberAs('complainant') };
+}
+
+/** The labels that a verifier needs. The others would tell of people whom the reader's entries may not mention. */
+export function keepLabelsInFindings(labels: Wording['labels'], findings: Findings): Wording['labels'] {
+  const needed = new Set([...listParties(findings), ...listHearings(findings).flatMap(listPeopleHeard)]);
+  return Object.fromEntries(Object.entries(labels).filter(([id]) => needed.has(id)));
 }

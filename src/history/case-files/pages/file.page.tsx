@@ -1,18 +1,20 @@
-// The readable page of a case file, meant for a mediator. It is self-contained: no scripts, links or external
-// resources.
-import type { Selection } from '../index.ts';
+// The readable page of a case file, meant for a mediator. It is self-contained: no scripts or external resources.
+import { evidenceIn, type Selection } from '../index.ts';
 import type { Timing } from '#custody';
 import type { Instant, Recorded } from '#kernel';
 import { findRepeatedBookings } from '../../record/pages/repeats.ts';
 import type { DescribeEvent } from '../../record/pages/sentences.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { EvidenceSection } from './evidence.tsx';
+import type { Enclosure } from './exhibits.ts';
 import { capitalise } from './names.ts';
 import { listPeopleInvolved } from './people.ts';
+import type { ProposalTold } from './proposal.ts';
 import { CaseFileAccount, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
 
-const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
 const STYLE = `
 body { max-width: 44rem; margin: 0 auto; padding: 2rem 1rem; font: 1rem/1.5 system-ui, sans-serif; color: #1c1b19; background: #fff; overflow-wrap: break-word }
@@ -28,6 +30,8 @@ th { padding-top: 1rem; border-bottom: 1px solid #bbb }
 tr { break-inside: avoid }
 td.soft { width: 1%; white-space: nowrap }
 .soft { color: #57534e; font-size: 0.875rem }
+figure { margin: 1rem 0 1.5rem; break-inside: avoid }
+img { display: block; margin-top: 0.5rem; max-width: 100%; max-height: 40rem }
 code { overflow-wrap: anywhere }
 @media print { body { max-width: none; padding: 0; font-size: 11pt } details:not([open]) { display: none } }
 `;
@@ -58,7 +62,6 @@ function LogEntryRow({ visit: { say, words }, tell, timing, event }: EntryProps 
   const { arrival, ...data } = event.data as { readonly arrival?: object };
   const said: Readonly<Record<string, unknown>> = { ...data, ...arrival };
   const quoted = said[QUOTED[event.type] ?? ''];
-  const evidence = Array.isArray(said['evidence']) ? said['evidence'].map(String) : [];
   const dates = timing(event);
   const formatDateAndTime = (at: Instant): string => `${say.full(at)}, ${say.time(at)}`;
   return (
@@ -75,7 +78,7 @@ function LogEntryRow({ visit: { say, words }, tell, timing, event }: EntryProps 
           </p>
         )}
         {typeof quoted === 'string' && !sentence.includes(quoted) && <blockquote>{quoted}</blockquote>}
-        {evidence.map((hash) => (
+        {evidenceIn(event).map((hash) => (
           <p class="soft">
             {words.caseFiles.file.evidence} <code>{hash}</code>
           </p>
@@ -105,7 +108,13 @@ function LogEntryTable({ entries, ...telling }: EntryProps & { readonly entries:
   );
 }
 
-function PeopleInvolvedSection({ visit, entries }: { readonly visit: Visit; readonly entries: readonly Recorded[] }) {
+interface PeopleProps {
+  readonly visit: Visit;
+  readonly entries: readonly Recorded[];
+  readonly hasNames: boolean;
+}
+
+function PeopleInvolvedSection({ visit, entries, hasNames }: PeopleProps) {
   const { file: words } = visit.words.caseFiles;
   const people = listPeopleInvolved(entries);
   if (people.length === 0) return null;
@@ -118,19 +127,16 @@ function PeopleInvolvedSection({ visit, entries }: { readonly visit: Visit; read
           </li>
         ))}
       </ul>
+      {!hasNames && <p class="soft">{words.sameLetters}</p>}
     </Section>
   );
 }
 
-interface Props extends EntryProps {
+interface Props extends EntryProps, ProposalTold {
   readonly selection: Selection;
   readonly report: Report;
-  /** The text of a proposal. */
-  readonly question: string | undefined;
-  /** The hashes of its attachments. Their names are personal texts, and stay out of a file that is passed on. */
-  readonly attached: readonly string[];
-  /** What the proposal would do, one sentence per effect. */
-  readonly effect: readonly string[];
+  readonly hasNames: boolean;
+  readonly enclosures: readonly Enclosure[];
 }
 
 /**
@@ -139,7 +145,16 @@ interface Props extends EntryProps {
  */
 export const withoutEndTags = (html: string): string => html.replace(/<\/body><\/html>$/, '');
 
-export function CaseFileDocument({ selection, report, question, attached, effect, ...telling }: Props) {
+export function CaseFileDocument({
+  selection,
+  report,
+  question,
+  attached,
+  effect,
+  hasNames,
+  enclosures,
+  ...telling
+}: Props) {
   const { visit } = telling;
   const { file: words, headings } = visit.words.caseFiles;
   const community = visit.community?.name ?? '';
@@ -164,6 +179,7 @@ export function CaseFileDocument({ selection, report, question, attached, effect
           <p class="soft">{report.asOf}</p>
         </header>
         <CaseFileAccount report={report} />
+        <EvidenceSection visit={visit} enclosures={enclosures} />
         {question && (
           <Section title={words.question}>
             <blockquote>{question}</blockquote>
@@ -181,7 +197,7 @@ export function CaseFileDocument({ selection, report, question, attached, effect
             ))}
           </Section>
         )}
-        <PeopleInvolvedSection visit={visit} entries={story} />
+        <PeopleInvolvedSection visit={visit} entries={story} hasNames={hasNames} />
         <Section title={words.history}>
           <p class="soft">{words.howToRead({ zone: visit.say.timeZone })}</p>
           <LogEntryTable {...telling} entries={story} />

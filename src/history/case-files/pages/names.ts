@@ -1,6 +1,8 @@
-// What a case file calls people: by name if it includes names, and otherwise by their part in the dispute.
-import { listPeopleHeard, type Cover, type Findings } from '../index.ts';
+// What a case file calls people: by name if it includes names, and otherwise by their part in the dispute or a letter.
+import { listHandoversFound, listPeopleHeard, type Cover, type Findings, type Label } from '../index.ts';
 import type { Words } from '#web/words';
+
+type Labels = Readonly<Record<string, Label>>;
 
 /** A, B, … Z, AA, AB, … */
 const letterAt = (index: number): string =>
@@ -11,42 +13,62 @@ export const capitalise = (sentence: string): string =>
   sentence.replace(/^\p{Cf}*\p{Ll}/u, (start) => start.toUpperCase());
 
 /** The parties that gave, received, own or hold the material, or were refused it. A member can be such a party. */
-export const listPartiesToMaterial = ({ lot, handover, refusal }: Findings): string[] =>
-  [lot?.held?.owner, lot?.held?.custodian, handover?.from, handover?.to, refusal?.party].filter(
-    (id) => id !== undefined,
-  );
+export const listPartiesToMaterial = (findings: Findings): string[] =>
+  [
+    findings.lot?.held?.owner,
+    findings.lot?.held?.custodian,
+    ...listHandoversFound(findings).flatMap(({ from, to }) => [from, to]),
+    findings.refusal?.party,
+  ].filter((id) => id !== undefined);
+
+export const listHearings = ({ rulings = [] }: Findings) => rulings.flatMap(({ hearing }) => hearing ?? []);
+
+export const numberPeople = (part: Label['part'], people: Iterable<string>): Labels =>
+  Object.fromEntries([...new Set(people)].map((id, index) => [id, { part, number: index + 1 }]));
+
+/** The labels that earlier versions gave, and did not store. */
+function deriveLabels(findings: Findings, disclosed: Cover['disclosed']): Labels {
+  const hearings = listHearings(findings);
+  const complaints = [
+    ...hearings.flatMap((hearing) => hearing.complaints.filter((one, index) => index === 0 || !one.party)),
+    ...(disclosed?.claims ?? []),
+  ];
+  const judges = hearings.flatMap((hearing) => hearing.judges ?? []).map(({ judge }) => judge);
+  const complainants = complaints.map(({ by }) => by);
+  return { ...numberPeople('judge', judges), ...numberPeople('complainant', complainants) };
+}
 
 export class CaseFileNames {
   private readonly known: Map<string, string>;
-  private readonly words: Words['caseFiles']['people'];
-  private letters = 0;
+  private readonly nextLabel: () => string;
 
   /** Everybody in the findings gets their label here, so that the file and every verifier use the same ones. */
   constructor(
     findings: Findings,
     { names, disclosed }: Pick<Cover, 'names' | 'disclosed'>,
+    given: Labels | undefined,
     words: Words['caseFiles']['people'],
   ) {
-    this.words = words;
+    const labels = Object.entries(given ?? deriveLabels(findings, disclosed));
+    const count = labels.filter(([, { part }]) => part === 'complainant').length;
+    const describe = ({ part, number }: Label): string =>
+      part === 'person' ? words.other({ letter: letterAt(number - 1) }) : words[part]({ number, count });
     // Earlier versions gave the start of a person's id as their name.
     const real = Object.entries(names).filter(([id, name]) => id.length <= 8 || name !== id.slice(0, 8));
-    this.known = new Map([...real, ...Object.entries(disclosed?.people ?? {})]);
-    const hearings = findings.rulings?.flatMap(({ hearing }) => hearing ?? []) ?? [];
-    const complainants = new Set(
-      [
-        ...hearings.flatMap(({ complaints }) => complaints.filter((one, index) => index === 0 || !one.party)),
-        ...(disclosed?.claims ?? []),
-      ].map(({ by }) => by),
-    );
-    const judges = new Set(hearings.flatMap((hearing) => hearing.judges ?? []).map(({ judge }) => judge));
-    this.number(complainants, words.complainant);
-    this.number(judges, ({ number }) => words.judge({ number }));
-    for (const id of [...listPartiesToMaterial(findings), ...hearings.flatMap(listPeopleHeard)]) this.person(id);
+    this.known = new Map([
+      ...labels.map(([id, label]) => [id, describe(label)] as const),
+      ...real,
+      ...Object.entries(disclosed?.people ?? {}),
+    ]);
+    // Letters are kept for the roster. Others, such as voters, get numbers, which a later copy may give differently.
+    let others = 0;
+    this.nextLabel = () => words.other({ letter: given ? String(++others) : letterAt(others++) });
+    const mentioned = [...listPartiesToMaterial(findings), ...listHearings(findings).flatMap(listPeopleHeard)];
+    for (const id of mentioned) this.person(id);
   }
 
-  /** Somebody who has no name or part yet gets the next letter. */
   person(id: string): string {
-    const name = this.known.get(id) ?? this.words.other({ letter: letterAt(this.letters++) });
+    const name = this.known.get(id) ?? this.nextLabel();
     this.known.set(id, name);
     return name;
   }
@@ -54,10 +76,5 @@ export class CaseFileNames {
   /** Files from earlier versions do not name every party to a dispute. */
   party(id: string): string | undefined {
     return this.known.get(id);
-  }
-
-  private number(people: ReadonlySet<string>, label: (of: { number: number; count: number }) => string): void {
-    for (const [index, id] of [...people].entries())
-      if (!this.known.has(id)) this.known.set(id, label({ number: index + 1, count: people.size }));
   }
 }

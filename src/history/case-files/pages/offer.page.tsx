@@ -1,6 +1,7 @@
 // Says what a case file holds and that it cannot be recalled, and offers it for download.
-import type { Subject } from '../index.ts';
+import { MAX_FILE_BYTES, type Subject } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { formatFileSize } from '#web/kit/file.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -10,12 +11,14 @@ interface Props {
   readonly subject: Subject;
   readonly title: string;
   readonly hasBallots: boolean;
+  /** Whether the reader may open any of the evidence. */
+  readonly hasEvidence: boolean;
   readonly isDisputed: boolean;
   /** Whether the reader may include names and statements. */
   readonly mayDisclose: boolean;
 }
 
-export function CaseFileOfferPage({ visit, subject, title, hasBallots, isDisputed, mayDisclose }: Props) {
+export function CaseFileOfferPage({ visit, subject, title, hasBallots, hasEvidence, isDisputed, mayDisclose }: Props) {
   const { link: words } = visit.words.caseFiles;
   const path = `/case-files/${subject.kind}/${subject.id}`;
   return (
@@ -28,9 +31,14 @@ export function CaseFileOfferPage({ visit, subject, title, hasBallots, isDispute
           {mayDisclose ? words.mayInclude : words.anonymous} {!mayDisclose && isDisputed && words.partiesOnly}{' '}
           {hasBallots && (mayDisclose ? words.namedBallots : words.ballots)}
         </p>
+        {mayDisclose && hasEvidence && <p>{words.evidence({ size: formatFileSize(visit, MAX_FILE_BYTES) })}</p>}
         <p class="consequence">{words.warning}</p>
         <p class="acts">
-          {mayDisclose && <ButtonLink href={visit.to(`${path}?with=names`)}>{words.withNames}</ButtonLink>}
+          {mayDisclose && (
+            <ButtonLink href={visit.to(`${path}?with=names`)}>
+              {hasEvidence ? words.withEvidence : words.withNames}
+            </ButtonLink>
+          )}
           <ButtonLink variant={mayDisclose ? 'secondary' : 'primary'} href={visit.to(path)}>
             {mayDisclose ? words.withoutNames : words.download}
           </ButtonLink>

@@ -42,6 +42,10 @@ function listRolesInEvent({ type, actor, data }: Recorded): (readonly [person: s
     .map((person) => [person, part]);
 }
 
+/** Everybody who played a role, in the order in which they took it on. */
+export const listPeopleAs = (wanted: Part, entries: readonly Recorded[]): string[] =>
+  entries.flatMap(listRolesInEvent).flatMap(([person, part]) => (part === wanted ? person : []));
+
 /** Each person with the roles that they played, in order of first appearance. */
 export const listPeopleInvolved = (
   entries: readonly Recorded[],

@@ -1,8 +1,17 @@
 // Tells what a case file says, and how much of it is proven. The file, the verify page and the command line all use
 // this report.
 import type { Language } from '#messages';
-import type { HandoverFound, LotFound, RefusalFound, RulingFound, Summary, VoteFound } from '../index.ts';
-import type { Quantity } from '#kernel';
+import {
+  listHandoversFound,
+  type HandoverFound,
+  type ListedEvidence,
+  type LotFound,
+  type RefusalFound,
+  type RulingFound,
+  type Summary,
+  type VoteFound,
+} from '../index.ts';
+import { isPositive, subtract, type Quantity } from '#kernel';
 import { Formats } from '#web/formats.ts';
 import { wordsIn, type Words } from '#web/words';
 import { tellAccount, type Chapter } from './account.ts';
@@ -37,32 +46,43 @@ class CaseFileReportBuilder {
     this.all = wordsIn(language);
     this.words = this.all.caseFiles;
     this.say = new Formats(language, summary.timeZone, 0);
-    this.names = new CaseFileNames(summary.findings, summary, this.words.people);
+    this.names = new CaseFileNames(summary.findings, summary, summary.wording?.labels, this.words.people);
   }
 
   build(): Report {
     const { all, words, say, summary, names } = this;
-    const { title, at, position, shown, hidden, findings, disclosed } = summary;
+    const { title, at, position, shown, hidden, findings, disclosed, wording } = summary;
     const { votes = [], lot, handover, refusal, rulings = [] } = findings;
     const parts: Lines[] = [
       { checked: [words.checked.signed, words.checked.entries({ count: shown, formatted: say.number(shown) })] },
       { word: [disclosed && words.word.disclosed] },
-      { word: [words.word.complete, words.word.actors, words.word.inEffect, words.word.names] },
+      { word: [words.word.complete, words.word.actors, words.word.inEffect] },
+      { word: [wording ? words.word.wording : words.word.names] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
       lot ? this.describeLot(lot) : {},
-      handover ? this.describeHandover(handover) : {},
+      { outcome: [handover && this.tellHandover(handover)] },
+      ...listHandoversFound(findings).map((one) => this.describeHandoverCheck(one)),
       refusal ? this.describeRefusal(refusal) : {},
       ...votes.map((one) => this.describeVote(one)),
       ...rulings.map((one) => this.describeRuling(one)),
       { notShown: [words.notShown.truth, words.notShown.oneHistory] },
-      { notShown: [words.notShown[disclosed ? 'otherPersonal' : 'personal'], words.notShown.later] },
+      disclosed?.evidence
+        ? this.describeEvidence(disclosed.evidence)
+        : { notShown: [words.notShown[disclosed ? 'otherPersonal' : 'personal']] },
+      { notShown: [words.notShown.later] },
       { notShown: [hidden > 0 && words.notShown.hidden({ count: hidden, formatted: say.number(hidden) })] },
     ];
     const collectLines = (list: keyof Lines): string[] =>
       parts.flatMap((part) => part[list] ?? []).filter((line) => typeof line === 'string');
-    const correctedTo = handover?.firstRecorded && handover.arrived && this.formatAmount(handover.arrived);
     const account = tellAccount(
-      { summary, words: all, say, names, correctedTo },
+      {
+        summary,
+        words: all,
+        say,
+        names,
+        formatAmount: (quantity) => this.formatAmount(quantity),
+        tellHandover: (found) => this.tellHandover(found),
+      },
       collectLines('outcome').map(capitalise),
     );
     return {
@@ -122,9 +142,10 @@ class CaseFileReportBuilder {
     };
   }
 
-  private describeLot({ held }: LotFound): Lines {
+  private describeLot({ lot, held }: LotFound): Lines {
     const { outcome, checked } = this.words;
-    if (!held) return { outcome: [outcome.partOfLot] };
+    const loan = this.summary.wording?.loans[lot];
+    if (!held) return { outcome: [outcome.partOfLot, loan] };
     const { quantity, material, owner, custodian } = held;
     const sentence =
       quantity.amount === '0'
@@ -134,31 +155,36 @@ class CaseFileReportBuilder {
             owner: this.names.person(owner),
             holder: this.names.person(custodian),
           });
-    return { outcome: [sentence], checked: [checked.lot] };
+    return { outcome: [sentence, loan], checked: [checked.lot] };
   }
 
-  private describeHandover(found: HandoverFound): Lines {
-    const { material, from, to, offered, state, arrived, firstRecorded, refused, answer, isOfferChecked } = found;
-    const { outcome, checked, word } = this.words;
+  private tellHandover(found: HandoverFound): string {
+    const { transfer, material, from, to, offered, state, arrived, firstRecorded, refused, answer } = found;
+    const { outcome } = this.words;
+    // Files from earlier versions do not say it on their page.
+    const missing = this.summary.wording && arrived && !firstRecorded && subtract(offered, arrived);
     const sentences = [
       outcome.offered({
         giver: this.names.person(from),
         receiver: this.names.person(to),
         goods: this.describeMaterial(offered, material),
       }),
+      this.summary.wording?.loans[transfer],
       outcome.states[state],
       arrived &&
         (firstRecorded
           ? outcome.corrected({ first: this.formatAmount(firstRecorded), last: this.formatAmount(arrived) })
           : outcome.arrived({ amount: this.formatAmount(arrived) })),
+      missing && isPositive(missing) && outcome.short({ amount: this.formatAmount(missing) }),
       refused && outcome.refusedPart({ amount: this.formatAmount(refused) }),
       answer && outcome.answers[answer],
     ];
-    return {
-      outcome: [sentences.filter(Boolean).join(' ')],
-      checked: [checked.handover, isOfferChecked && checked.offered],
-      word: [!isOfferChecked && word.offered],
-    };
+    return sentences.filter(Boolean).join(' ');
+  }
+
+  private describeHandoverCheck({ isOfferChecked }: HandoverFound): Lines {
+    const { checked, word } = this.words;
+    return { checked: [checked.handover, isOfferChecked && checked.offered], word: [!isOfferChecked && word.offered] };
   }
 
   private describeRefusal({ party, material, quantity, grounds, isChecked }: RefusalFound): Lines {
@@ -166,7 +192,7 @@ class CaseFileReportBuilder {
     return {
       outcome: [
         outcome.refusal({ party: this.names.person(party), goods: this.describeMaterial(quantity, material) }),
-        ...grounds,
+        ...(this.summary.wording?.grounds ?? grounds),
       ],
       checked: [isChecked && checked.refusal],
       word: [!isChecked && word.refusal],
@@ -178,6 +204,20 @@ class CaseFileReportBuilder {
     return {
       checked: [isChecked && agrees && checked.ruling, isChecked && !isDrawWrong && checked.draw],
       word: [votes && (isChecked ? word.judges : word.ruling)],
+    };
+  }
+
+  private describeEvidence(evidence: readonly ListedEvidence[]): Lines {
+    const { checked, word, notShown } = this.words;
+    const photos = evidence.filter(({ cleaned }) => cleaned !== undefined).length;
+    const originals = evidence.filter(({ leftOut }) => !leftOut).length - photos;
+    return {
+      checked: [photos > 0 && checked.photos({ count: photos }), originals > 0 && checked.files({ count: originals })],
+      word: [photos > 0 && word.photos],
+      notShown: [
+        notShown.withheld,
+        ...evidence.map(({ leftOut }, index) => leftOut && this.words.evidence.leftOut[leftOut]({ number: index + 1 })),
+      ],
     };
   }
 

@@ -6,7 +6,9 @@
 // `{what}` is the amount and the material. `[text](path)` is a link. Personal text is never decrypted, so do not use
 // it. `{arrival_arrived}` is the nested property `arrival.arrived`, and `{members_length}` is the length of a list.
 // The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
-// `Type property` does so for any value. The first of these that can be filled in wins.
+// `Type property` does so for any value. A key can have several conditions. The first key that can be filled in wins.
+// `{size}` is a booking's change without its sign, and `loanStep` says what a handover meant for a loan.
+import { loansView, type LoanTables } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -25,6 +27,7 @@ interface Lookups {
   readonly names: RecordNames;
   readonly things: Things;
   readonly cases: CaseTables;
+  readonly loans: LoanTables;
 }
 
 const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{\w+\})/;
@@ -37,12 +40,14 @@ const valueAt = (data: Data, path: string): unknown =>
 
 /** The templates that match an event, most specific first. */
 function templatesFor(templates: Templates, type: string, data: Data): string[] {
-  const variants = Object.keys(templates).filter((key) => {
-    if (!key.startsWith(`${type} `)) return false;
-    const [name = '', wanted] = key.slice(type.length + 1).split('=');
+  function holds(condition: string): boolean {
+    const [name = '', wanted] = condition.split('=');
     const value = valueAt(data, name);
     return wanted === undefined ? value !== undefined : String(value) === wanted;
-  });
+  }
+  const variants = Object.keys(templates).filter(
+    (key) => key.startsWith(`${type} `) && key.split(' ').slice(1).every(holds),
+  );
   return [...variants, type].flatMap((key) => templates[key] ?? []);
 }
 
@@ -61,7 +66,9 @@ class SentenceBuilder {
     private readonly lookups: Lookups,
     private readonly event: Recorded,
   ) {
-    this.data = { ...(event.data as Data), actor: event.actor };
+    const data = event.data as Data;
+    const loanStep = isUuid(data['transfer']) ? lookups.loans.handover.get(data['transfer'])?.step : undefined;
+    this.data = { ...data, actor: event.actor, loanStep };
   }
 
   buildSentence(templates: Templates): Sentence {
@@ -113,6 +120,7 @@ class SentenceBuilder {
   private renderPlaceholder(name: string): Part | undefined {
     const { say, words } = this.visit;
     if (name === 'what') return this.describeAmount();
+    if (name === 'size') return isQuantity(this.data['change']) ? this.formatSize(this.data['change']) : undefined;
     const value = valueAt(this.data, name);
     if (typeof value === 'number') return say.number(value);
     if (isQuantity(value)) return formatExactQuantity(this.visit, value);
@@ -169,9 +177,11 @@ class SentenceBuilder {
     const row = isUuid(transfer) ? names.transferRow(transfer) : undefined;
     const amount = [quantity, change, row && quantityOf(row)].find(isQuantity);
     const stuff = names.material(material);
-    if (!amount) return stuff;
-    const size = formatExactQuantity(this.visit, { ...amount, amount: amount.amount.replace('-', '') });
-    return this.visit.words.materials.of({ amount: size, material: stuff });
+    return amount ? this.visit.words.materials.of({ amount: this.formatSize(amount), material: stuff }) : stuff;
+  }
+
+  private formatSize({ amount, unit }: Quantity): string {
+    return formatExactQuantity(this.visit, { amount: amount.replace('-', ''), unit });
   }
 }
 
@@ -184,6 +194,7 @@ export async function createEventDescriber(visit: Visit): Promise<DescribeEvent>
     names: await RecordNames.of(visit),
     things: await loadThings(visit),
     cases: await visit.read(casesView),
+    loans: await visit.read(loansView),
   };
   const templates = eventTextsOf(visit.words).recordSentences;
   const adjustLink = (part: Part): Part => {

@@ -1,0 +1,24 @@
+// Finds the cases about a lot, a handover or a refusal, so that its file can include them.
+import { caseStream, docketStream, type CaseEvent } from '../cases/index.ts';
+import { lotStream, type AnyLotEvent } from '#custody';
+import type { Recorded } from '#kernel';
+import type { WholeLog } from '#runtime';
+import { filterEventsByType, readStreamEvents } from './partial-log.ts';
+import type { Subject } from './subject.ts';
+
+export type CaseOpening = Recorded<Extract<CaseEvent, { type: 'CaseOpened' }>>;
+
+/** A lot's handovers include the offers of a part of it, which are in its stream too. */
+const listHandovers = (log: WholeLog, lot: string): string[] =>
+  filterEventsByType(readStreamEvents<AnyLotEvent>(log, lotStream(lot)), 'CustodyOffered').map(
+    ({ data }) => data.transfer,
+  );
+
+/** The openings of the cases about the subject and, if it is a lot, about its handovers. Oldest first. */
+export const listCasesAbout = (log: WholeLog, { kind, id }: Subject): CaseOpening[] =>
+  [id, ...(kind === 'lot' ? listHandovers(log, id) : [])]
+    .flatMap((subject) => filterEventsByType(readStreamEvents<CaseEvent>(log, docketStream(subject)), 'CaseOpened'))
+    .toSorted((a, b) => a.position - b.position);
+
+export const readCaseEvents = (log: WholeLog, cases: readonly CaseOpening[]): Recorded[] =>
+  cases.flatMap(({ data }) => readStreamEvents(log, caseStream(data.case)));

@@ -1,0 +1,94 @@
+// Writes and signs a case file.
+import { Injectable } from '@nestjs/common';
+import { renderToString } from 'preact-render-to-string';
+import {
+  caseFileRejections,
+  isSummaryTooLong,
+  MAX_FILE_BYTES,
+  signCaseFile,
+  type Cover,
+  type Disclosure,
+  type Selection,
+  type Subject,
+} from '../index.ts';
+import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import { timingOf } from '#custody';
+import { LogReader, createPositionTimeLookup } from '#http';
+import { defined, instantOf, type Recorded } from '#kernel';
+import { Proofs } from '../../proofs/proofs.service.ts';
+import { createEventDescriber } from '../../record/pages/sentences.ts';
+import { RecordNames } from '../../record/pages/record-names.ts';
+import type { Visit } from '#web/visit.ts';
+import { collectNames, keepLabelsInFindings, labelPeople, withNamesOfFile } from './cover.ts';
+import { encloseExhibits, listExhibits, type Enclosure } from './exhibits.ts';
+import { CaseFileDocument, withoutEndTags } from './file.page.tsx';
+import { CaseFileNames } from './names.ts';
+import { describeProposal } from './proposal.ts';
+import { buildCaseFileReport } from './report.ts';
+import { buildCaseFileTitle, collectSentences } from './wording.ts';
+
+/** For the lines about evidence that a file gains in its list of what is proven. */
+const SPARE_BYTES = 4_096;
+
+@Injectable()
+export class CaseFileWriter {
+  constructor(
+    private readonly log: LogReader,
+    private readonly proofs: Proofs,
+    private readonly files: EvidenceFiles,
+  ) {}
+
+  /**
+   * With `disclosed`, the file also encloses as much of the evidence as a verifier can take.
+   * @throws Rejection TooMuchForOneFile
+   */
+  async write(reader: Visit, subject: Subject, selection: Selection, disclosed?: Disclosure): Promise<string> {
+    const { position, say, words } = reader;
+    const { entries, hidden, stated, findings } = selection;
+    const [names, labels] = [
+      collectNames(reader, await RecordNames.of(reader), findings),
+      labelPeople(reader, selection),
+    ];
+    const called = new CaseFileNames(findings, { names, ...defined({ disclosed }) }, labels, words.caseFiles.people);
+    const visit = withNamesOfFile(reader, called);
+    const title = await buildCaseFileTitle(visit, subject, selection);
+    const wording = { labels: keepLabelsInFindings(labels, findings), ...(await collectSentences(visit, selection)) };
+    const proposal = await describeProposal(visit, subject);
+    const tell = await createEventDescriber(visit);
+    const timing = (event: Recorded) => timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
+    const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
+
+    const writeWith = (enclosures: readonly Enclosure[]): string => {
+      const evidence = enclosures.map(({ hash, entry, cleaned, leftOut }) => ({
+        hash,
+        position: entry.position,
+        ...defined({ cleaned, leftOut }),
+      }));
+      const cover: Cover = {
+        ...subject,
+        title,
+        position,
+        at: visit.now,
+        timeZone: say.timeZone,
+        names,
+        ...(disclosed && { disclosed: { ...disclosed, evidence } }),
+        wording,
+        hidden,
+        stated,
+      };
+      const summary = { ...cover, shown: entries.length, findings };
+      if (isSummaryTooLong(summary)) throw caseFileRejections.TooMuchForOneFile();
+      const report = buildCaseFileReport(summary, say.language);
+      const page = renderToString(
+        CaseFileDocument({ visit, tell, timing, selection, report, hasNames: !!disclosed, enclosures, ...proposal }),
+      );
+      return signCaseFile(withoutEndTags(page), { ...cover, ...excerpt }, (text) => this.proofs.signText(text));
+    };
+
+    const exhibits = disclosed ? await listExhibits(visit, selection, proposal.attached) : [];
+    const withoutEvidence = writeWith(exhibits.map((exhibit) => ({ ...exhibit, leftOut: 'tooLarge' })));
+    if (exhibits.length === 0) return withoutEvidence;
+    const room = MAX_FILE_BYTES - Buffer.byteLength(withoutEvidence) - SPARE_BYTES;
+    return writeWith(await encloseExhibits(this.files, exhibits, room));
+  }
+}
