@@ -29,6 +29,7 @@ const EVIDENCE = 25 * MIB;
 /** About as many as fit into the 64 MiB that a workbook may unpack to. */
 const WORKBOOK_PERSONS = 380_000;
 const STATION = `/proposals/${openProposal(0)}/stations/hall`;
+const AS_PAGE = { accept: 'text/html' };
 const DRY_RUN = { 'biolithic-dry-run': 'true' };
 
 interface Sending {
@@ -70,12 +71,16 @@ interface Town {
   readonly caseFile: Buffer;
   /** The hash of a photo that is filed as evidence. */
   readonly photo: string;
+  /** A dispute's copy with names, and as much evidence as fits. */
+  readonly withEvidence: { readonly path: string; readonly file: Buffer };
 }
 
 type Scenario = readonly [expected: number, make: (town: Town) => Sending | Promise<Sending>];
 
 const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'verify-genuine': [200, ({ caseFile }) => toVerify(caseFile)],
+  'verify-evidence': [200, ({ withEvidence }) => toVerify(withEvidence.file)],
+  'enclosing-evidence': [200, ({ withEvidence }) => ({ path: withEvidence.path, headers: AS_PAGE })],
   'verify-unsigned': [422, () => toVerify(Buffer.alloc(32 * MIB, '<!-- biolithic-case-file-1 '))],
   'verify-nested': [422, () => toVerify(files.signedByStranger('['.repeat(31 * MIB)), files.STRANGERS_KEY)],
   'verify-wide': [413, () => toVerify(files.signedByStranger(`[${'{},'.repeat(10 * MIB)}0]`), files.STRANGERS_KEY)],
@@ -159,13 +164,37 @@ async function prepareTown(data: string, voters: Voters): Promise<Town> {
   for (const steward of [0, 1])
     await line.expect(200, ['PUT', STATION, as(steward), { name: 'Hall', officers: [memberOf(3), memberOf(4)] }]);
   const yard = await line.expect(200, ['POST', '/places', as(0), { name: 'Yard', party: COMMUNITY }]);
+  const place = (yard.body as { id: string }).id;
+  const download = async (path: string) => (await send(service.port, voters, { path, headers: AS_PAGE })).body;
+  async function file(content: Buffer, type: string): Promise<string> {
+    const { body } = await send(service.port, voters, asBody('/evidence', content, { 'content-type': type }));
+    return (JSON.parse(String(body)) as { hash: string }).hash;
+  }
+  const caseFile = await download(`/case-files/lot/${files.LONG_LOT}`);
+  const phonePhoto = files.phonePhoto();
+  const photo = await file(phonePhoto, 'image/jpeg');
+
+  await line.expect(200, [
+    'POST',
+    '/materials',
+    as(0),
+    { material: 'slate', name: 'Slate', productClass: 'reclaimed' },
+  ]);
+  const ours = { owner: COMMUNITY, custodian: COMMUNITY, place, provenance: 'Kiln Road' };
+  const load = { material: 'slate', quantity: { amount: '1', unit: 'KGM' }, ...ours };
+  const lot = ((await line.expect(200, ['POST', '/intakes', as(0), load])).body as { id: string }).id;
+  const complaint = {
+    lot,
+    statement: 'It is wet.',
+    evidence: [photo, await file(files.sound(23 * MIB - phonePhoto.length), 'audio/ogg')],
+  };
+  const opened = await line.expect(200, ['POST', '/cases', as(0), complaint]);
+  const path = `/case-files/case/${(opened.body as { id: string }).id}?with=names`;
+  const withEvidence = { path, file: await download(path) };
+  if (withEvidence.file.length < 30 * MIB) throw new Error('the case file has no evidence');
   line.close();
-  const path = `/case-files/lot/${files.LONG_LOT}`;
-  const caseFile = await send(service.port, voters, { path, headers: { accept: 'text/html' } });
-  const photo = asBody('/evidence', files.phonePhoto(), { 'content-type': 'image/jpeg' });
-  const { hash } = JSON.parse(String((await send(service.port, voters, photo)).body)) as { hash: string };
   await service.stop();
-  return { place: (yard.body as { id: string }).id, caseFile: caseFile.body, photo: hash };
+  return { place, caseFile, photo, withEvidence };
 }
 
 /**

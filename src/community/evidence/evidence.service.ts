@@ -2,11 +2,12 @@
 import { Injectable, StreamableFile } from '@nestjs/common';
 import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
 import { Rejection, type Viewer } from '#kernel';
+import { freeBuffer } from '#runtime';
 import { downloadHeaders, canStripMetadata } from './evidence-types.ts';
 import { receiveEvidence } from './evidence-upload.ts';
 import { FileEvidence } from './evidence.commands.ts';
 import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
-import { stripPictureMetadata } from './picture.ts';
+import { stripPictureMetadata, type Picture } from './picture.ts';
 
 interface Filing {
   readonly hash: string;
@@ -74,17 +75,35 @@ export class EvidenceFiles {
    */
   async downloadWithoutMetadata(file: FileOnRecord): Promise<StreamableFile> {
     if (!canStripMetadata(file)) throw evidenceRejections.PictureNotCleanable();
-    const cleaned = this.cleaning.then(async () => stripPictureMetadata(await this.readWhole(file.key)));
-    this.cleaning = Promise.allSettled([cleaned]).then(() => undefined);
-    const picture = await cleaned;
-    if (!picture) throw evidenceRejections.PictureNotCleanable();
+    const picture = await this.readCleaned(file.key);
+    if (Buffer.isBuffer(picture)) throw evidenceRejections.PictureNotCleanable();
     return new StreamableFile(picture.bytes, { type: picture.type });
   }
 
-  /** @throws Rejection EvidenceStoreUnavailable, or Error if the file is damaged */
-  async readWhole(hash: string): Promise<Buffer> {
-    const { content } = await this.loadBlob(hash);
-    return Buffer.concat(await content.toArray());
+  /**
+   * A photo without its metadata, or the bytes of any other file.
+   * @throws Rejection EvidenceStoreUnavailable, or Error if the file is damaged
+   */
+  readCleaned(hash: string): Promise<Picture | Buffer> {
+    const cleaned = this.cleaning.then(async () => {
+      const original = await this.readWhole(hash);
+      const picture = stripPictureMetadata(original);
+      if (picture) freeBuffer(original);
+      return picture ?? original;
+    });
+    this.cleaning = Promise.allSettled([cleaned]).then(() => undefined);
+    return cleaned;
+  }
+
+  private async readWhole(hash: string): Promise<Buffer> {
+    const { content, size } = await this.loadBlob(hash);
+    const whole = Buffer.alloc(size);
+    let at = 0;
+    for await (const chunk of content as AsyncIterable<Buffer>) {
+      at += chunk.copy(whole, at);
+      freeBuffer(chunk);
+    }
+    return whole;
   }
 
   private async loadBlob(hash: string) {

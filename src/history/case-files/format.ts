@@ -1,5 +1,5 @@
 // The case file format: an HTML page, a JSON block at its end, and a signature over both.
-import { hash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import type { Irregularity, Remedy } from '#governance';
 import { isUuid, type Instant } from '#kernel';
 import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
@@ -82,15 +82,49 @@ const [NOTE_START, NOTE_END] = ['<!--\n', '-->\n'];
  */
 const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
 
-const buildTextToSign = (signed: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', signed, 'base64')}\n`;
+const buildTextToSign = (digest: string): string => `${FORMAT}\n${digest}\n`;
+
+/** The end of a data URL that is still empty. What people wrote cannot look like this, as its quotes are escaped. */
+const EMPTY_DATA = /(?<=;base64,)(?=")/;
+/** A multiple of three, so that the pieces' base64 can be joined. */
+const BYTES_PER_PIECE = 3 * 16_384;
+
+function* fillDataUrls(page: string, contents: readonly Buffer[]): Generator<string> {
+  for (const [index, text] of page.split(EMPTY_DATA).entries()) {
+    yield text;
+    const content = contents[index] ?? Buffer.alloc(0);
+    for (let at = 0; at < content.length; at += BYTES_PER_PIECE)
+      yield content.toString('base64', at, at + BYTES_PER_PIECE);
+  }
+}
 
 /**
- * Assembles and signs a case file. `page` is HTML without a doctype.
+ * Assembles and signs a case file, piece by piece, so that evidence is never held as one long text.
+ * @param page HTML without a doctype
+ * @param contents the bytes for the page's empty data URLs, in order
+ */
+export function* streamCaseFile(
+  page: string,
+  block: Block,
+  signedNote: (text: string) => string,
+  contents: readonly Buffer[],
+): Generator<string> {
+  const json = JSON.stringify(block).replaceAll('<', '\\u003c');
+  const digest = createHash('sha256');
+  for (const pieces of [[START], fillDataUrls(page, contents), [BLOCK_START, json, BLOCK_END]])
+    for (const piece of pieces) {
+      digest.update(piece);
+      yield piece;
+    }
+  yield `${NOTE_START}${signedNote(buildTextToSign(digest.digest('base64')))}${NOTE_END}`;
+}
+
+/**
+ * A whole case file that has no evidence.
  * @throws Rejection TooMuchForOneFile
  */
 export function signCaseFile(page: string, block: Block, signedNote: (text: string) => string): string {
-  const signed = `${START}${page}${BLOCK_START}${JSON.stringify(block).replaceAll('<', '\\u003c')}${BLOCK_END}`;
-  const file = `${signed}${NOTE_START}${signedNote(buildTextToSign(signed))}${NOTE_END}`;
+  const file = [...streamCaseFile(page, block, signedNote, [])].join('');
   if (Buffer.byteLength(file) > MAX_FILE_BYTES) throw rejections.TooMuchForOneFile();
   return file;
 }
@@ -142,7 +176,7 @@ export function readSignedBlock(file: Buffer, key: VerifierKey): Block {
   const note = comment.slice(0, -NOTE_END.length);
   if (!comment.endsWith(NOTE_END) || !NOTE.test(note)) throw rejections.CaseFileCut();
   const signed = file.subarray(0, end);
-  if (verifyNote(note, key) !== buildTextToSign(signed)) throw rejections.CaseFileChanged();
+  if (verifyNote(note, key) !== buildTextToSign(hash('sha256', signed, 'base64'))) throw rejections.CaseFileChanged();
 
   const start = signed.lastIndexOf(BLOCK_START) + BLOCK_START.length;
   const json = signed.toString('utf8', start, end - BLOCK_END.length);

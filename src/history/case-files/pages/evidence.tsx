@@ -14,7 +14,8 @@ interface Props {
 function EnclosedFile({ visit, enclosure: { hash, content, cleaned, leftOut }, number }: Props) {
   const words = visit.words.caseFiles.evidence;
   if (!content) return <p>{leftOut && words.leftOut[leftOut]({ number })}</p>;
-  const url = `data:${downloadHeaders(hash, content.type).type};base64,${content.bytes.toString('base64')}`;
+  // The bytes are filled in as the file is sent.
+  const url = `data:${downloadHeaders(hash, content.type).type};base64,`;
   if (cleaned !== undefined) return <img src={url} alt={visit.words.defence.picture({ number })} />;
   const name = `evidence-${number}.${extensionOf(content.type)}`;
   return (

@@ -1,7 +1,6 @@
 // Chooses the evidence for a copy with names, and prepares each file to be enclosed in its page.
 import { hash as hashOf } from 'node:crypto';
 import { evidenceIn, type ListedEvidence, type ReasonLeftOut, type Selection } from '../index.ts';
-import { stripPictureMetadata } from '#community';
 import type { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { defenceLogView, findEvidence, type EvidenceRow } from '#defence/defence-log';
 import { type Recorded } from '#kernel';
@@ -55,13 +54,12 @@ async function enclose(files: EvidenceFiles, exhibit: Exhibit, room: number): Pr
   const without = (leftOut: ReasonLeftOut): Enclosure => ({ ...exhibit, leftOut });
   if (!row) return without('notAllowed');
   if (bytesToEnclose(row.size) > room) return without('tooLarge');
-  const bytes = await files.readWhole(hash).catch(() => undefined);
-  if (!bytes) return without('unreadable');
-  const picture = stripPictureMetadata(bytes);
-  if (picture) return { ...exhibit, content: picture, cleaned: hashOf('sha256', picture.bytes) };
+  const read = await files.readCleaned(hash).catch(() => undefined);
+  if (!read) return without('unreadable');
+  if (!Buffer.isBuffer(read)) return { ...exhibit, content: read, cleaned: hashOf('sha256', read.bytes) };
   // Cameras write their position into other formats too, and a case file cannot be recalled.
   if (/^(image|video)\//.test(row.mediaType)) return without('position');
-  return { ...exhibit, content: { type: row.mediaType, bytes } };
+  return { ...exhibit, content: { type: row.mediaType, bytes: read } };
 }
 
 /** Fills `room` bytes with the smallest files first, so that as many as possible fit, whichever side attached them. */

@@ -6,6 +6,7 @@ import {
   isSummaryTooLong,
   MAX_FILE_BYTES,
   signCaseFile,
+  streamCaseFile,
   type Cover,
   type Disclosure,
   type Selection,
@@ -39,10 +40,15 @@ export class CaseFileWriter {
   ) {}
 
   /**
-   * With `disclosed`, the file also encloses as much of the evidence as a verifier can take.
+   * With `disclosed`, the file also encloses as much of the evidence as a verifier can take, and then comes in pieces.
    * @throws Rejection TooMuchForOneFile
    */
-  async write(reader: Visit, subject: Subject, selection: Selection, disclosed?: Disclosure): Promise<string> {
+  async write(
+    reader: Visit,
+    subject: Subject,
+    selection: Selection,
+    disclosed?: Disclosure,
+  ): Promise<string | Iterable<string>> {
     const { position, say, words } = reader;
     const { entries, hidden, stated, findings } = selection;
     const [names, labels] = [
@@ -58,7 +64,7 @@ export class CaseFileWriter {
     const timing = (event: Recorded) => timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
     const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
 
-    const writeWith = (enclosures: readonly Enclosure[]): string => {
+    const compose = (enclosures: readonly Enclosure[]) => {
       const evidence = enclosures.map(({ hash, entry, cleaned, leftOut }) => ({
         hash,
         position: entry.position,
@@ -82,13 +88,17 @@ export class CaseFileWriter {
       const page = renderToString(
         CaseFileDocument({ visit, tell, timing, selection, report, hasNames: !!disclosed, enclosures, ...proposal }),
       );
-      return signCaseFile(withoutEndTags(page), { ...cover, ...excerpt }, (text) => this.proofs.signText(text));
+      return [withoutEndTags(page), { ...cover, ...excerpt }, (text: string) => this.proofs.signText(text)] as const;
     };
 
     const exhibits = disclosed ? await listExhibits(visit, selection, proposal.attached) : [];
-    const withoutEvidence = writeWith(exhibits.map((exhibit) => ({ ...exhibit, leftOut: 'tooLarge' })));
+    const withoutEvidence = signCaseFile(...compose(exhibits.map((exhibit) => ({ ...exhibit, leftOut: 'tooLarge' }))));
     if (exhibits.length === 0) return withoutEvidence;
     const room = MAX_FILE_BYTES - Buffer.byteLength(withoutEvidence) - SPARE_BYTES;
-    return writeWith(await encloseExhibits(this.files, exhibits, room));
+    const enclosures = await encloseExhibits(this.files, exhibits, room);
+    return streamCaseFile(
+      ...compose(enclosures),
+      enclosures.flatMap(({ content }) => content?.bytes ?? []),
+    );
   }
 }
