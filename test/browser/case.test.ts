@@ -1,10 +1,15 @@
 // In a community of three, a buyer without an account disputes a weight and takes away a file that can be checked.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { takeCaseFile, verifyCaseFile } from '../support/case-file.ts';
+import { withPosition } from '../support/photo.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { follow, found, home, sees, submit, takeIn, turnTo } from './founders.ts';
+import { follow, found, home, sees, submit, takeIn, turnTo, unfold } from './founders.ts';
 
 const TICKET = { name: 'ticket.txt', mimeType: 'text/plain', buffer: Buffer.from('Glass, net 180 kg') };
 
@@ -22,7 +27,20 @@ inBrowser('a disputed weight', (browser) => {
     directory.remove();
   });
 
-  test('reaches a ruling, and the buyer’s file verifies with the service stopped', async () => {
+  /** Downloads a file from the page that offers it, and opens it as a mediator would. */
+  async function readOffline(page: Page, link: string): Promise<Page> {
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('link', { name: link }).click(),
+    ]);
+    const path = join(directory.path, download.suggestedFilename());
+    await download.saveAs(path);
+    const mediator = await browser.page(PHONE);
+    await mediator.goto(pathToFileURL(path).href);
+    return mediator;
+  }
+
+  test('reaches a ruling that a mediator can read with its photo, and verify with the service stopped', async () => {
     const [zara, oren, iva] = await found(browser, here);
     await follow(zara, 'Take in a load');
     await takeIn(zara, 'Glass', 200);
@@ -49,6 +67,10 @@ inBrowser('a disputed weight', (browser) => {
     await home(zara);
     await follow(zara, 'Give your side');
     await zara.getByLabel('Your statement').fill('I may have weighed the crate too.');
+    const buffer = withPosition(
+      await zara.screenshot({ type: 'jpeg', scale: 'css', clip: { x: 0, y: 0, width: 300, height: 200 } }),
+    );
+    await zara.getByLabel('A photo or document').setInputFiles({ name: 'crate.jpg', mimeType: 'image/jpeg', buffer });
     await submit(zara, 'Send my statement');
 
     const judge = (await zara.getByText('Oren has not given an opinion').isVisible()) ? oren : iva;
@@ -59,15 +81,34 @@ inBrowser('a disputed weight', (browser) => {
     await judge.getByLabel('Your reasons').fill('The crate weighs 20 kg.');
     await submit(judge, 'Give my opinion');
 
+    await follow(zara, 'See the handover');
+    await follow(zara, 'See the lot');
+    await unfold(zara);
+    await follow(zara, 'Take it to a mediator');
+    const ofLot = await readOffline(zara, 'Download the case file');
+    await ofLot.getByText(/Dispute: A handover of 200 kg of glass .* The complaint was upheld/).waitFor();
+
     await home(buyer);
     await follow(buyer, 'the complaint was upheld');
     await sees(buyer, 'The crate weighs 20 kg.');
     await buyer.locator('.headline summary').click();
     await follow(buyer, 'Take it to a mediator');
+    const named = await readOffline(buyer, 'Download with names, statements and evidence');
+    const size = (image: HTMLImageElement) => image.decode().then(() => [image.naturalWidth, image.naturalHeight]);
+    expect(await named.getByRole('img').evaluate(size)).toEqual([200, 300]);
+    const [ticket] = await Promise.all([
+      named.waitForEvent('download'),
+      named.getByRole('link', { name: 'Save' }).click(),
+    ]);
+    expect(readFileSync(await ticket.path())).toEqual(TICKET.buffer);
     const file = await takeCaseFile(buyer, directory.path);
     // Open pages would report the lost connection as an error.
     await Promise.all([zara, oren, iva, buyer].map((page) => page.close()));
     await stop();
+    expect(await verifyCaseFile({ ...file, path: fileURLToPath(named.url()) })).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('The photo is the copy that the service signed.'),
+    });
     expect(await verifyCaseFile(file)).toMatchObject({
       code: 0,
       stdout: expect.stringMatching(/The file is genuine\.[^]*upheld/),

@@ -1,4 +1,5 @@
 // Verifying stored case files, and files that somebody has tampered with.
+import { hash as hashOf } from 'node:crypto';
 import { describe, expect, test } from '@jest/globals';
 import { readSignedBlock, verifyCaseFile, MAX_FILE_BYTES, signCaseFile, type Block } from '#history/case-files';
 import { leafHash, Rejection } from '#kernel';
@@ -15,7 +16,7 @@ import {
 } from '#history/proofs';
 import { undisclosedSpans, PartialTree } from '#history/proofs/tree.ts';
 import { catalogue } from '#registry.ts';
-import { NAMED_SAMPLE, sample, SAMPLE_KEY } from './samples.ts';
+import { EVIDENCE_SAMPLE, NAMED_SAMPLE, sample, SAMPLE_KEY } from './samples.ts';
 
 function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   try {
@@ -52,6 +53,12 @@ describe('a file from an earlier version still verifies', () => {
     );
     expect(reportOn(file, key).word).toContainEqual(expect.stringContaining('People’s names'));
     expect(verdictOn(String(file).replaceAll('We paid for 500', 'We paid for 900'), key)).toBe('CaseFileChanged');
+  });
+
+  test('for a dispute with evidence, and for its lot', () => {
+    const { file, ofLot, key } = EVIDENCE_SAMPLE;
+    expect(reportOn(file, key).checked).toContain('The photo is the copy that the service signed.');
+    expect(accountIn(ofLot, key)).toMatch(/Dispute: A handover of 12,000 kg .* was rejected .* Person A, .* Judge 1/);
   });
 
   test('and its vote and refusal are still recomputed rather than trusted', () => {
@@ -106,17 +113,24 @@ describe('a file is refused, with the reason', () => {
   });
 });
 
+interface Forgery {
+  readonly without?: string;
+  readonly changes?: (block: Block) => object;
+  readonly page?: string;
+  readonly key?: string;
+}
+
 describe('a file that a dishonest service has signed', () => {
-  const signer = createSigner(parsePublicKey(SAMPLE_KEY).name, Buffer.alloc(32, 1));
   const indexesOf = (entries: readonly Entry[]) => entries.map((entry) => parseEntryEvent(entry).position - 1);
 
   /** Signs a sample again with `changes`, and with correct hashes for the entries that it keeps. */
   function verdictOnForged(
     file: Buffer,
-    { without, changes }: { without?: string; changes?: (block: Block) => object },
+    { without, changes, page = '<p>Trust us.', key = SAMPLE_KEY }: Forgery,
   ): string {
-    const block = readSignedBlock(file, parsePublicKey(SAMPLE_KEY));
-    const { size, root } = verifyCaseFile(file, SAMPLE_KEY, catalogue).excerpt;
+    const signer = createSigner(parsePublicKey(key).name, Buffer.alloc(32, 1));
+    const block = readSignedBlock(file, parsePublicKey(key));
+    const { size, root } = verifyCaseFile(file, key, catalogue).excerpt;
     const tree = new PartialTree();
     const indexes = indexesOf(block.entries);
     indexes.forEach((index, at) => tree.set([index, index + 1], leafHash(leafOfEntry(block.entries[at] as Entry))));
@@ -130,7 +144,7 @@ describe('a file that a dishonest service has signed', () => {
       (span) => tree.rootOf(span)?.toString('base64') ?? '',
     );
     const forged = { ...block, entries, hashes, checkpoint: signCheckpoint({ size, root }, signer) };
-    const sealed = signCaseFile('<p>Trust us.', { ...forged, ...changes?.(forged) }, (text) => signNote(text, signer));
+    const sealed = signCaseFile(page, { ...forged, ...changes?.(forged) }, (text) => signNote(text, signer));
     return verdictOn(sealed, formatPublicKey(signer));
   }
 
@@ -157,6 +171,43 @@ describe('a file that a dishonest service has signed', () => {
     expect(verdictOnForged(sample('lot'), { changes })).toBe('CaseFileContradicts');
   });
 
+  test('is refused if a dispute in a lot’s file lacks an opinion, or its handover has another amount', () => {
+    const { ofLot, key } = EVIDENCE_SAMPLE;
+    const changes = ({ stated }: Block) => {
+      const offers = Object.keys(stated.offers ?? {}).map((transfer) => [transfer, { amount: '1', unit: 'KGM' }]);
+      return { stated: { ...stated, offers: Object.fromEntries(offers) } };
+    };
+    expect(verdictOnForged(ofLot, { key })).toBe('genuine');
+    for (const forgery of [{ without: 'cases.case-opinion-given.v1' }, { changes }])
+      expect(verdictOnForged(ofLot, { key, ...forgery })).toBe('CaseFileContradicts');
+  });
+
+  describe('with evidence', () => {
+    const { file, key } = EVIDENCE_SAMPLE;
+    const [photo = '', ticket = ''] = String(file).match(/<(img src|a href)="data:[^>]+>/g) ?? [];
+    const other = `<a href="data:text/plain;base64,${btoa('Ticket 4411: 11,000 kg')}">`;
+
+    test('passes with its photo and its document', () => {
+      expect(verdictOnForged(file, { key, page: photo + ticket })).toBe('genuine');
+    });
+
+    test.each([
+      ['is missing', photo],
+      ['was swapped', photo + other],
+      ['is not listed', photo + ticket + other],
+    ])('is refused if a document %s', (_, page) => {
+      expect(verdictOnForged(file, { key, page })).toBe('CaseFileWrongEvidence');
+    });
+
+    test('is refused if it lists a document that no entry refers to', () => {
+      const hash = hashOf('sha256', 'Ticket 4411: 11,000 kg');
+      const changes = ({ disclosed }: Block) => ({
+        disclosed: { ...disclosed, evidence: disclosed?.evidence?.with(1, { ...disclosed.evidence[1]!, hash }) },
+      });
+      expect(verdictOnForged(file, { key, page: photo + other, changes })).toBe('CaseFileWrongEvidence');
+    });
+  });
+
   test.each([
     ['NotACaseFile', JSON.parse(`${'['.repeat(100)}${']'.repeat(100)}`) as unknown],
     ['CaseFileTooLarge', Array(1_600_000).fill(0)],
@@ -173,6 +224,9 @@ describe('a file that a dishonest service has signed', () => {
   test.each([
     { kind: 'planet' },
     { disclosed: { people: {}, statements: { 1: {} } } },
+    { disclosed: { people: {}, statements: {}, evidence: [{ leftOut: 'toString' }] } },
+    { wording: { labels: {}, matters: {}, loans: {}, grounds: [{}] } },
+    { wording: { labels: { a: { part: 'person', number: -1 } }, matters: {}, loans: {}, grounds: [] } },
     { entries: 7 },
     { stated: { view: 'member', loads: null } },
     { position: 1 },

@@ -13,3 +13,10 @@ export const NAMED_SAMPLE = {
   file: stored('named-dispute.case-file'),
   key: String(stored('named-dispute.key')).trim(),
 };
+
+/** A dispute's copy with a photo, a document and a picture that was left out, and the file of its lot. */
+export const EVIDENCE_SAMPLE = {
+  file: stored('evidence.case-file'),
+  ofLot: stored('disputed-lot.case-file'),
+  key: String(stored('evidence.key')).trim(),
+};
