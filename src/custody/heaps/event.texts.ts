@@ -15,8 +15,10 @@ export const heapsEvents = {
     LotMoved: 'Lot {lot} was moved to {location}.',
     QuantityBooked: 'The amount in lot {lot} changed by {change}, to {left}.',
     'QuantityBooked corrects': 'A correction changed lot {lot} by {change}, to {left}.',
-    'QuantityBooked partOf_kind=transfer cause=lost': 'Lot {lot} was {size} short on arrival, as reported by {actor}.',
-    'QuantityBooked partOf_kind=transfer cause=found': 'Lot {lot} was {size} over on arrival, as reported by {actor}.',
+    'QuantityBooked partOf_kind=transfer cause=lost':
+      'Lot {lot} was {unsignedChange} short on arrival, as reported by {actor}.',
+    'QuantityBooked partOf_kind=transfer cause=found':
+      'Lot {lot} was {unsignedChange} over on arrival, as reported by {actor}.',
     'QuantityBooked cause=used': 'Used from lot {lot}: {what}, leaving {left}.',
     'QuantityBooked cause=lost': 'Lost from lot {lot}: {what}, leaving {left}.',
     'QuantityBooked cause=taken': 'Taken from lot {lot} without permission: {what}, leaving {left}.',

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { MAX_FILE_BYTES } from '#history/case-files';
+import { attachmentIdOf } from '#governance/deliberation/attachment.ts';
 import type { Somebody } from '../../support/person.ts';
 import { jpegSegment, POSITION, withPosition } from '../../support/photo.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
@@ -11,7 +12,7 @@ import { openDisputingTown, type DisputingTown } from './disputed-sales.ts';
 
 let town: DisputingTown;
 beforeAll(async () => {
-  town = await openDisputingTown();
+  town = await openDisputingTown({ canvass: { days: 1 }, contest: { ordinary: { days: 2 } } });
 });
 afterAll(() => town.close());
 
@@ -114,4 +115,36 @@ test('what people write is never taken for an enclosed file', async () => {
   const statement = '<img src="data:image/png;base64,AAAA"> ="data:';
   const id = await town.disputes(town.kim, { ...(await town.sale()), statement });
   expect((await town.file(town.kim, `case/${id}?with=names`)).told).toContain(statement);
+});
+
+test('a disputed vote has its attachments and its scanned papers, but no attachment that was removed', async () => {
+  const { zara, oren, iva, kim, lee, mara, does } = town;
+  const id = await town.makes(oren, 'POST /proposals', {
+    title: 'A truck',
+    prose: 'Ours leaks.',
+    measure: { kind: 'resolution' },
+  });
+  const at = `/proposals/${id}`;
+  const [quote, slip] = [await upload('The quote', 'text/plain'), await upload('My payslip', 'text/plain')];
+  for (const hash of [quote, slip]) await does(oren, `POST ${at}/attachments`, { hash, name: 'Quote.txt' });
+  await does(oren, `DELETE ${at}/attachments/${attachmentIdOf(id, slip)}`);
+  await does(oren, `POST ${at}/submission`);
+  for (const step of ['admission', 'freeze']) await does(zara, `POST ${at}/${step}`, { textRevision: 4 });
+  await town.opensHall(id, kim, lee);
+  await town.passes({ days: 3 });
+  for (const voter of [zara, oren, iva]) await does(voter, `PUT ${at}/ballot`, { choice: 'yes' });
+  for (const officer of [kim, lee]) await does(officer, `PUT ${at}/stations/hall/voters/${mara.id}`, {});
+  await town.passes({ days: 7 });
+  const batch = { papers: [{ choice: 'no', papers: 1 }], scan: await upload('One paper', 'text/plain') };
+  for (const officer of [kim, lee]) await does(officer, `PUT ${at}/stations/hall/batches/one`, batch);
+  await town.passes({ days: 1 });
+  await does(mara, `POST ${at}/disputes`, {
+    irregularity: 'miscount',
+    affected: 1,
+    remedy: 'recount',
+    reasons: 'I said yes.',
+  });
+
+  const { html } = await town.file(mara, `vote/${id}?with=names`);
+  expect(enclosedIn(html).map(({ bytes }) => String(bytes))).toEqual(['The quote', 'One paper']);
 });

@@ -7,7 +7,7 @@
 // it. `{arrival_arrived}` is the nested property `arrival.arrived`, and `{members_length}` is the length of a list.
 // The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
 // `Type property` does so for any value. A key can have several conditions. The first key that can be filled in wins.
-// `{size}` is a booking's change without its sign, and `loanStep` says what a handover meant for a loan.
+// `{unsignedChange}` is a booking's change without its sign, and `loanStep` says what a handover meant for a loan.
 import { loansView, type LoanTables } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
@@ -120,7 +120,8 @@ class SentenceBuilder {
   private renderPlaceholder(name: string): Part | undefined {
     const { say, words } = this.visit;
     if (name === 'what') return this.describeAmount();
-    if (name === 'size') return isQuantity(this.data['change']) ? this.formatSize(this.data['change']) : undefined;
+    if (name === 'unsignedChange')
+      return isQuantity(this.data['change']) ? this.formatSize(this.data['change']) : undefined;
     const value = valueAt(this.data, name);
     if (typeof value === 'number') return say.number(value);
     if (isQuantity(value)) return formatExactQuantity(this.visit, value);

@@ -134,7 +134,7 @@ describe('a dispute', () => {
     );
     await judge.send(`${path}/opinions`, { finding: 'rejected', reasons: 'She did.' });
     expect((await mara.open(`/case-files/vote/${page.key}`)).text).toMatch(
-      /The complainant disputed this vote .* names person A\..*Judge 1 rejected the complaint: She did\..*draw gives the same judges/,
+      /The complainant disputed this vote .* names person B\..*Judge 2 rejected the complaint: She did\..*draw gives the same judges/,
     );
     expect((await zara.open(`/case-files/vote/${page.key}?with=names`)).text).toMatch(
       /Mara disputed this vote .* It went too fast\..*Zara answered .* corrected their text .* I counted twice\./,
@@ -156,7 +156,7 @@ describe('a dispute', () => {
     expect(text).not.toContain('Dispute this vote');
 
     const file = await (await as(town.mara)).open(`/case-files/vote/${page.key}`);
-    expect(file.text).toContain('What it would do Person A ');
+    expect(file.text).toContain('What it would do Person B ');
     expect(file.html).not.toMatch(/\bIva\b/);
     await town.passes({ days: 3 });
     expect(await seenBy(town.mara)).toContain('The time to dispute this vote is over.');
