@@ -73,6 +73,18 @@ function readSums({ sum }: LedgerTables, span: string, filter: FigureFilter) {
   return rows.filter((row) => matchesFilter(row, filter));
 }
 
+/** Tells whether any entry counts on a day. A year, month or week without one is looked up only once. */
+export function createDayCheck(ledger: LedgerTables, filter: FigureFilter): (day: Day) => boolean {
+  const latest = ledger.latest.get(LATEST)?.day;
+  const known = new Map<string, boolean>();
+  const hasSums = (span: string): boolean => {
+    const has = known.get(span) ?? readSums(ledger, span, filter).length > 0;
+    known.set(span, has);
+    return has;
+  };
+  return (day) => day === latest || SPANS.every((spanOf) => hasSums(spanOf(day)));
+}
+
 function sumStep(sums: ReturnType<typeof readSums>, before: readonly MaterialFigures[]): MaterialFigures[] {
   const [stocks, changes] = [
     new Map(before.map((one) => [materialKey(one), one.inStock])),

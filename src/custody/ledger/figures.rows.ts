@@ -124,7 +124,8 @@ function addDayToLongSpans(rows: Rows, latest: Row<typeof figureTables.latest.co
   const trade = latest.trade.flatMap((key) => rows.trade.current(key) ?? []);
   for (const span of LONG_SPANS.map((spanOf) => spanOf(latest.day))) {
     for (const sum of sums)
-      for (const measure of STOCK_CHANGES.filter((one) => sum[one] !== '0'))
+      // Entries that cancel out get a row too, because lists skip the spans that have none.
+      for (const measure of STOCK_CHANGES.filter((one) => one === 'takenIn' || sum[one] !== '0'))
         addToSum(rows, { ...sum, span }, measure, sum[measure]);
     for (const part of trade) addToTrade(rows, { ...part, span });
   }

@@ -268,7 +268,7 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
 
 export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected>()({
   name: 'ledger',
-  version: 10,
+  version: 11,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),

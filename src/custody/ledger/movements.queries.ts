@@ -3,7 +3,7 @@ import type { RequestedPage } from '#community';
 import { ALL_TIME, FIRST_DAY, isInPeriod, LAST_DAY, type Day, type Period, type Quantity, type Viewer } from '#kernel';
 import { cursorRejections, type Page, type Seek } from '#runtime';
 import { listDaysWithEntries } from './calendar.rows.ts';
-import { sumByUnit, sumMeasure, sumTradeByParty } from './figures.queries.ts';
+import { createDayCheck, sumByUnit, sumMeasure, sumTradeByParty } from './figures.queries.ts';
 import { amountOf, FIGURE_UNITS, formulaOf, isTrade, type MaterialMeasure, type StockChange } from './figures.ts';
 import { entryMatcher, listLedgerEntries, maySeeLedgerEntry, redactEntry, type EntryFilter } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
@@ -103,7 +103,7 @@ function joinSeeks(seeks: readonly Seek[]): Seek {
       const position = found[index] ?? 0;
       return position < from ? position : (seek(from) ?? 0);
     });
-    return Math.max(...found) || undefined;
+    return Math.max(0, ...found) || undefined;
   };
 }
 
@@ -133,9 +133,11 @@ function contributionsByDay(
     const entry = tables.entry.get(`${position}.0`);
     return entry !== undefined && maySeeLedgerEntry(viewer, entry);
   };
+  const hasEntries = createDayCheck(tables, filter);
   return {
     get: (key) => tables.contribution.get(key),
-    seekOn: (day) => joinSeeks(lists.map((list) => tables.contribution.seeker({ day, ...list }, 'newest'))),
+    seekOn: (day) =>
+      joinSeeks((hasEntries(day) ? lists : []).map((list) => tables.contribution.seeker({ day, ...list }, 'newest'))),
     toRow(part) {
       if (!changes.includes(part.measure) || (outsideParty ?? part.party) !== part.party) return undefined;
       const entry = tables.entry.get(part.entry);
@@ -176,6 +178,19 @@ export function listMovements(
   return measure === undefined
     ? listByDay(entriesByDay(tables, viewer, filter), days, filter)
     : listByDay(contributionsByDay(tables, viewer, filter, measure), days, filter);
+}
+
+/**
+ * The entries that add up to the difference between the stock before a period and the stock at its end.
+ * @throws Rejection InvalidCursor
+ */
+export function listStockChanges(
+  tables: LedgerTables,
+  viewer: Viewer,
+  filter: EntryFilter & RequestedPage & { readonly period: Period },
+): Page<MovementRow> {
+  const days = listDaysWithEntries(tables).filter((day) => isInPeriod(day, filter.period));
+  return listByDay(contributionsByDay(tables, viewer, filter, 'inStock'), days, filter);
 }
 
 /**
