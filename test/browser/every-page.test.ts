@@ -18,6 +18,7 @@ const FOR_MEMBERS = [
   '/protocols',
   '/sessions',
   '/lots/:',
+  '/stock/changes',
   '/transfers',
   '/alarm',
   '/incidents/:',

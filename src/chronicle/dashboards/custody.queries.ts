@@ -2,6 +2,7 @@
 import {
   completeAmounts,
   factorsView,
+  FIGURE_UNITS,
   ledgerView,
   materialCustodyView,
   sumByUnit,
@@ -10,12 +11,13 @@ import {
   sumMeasure,
   materialKey,
   type Amounts,
+  type LedgerTables,
   type MaterialFigures,
 } from '#custody';
 import type { ProtocolCourse } from '#governance';
 import { UNITS, type Period, type Unit } from '#kernel';
 import type { ReadView } from '../stories/index.ts';
-import type { CustodyShown, CustodyTotals, ForMembers, Masses, MaterialCo2e } from './dashboard.ts';
+import type { CustodyShown, CustodyTotals, ForMembers, Masses, MaterialCo2e, ShownAmounts } from './dashboard.ts';
 import { readHolders } from './holders.queries.ts';
 import { periodBefore } from './periods.ts';
 import { createProtectionLookup } from './protection.ts';
@@ -36,7 +38,7 @@ const WITHHELD: Readonly<Record<ForMembers, null>> = {
   lostOrStolen: null,
 };
 
-function sumMasses({ clearance }: Scope, materials: readonly MaterialFigures[], unit: Unit): Masses {
+function sumMasses({ clearance }: Pick<Scope, 'clearance'>, materials: readonly MaterialFigures[], unit: Unit): Masses {
   const rows = materials.filter((one) => one.unit === unit);
   const amounts = completeAmounts(total(rows.map(({ stockAtStart }) => stockAtStart)), sumChanges(rows));
   return clearance.everything
@@ -60,6 +62,24 @@ const largestFirst = (a: MaterialFigures, b: MaterialFigures): number =>
   Number(b.takenIn) - Number(a.takenIn) ||
   Number(b.inStock) - Number(a.inStock) ||
   (a.material < b.material ? -1 : 1);
+
+export type StockInUnit = ShownAmounts & { readonly unit: Unit };
+
+export interface StockShown {
+  /** One for each unit that has any figure. */
+  readonly totals: readonly StockInUnit[];
+  readonly materials: readonly (StockInUnit & { readonly material: string })[];
+}
+
+/** Only the terms of the equation, for a period of any length. */
+export function sumStock(ledger: LedgerTables, scope: Pick<Scope, 'period' | 'material' | 'clearance'>): StockShown {
+  const materials = sumMaterials(ledger, [scope.period], scope).flat().toSorted(largestFirst);
+  const units = FIGURE_UNITS.filter((unit) => materials.some((one) => one.unit === unit));
+  return {
+    totals: units.map((unit) => ({ unit, ...sumMasses(scope, materials, unit) })),
+    materials: materials.map((one) => ({ ...one, ...(!scope.clearance.everything && WITHHELD) })),
+  };
+}
 
 type Estimate = (of: MaterialFigures) => MaterialCo2e;
 

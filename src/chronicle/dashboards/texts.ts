@@ -250,6 +250,31 @@ const custody = {
   stockAtEnd: 'Stock at the end',
 };
 
+/** The stock at the end of two days. */
+const changes = {
+  headline: sentence<{
+    material: string | undefined;
+    before: string;
+    after: string;
+    difference: string;
+    others: string | undefined;
+  }>(
+    'Our stock{hasMaterial, select, true { of {material}} other {}} went from {before} to {after}: <b>{difference}</b>{hasOthers, select, true {, and also {others}} other {}}.',
+  ),
+  difference: message<{ amount: string; isMore: boolean }>('{amount} {isMore, select, true {more} other {less}}'),
+  same: sentence<{ material: string | undefined; amount: string | undefined }>(
+    'Our stock{hasMaterial, select, true { of {material}} other {}} was <b>{hasAmount, select, true {{amount}} other {empty}} on both dates</b>.',
+  ),
+  asHappened: 'An entry counts on the day it happened, even if it was entered later.',
+  allMaterials: 'All materials',
+  byMaterial: 'The difference, by material',
+  addUp: message<{ sum: string | undefined; isPaged: boolean }>(
+    '{isPaged, select, true {The entries on all pages} other {These entries}} {hasSum, select, true {add up to the difference, {sum}} other {cancel out}}. The latest day comes first.',
+  ),
+  noEntries: 'Nothing came in or went out.',
+  entriesForMembers: 'Members also see the entries that make up the difference.',
+};
+
 const measures = {
   stockAtStart: 'Stock at the start',
   takenIn: 'Taken in',
@@ -302,6 +327,7 @@ export const dashboards = {
   charts,
   protocols,
   custody,
+  changes,
   measures,
   defence,
 };

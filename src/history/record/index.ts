@@ -4,6 +4,8 @@ import { recordView } from './record.view.ts';
 export { joinIntoActs, type Act } from './acts.ts';
 export type { BallotRun, RecordQuery } from './record.queries.ts';
 export {
+  CHARTER_SUBJECT,
+  decisionsTag,
   materialSubjectKey,
   protocolSubjectKey,
   parseSubjectCode,

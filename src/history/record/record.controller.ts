@@ -23,9 +23,11 @@ import { recordView } from './record.view.ts';
 import { SUBJECT_PATTERN } from './subjects.ts';
 
 class RecordFilter extends Paging {
-  @Doc('Only events that mention this id, `protocol:CODE` or `material:CODE`. A proposal’s id finds its ballots too.')
+  @Doc(
+    'Only events that mention this id, `protocol:CODE` or `material:CODE`. A proposal’s id finds its ballots too, and `charter` finds what set the charter’s text and settings.',
+  )
   @Optional()
-  @Matches(SUBJECT_PATTERN, { message: 'about must be an id, protocol:CODE or material:CODE' })
+  @Matches(SUBJECT_PATTERN, { message: 'about must be an id, charter, protocol:CODE or material:CODE' })
   readonly about?: string;
 
   @Doc('Only what the person with this id did.')

@@ -3,6 +3,7 @@ import { featureModule } from '#http';
 import { recordRegistry } from './index.ts';
 import { RecordController } from './record.controller.ts';
 import { RecordReader } from './record.service.ts';
+import { ComparePages } from './pages/compare.controller.ts';
 import { Histories } from './pages/histories.ts';
 import { RecordPages } from './pages/record.controller.ts';
 
@@ -11,7 +12,7 @@ import { RecordPages } from './pages/record.controller.ts';
   featureModule({
     registry: recordRegistry,
     controllers: [RecordController],
-    pages: [RecordPages],
+    pages: [RecordPages, ComparePages],
     providers: [RecordReader, Histories],
   }),
 )

@@ -86,7 +86,7 @@ export function findPositions(tables: RecordTables, viewer: Viewer, asked: Recor
   const tags = [about, by && actorTag(by)].filter((tag) => tag !== undefined);
   const seek = seekEntries(tables, viewer, tags, -1);
   const found: number[] = [];
-  for (let at = seek(upTo); at !== undefined && found.length <= limit; at = seek(at - 1)) found.push(at);
+  for (let at = seek(upTo); at !== undefined && at > after && found.length <= limit; at = seek(at - 1)) found.push(at);
   if (eachBallot && seesBallots(viewer))
     found.push(...newestBallots(tables, asked, limit + 1).map(({ since }) => since));
   const all = found.filter((position) => position > after);

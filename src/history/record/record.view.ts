@@ -3,7 +3,7 @@
 // Storing a list for every combination would make the index three times the size of the log.
 import { isUuid, type Audience, type Event } from '#kernel';
 import { facts, oneOf, temporal, view } from '#runtime';
-import { isBookkeepingEvent, subjectsMentionedIn } from './subjects.ts';
+import { isBookkeepingEvent, listSubjectTags } from './subjects.ts';
 
 /**
  * The levels of visibility for an event. An event can also be shown to specific roles, parties or people.
@@ -35,7 +35,7 @@ function audienceIds(audience: Audience): string[] {
 export const recordView = view<Event>()({
   name: 'record',
   // Raise this version also when the audience of an existing event type changes, because the index stores audiences.
-  version: 4,
+  version: 5,
   tables: {
     entry: facts({ reach: oneOf<Reach>(), tag: 'text' }, [['reach', 'tag']]),
     /** Ballots have their own table, so that a large vote does not bury everything else. Only members see them. */
@@ -57,7 +57,7 @@ export const recordView = view<Event>()({
       const disputed = id === undefined ? undefined : rows.disputed.current(id)?.lot;
       const audiences = catalogue.audienceOf(event);
       const reach = visibilityLevelOf(audiences);
-      const tags = new Set([ALL_TAG, ...subjectsMentionedIn(catalogue.visibleDataOf(event))]);
+      const tags = new Set([ALL_TAG, ...listSubjectTags(event, catalogue.visibleDataOf(event))]);
       if (disputed) tags.add(disputed);
       if (isUuid(actor)) tags.add(actorTag(actor));
       if (reach !== 'public') for (const named of audiences.flatMap(audienceIds)) tags.add(audienceTag(named));

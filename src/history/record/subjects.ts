@@ -1,5 +1,6 @@
 // Decides which events appear in the record, and which subjects an event is about.
-import { isUuid } from '#kernel';
+import { CHARTER_STREAM } from '#community';
+import { isUuid, type Recorded } from '#kernel';
 
 /**
  * Events left out of the record: heartbeats, sign-ins and the service's own bookkeeping. They are still listed at
@@ -49,8 +50,14 @@ export const materialSubjectKey = (code: string): string => `material:${code}`;
 export const parseSubjectCode = (thing: string, kind: 'protocol' | 'material'): string | undefined =>
   thing.startsWith(`${kind}:`) ? thing.slice(kind.length + 1) : undefined;
 
-/** Matches a subject: an id, `protocol:CODE` or `material:CODE`. */
-export const SUBJECT_PATTERN = /^([0-9a-f-]{36}|(protocol|material):[\w.-]{1,100})$/;
+/** The subject of the events that set the charter's text and settings. */
+export const CHARTER_SUBJECT = 'charter';
+
+/** The key of a protocol's proposals and of what they did to it, without the acts to which it was applied. */
+export const decisionsTag = (protocolKey: string): string => `decided ${protocolKey}`;
+
+/** Matches a subject: an id, `charter`, `protocol:CODE` or `material:CODE`. */
+export const SUBJECT_PATTERN = /^([0-9a-f-]{36}|charter|(protocol|material):[\w.-]{1,100})$/;
 
 /**
  * Properties that can list every voter on the roll. They are skipped, so that the event is not indexed under each of
@@ -65,7 +72,7 @@ const UNINDEXED_LISTS = new Set(['ballots', 'candidates']);
 const MAX_SUBJECTS = 2_000;
 
 /** The ids, protocols and materials that an event's data mentions. */
-export function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
+function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
   const things = new Set<string>();
   const collectSubjects = (name: string, value: unknown): void => {
     if (things.size === MAX_SUBJECTS || UNINDEXED_LISTS.has(name)) return;
@@ -78,4 +85,14 @@ export function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
   };
   collectSubjects('', data);
   return things;
+}
+
+const CHARTER_CHANGES = new Set(['CommunityFounded', 'RulesChanged', 'CharterTextChanged']);
+
+/** The keys under which an event is found. `data` is what its readers may see of it. */
+export function listSubjectTags({ type, stream }: Recorded, data: unknown): string[] {
+  const mentioned = [...subjectsMentionedIn(data)];
+  const isDecision = stream === CHARTER_STREAM || (typeof data === 'object' && data !== null && 'proposal' in data);
+  const decided = isDecision ? mentioned.filter((subject) => parseSubjectCode(subject, 'protocol')) : [];
+  return [...mentioned, ...decided.map(decisionsTag), ...(CHARTER_CHANGES.has(type) ? [CHARTER_SUBJECT] : [])];
 }

@@ -100,7 +100,7 @@ const SPECS = {
   stock: {
     section: 'materials',
     path: '/lots',
-    covers: ['materials', 'labels', 'containers', 'open-matters', 'tares', 'ticket-files'],
+    covers: ['stock', 'materials', 'labels', 'containers', 'open-matters', 'tares', 'ticket-files'],
     isFor: isKnown,
   },
   handovers: {

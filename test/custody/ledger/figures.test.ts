@@ -47,6 +47,7 @@ import {
   total,
   type Figures,
 } from './figures-model.ts';
+import { readStockChanges } from './stock-changes.ts';
 
 const SALE = { passes: 'ownership-and-custody' };
 const TRADE = ['passedOn', 'received', 'wentOut'] as const;
@@ -339,6 +340,25 @@ describe('in a random history', () => {
             toBillionths(one.amount),
           );
     }
+  });
+
+  test('between any two days, the stock before and the entries of "What changed?" make the stock after', async () => {
+    const [reader, effects] = [await browserOf(town.service, town.mara.id), effectsUpTo()];
+    const materials = [undefined, ...new Set([...lots.values()].map((lot) => lot.material))];
+    const lengths = [];
+    for (const [turn, { from, to }] of periods.slice(0, 18).entries()) {
+      const material = materials[turn % materials.length];
+      const stockOn = (day: string) =>
+        effects
+          .filter((one) => one.day <= day && one.row.startsWith(material ?? ''))
+          .map(({ row, change }) => [row.slice(-3), change] as const);
+      const query = `from=${addDays(from, -1)}&to=${to}&material=${material ?? ''}`;
+      const { days, before, entries, after } = await readStockChanges(reader, `/stock/changes?${query}`);
+      expect([before, after].map(sumByName)).toEqual(days.map(stockOn).map(sumByName));
+      expect(sumByName([...before, ...entries])).toEqual(sumByName(after));
+      lengths.push(entries.length);
+    }
+    expect(Math.max(...lengths)).toBeGreaterThan(30);
   });
 
   test('a period lists exactly the entries of its days, the latest day first', async () => {

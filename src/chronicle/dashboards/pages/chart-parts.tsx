@@ -131,12 +131,17 @@ export const AsTable = ({ visit, id, children }: TableProps) => (
   </details>
 );
 
-/** Further figures, which are printed too. The table scrolls sideways if it must. */
+/** Scrolls sideways if it must. */
+export const WideTable = ({ title, children }: Pick<TableProps, 'children'> & { readonly title: string }) => (
+  <div class="wide" role="group" aria-label={title} tabindex={0}>
+    <table>{children}</table>
+  </div>
+);
+
+/** Further figures, which are printed too. */
 export const FoldedTable = ({ id, title, children }: Omit<TableProps, 'visit'> & { readonly title: string }) => (
   <details class="folded-table" id={id}>
     <summary>{title}</summary>
-    <div class="wide" role="group" aria-label={title} tabindex={0}>
-      <table>{children}</table>
-    </div>
+    <WideTable title={title}>{children}</WideTable>
   </details>
 );

@@ -1,9 +1,10 @@
 // Every term from the stock at the start to the stock at the end, unrounded, so that anybody can add them up.
 import { GAINS } from '#custody';
-import { addDays, subtractAmounts, type Unit } from '#kernel';
+import { addDays, subtractAmounts, type Period, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import { total, listTerms, showsLosses, type CustodyShown, type ShownAmounts } from '../index.ts';
-import { Amount, FoldedTable, type ChartProps } from './chart-parts.tsx';
+import { FoldedTable, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
+import { entryLinks } from './links.ts';
 import { withMinus } from './wording.ts';
 
 type Row = ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
@@ -14,17 +15,18 @@ type Term = keyof ShownAmounts | 'others';
 const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: Row): string =>
   subtractAmounts(total([inStock, wentOut]), total([stockAtStart, takenIn, made]));
 
-export function Equation({ custody, ...props }: ChartProps & { readonly custody: CustodyShown }) {
-  const { visit, dashboard } = props;
+interface RowsProps extends Omit<ChartProps, 'dashboard'> {
+  readonly period: Period;
+  readonly rows: readonly Row[];
+}
+
+/** The head and body of the equation's table. */
+export function EquationRows({ period, rows, ...props }: RowsProps) {
+  const { visit } = props;
   const { custody: words, measures } = visit.words.dashboards;
-  const hasSum = custody.materials.filter(({ unit }) => unit === 'KGM').length > 1;
-  const rows: Row[] = [
-    ...(hasSum ? [{ ...custody, name: words.allByWeight, unit: 'KGM' as const }] : []),
-    ...custody.materials,
-  ];
-  const terms = listTerms(custody).filter((term) => rows.some((row) => Number(row[term]) !== 0));
-  const hasOthers = !showsLosses(custody) && rows.some((row) => Number(sumOtherChanges(row)) !== 0);
-  const dayBefore = addDays(dashboard.from, -1);
+  const terms = [...new Set(rows.flatMap(listTerms))].filter((term) => rows.some((row) => Number(row[term]) !== 0));
+  const hasOthers = rows.some((row) => !showsLosses(row) && Number(sumOtherChanges(row)) !== 0);
+  const dayBefore = addDays(period.from, -1);
   const exact = (amount: string): string => withMinus(formatExactNumber(visit, amount));
   const headingOf = (term: Term): string => {
     if (term === 'stockAtStart') return measures.stockAtStart;
@@ -35,25 +37,19 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
   const columns: Term[] = ['stockAtStart', ...terms, ...(hasOthers ? (['others'] as const) : []), 'inStock'];
   const cell = (row: Row, term: Term) => {
     const amount = term === 'others' ? sumOtherChanges(row) : (row[term] ?? '0');
+    const of = { material: row.material, unit: row.unit };
+    const entries =
+      term === 'stockAtStart'
+        ? entryLinks.movements({ from: dayBefore, to: dayBefore }, 'inStock', of)
+        : term !== 'others' && entryLinks.movements(period, term, of);
     return (
       <td class="n" data-label={headingOf(term)} data-zero={amount === '0' && term !== 'inStock' ? '' : undefined}>
-        {term === 'others' ? (
-          exact(amount)
-        ) : (
-          <Amount
-            {...props}
-            period={term === 'stockAtStart' ? { from: dayBefore, to: dayBefore } : dashboard}
-            measure={term === 'stockAtStart' ? 'inStock' : term}
-            amount={amount}
-            of={row}
-            text={exact(amount)}
-          />
-        )}
+        <Linked to={entries && amount !== '0' ? linkEntries(props, entries) : undefined}>{exact(amount)}</Linked>
       </td>
     );
   };
   return (
-    <FoldedTable id="equation" title={words.equation}>
+    <>
       <thead>
         <tr>
           <th>{words.material}</th>
@@ -72,6 +68,17 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
           </tr>
         ))}
       </tbody>
+    </>
+  );
+}
+
+export function Equation({ custody, dashboard, ...props }: ChartProps & { readonly custody: CustodyShown }) {
+  const { allByWeight, equation } = props.visit.words.dashboards.custody;
+  const hasSum = custody.materials.filter(({ unit }) => unit === 'KGM').length > 1;
+  const sum: Row[] = hasSum ? [{ ...custody, name: allByWeight, unit: 'KGM' }] : [];
+  return (
+    <FoldedTable id="equation" title={equation}>
+      <EquationRows {...props} period={dashboard} rows={[...sum, ...custody.materials]} />
     </FoldedTable>
   );
 }

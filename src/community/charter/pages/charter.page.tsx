@@ -2,7 +2,9 @@
 import type { CommunityShown, Rules } from '#community';
 import type { ProposalRow } from '#governance';
 import { startingPointPath } from '#governance/proposals/pages/proposing/starts.tsx';
+import { CHARTER_SUBJECT } from '#history/record';
 import { Headline } from '#web/kit/headline.tsx';
+import { WhatChanged } from '#web/kit/two-days.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeCharterRule, isRuleOff } from './sentences.ts';
@@ -67,7 +69,10 @@ export function CharterPage(props: Props) {
   const [its, says] = charter.headline({ name: community.name });
   return (
     <div class="charter">
-      <Headline detail={idea ? charter.forIdea({ title: idea.title }) : charter.explained}>
+      <Headline
+        detail={idea ? charter.forIdea({ title: idea.title }) : charter.explained}
+        actions={!idea && <WhatChanged visit={visit} about={CHARTER_SUBJECT} />}
+      >
         {its} <b>{says}</b>
       </Headline>
       <section class="setting" id="text">

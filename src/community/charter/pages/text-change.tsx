@@ -12,7 +12,7 @@ export interface TextChange {
 const CONTEXT_LINES = 2;
 
 /** Leaves out the unchanged start and end of a long text, so that nobody has to search for the change. */
-function narrowToChange({ replaces, text }: TextChange): readonly [from: string, to: string] {
+export function narrowToChange({ replaces, text }: TextChange): readonly [from: string, to: string] {
   const [from, to] = [replaces.split('\n'), text.split('\n')];
   const shortest = Math.min(from.length, to.length);
   let [same, sameAtEnd] = [0, 0];

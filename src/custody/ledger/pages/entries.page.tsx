@@ -5,6 +5,7 @@ import { quantityInUnit, type LedgerEntryRow, type LedgerTables } from '../index
 import { timingOfEntry } from '../ledger.queries.ts';
 import type { MovementFilter, MovementRow } from '../movements.queries.ts';
 import { formatDay } from '#chronicle/dashboards/pages/time-axis.tsx';
+import type { Quantity } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -123,7 +124,13 @@ function describeEntryDetails(
     .join(' · ');
 }
 
-export function formatSignedAmount({ visit, row: { amount, unit } }: EntryProps): string {
+export function formatSignedAmount({
+  visit,
+  row: { amount, unit },
+}: {
+  readonly visit: Visit;
+  readonly row: Quantity;
+}): string {
   return amount === '0'
     ? ''
     : `${amount.startsWith('-') ? '−' : '+'}${formatExactQuantity(visit, quantityInUnit(unit, amount.replace('-', '')))}`;

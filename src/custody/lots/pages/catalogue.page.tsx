@@ -13,6 +13,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { WhatChanged } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeFactor, mayEnterFactors, type Factor } from '../../factors/pages/factors.ts';
 import { MaterialNames } from '../../names/pages/material-names.page.tsx';
@@ -96,10 +97,12 @@ export function MaterialPage({ row, factors, ...seen }: MaterialData) {
   // Only stewards rename a material that a protocol names.
   const isNamed = bindings.some(({ clauses }) => clauses.some(({ materials }) => typeof materials !== 'string'));
   const mayRename = isNamed ? visit.viewer.roles.includes('steward') : mayEditCatalogue(visit);
+  const seesTotals = clearanceOf(visit.viewer).totals;
   const actions = (
     <>
       {inStock && <ButtonLink href={visit.to(`/lots?material=${key}`)}>{catalogue.see}</ButtonLink>}
-      {clearanceOf(visit.viewer).totals && (
+      {seesTotals && <WhatChanged visit={visit} material={key} />}
+      {seesTotals && (
         <ButtonLink variant="secondary" href={visit.to(`/dashboard?material=${key}`)}>
           {visit.words.dashboards.page.ofMaterial}
         </ButtonLink>

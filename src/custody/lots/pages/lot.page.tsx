@@ -10,6 +10,7 @@ import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
+import { WhatChanged } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
 import { LotActions } from './acts.page.tsx';
@@ -181,6 +182,7 @@ function LotHeadlineActions({ seen: { visit, row, chain, parts, acts } }: { read
           {second.text}
         </ButtonLink>
       )}
+      <WhatChanged visit={visit} about={row.key} />
       <More visit={visit}>
         {all
           .filter((link) => link !== main && link !== second)

@@ -9,6 +9,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { WhatChanged } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
 import { mayManageYard } from '../../intake/pages/yard.queries.ts';
@@ -136,6 +137,7 @@ function StockActions(seen: StockPageProps) {
       {!member && mayRequestMaterial(visit) && (
         <ButtonLink href="/requests/new">{custody.handovers.asking.title}</ButtonLink>
       )}
+      {member && tables.material.count() > 0 && <WhatChanged visit={visit} material={asked.material} />}
       <More visit={visit}>
         {!member && listPagesWithoutTab(visit).map(({ href, text }) => <a href={href}>{text}</a>)}
         {mayUpload(visit) && <a href="/ticket-files">{custody.tickets.title}</a>}

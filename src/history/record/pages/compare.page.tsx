@@ -1,31 +1,30 @@
-// Compares a proposal, protocol or lot at two points in time, and lists the entries in between.
-import { toPlainText } from '#messages';
-import { TextDiff } from '#web/kit/difference.tsx';
-import { Select } from '#web/kit/form.tsx';
+// What changed in a proposal, a protocol, a lot or the charter between two days, and the entries in between.
+import { narrowToChange } from '#community/charter/pages/text-change.tsx';
+import { TextDiff, TextDiffKey } from '#web/kit/difference.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { describeSpan, SpanForm, type Moment, type Span } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Fact, Facts } from './facts.ts';
-import { recordPath, type Line, type HistoryLines } from './histories.ts';
+import type { Facts } from './facts.ts';
+import { recordPath, type HistoryLines } from './histories.ts';
 import { LogEntriesByDay } from './history.tsx';
 import type { Subject } from './subjects.ts';
 
-export interface Moment {
-  readonly position: number;
-  /** Milliseconds since the epoch. */
-  readonly time: number;
+export interface State {
+  readonly moment: Moment;
+  /** Undefined if the subject did not exist yet, or the reader may not see it as it was then. */
   readonly facts: Facts | undefined;
 }
 
 interface Comparison {
   readonly about: string;
   readonly subject: Subject;
-  /** The entries that can be picked for comparison, newest first. */
-  readonly lines: readonly Line[];
-  readonly earlier: Moment;
-  readonly later: Moment;
+  readonly span: Span;
+  readonly isNew: boolean;
+  readonly before: State;
+  readonly after: State;
   readonly between: HistoryLines;
 }
 
@@ -34,112 +33,85 @@ interface Props {
   readonly seen: Comparison;
 }
 
-/** Facts that are long enough to be shown as a word-by-word diff. */
-const TEXTS: ReadonlySet<Fact> = new Set(['text', 'says']);
-
-function MomentPicker({ visit, seen: { about, lines, earlier, later } }: Props) {
-  const { say, words } = visit;
-  const { compare } = words.record;
-  const labels = new Map(
-    lines.map((line) => [line.position, `${say.dayAndTime(line.time)}: ${toPlainText(line.sentence)}`]),
-  );
-  if (!labels.has(visit.position))
-    labels.set(visit.position, visit.isPast ? say.dayAndTime(visit.now) : words.frame.now);
-  for (const { position, time } of [earlier, later])
-    if (!labels.has(position)) labels.set(position, say.dayAndTime(time));
-  const options = [...labels].toSorted(([a], [b]) => a - b).map(([at, label]) => [String(at), label] as const);
-  return (
-    <form class="record-filters no-print" action="/record/compare">
-      <input type="hidden" name="about" value={about} />
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
-      <Select visit={visit} name="from" label={compare.earlier} options={options} value={String(earlier.position)} />
-      <Select visit={visit} name="to" label={compare.later} options={options} value={String(later.position)} />
-      <div class="acts">
-        <button class="btn">{compare.submit}</button>
-      </div>
-    </form>
-  );
-}
-
-/** Repeats the selected entries in full, because the drop-downs are too narrow for a whole sentence. */
-function SelectedEntries({ visit, seen }: Props) {
+function ChangedFacts({ visit, seen: { isNew, before, after } }: Props) {
   const { compare } = visit.words.record;
+  const seesAll = visit.viewer.member;
+  if (!after.facts) return <p>{compare.notYet({ seesAll })}</p>;
+  const changed = after.facts
+    .map(([label, text = '', isLong], index) => ({ label, text, isLong, replaces: before.facts?.[index]?.[1] ?? '' }))
+    .filter(({ text, replaces }) => text !== replaces);
+  const [was, is] = [compare.moment(before.moment), compare.moment(after.moment)];
+  const showChange = (change: (typeof changed)[number]) => {
+    if (!before.facts) return <td class="written">{change.text}</td>;
+    if (!change.isLong)
+      return [<td data-label={was}>{change.replaces || '–'}</td>, <td data-label={is}>{change.text || '–'}</td>];
+    const [from, to] = narrowToChange(change);
+    return (
+      <td colSpan={2} class="written">
+        <TextDiff visit={visit} from={from} to={to} />
+      </td>
+    );
+  };
   return (
     <>
-      {(['earlier', 'later'] as const).map((which) => {
-        const line = seen.lines.find(({ position }) => position === seen[which].position);
-        return line && <p class="soft">{`${compare[which]}: ${toPlainText(line.sentence)}`}</p>;
-      })}
+      {isNew && <p>{compare.isNew({ seesAll })}</p>}
+      {changed.length === 0 ? (
+        <p>{isNew ? compare.sameSince : compare.same}</p>
+      ) : (
+        <table class="changes">
+          <thead>
+            <tr>
+              <td />
+              {before.facts && <th scope="col">{was}</th>}
+              <th scope="col">{is}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {changed.map((change) => (
+              <tr>
+                <th scope="row">{change.label}</th>
+                {showChange(change)}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {before.facts && changed.some(({ isLong }) => isLong) && <TextDiffKey visit={visit} />}
     </>
-  );
-}
-
-function ChangedFactsTable({ visit, seen: { earlier, later } }: Props) {
-  const { compare } = visit.words.record;
-  const [before, after] = [earlier.facts, later.facts];
-  if (!before || !after)
-    return <p>{compare.unseen({ moment: visit.say.dayAndTime((before ? later : earlier).time) })}</p>;
-  const changed = (Object.keys(after) as Fact[]).filter((fact) => before[fact] !== after[fact]);
-  if (changed.length === 0) return <p>{compare.same}</p>;
-  return (
-    <table class="changes">
-      <thead>
-        <tr>
-          <td />
-          <th scope="col">{visit.say.dayAndTime(earlier.time)}</th>
-          <th scope="col">{visit.say.dayAndTime(later.time)}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {changed.map((fact) => (
-          <tr>
-            <th scope="row">{compare.facts[fact]}</th>
-            {TEXTS.has(fact) ? (
-              <td colSpan={2} class="written">
-                <TextDiff visit={visit} from={before[fact] ?? ''} to={after[fact] ?? ''} />
-              </td>
-            ) : (
-              <>
-                <td>{before[fact] || '–'}</td>
-                <td>
-                  <b>{after[fact] || '–'}</b>
-                </td>
-              </>
-            )}
-          </tr>
-        ))}
-      </tbody>
-    </table>
   );
 }
 
 export function ComparePage(props: Props) {
   const { visit, seen } = props;
   const { record } = visit.words;
-  const { about, subject, earlier, between } = seen;
+  const { about, subject, span, between } = seen;
   return (
     <div class="record">
-      <Headline>
+      <Headline detail={`${describeSpan(visit, span)} ${record.compare.asRecorded}`}>
         <Phrase of={record.compare.headline({ name: subject.name })} />
       </Headline>
-      <MomentPicker {...props} />
-      <SelectedEntries {...props} />
-      <Section class="lead" title={record.compare.changed}>
-        <ChangedFactsTable {...props} />
+      <SpanForm visit={visit} span={span}>
+        <input type="hidden" name="about" value={about} />
+      </SpanForm>
+      <Section title={record.compare.changed}>
+        <ChangedFacts {...props} />
       </Section>
-      <Section class="lead" title={record.compare.between}>
-        <Pager
-          visit={visit}
-          next={between.before}
-          path="/record"
-          query={{ about, after: earlier.position }}
-          param="before"
-          label={record.older}
-        />
+      <Section id="between" title={record.compare.between}>
         {between.lines.length === 0 && <p>{record.nothing}</p>}
-        <LogEntriesByDay visit={visit} lines={between.lines.toReversed()} />
-        <p>
+        <LogEntriesByDay visit={visit} lines={between.lines} />
+        <p class="acts no-print">
+          <Pager
+            visit={visit}
+            next={between.before}
+            query={visit.query}
+            param="before"
+            anchor="between"
+            label={record.older}
+            inline
+            button
+          />
           <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
+          {subject.path && <a href={visit.to(subject.path)}>{record.itsPage}</a>}
         </p>
       </Section>
     </div>

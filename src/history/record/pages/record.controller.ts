@@ -1,17 +1,13 @@
-// The pages for browsing the record, and for comparing something at two points in time.
+// The page for browsing the record.
 import { Controller } from '@nestjs/common';
-import { LogReader, notFound, SeeOther, createPositionTimeLookup, type Html } from '#http';
+import { LogReader, SeeOther, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { ComparePage, type Moment } from './compare.page.tsx';
-import { FACTS } from './facts.ts';
-import { parseFilter, isPosition, positionRangeOf } from './filter.ts';
+import { parseFilter, positionRangeOf } from './filter.ts';
 import { Histories, recordPath } from './histories.ts';
 import { RecordPage, SEARCHES, type RecordPageData } from './record.page.tsx';
 import { searchPeople, findRecordSubject, searchSubjects } from './subjects.ts';
-
-const MAX_MOMENTS = 200;
 
 async function searchTypedFilters(visit: Visit): Promise<RecordPageData['choices']> {
   const [thing, person] = [visit.query[SEARCHES.about]?.trim(), visit.query[SEARCHES.by]?.trim()];
@@ -19,12 +15,6 @@ async function searchTypedFilters(visit: Visit): Promise<RecordPageData['choices
     ...(thing && { about: { search: thing, options: await searchSubjects(visit, thing) } }),
     ...(person && { by: { search: person, options: await searchPeople(visit, person) } }),
   };
-}
-
-function positionFromQuery({ query, position }: Visit, name: string): number | undefined {
-  const text = query[name];
-  if (text === undefined) return undefined;
-  return isPosition(text) && Number(text) > 0 && Number(text) <= position ? Number(text) : notFound('entry', text);
 }
 
 @Controller('record')
@@ -54,35 +44,6 @@ export class RecordPages {
       title: subject ? `${record.history}: ${subject.name}` : record.title,
       status: fault === undefined ? 200 : 400,
       main: RecordPage({ visit, seen: { filter, fault, subject, choices, told } }),
-    });
-  }
-
-  /**
-   * Compares a proposal, protocol or lot at two points in time. By default, these are the oldest entry on offer and the
-   * present.
-   */
-  @Page('compare')
-  async compare(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const about = parseFilter(visit).filter.about ?? '';
-    if (!visit.query['about']) return new SeeOther(visit.to('/record'));
-    const subject = await findRecordSubject(visit, about);
-    if (!subject?.kind) return notFound('thing', about);
-    const factsOf = FACTS[subject.kind];
-    const latest = await this.histories.load(visit, { about, after: (subject.since ?? 1) - 1, limit: MAX_MOMENTS });
-    const picked = [
-      positionFromQuery(visit, 'from') ?? latest.lines.at(-1)?.position ?? visit.position,
-      positionFromQuery(visit, 'to') ?? visit.position,
-    ];
-    const loadMomentAt = async (position: number): Promise<Moment> => ({
-      position,
-      time: position === visit.position ? visit.say.now : createPositionTimeLookup(this.log)(position),
-      facts: await factsOf(visit.atPosition(position), about),
-    });
-    const [earlier, later] = [await loadMomentAt(Math.min(...picked)), await loadMomentAt(Math.max(...picked))];
-    const between = await this.histories.load(visit, { about, after: earlier.position, upTo: later.position });
-    return this.pages.show(visit, {
-      title: visit.words.record.compare.title,
-      main: ComparePage({ visit, seen: { about, subject, lines: latest.lines, earlier, later, between } }),
     });
   }
 }

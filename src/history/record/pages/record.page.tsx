@@ -8,6 +8,7 @@ import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { WhatChanged } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Filter } from './filter.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
@@ -155,11 +156,10 @@ function RecordHeading({ visit, seen: { filter, subject } }: Props) {
         {record.headline}
       </Headline>
     );
-  const compare = visit.to(`/record/compare?about=${encodeURIComponent(filter.about)}`);
   const actions = subject?.path !== undefined && (
     <>
       <ButtonLink href={visit.to(subject.path)}>{record.itsPage}</ButtonLink>
-      <More visit={visit}>{subject.kind && <a href={compare}>{record.compare.title}</a>}</More>
+      {subject.kind && <WhatChanged visit={visit} about={filter.about} />}
     </>
   );
   return (

@@ -4,7 +4,7 @@ import { defenceLogView, findRefusedRequest } from '#defence/defence-log';
 import { listProposals, listProtocolVersions, mandatesView, textsView } from '#governance';
 import { isUuid } from '#kernel';
 import { isolate } from '#messages';
-import { materialSubjectKey, protocolSubjectKey, parseSubjectCode } from '../index.ts';
+import { CHARTER_SUBJECT, materialSubjectKey, protocolSubjectKey, parseSubjectCode } from '../index.ts';
 import { findPeople, filterByName, type Named } from '#web/kit/members.ts';
 import { formatLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
@@ -12,8 +12,8 @@ import { RecordNames } from './record-names.ts';
 import { loadThings, type Thing } from './things.ts';
 
 export interface Subject extends Thing {
-  /** Set if the subject can be compared between two points in time. */
-  readonly kind?: 'proposal' | 'protocol' | 'lot';
+  /** Set if the subject can be compared between two days. */
+  readonly kind?: 'proposal' | 'protocol' | 'lot' | 'charter';
 }
 
 async function findProtocolSubject(visit: Visit, things: RecordNames, code: string): Promise<Subject | undefined> {
@@ -34,6 +34,8 @@ async function findOtherSubject(visit: Visit, id: string): Promise<Subject | und
 
 /** Returns undefined if the id is not a known subject, or the reader may not see it. */
 export async function findRecordSubject(visit: Visit, about: string): Promise<Subject | undefined> {
+  if (about === CHARTER_SUBJECT)
+    return visit.community && { name: visit.words.record.charter, path: '/charter', kind: 'charter' };
   const things = await RecordNames.of(visit);
   const protocol = parseSubjectCode(about, 'protocol');
   if (protocol !== undefined) return findProtocolSubject(visit, things, protocol);

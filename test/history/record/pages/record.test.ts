@@ -52,12 +52,15 @@ describe('a history', () => {
     expect((await mara.open(linkTo(offered.html, 'Step forward'))).text).toBe(accepted.text);
   });
 
-  test('shows what differs between two moments, and the entries between them', async () => {
-    const { text } = await mara.open(linkTo((await mara.open(`/record?about=${sold}`)).html, 'Compare two moments'));
-    expect(text).toMatch(/What changed .* Held by .* Meridian .*What happened in between .* offered .* accepted/);
+  test('shows what differs between two days, and the entries between them', async () => {
+    const { text } = await mara.open(linkTo((await mara.open(`/record?about=${sold}`)).html, 'What changed\\?'));
+    expect(text).toMatch(/Before and after .* Held by .* Meridian .*What happened in between .* accepted/);
     expect(text).not.toContain('Amount');
     expect((await mara.open(`/record/compare?about=${proposal}`)).text).toContain('Result – 1 yes, 2 no, 0 abstained');
-    expect((await mara.open(`/record/compare?about=${sold}&from=2`)).text).toContain('it did not exist yet');
+    expect((await mara.open(`/record/compare?about=${sold}&from=2`)).text).toContain('It is new');
+    expect((await rana.open(`/record/compare?about=${sold}&from=2147-02-01`)).text).toMatch(
+      /you may not see it as it was then.* Meridian accepted/,
+    );
     expect((await mara.open('/record/compare')).location).toBe('/record');
   });
 
