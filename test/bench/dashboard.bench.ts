@@ -1,17 +1,31 @@
-// What the dashboard costs: its page as the log grows and on a slow phone, and a year's series.
-import { divideIntoSteps, stepAround } from '#kernel';
-import { viewsCaughtUp, type Trial } from './handovers.ts';
+// What the dashboard costs: its page as the log grows and on a slow phone, a year's series, and "What changed?".
+import { addDays, divideIntoSteps, stepAround } from '#kernel';
+import { post, viewsCaughtUp, type Trial } from './handovers.ts';
 import { compared, interleaved, type Bench, type BenchOptions, type Emit, type Figure } from './harness.ts';
+import { COMMUNITY, lotOf, material } from './history.ts';
 import { copyOf, servingSecondsOf, startProduct, Voters } from './product.ts';
 import { Reader, type Asked } from './reader.ts';
 import { measureOnSlowPhone } from './slow-phone.ts';
 import { prepareStore, TODAY } from './stores.ts';
-import { MEMBERS } from './year.ts';
+import { DAYS, MEMBERS } from './year.ts';
 
 const FEW = 10_000;
 /** The last twelve months. It must name the protocol that was enacted last. */
 const DASHBOARD: Asked = ['/dashboard', 'Material 3 stays here'];
 const OLD_TODAY: Asked = ['/', 'href="/my-page"'];
+
+const between = (start: number, end: number): string =>
+  `from=${addDays(TODAY, start - DAYS)}&to=${addDays(TODAY, end - DAYS)}`;
+
+/** Each shows as many entries on a long log as on a short one. They lie in its first months, under all the others. */
+const CHANGES: Readonly<Record<string, Asked>> = {
+  stock: [`/stock/changes?${between(10, 100)}`, 'Earlier entries'],
+  material: [`/stock/changes?${between(10, 100)}&material=${material(5)}`, 'Earlier entries'],
+  'rare-material': [`/stock/changes?${between(0, DAYS)}&material=rare`, 'Late entry'],
+  lot: [`/record/compare?about=${lotOf(1)}&${between(-1, 100)}`, 'took in'],
+  protocol: [`/record/compare?about=protocol:keep-0&${between(-1, DAYS)}`, 'came into force'],
+  charter: [`/record/compare?about=charter&${between(-1, DAYS)}`, ' founded '],
+};
 
 interface Site extends Trial {
   readonly reader: Reader;
@@ -30,13 +44,19 @@ async function measureAfterChange(site: Site, measure: () => number, act: () => 
   return measure() - before;
 }
 
-async function comparePages(few: Site, many: Site, { quick }: BenchOptions): Promise<Figure> {
+async function comparePages(
+  name: string,
+  page: Asked,
+  few: Site,
+  many: Site,
+  { quick }: BenchOptions,
+): Promise<Figure> {
   const showings = quick ? 15 : 40;
   const costOn = (site: Site) => async () => {
     const cpu = () => servingSecondsOf(site.service.pid) * 1000;
     let total = 0;
     for (let n = 0; n < showings; n += 1)
-      total += await measureAfterChange(site, cpu, () => site.reader.ask(DASHBOARD, 'text/html'));
+      total += await measureAfterChange(site, cpu, () => site.reader.ask(page, 'text/html'));
     return total / showings;
   };
   const contenders = { ours: costOn(many), theirs: costOn(few) };
@@ -44,7 +64,7 @@ async function comparePages(few: Site, many: Site, { quick }: BenchOptions): Pro
   await interleaved(3, contenders);
   const cost = await interleaved(quick ? 5 : 9, contenders);
   const against = 'the same at 10,000 events';
-  return compared({ name: 'dashboard/page', unit: 'ms CPU', ...cost, against, bound: ['at most', 1.3] });
+  return compared({ name, unit: 'ms CPU', ...cost, against, bound: ['at most', 1.3] });
 }
 
 async function compareSeries(name: string, site: Site, rounds: number): Promise<Figure> {
@@ -87,23 +107,39 @@ async function onSlowPhone({ quick, baseline }: BenchOptions, emit: Emit): Promi
   await Promise.all([ours.service.stop(), older?.service.stop()]);
 }
 
+async function takeInRareLoad(site: Site): Promise<void> {
+  await post(site, '/materials', { material: 'rare', name: 'Rare', productClass: 'reclaimed' });
+  const { id: place } = (await post(site, '/places', { name: 'Shelf', party: COMMUNITY })).body;
+  const load = { material: 'rare', quantity: { amount: '1', unit: 'KGM' }, provenance: 'Quay', confirmed: true };
+  const occurredAt = `${addDays(TODAY, 10 - DAYS)}T12:00:00Z`;
+  await post(site, '/intakes', { ...load, occurredAt, owner: COMMUNITY, custodian: COMMUNITY, place });
+}
+
 async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
   const { quick, parts, keep } = options;
   const many = await open(await prepareStore('year', quick ? 100_000 : 1_000_000, keep));
   const few = await open(await prepareStore('year', FEW));
   if (parts.includes('page'))
-    emit(await comparePages(few, many, options), 'The page on a long log, against a short one');
+    emit(
+      await comparePages('dashboard/page', DASHBOARD, few, many, options),
+      'The page on a long log, against a short one',
+    );
   if (parts.includes('series')) {
     emit(await compareSeries('dashboard/series', few, quick ? 5 : 25), 'A year’s series, against 52 reads of /totals');
     // `/totals` counts every blocked offer, so a round takes seconds here.
     emit(await compareSeries('dashboard/series-large', many, 3), 'The same on a long log');
+  }
+  if (parts.includes('changes')) {
+    await Promise.all([few, many].map(takeInRareLoad));
+    for (const [name, page] of Object.entries(CHANGES))
+      emit(await comparePages(`dashboard/changes-${name}`, page, few, many, options), `What changed: ${name}`);
   }
   await Promise.all([few.service.stop(), many.service.stop()]);
 }
 
 export const bench: Bench = {
   name: 'dashboard',
-  parts: ['page', 'series', 'phone'],
+  parts: ['page', 'series', 'changes', 'phone'],
   async run(options, emit) {
     if (options.parts.some((part) => part !== 'phone')) await compareSizes(options, emit);
     if (options.parts.includes('phone')) await onSlowPhone(options, emit);
