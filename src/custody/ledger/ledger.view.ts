@@ -89,6 +89,8 @@ const tables = {
     /** The log position of the lot's intake. Cleared as soon as anything else happens to the lot. */
     takenInAt: 'integer?',
   }),
+  /** The transfer on whose arrival a difference in weight was found, keyed by the entry that books it. */
+  arrival: temporal({ transfer: 'text' }),
   /** A load's corrected source, keyed by lot id. */
   source: temporal({ provenance: 'text' }),
   /** The weight in kilograms that was entered for each input and output of a run, keyed by run and lot. */
@@ -180,7 +182,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
   const correction = event.type === 'QuantityBooked' && event.data.corrects !== undefined ? event.data : undefined;
   const day = recordDayOfEntry(rows, event);
-  const operation = event.type === 'QuantityBooked' ? event.data.operation : undefined;
+  const { operation, partOf } = event.type === 'QuantityBooked' ? event.data : {};
   for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
@@ -188,6 +190,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const { balance, unit, location, place } = after;
     rows.lot[before ? 'change' : 'open'](lot, after);
     const key = `${position}.${index}`;
+    if (partOf?.kind === 'transfer') rows.arrival.open(key, { transfer: partOf.id });
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
     for (const posting of postings)
       addToFigures(rows, { key, day, datedBy: correction?.corrects ?? position, operation }, posting);

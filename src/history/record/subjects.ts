@@ -72,7 +72,7 @@ const UNINDEXED_LISTS = new Set(['ballots', 'candidates']);
 const MAX_SUBJECTS = 2_000;
 
 /** The ids, protocols and materials that an event's data mentions. */
-function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
+export function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
   const things = new Set<string>();
   const collectSubjects = (name: string, value: unknown): void => {
     if (things.size === MAX_SUBJECTS || UNINDEXED_LISTS.has(name)) return;

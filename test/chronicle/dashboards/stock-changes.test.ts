@@ -135,3 +135,12 @@ test('they get no figure once the charter keeps the totals to members', async ()
     await closed.close();
   }
 });
+
+test('a delivery that arrives short is not called lost', async () => {
+  const sand = await town.material('Sand');
+  const lot = await town.lot(sand, 100);
+  const offer = { to: town.meridian, passes: 'ownership-and-custody' };
+  const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, offer);
+  await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`, { arrived: kg(90) });
+  expect((await member.open(`/stock/changes?material=${sand}`)).text).toMatch(/Short on arrival .* −10 kg/);
+});

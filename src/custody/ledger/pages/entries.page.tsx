@@ -27,7 +27,7 @@ interface WithHeaps {
   readonly heaps: HeapTables;
 }
 
-function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
+function EntryDescription({ visit, row, heaps, ledger }: EntryProps & Pick<Listing, 'heaps' | 'ledger'>) {
   const { kinds, steps, movements } = visit.words.custody.ledger;
   const { kind } = row;
   const side = row.amount.startsWith('-') ? 'down' : 'up';
@@ -44,6 +44,7 @@ function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
     );
   }
   if (row.reweighed !== null) return <>{movements.reweighed}</>;
+  if (ledger.arrival.get(row.key)) return <>{movements.onArrival[side]}</>;
   if (kind === 'taken' && side === 'up' && row.corrects === null)
     return <>{visit.words.custody.heaps.forms.recovered.name}</>;
   if (row.count !== null && (kind === 'found' || kind === 'lost')) {
@@ -207,7 +208,7 @@ export function LedgerEntryList({
               {link ? (
                 <SignatureLine visit={visit} custody={custody} loans={loans} link={link} />
               ) : (
-                (wayOut ?? <EntryDescription visit={visit} row={row} heaps={heaps} />)
+                (wayOut ?? <EntryDescription visit={visit} row={row} heaps={heaps} ledger={ledger} />)
               )}
               <small>
                 {describeEntryDetails(

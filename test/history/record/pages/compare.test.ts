@@ -133,3 +133,13 @@ test('a visitor and an outside party cannot compare a lot that they may not see'
   for (const reader of [visitor, outsider])
     expect((await reader.open(compare(busy, '2147-03-01', '2147-04-01'))).status).toBe(404);
 });
+
+test('an amendment is told apart from the first text, and names its proposal', async () => {
+  const clause = { kind: 'untouchable', id: 'stays', parties: 'all-external', exceptions: [] };
+  for (const material of [await town.material('Tin'), await town.material('Lead')])
+    await town.enacts('metal-stays', [{ ...clause, materials: [material] }]);
+  await town.shown();
+  expect((await member.open(compare('protocol:metal-stays', '2100-01-01', '2200-01-01'))).text).toMatch(
+    /was amended by “.+” \..* came into force/,
+  );
+});
