@@ -3,7 +3,7 @@
 export const charterEvents = {
   recordSentences: {
     ProtocolEnacted: 'The protocol {protocol} came into force.',
-    'ProtocolEnacted isAmendment=true': 'The protocol {protocol} was amended by {proposal}.',
+    'ProtocolEnacted proposal': 'The protocol {protocol} came into force, as decided in {proposal}.',
     ProtocolRepealed: 'The protocol {protocol} was repealed.',
     EnactmentRefused: '{proposal} could not take effect, because another decision had changed the same rules.',
     MeasureOrdered: 'Biolithic began to carry out {proposal}.',

@@ -89,8 +89,8 @@ const tables = {
     /** The log position of the lot's intake. Cleared as soon as anything else happens to the lot. */
     takenInAt: 'integer?',
   }),
-  /** The transfer on whose arrival a difference in weight was found, keyed by the entry that books it. */
-  arrival: temporal({ transfer: 'text' }),
+  /** The keys of the entries that book a difference between what was sent and what arrived. */
+  arrival: temporal({}),
   /** A load's corrected source, keyed by lot id. */
   source: temporal({ provenance: 'text' }),
   /** The weight in kilograms that was entered for each input and output of a run, keyed by run and lot. */
@@ -190,7 +190,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const { balance, unit, location, place } = after;
     rows.lot[before ? 'change' : 'open'](lot, after);
     const key = `${position}.${index}`;
-    if (partOf?.kind === 'transfer') rows.arrival.open(key, { transfer: partOf.id });
+    if (partOf?.kind === 'transfer') rows.arrival.open(key, {});
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
     for (const posting of postings)
       addToFigures(rows, { key, day, datedBy: correction?.corrects ?? position, operation }, posting);

@@ -30,6 +30,10 @@ export const materialsEvents = {
       '{actor} recorded the [return](/transfers/{transfer}) of the loan of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted entered':
       '{actor} recorded a [handover](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
+    'OfferAccepted arrival loan':
+      '{to} [accepted](/transfers/{transfer}) lot {lot} as a loan from {from}: {what} sent, {arrival_arrived} arrived.',
+    'OfferAccepted arrival loanStep=returned':
+      '{to} [accepted](/transfers/{transfer}) the return of the loan of lot {lot} from {from}: {what} sent, {arrival_arrived} arrived.',
     'OfferAccepted arrival':
       '{to} [accepted](/transfers/{transfer}) lot {lot} from {from}: {what} sent, {arrival_arrived} arrived.',
     'OfferAccepted loan': '{to} [accepted](/transfers/{transfer}) {what} (lot {lot}) as a loan from {from}.',

@@ -1,8 +1,8 @@
 // Finds the cases about a lot, a handover or a refusal, so that its file can include them.
 import { caseStream, docketStream, type CaseEvent } from '../cases/index.ts';
-import { lotStream, type AnyLotEvent } from '#custody';
 import type { Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
+import { lotEventsOf } from './material.ts';
 import { filterEventsByType, readStreamEvents } from './partial-log.ts';
 import type { Subject } from './subject.ts';
 
@@ -10,9 +10,7 @@ export type CaseOpening = Recorded<Extract<CaseEvent, { type: 'CaseOpened' }>>;
 
 /** A lot's handovers include the offers of a part of it, which are in its stream too. */
 const listHandovers = (log: WholeLog, lot: string): string[] =>
-  filterEventsByType(readStreamEvents<AnyLotEvent>(log, lotStream(lot)), 'CustodyOffered').map(
-    ({ data }) => data.transfer,
-  );
+  filterEventsByType(lotEventsOf(log, lot), 'CustodyOffered').map(({ data }) => data.transfer);
 
 /** The openings of the cases about the subject and, if it is a lot, about its handovers. Oldest first. */
 export const listCasesAbout = (log: WholeLog, { kind, id }: Subject): CaseOpening[] =>

@@ -2,14 +2,14 @@
 // recompute the outcome. Entries that the reader may not see are left out.
 import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
-import type { Inquiry, WholeLog } from '#runtime';
+import type { Inquiry } from '#runtime';
 import { listCasesAbout, readCaseEvents } from './cases.ts';
 import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
 import { readStreamEvents, filterLog } from './partial-log.ts';
 import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts, Subject } from './subject.ts';
 import { caseFileRejections, MAX_ENTRIES } from './rejections.ts';
-import { listIdsInOrder } from './roster.ts';
+import { listRoster } from './roster.ts';
 import { chooseVoteEntries } from './vote.ts';
 
 export interface Selection {
@@ -67,7 +67,7 @@ function chooseMatterEntries({ kind, id, lot = '' }: Subject, choosing: Selectio
 /** Adds the cases about a matter. A lot's file also gets each disputed handover, which may be that of a part. */
 function chooseEntriesWithCases(matter: Subject, choosing: SelectionContext): ChosenEntries {
   const { story, stated } = chooseMatterEntries(matter, choosing);
-  const cases = story.some(choosing.maySee) ? listCasesAbout(choosing.whole, matter) : [];
+  const cases = story.some(choosing.maySee) ? listCasesAbout(choosing.whole, matter).filter(choosing.maySee) : [];
   const disputed = new Map(
     cases.filter(({ data }) => data.subject !== matter.id).map(({ data }) => [data.subject, data]),
   );
@@ -82,17 +82,6 @@ function chooseEntriesWithCases(matter: Subject, choosing: SelectionContext): Ch
 function chooseCaseEntries(id: string, matter: Subject, choosing: SelectionContext): ChosenEntries {
   const chosen = chooseMatterEntries(matter, choosing);
   return { ...chosen, story: [...chosen.story, ...readStreamEvents(choosing.whole, caseStream(id))] };
-}
-
-/**
- * All files about one lot or its handovers share the lot's roster. It comes from what any member sees, because the order
- * must not depend on the reader, or hint at who is behind a confidential entry.
- */
-function listRoster(whole: WholeLog, matter: Subject): string[] {
-  const root: Subject = matter.kind === 'handover' && matter.lot ? { kind: 'lot', id: matter.lot } : matter;
-  const isShown = (event: Recorded): boolean => isShownTo(ANY_MEMBER, whole.catalogue, event);
-  const { story } = chooseMatterEntries(root, { whole, view: 'limited', maySee: isShown, support: () => {} });
-  return listIdsInOrder([...story, ...readCaseEvents(whole, listCasesAbout(whole, root))].filter(isShown));
 }
 
 /** Selects a case file's entries. Returns undefined if the subject does not exist or the reader may see none of it. */
@@ -129,7 +118,10 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
       hidden: new Set(chosen.story.map(({ position }) => position)).size - story.size,
       stated,
       findings: deriveFindings(whole.catalogue, entries, subject, stated),
-      roster: listRoster(whole, matter),
+      roster: listRoster(
+        filterLog(whole, (event) => isShownTo(ANY_MEMBER, whole.catalogue, event)),
+        matter,
+      ),
     };
   },
 };

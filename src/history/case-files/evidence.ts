@@ -32,10 +32,14 @@ export function evidenceIn({ type, data }: Recorded): readonly string[] {
 /** What people wrote cannot look like this, because the page and the block both escape quotation marks. */
 const DATA_URL = '="data:';
 
+/** Only a photo may differ from its original, so each hash is marked with whether it is that of a photo. */
+const markHash = (hash: string, isPhoto: boolean): string => `${isPhoto ? 'photo' : 'document'} ${hash}`;
+
 function* hashEnclosedFiles(file: Buffer): Generator<string> {
   for (let at = file.indexOf(DATA_URL); at >= 0; at = file.indexOf(DATA_URL, at + 1)) {
-    const url = file.toString('latin1', at, file.indexOf('"', at + DATA_URL.length));
-    yield hashOf('sha256', Buffer.from(url.slice(url.indexOf(',') + 1), 'base64'));
+    const url = file.toString('latin1', at + DATA_URL.length, file.indexOf('"', at + DATA_URL.length));
+    const hash = hashOf('sha256', Buffer.from(url.slice(url.indexOf(',') + 1), 'base64'));
+    yield markHash(hash, /^image\/(jpeg|png|webp);/.test(url));
   }
 }
 
@@ -46,7 +50,9 @@ export function isEvidenceAsListed(
   entries: readonly Recorded[],
 ): boolean {
   const mentions = new Map(entries.map((entry) => [entry.position, evidenceIn(entry)]));
-  const enclosed = listed.flatMap(({ hash, cleaned, leftOut }) => (leftOut ? [] : (cleaned ?? hash)));
+  const enclosed = listed.flatMap(({ hash, cleaned, leftOut }) =>
+    leftOut ? [] : markHash(cleaned ?? hash, cleaned !== undefined),
+  );
   return (
     listed.every(({ hash, position }) => mentions.get(position)?.includes(hash)) &&
     [...hashEnclosedFiles(file)].join() === enclosed.join()

@@ -18,7 +18,7 @@ import type { SelectionContext, ChosenEntries, Holding, StatedFacts } from './su
 type OnLot = Recorded<AnyLotEvent | DifferenceEvent>;
 
 const foldLot = (log: WholeLog, lot: string): Lot => log.fold(lotFold, lotStream(lot));
-const lotEventsOf = (log: WholeLog, lot: string) =>
+export const lotEventsOf = (log: WholeLog, lot: string) =>
   readStreamEvents<AnyLotEvent | DifferenceEvent>(log, lotStream(lot));
 const hasSameContent = (a: object | undefined, b: object | undefined) =>
   contentHash(a ?? null) === contentHash(b ?? null);
@@ -30,7 +30,7 @@ const toHolding = (lot: Lot): Holding | undefined =>
  * Adds the events of any corrections to a lot's events. A `QuantityBooked` event holds only the correction's id. Who
  * asked for the correction, and why, is in the correction's own stream.
  */
-const withCorrections = (log: WholeLog, events: readonly OnLot[]): Recorded[] => [
+export const withCorrections = (log: WholeLog, events: readonly OnLot[]): Recorded[] => [
   ...events,
   ...filterEventsByType(events, 'QuantityBooked')
     .flatMap(({ data: { partOf } }) =>

@@ -1,16 +1,53 @@
 // Fixes the order in which people get the letters that stand for their names.
 import { subjectsMentionedIn } from '../record/index.ts';
+import { attemptStream, lotStream } from '#custody';
+import { disputesStream, proposalStream } from '#governance';
 import type { Recorded } from '#kernel';
+import type { WholeLog } from '#runtime';
+import { listCasesAbout, readCaseEvents } from './cases.ts';
+import { lotEventsOf, withCorrections } from './material.ts';
+import { filterEventsByType, readStreamEvents } from './partial-log.ts';
+import type { Subject } from './subject.ts';
+
+/** The lot from which this one was split off in order to be offered. That offer is in the stream of the whole lot. */
+function findSourceOfPart(log: WholeLog, part: string): string | undefined {
+  const events = lotEventsOf(log, part);
+  const [[birth], [offer]] = [events, filterEventsByType(events, 'CustodyOffered')];
+  if (birth?.type !== 'LotSplit' || offer?.data.lot !== part) return undefined;
+  return offer.stream === lotStream(birth.data.lot) ? birth.data.lot : undefined;
+}
+
+/** A lot's file tells the disputes over parts that were offered from it, so the lot and those parts share one history. */
+function readFamilyHistory(log: WholeLog, lot: string): Recorded[] {
+  let root = lot;
+  for (let source = findSourceOfPart(log, root); source; source = findSourceOfPart(log, root)) root = source;
+  const family = new Set([root]);
+  const histories: Recorded[][] = [];
+  for (const id of family) {
+    const events = lotEventsOf(log, id);
+    for (const { data } of filterEventsByType(events, 'CustodyOffered')) family.add(data.lot);
+    histories.push(withCorrections(log, events), readCaseEvents(log, listCasesAbout(log, { kind: 'lot', id })));
+  }
+  return histories.flat();
+}
+
+function readHistory(log: WholeLog, matter: Subject): Recorded[] {
+  const { kind, id, lot = id } = matter;
+  if (kind === 'vote')
+    return [proposalStream(id), disputesStream(id)].flatMap((stream) => readStreamEvents(log, stream));
+  if (kind !== 'refusal') return readFamilyHistory(log, lot);
+  return [...readStreamEvents(log, attemptStream(id)), ...readCaseEvents(log, listCasesAbout(log, matter))];
+}
 
 /**
- * Every id that the entries mention, in order of first appearance. A history only grows at its end, so a later copy
+ * Every id in the history of a matter, in order of first appearance. A history only grows at its end, so a later copy
  * keeps the order of an earlier one. The exception is a proposed correction, which joins it only once it is confirmed.
+ * @param log what any member sees, so that the order neither depends on the reader nor hints at a confidential entry
  */
-export const listIdsInOrder = (history: readonly Recorded[]): string[] => [
-  ...new Set(
-    history
-      .filter(({ type }) => type !== 'CorrectionProposed')
-      .toSorted((a, b) => a.position - b.position)
-      .flatMap(({ actor, data }) => [actor, ...subjectsMentionedIn(data)]),
-  ),
-];
+export function listRoster(log: WholeLog, matter: Subject): string[] {
+  const ids = readHistory(log, matter)
+    .filter(({ type }) => type !== 'CorrectionProposed')
+    .toSorted((a, b) => a.position - b.position)
+    .flatMap(({ actor, data }) => [actor, ...subjectsMentionedIn(data)]);
+  return [...new Set(ids)];
+}

@@ -216,7 +216,7 @@ export const caseFiles = {
         'Evidence {number} is left out, because the person who downloaded the file may not open it.',
       ),
       position: message<{ number: number }>(
-        'Evidence {number} is left out, because it is a picture or video whose GPS position cannot be removed.',
+        'Evidence {number} is left out, because a GPS position cannot be removed from this kind of file.',
       ),
       tooLarge: message<{ number: number }>(
         'Evidence {number} is left out, because the file would be too large to check. Ask for it separately, and compare its fingerprint.',

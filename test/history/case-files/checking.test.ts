@@ -199,13 +199,19 @@ describe('a file that a dishonest service has signed', () => {
       expect(verdictOnForged(file, { key, page })).toBe('CaseFileWrongEvidence');
     });
 
-    test('is refused if it lists a document that no entry refers to', () => {
-      const hash = hashOf('sha256', 'Ticket 4411: 11,000 kg');
-      const changes = ({ disclosed }: Block) => ({
-        disclosed: { ...disclosed, evidence: disclosed?.evidence?.with(1, { ...disclosed.evidence[1]!, hash }) },
-      });
-      expect(verdictOnForged(file, { key, page: photo + other, changes })).toBe('CaseFileWrongEvidence');
-    });
+    test.each(['hash', 'cleaned'])(
+      'is refused if it gives another document as the %s of an attached one',
+      (property) => {
+        const swapped = { [property]: hashOf('sha256', 'Ticket 4411: 11,000 kg') };
+        const changes = ({ disclosed }: Block) => ({
+          disclosed: {
+            ...disclosed,
+            evidence: disclosed?.evidence?.with(1, { ...disclosed.evidence[1]!, ...swapped }),
+          },
+        });
+        expect(verdictOnForged(file, { key, page: photo + other, changes })).toBe('CaseFileWrongEvidence');
+      },
+    );
   });
 
   test.each([

@@ -85,12 +85,15 @@ test('a photo of the load is enclosed for a member, and an outside party is told
   expect(report.notShown).toContainEqual(expect.stringMatching(/^Evidence 1 is left out, .* may not open it/));
 });
 
-test('a picture that cannot be cleaned is left out, and so is a file that is damaged on the disk', async () => {
+test('a file that may hold a position is left out unless it can be cleaned, and so is a file that is damaged on the disk', async () => {
   const [heic, damaged] = [await upload(`ftypheic${POSITION}`, 'image/heic'), await upload('Tally', 'text/plain')];
   writeFileSync(join(town.service.data, 'evidence', damaged.slice(0, 2), damaged), 'Talky');
-  const { html, text } = await (await disputeWith(heic, damaged)).named();
+  const untyped = await upload(`II*${POSITION}`, 'application/octet-stream');
+  const { html, text } = await (await disputeWith(heic, damaged, untyped)).named();
   expect(enclosedIn(html)).toEqual([]);
-  expect(text).toMatch(/Evidence 1 is left out, .* GPS position .* Evidence 2 is left out, .* missing or damaged/);
+  expect(text).toMatch(
+    /Evidence 1 is left out, .* GPS position .* Evidence 2 is left out, .* missing or damaged.* Evidence 3 is left out, .* GPS position/,
+  );
 });
 
 test('a file takes as many photos as /verify can check, and says which did not fit', async () => {

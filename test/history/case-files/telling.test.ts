@@ -49,7 +49,10 @@ describe('a lot’s file', () => {
     const disputesIn = async (who: typeof town.rana) =>
       (await town.file(who, `lot/${lot}`)).summary.findings.rulings?.map(({ dispute }) => dispute);
     expect([await disputesIn(town.mara), await disputesIn(town.rana)]).toEqual([[earlier, own], [own]]);
-    expect((await town.file(town.rana, `lot/${lot}`)).html).not.toContain(earlier);
+    const { html, summary } = await town.file(town.rana, `lot/${lot}`);
+    expect(html).not.toContain(earlier);
+    // Only the intake is counted as hidden.
+    expect(summary.hidden).toBe(1);
   });
 });
 
@@ -82,7 +85,7 @@ test('a loan is called a loan, from the offer to the return', async () => {
     passes: 'custody',
     loan,
   });
-  await town.does(town.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+  await town.does(town.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`, { arrived: kg(2) });
   for (const about of [{ lot, transfer }, { lot }]) {
     const { summary, told } = await town.file(town.lee, `case/${await town.disputes(town.kim, about)}`);
     expect(summary.title).toMatch(/^Dispute: A loan of 2 kg of glass from .+ to person B$/);
@@ -115,15 +118,16 @@ test('a refusal’s grounds are those of its page, in the language of the file, 
 });
 
 test('a letter or a judge’s number means one person, whoever takes the file, whenever, and for whichever subject', async () => {
-  const lot = await town.lot(town.glass, 12_000);
-  const offer = { to: town.meridian, passes: 'ownership-and-custody' };
-  const transfer = await town.makes(town.lee, `POST /lots/${lot}/offers`, offer);
+  const heap = await town.lot(town.glass, 12_000);
+  const offer = { to: town.meridian, passes: 'ownership-and-custody', quantity: kg(100) };
+  const transfer = await town.makes(town.lee, `POST /lots/${heap}/offers`, offer);
+  const { lot } = await town.reads<{ lot: string }>(town.kim, `/transfers/${transfer}`);
   await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
   const id = await town.disputes(town.rana, { lot, transfer });
   const copies: string[] = [];
   async function takeCopies() {
     for (const who of [town.mara, town.rana])
-      for (const path of [`case/${id}`, `handover/${transfer}`, `lot/${lot}`])
+      for (const path of [`case/${id}`, `handover/${transfer}`, `lot/${lot}`, `lot/${heap}`])
         copies.push((await town.file(who, path)).text);
   }
   await takeCopies();
@@ -132,7 +136,7 @@ test('a letter or a judge’s number means one person, whoever takes the file, w
   await takeCopies();
 
   for (const text of copies) expect(text).toContain('Person B : offered the material');
-  for (const text of copies.slice(6)) {
+  for (const text of copies.slice(8)) {
     expect(text).toMatch(/Person A, speaking for .+ answered/);
     expect(text).toMatch(/and judge 4 was drawn instead/);
   }

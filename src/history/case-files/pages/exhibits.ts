@@ -1,9 +1,11 @@
 // Chooses the evidence for a copy with names, and prepares each file to be enclosed in its page.
 import { hash as hashOf } from 'node:crypto';
 import { evidenceIn, type ListedEvidence, type ReasonLeftOut, type Selection } from '../index.ts';
+import { extensionOf } from '#community';
 import type { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { defenceLogView, findEvidence, type EvidenceRow } from '#defence/defence-log';
-import { type Recorded } from '#kernel';
+import { Rejection, type Recorded } from '#kernel';
+import { BlobDamaged } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 
 export interface Exhibit {
@@ -24,8 +26,8 @@ const BYTES_AROUND_CONTENT = 1_024;
 const bytesToEnclose = (size: number): number => 4 * Math.ceil(size / 3) + BYTES_AROUND_CONTENT;
 
 /**
- * The files that belong to the dispute, in log order. Photos of a lot's earlier handovers do not, and neither do
- * attachments that were removed from a proposal.
+ * The files that belong to the dispute, in log order. Photos of earlier handovers do not, unless the whole lot is
+ * disputed, and neither do attachments that were removed from a proposal.
  * @param attached the hashes of the proposal's present attachments
  */
 export async function listExhibits(
@@ -49,16 +51,24 @@ export async function listExhibits(
   );
 }
 
+/** One lost file must not keep the parties from their case file. */
+function ignoreLostFile(error: unknown): undefined {
+  if (!(error instanceof Rejection || error instanceof BlobDamaged)) throw error;
+}
+
+/** Cameras write their position into formats that we cannot clean, and a file of unknown type may be one of those. */
+const mayHoldPosition = ({ mediaType }: EvidenceRow): boolean =>
+  /^(image|video)\//.test(mediaType) || extensionOf(mediaType) === 'bin';
+
 async function enclose(files: EvidenceFiles, exhibit: Exhibit, room: number): Promise<Enclosure> {
   const { hash, row } = exhibit;
   const without = (leftOut: ReasonLeftOut): Enclosure => ({ ...exhibit, leftOut });
   if (!row) return without('notAllowed');
   if (bytesToEnclose(row.size) > room) return without('tooLarge');
-  const read = await files.readCleaned(hash).catch(() => undefined);
+  const read = await files.readCleaned(hash).catch(ignoreLostFile);
   if (!read) return without('unreadable');
   if (!Buffer.isBuffer(read)) return { ...exhibit, content: read, cleaned: hashOf('sha256', read.bytes) };
-  // Cameras write their position into other formats too, and a case file cannot be recalled.
-  if (/^(image|video)\//.test(row.mediaType)) return without('position');
+  if (mayHoldPosition(row)) return without('position');
   return { ...exhibit, content: { type: row.mediaType, bytes: read } };
 }
 

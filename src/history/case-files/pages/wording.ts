@@ -1,6 +1,6 @@
 // A case file's title and the sentences that need the views. The visit decides what people are called.
 import { listHandoversFound, type CaseOpening, type Selection, type Subject, type Wording } from '../index.ts';
-import { loanOfLot, loansView, lotById, materialCustodyView, type LoanRow } from '#custody';
+import { loanOfLot, loansView, lotById, materialCustodyView, findLotUnchecked, type LoanRow } from '#custody';
 import { describeLoanHandover, returnDayOf } from '#custody/loans/pages/describe-loan.ts';
 import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#defence/defence-log/pages/refusal.ts';
@@ -72,7 +72,7 @@ export async function buildCaseFileTitle(visit: Visit, { kind, id }: Subject, se
     return titles.case({ matter: await describeMatter(visit, things, selection, opening) });
   if (refusal) return describeRefusal(visit, things, refusal);
   const handover = kind === 'handover' ? await describeHandover(visit, things, id) : undefined;
-  const material = things.custody.lot.get(id)?.material;
+  const material = findLotUnchecked(things.custody, id)?.material;
   return handover ?? titles.lot({ number: things.lot(id).text, material: material && things.material(material) });
 }
 

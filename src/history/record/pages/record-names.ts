@@ -35,12 +35,6 @@ export class RecordNames {
     return rule && { text: this.visit.words.people.said({ text: rule.title }), to: rule.to };
   }
 
-  /** Whether the protocol was in force just before a log position. */
-  wasInForce(code: string, position: number): boolean {
-    const earlier = [...this.governance.milestone.scan({ about: code })].filter(({ since }) => since < position);
-    return earlier.at(-1)?.what === 'protocol-enacted';
-  }
-
   /** The lot's number, as printed on its label. It links to the lot if the reader may see that. */
   lot = (id: string): Marked => ({ text: formatNonBreakingLotNumber(id), to: this.lotRow(id) && `/lots/${id}` });
 

@@ -7,7 +7,7 @@
 // it. `{arrival_arrived}` is the nested property `arrival.arrived`, and `{members_length}` is the length of a list.
 // The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
 // `Type property` does so for any value. A key can have several conditions. The first key that can be filled in wins.
-// `{unsignedChange}` is a booking's change without its sign. `loanStep` and `isAmendment` come from the views.
+// `{unsignedChange}` is a booking's change without its sign, and `loanStep` says what a handover meant for a loan.
 import { loansView, type LoanTables } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
@@ -68,9 +68,7 @@ class SentenceBuilder {
   ) {
     const data = event.data as Data;
     const loanStep = isUuid(data['transfer']) ? lookups.loans.handover.get(data['transfer'])?.step : undefined;
-    const isAmendment =
-      event.type === 'ProtocolEnacted' && lookups.names.wasInForce(String(data['protocol']), event.position);
-    this.data = { ...data, actor: event.actor, loanStep, isAmendment };
+    this.data = { ...data, actor: event.actor, loanStep };
   }
 
   buildSentence(templates: Templates): Sentence {

@@ -134,12 +134,11 @@ test('a visitor and an outside party cannot compare a lot that they may not see'
     expect((await reader.open(compare(busy, '2147-03-01', '2147-04-01'))).status).toBe(404);
 });
 
-test('an amendment is told apart from the first text, and names its proposal', async () => {
+test('each text of a protocol links to the proposal that enacted it', async () => {
   const clause = { kind: 'untouchable', id: 'stays', parties: 'all-external', exceptions: [] };
   for (const material of [await town.material('Tin'), await town.material('Lead')])
     await town.enacts('metal-stays', [{ ...clause, materials: [material] }]);
   await town.shown();
-  expect((await member.open(compare('protocol:metal-stays', '2100-01-01', '2200-01-01'))).text).toMatch(
-    /was amended by “.+” \..* came into force/,
-  );
+  const { html } = await member.open(compare('protocol:metal-stays', '2100-01-01', '2200-01-01'));
+  expect(new Set(html.match(/as decided in <a href="\/proposals\/[\w-]+"/g)).size).toBe(2);
 });
