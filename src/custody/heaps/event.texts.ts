@@ -11,6 +11,7 @@ export const heapsEvents = {
   recordSentences: {
     PlaceRegistered: '{actor} added the place {name}.',
     LotSplit: '{what} from lot {lot} became lot {part}.',
+    'LotSplit wentTo': '{what} from lot {lot} became lot {part}, which went to {wentTo}.',
     LotMerged: 'Lot {lot} ({what}) was merged into lot {into}.',
     LotMoved: 'Lot {lot} was moved to {location}.',
     QuantityBooked: 'The amount in lot {lot} changed by {change}, to {left}.',

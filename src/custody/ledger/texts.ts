@@ -101,7 +101,7 @@ export const ledger = {
     party: 'Owned or held by',
     outsideParty: 'Outside party',
     corrected: message<{ kind: string }>('{kind} (correction)'),
-    onArrival: { down: 'Short on arrival', up: 'Over on arrival' },
+    onArrival: { lost: 'Short on arrival', found: 'Over on arrival' },
     reweighed: 'Amount on arrival corrected',
     counted: { found: 'Found in a count', lost: 'Missing in a count' },
     offeredTo: message<{ name: string }>('Offered to {name}'),

@@ -21,7 +21,7 @@ export const materialsEvents = {
     CustodyOffered: '{from} offered {what} (lot {lot}) to {to}.',
     'CustodyOffered loan_returnBy': '{from} offered to lend {what} (lot {lot}) to {to} until {loan_returnBy}.',
     'CustodyOffered loan': '{from} offered to lend {what} (lot {lot}) to {to}.',
-    'CustodyOffered loanStep=returned': '{from} offered to return the loan of {what} (lot {lot}) to {to}.',
+    'CustodyOffered loanStep=returned': 'The loan of {what} (lot {lot}) was on its way back from {from} to {to}.',
     TransferConfirmed: '{by} confirmed the [handover](/transfers/{transfer}) of lot {lot} to {to}.',
     OfferAccepted: '{to} [accepted](/transfers/{transfer}) {what} (lot {lot}) from {from}.',
     'OfferAccepted entered loan':

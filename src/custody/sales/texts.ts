@@ -30,8 +30,10 @@ export const sales = {
   },
   collected: {
     title: message<{ buyer: string }>('Has {buyer} taken it?'),
-    text: 'They have no account, so they cannot accept the offer. You can record it for them.',
-    askKeeper: message<{ buyer: string }>('{buyer} has no account. Ask a keeper to record it when they take the lot.'),
+    text: 'They have no account that may accept an offer. You can record it for them.',
+    askKeeper: message<{ buyer: string }>(
+      '{buyer} has no account that may accept an offer. Ask a keeper to record it when they take the lot.',
+    ),
     act: 'Record that they took it',
   },
   wentTo: message<{ receiver: string }>('It went to {receiver}.'),

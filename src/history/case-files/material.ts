@@ -45,7 +45,7 @@ export interface LotFound {
    * The lot's amount, owner and holder. Omitted if the file has only part of the lot's history, because they cannot be
    * computed from a part.
    */
-  readonly held?: Holding & { readonly material: string };
+  readonly held?: Holding & { readonly material: string; readonly mergedInto?: string };
   readonly agrees: boolean;
 }
 
@@ -59,7 +59,11 @@ export function deriveLotFindings(log: WholeLog, id: string, { holding }: Stated
   if (!holding) return { lot: id, agrees: true };
   const lot = foldLot(log, id);
   if (lot.status === 'absent') return { lot: id, agrees: false };
-  return { lot: id, held: { ...holding, material: lot.material }, agrees: hasSameContent(toHolding(lot), holding) };
+  return {
+    lot: id,
+    held: { ...holding, material: lot.material, ...defined({ mergedInto: lot.mergedInto }) },
+    agrees: hasSameContent(toHolding(lot), holding),
+  };
 }
 
 type End = 'accepted' | 'declined' | 'withdrawn' | 'lapsed';

@@ -76,6 +76,7 @@ export const caseFiles = {
     emptyLot: message<{ owner: string; holder: string }>(
       'Nothing is left of the lot. It was last owned by {owner} and held by {holder}.',
     ),
+    mergedLot: message<{ number: string }>('The lot was merged into lot {number}.'),
     partOfLot: 'This file shows only part of the lot’s history, so it cannot say who has the lot now.',
     offered: message<{ giver: string; receiver: string; goods: string }>('{giver} offered {goods} to {receiver}.'),
     states: {
@@ -108,6 +109,7 @@ export const caseFiles = {
     otherSide: 'the other side',
     complained: {
       handover: message<{ who: string; day: string }>('{who} disputed this handover on {day}.'),
+      loan: message<{ who: string; day: string }>('{who} disputed this loan on {day}.'),
       lot: message<{ who: string; day: string }>('{who} opened a dispute about this lot on {day}.'),
       refusal: message<{ who: string; day: string }>('{who} disputed this refusal on {day}.'),
     },
@@ -210,13 +212,13 @@ export const caseFiles = {
     ),
     save: message<{ name: string; size: string }>('Save {name} ({size})'),
     original: 'SHA-256 fingerprint of the original:',
-    cleaned: 'Of this copy, which has no GPS position:',
+    cleaned: 'Fingerprint of this copy, which has no GPS position:',
     leftOut: {
       notAllowed: message<{ number: number }>(
         'Evidence {number} is left out, because the person who downloaded the file may not open it.',
       ),
       position: message<{ number: number }>(
-        'Evidence {number} is left out, because a GPS position cannot be removed from this kind of file.',
+        'Evidence {number} is left out, because a GPS position cannot be removed from this kind of file. Ask for it separately, and compare its fingerprint.',
       ),
       tooLarge: message<{ number: number }>(
         'Evidence {number} is left out, because the file would be too large to check. Ask for it separately, and compare its fingerprint.',

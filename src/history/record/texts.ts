@@ -81,7 +81,7 @@ export const record = {
     same: 'Nothing is different.',
     sameSince: 'Nothing has changed since it began.',
     isNew: message<{ seesAll: boolean }>(
-      'It is new{seesAll, select, true {: it had not been recorded by the earlier date} other { since the earlier date, or you may not see it as it was then}}.',
+      'It began after the earlier date{seesAll, select, true {} other {, or you may not see it as it was then}}, so this starts from its first entry.',
     ),
     notYet: message<{ seesAll: boolean }>(
       'It had not been recorded by the later date{seesAll, select, true {} other {, or you may not see it as it was then}}. Pick a later one.',

@@ -141,3 +141,18 @@ test('a letter or a judge’s number means one person, whoever takes the file, w
     expect(text).toMatch(/and judge 4 was drawn instead/);
   }
 });
+
+test('an outside party’s file gives a protocol its title of the time, and does not tell who else its judges are', async () => {
+  const tin = await town.material('Tin');
+  const clause = { kind: 'untouchable', id: 'stays', materials: [tin], parties: 'all-external', exceptions: [] };
+  await town.enacts('tin-stays', [clause]);
+  await town.tries(town.rana, 'POST /requests', { party: town.meridian, lot: await town.lot(tin, 5), purpose: 'Cans' });
+  const { rows } = await town.reads<{ rows: [{ key: string }] }>(town.kim, `/refused-requests?material=${tin}`);
+  const id = await town.disputes(town.rana, { refusal: rows[0].key });
+  await town.decides({ kind: 'adopt-protocol', protocol: 'tin-stays', clauses: [{ ...clause, id: 'still' }] });
+  expect((await town.reads(town.kim, '/protocols/tin-stays'))['title']).toBe('As told');
+
+  const [, support = ''] = (await town.file(town.rana, `case/${id}`)).text.split('Other entries');
+  expect(support).toMatch(/Somebody founded .* The protocol “tin-stays” came into force/);
+  expect(support).not.toMatch(/judge|As told/i);
+});

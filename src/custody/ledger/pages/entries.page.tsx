@@ -27,7 +27,12 @@ interface WithHeaps {
   readonly heaps: HeapTables;
 }
 
-function EntryDescription({ visit, row, heaps, ledger }: EntryProps & Pick<Listing, 'heaps' | 'ledger'>) {
+function EntryDescription({
+  visit,
+  row,
+  heaps,
+  ledger,
+}: Pick<Listing, 'visit' | 'heaps' | 'ledger'> & { readonly row: MovementRow }) {
   const { kinds, steps, movements } = visit.words.custody.ledger;
   const { kind } = row;
   const side = row.amount.startsWith('-') ? 'down' : 'up';
@@ -43,8 +48,11 @@ function EntryDescription({ visit, row, heaps, ledger }: EntryProps & Pick<Listi
       </a>
     );
   }
-  if (row.reweighed !== null) return <>{movements.reweighed}</>;
-  if (ledger.arrival.get(row.key)) return <>{movements.onArrival[side]}</>;
+  const onArrival = movements.onArrival[kind === 'found' ? 'found' : 'lost'];
+  if (ledger.arrival.get(row.key)) return <>{onArrival}</>;
+  // In a list of what changed the stock, a corrected arrival has two rows: the loss, and what it takes off the sale.
+  const isLoss = row.counted !== null && row.outsideParty === null;
+  if (row.reweighed !== null) return <>{isLoss ? movements.corrected({ kind: onArrival }) : movements.reweighed}</>;
   if (kind === 'taken' && side === 'up' && row.corrects === null)
     return <>{visit.words.custody.heaps.forms.recovered.name}</>;
   if (row.count !== null && (kind === 'found' || kind === 'lost')) {

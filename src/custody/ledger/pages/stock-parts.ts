@@ -13,6 +13,10 @@ export const ledgerParts: StockParts = {
     const ledger = await visit.read(ledgerView);
     const page = listMovements(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
     const [heaps, loans] = [await visit.read(heapsView), await visit.read(loansView)];
-    return page.rows.length === 0 ? {} : { section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps, loans }) };
+    if (page.rows.length === 0) return {};
+    return {
+      section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps, loans }),
+      isDivided: page.rows.some(({ kind }) => kind === 'split'),
+    };
   },
 };

@@ -29,6 +29,8 @@ export interface LotParts {
   readonly isOnHold?: boolean;
   /** True if the lot or one of its handovers is, or was, the subject of a dispute. */
   readonly isDisputed?: boolean;
+  /** True if a part was lately split off, as for a sale or a loan. */
+  readonly isDivided?: boolean;
 }
 
 export interface StockParts {

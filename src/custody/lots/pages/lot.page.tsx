@@ -169,7 +169,8 @@ function LotHeadlineActions({ seen: { visit, row, chain, parts, acts } }: { read
   // Answering a request comes first, and has its own button.
   const isAsked = acts?.may.offer.may && acts.requests.some(({ state }) => state === 'open');
   // A lot that has never changed hands gives a mediator nothing to judge, unless somebody disputes it.
-  const hasCaseFile = visit.viewer.member && (chain.length > 1 || parts.some(({ isDisputed }) => isDisputed));
+  const hasChangedHands = chain.length > 1 || parts.some(({ isDivided }) => isDivided);
+  const hasCaseFile = (visit.viewer.member && hasChangedHands) || parts.some(({ isDisputed }) => isDisputed);
   return (
     <>
       {main && (

@@ -61,7 +61,7 @@ function quoteStatement(telling: Telling, opening: string, statement: StatementF
 
 function describeDemand(
   telling: Telling,
-  { about = 'refusal', remedy, ground, claim }: Dispute,
+  { about = 'refusal', remedy, ground, claim, handover }: Dispute,
   first?: Omit<StatementFound, 'position'>,
 ) {
   const { summary, words, say } = telling;
@@ -70,7 +70,8 @@ function describeDemand(
   const [asked, reason] = [claim?.remedy ?? remedy, claim?.ground ?? ground];
   if (!first) return account.somebodyDisputed;
   const said = { who: describeAuthor(telling, first), day: say.full(first.time) };
-  if (!asked) return account.complained[about](said);
+  const { transfer = '' } = handover ?? summary.findings.handover ?? {};
+  if (!asked) return account.complained[summary.wording?.loans[transfer] ? 'loan' : about](said);
   const vote = votes.length > 1 ? votes.findLast(({ time }) => time <= first.time) : undefined;
   return joinSentences(
     account.asked[asked](said),

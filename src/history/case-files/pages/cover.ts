@@ -16,7 +16,7 @@ const isOrganisation = ({ people, community }: Visit, id: string): boolean =>
   people.party.get(id) !== undefined || id === community?.community;
 
 /** A copy of the visit that calls people what the file calls them. Whatever goes into the file is written with it. */
-export const withNamesOfFile = (visit: Visit, names: CaseFileNames): Visit =>
+export const withNamesOfFile = (visit: Visit, names: Pick<CaseFileNames, 'person'>): Visit =>
   visit.withNames((id) =>
     visit.people.person.get(id) ? names.person(id) : (visit.nameOf(id) ?? visit.words.people.somebody),
   );

@@ -135,6 +135,8 @@ function PeopleInvolvedSection({ visit, entries, hasNames }: PeopleProps) {
 interface Props extends EntryProps, ProposalTold {
   readonly selection: Selection;
   readonly report: Report;
+  /** Describes the entries that only support the outcome. */
+  readonly tellSupport: DescribeEvent;
   readonly hasNames: boolean;
   readonly enclosures: readonly Enclosure[];
 }
@@ -153,6 +155,7 @@ export function CaseFileDocument({
   effect,
   hasNames,
   enclosures,
+  tellSupport,
   ...telling
 }: Props) {
   const { visit } = telling;
@@ -214,7 +217,7 @@ export function CaseFileDocument({
         {support.length > 0 && (
           <details>
             <summary>{words.support({ number: visit.say.number(support.length) })}</summary>
-            <LogEntryTable {...telling} entries={support} />
+            <LogEntryTable {...telling} tell={tellSupport} entries={support} />
           </details>
         )}
       </body>

@@ -11,6 +11,7 @@ import {
   type Summary,
   type VoteFound,
 } from '../index.ts';
+import { formatNonBreakingLotNumber } from '#custody/lots/pages/naming.ts';
 import { isPositive, subtract, type Quantity } from '#kernel';
 import { Formats } from '#web/formats.ts';
 import { wordsIn, type Words } from '#web/words';
@@ -146,7 +147,12 @@ class CaseFileReportBuilder {
     const { outcome, checked } = this.words;
     const loan = this.summary.wording?.loans[lot];
     if (!held) return { outcome: [outcome.partOfLot, loan] };
-    const { quantity, material, owner, custodian } = held;
+    const { quantity, material, owner, custodian, mergedInto } = held;
+    if (mergedInto !== undefined && this.summary.wording)
+      return {
+        outcome: [outcome.mergedLot({ number: formatNonBreakingLotNumber(mergedInto) })],
+        checked: [checked.lot],
+      };
     const sentence =
       quantity.amount === '0'
         ? outcome.emptyLot({ owner: this.names.person(owner), holder: this.names.person(custodian) })

@@ -61,6 +61,9 @@ export class CaseFileWriter {
     const wording = { labels: keepLabelsInFindings(labels, findings), ...(await collectSentences(visit, selection)) };
     const proposal = await describeProposal(visit, subject);
     const tell = await createEventDescriber(visit);
+    // An outside party is not told who its judges are, which "judge 2 founded the community" would give away.
+    const nameless = withNamesOfFile(reader, { person: () => words.people.somebody });
+    const tellSupport = stated.view === 'limited' ? await createEventDescriber(nameless) : tell;
     const timing = (event: Recorded) => timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
     const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
 
@@ -86,7 +89,17 @@ export class CaseFileWriter {
       if (isSummaryTooLong(summary)) throw caseFileRejections.TooMuchForOneFile();
       const report = buildCaseFileReport(summary, say.language);
       const page = renderToString(
-        CaseFileDocument({ visit, tell, timing, selection, report, hasNames: !!disclosed, enclosures, ...proposal }),
+        CaseFileDocument({
+          visit,
+          tell,
+          tellSupport,
+          timing,
+          selection,
+          report,
+          hasNames: !!disclosed,
+          enclosures,
+          ...proposal,
+        }),
       );
       return [withoutEndTags(page), { ...cover, ...excerpt }, (text: string) => this.proofs.signText(text)] as const;
     };

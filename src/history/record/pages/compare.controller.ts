@@ -1,7 +1,7 @@
 // The page that compares what had been recorded about something by the end of two days.
 import { Controller } from '@nestjs/common';
 import { createPositionTimeLookup, LogReader, notFound, SeeOther, type Html } from '#http';
-import { boundsOfDay } from '#kernel';
+import { addDays, boundsOfDay } from '#kernel';
 import { toPlainText } from '#messages';
 import { momentAt, parseSpan, type Moment, type Span } from '#web/kit/two-days.tsx';
 import { Pages } from '#web/pages.ts';
@@ -27,7 +27,7 @@ export class ComparePages {
     private readonly log: LogReader,
   ) {}
 
-  /** By default, it compares the subject's first day with the present. */
+  /** By default, it covers the subject's whole life. */
   @Page('compare')
   async compare(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (!visit.query['about']) return new SeeOther(visit.to('/record'));
@@ -43,8 +43,7 @@ export class ComparePages {
     });
     const [earlier, after] = [await loadState(range.earlier, range.after), await loadState(range.later, range.upTo)];
     const isNew = earlier.facts === undefined;
-    // All of a new charter's settings would bury the few that have changed since the founding.
-    const before = isNew && kind === 'charter' ? await loadState(this.momentOf(visit, first), first) : earlier;
+    const before = isNew ? await loadState(this.momentOf(visit, first), first) : earlier;
     const between = await this.histories.load(visit, {
       // A protocol is also named by everything that it refused, which changes nothing in it.
       about: kind === 'protocol' ? decisionsTag(about) : about,
@@ -63,7 +62,7 @@ export class ComparePages {
   }
 
   private readDays(visit: Visit, first: number): Range {
-    const span = parseSpan(visit, () => this.momentOf(visit, first).day);
+    const span = parseSpan(visit, () => addDays(this.momentOf(visit, first).day, -1));
     const positionOf = ({ day }: Moment): number =>
       Math.min(visit.position, this.log.positionAt(boundsOfDay(day, visit.say.timeZone).end - 1));
     return { ...span, after: positionOf(span.earlier), upTo: positionOf(span.later) };

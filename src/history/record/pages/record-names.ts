@@ -1,5 +1,5 @@
 // Looks up names and links for the ids in the record, as far as the reader may see them.
-import { lotById, materialCustodyView, transferById, type CustodyTables } from '#custody';
+import { lotById, materialCustodyView, transferById, chainOfCustody, type CustodyTables } from '#custody';
 import { findVisibleProposal, protocolStatusView, type GovernanceTables } from '#governance';
 import type { Marked } from '#messages';
 import { nameInSentence } from '#web/kit/clause.ts';
@@ -29,10 +29,11 @@ export class RecordNames {
     return row && { text: words.people.said({ text: row.title }), to: `/proposals/${id}` };
   }
 
-  /** The title and link of a protocol, given its code. Also accepts the id of a barrier. */
-  protocolLink(code: string): Marked | undefined {
+  /** The link of a protocol, given its code, and its title at a log position. Also accepts the id of a barrier. */
+  protocolLink(code: string, position = Infinity): Marked | undefined {
     const rule = findRuleLink(this.governance, code);
-    return rule && { text: this.visit.words.people.said({ text: rule.title }), to: rule.to };
+    const then = [...this.governance.milestone.scan({ about: code })].findLast(({ since }) => since <= position);
+    return rule && { text: this.visit.words.people.said({ text: (then ?? rule).title }), to: rule.to };
   }
 
   /** The lot's number, as printed on its label. It links to the lot if the reader may see that. */
@@ -40,6 +41,10 @@ export class RecordNames {
 
   /** The material's name, in the form used in the middle of a sentence. */
   material = (code: string): string => nameInSentence(this.visit.words, this.custody.material.get(code)?.name ?? code);
+
+  /** Who was the first to be handed a lot. */
+  firstRecipient = (lot: string): string | undefined =>
+    chainOfCustody(this.custody, this.visit.viewer, lot).find(({ how }) => how === 'handed-over')?.custodian;
 
   lotRow = (id: string) => lotById(this.custody, this.visit.viewer, id);
   transferRow = (id: string) => transferById(this.custody, this.visit.viewer, id);

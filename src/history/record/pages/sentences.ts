@@ -7,7 +7,8 @@
 // it. `{arrival_arrived}` is the nested property `arrival.arrived`, and `{members_length}` is the length of a list.
 // The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
 // `Type property` does so for any value. A key can have several conditions. The first key that can be filled in wins.
-// `{unsignedChange}` is a booking's change without its sign, and `loanStep` says what a handover meant for a loan.
+// `{unsignedChange}` is a booking's change without its sign. `loanStep` says what a handover meant for a loan, and
+// `wentTo` who was handed a part that was split off.
 import { loansView, type LoanTables } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
@@ -68,12 +69,14 @@ class SentenceBuilder {
   ) {
     const data = event.data as Data;
     const loanStep = isUuid(data['transfer']) ? lookups.loans.handover.get(data['transfer'])?.step : undefined;
-    this.data = { ...data, actor: event.actor, loanStep };
+    const wentTo = event.type === 'LotSplit' ? lookups.names.firstRecipient(String(data['part'])) : undefined;
+    this.data = { ...data, actor: event.actor, loanStep, wentTo };
   }
 
   buildSentence(templates: Templates): Sentence {
     const { actor, type } = this.event;
     const { record, people } = this.visit.words;
+    const { reason } = this.data;
     const [first = '', ...rest] = this.fillTemplate(templates).filter((part) => part !== '');
     const name = this.lookups.names.displayName(actor);
     const isSigned = !isUuid(actor) || this.named.has(actor) || name === people.somebody;
@@ -81,6 +84,7 @@ class SentenceBuilder {
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
+      ...(type === 'QuantityBooked' && typeof reason === 'string' ? [` ${people.said({ text: reason })}`] : []),
       ...(isSigned ? [] : [` ${signed({ name })}`]),
     ];
   }
@@ -133,7 +137,7 @@ class SentenceBuilder {
     const roles: Templates = words.clauses.roles;
     if (name === 'role') return roles[value];
     if (name === 'material') return this.lookups.names.material(value);
-    if (name.endsWith('protocol')) return this.lookups.names.protocolLink(value);
+    if (name.endsWith('protocol')) return this.lookups.names.protocolLink(value, this.event.position);
     if (name === 'actor' || name === 'by' || isUuid(value)) return this.describeId(name, value);
     return INSTANT.test(value) ? `${say.full(value)}, ${say.time(value)}` : value;
   }

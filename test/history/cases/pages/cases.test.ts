@@ -133,9 +133,10 @@ test('a corrected complaint keeps its place, and both sides and the case file se
 });
 
 describe('the case file of a disputed handover', () => {
-  let file: string;
+  let file: string, lot: string;
   beforeAll(async () => {
     const named = await sale();
+    ({ lot } = named);
     const path = await opens(rana, named);
     await kim.send(`${path}/statements`, { statement: 'Our scale is old.' });
     for (const judge of [zara, oren])
@@ -166,6 +167,16 @@ describe('the case file of a disputed handover', () => {
     expect(text).toMatch(new RegExp(told.join('.*')));
     expect(html).not.toMatch(/\b(Kim|Zara|Rana)\b|Our scale is old/);
     expect(html.slice(0, html.indexOf('<script'))).not.toContain(town.kim.id.slice(0, 8));
+  });
+
+  test('is offered on the lot’s page too, also to the outside party', async () => {
+    expect((await rana.open(`/lots/${lot}`)).html).toContain(`/case-files/lot/${lot}/about`);
+  });
+
+  test('has a correction that the stock explains as a shortfall, and as less sold', async () => {
+    expect((await mara.open(`/stock/changes?material=${material}`)).text).toMatch(
+      /Amount on arrival corrected .* \+10 kg .* Short on arrival \(correction\) .* −10 kg/,
+    );
   });
 
   test('includes names and statements only for a party or a judge, who is warned first', async () => {

@@ -53,9 +53,9 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-test('a lot’s page leads to the difference between its first day and now', async () => {
+test('a lot’s page leads to the difference between its intake and now', async () => {
   expect(await whatChanged(member, `/lots/${lot}`)).toMatch(
-    /From the end of 1 March 2147 to now\. This compares what had been recorded .* Amount 500 kg 380 kg What happened in between .*Correction to the entry of 1 March/,
+    /From the end of 28 February 2147 to now\. This compares what had been recorded .* Amount 500 kg 380 kg What happened in between .*Correction to the entry of 1 March.* took in 500 kg/,
   );
 });
 
@@ -78,8 +78,8 @@ test('a protocol shows the decisions on it, to a visitor too, without what it re
   expect((await member.open('/record?about=protocol:glass-stays')).text).toContain('Meridian');
   for (const reader of [member, visitor]) {
     const text = await whatChanged(reader, '/protocols/glass-stays');
-    expect(text).toMatch(/end of 11 March 2147 to now.* Status In force No longer in force .* was repealed/);
-    expect(text).not.toMatch(/Meridian|came into force/);
+    expect(text).toMatch(/end of 10 March 2147 to now.* Status In force No longer in force .* was repealed/);
+    expect(text).not.toContain('Meridian');
   }
 });
 
@@ -95,15 +95,15 @@ test('the charter shows the text and the settings that differ, and the decisions
   expect(html).toContain(`data-label="End of 21 March 2147">${setting}<`);
 });
 
-test('what did not exist on the earlier date is shown as new, and a new charter is compared with its founding', async () => {
+test('what did not exist on the earlier date is compared with its first entry', async () => {
   expect((await member.open(compare(lot, '2100-01-01', '2147-03-01'))).text).toMatch(
-    /It is new: .* Material Glass Amount 500 kg .* took in 500 kg/,
+    /It began after the earlier date.* Nothing has changed since it began\..* took in 500 kg/,
   );
   expect((await member.open(compare('protocol:glass-stays', '2147-03-02', '2147-03-11'))).text).toMatch(
-    /It is new: .* Status In force .* came into force/,
+    /It began after the earlier date.* came into force/,
   );
   expect((await member.open(compare('charter', '2100-01-01', '2147-03-02'))).text).toMatch(
-    /It is new: .* Nothing has changed since it began\..* founded/,
+    /It began after the earlier date.* Nothing has changed since it began\..* founded/,
   );
 });
 

@@ -57,7 +57,7 @@ describe('a history', () => {
     expect(text).toMatch(/Before and after .* Held by .* Meridian .*What happened in between .* accepted/);
     expect(text).not.toContain('Amount');
     expect((await mara.open(`/record/compare?about=${proposal}`)).text).toContain('Result – 1 yes, 2 no, 0 abstained');
-    expect((await mara.open(`/record/compare?about=${sold}&from=2`)).text).toContain('It is new');
+    expect((await mara.open(`/record/compare?about=${sold}&from=2`)).text).toContain('It began after the earlier date');
     expect((await rana.open(`/record/compare?about=${sold}&from=2147-02-01`)).text).toMatch(
       /you may not see it as it was then.* Meridian accepted/,
     );
