@@ -2,6 +2,7 @@
 import { createHash, hash } from 'node:crypto';
 import type { Irregularity, Remedy } from '#governance';
 import { isUuid, type Instant } from '#kernel';
+import { freeBuffer } from '#runtime';
 import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
 import { assertBoundedJson } from './bounded-json.ts';
 import { REASONS_LEFT_OUT, type ListedEvidence } from './evidence.ts';
@@ -92,16 +93,18 @@ const BYTES_PER_PIECE = 3 * 16_384;
 function* fillDataUrls(page: string, contents: readonly Buffer[]): Generator<string> {
   for (const [index, text] of page.split(EMPTY_DATA).entries()) {
     yield text;
-    const content = contents[index] ?? Buffer.alloc(0);
+    const content = contents[index];
+    if (!content) continue;
     for (let at = 0; at < content.length; at += BYTES_PER_PIECE)
       yield content.toString('base64', at, at + BYTES_PER_PIECE);
+    freeBuffer(content);
   }
 }
 
 /**
  * Assembles and signs a case file, piece by piece, so that evidence is never held as one long text.
  * @param page HTML without a doctype
- * @param contents the bytes for the page's empty data URLs, in order
+ * @param contents the bytes for the page's empty data URLs, in order. Each is freed once it has been sent.
  */
 export function* streamCaseFile(
   page: string,
