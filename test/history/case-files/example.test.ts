@@ -70,11 +70,14 @@ async function taken(browser: Browser, kind: FileKind, id: string) {
   return { html, text, ...verifyCaseFile(Buffer.from(html), key, catalogue) };
 }
 
-async function findingsOfEvery(kind: FileKind, ids = subjects()[kind]) {
-  const findings = [];
-  for (const id of ids) findings.push((await taken(member, kind, id)).summary.findings);
-  return findings;
+async function summariesOfEvery(kind: FileKind, ids = subjects()[kind]) {
+  const summaries = [];
+  for (const id of ids) summaries.push((await taken(member, kind, id)).summary);
+  return summaries;
 }
+
+const findingsOfEvery = async (kind: FileKind, ids?: string[]) =>
+  (await summariesOfEvery(kind, ids)).map(({ findings }) => findings);
 
 describe('a member’s file verifies', () => {
   test('for every vote, however it was held, with every round counted again', async () => {
@@ -98,10 +101,15 @@ describe('a member’s file verifies', () => {
     expect(lots.filter(({ lot }) => !lot?.held)).toEqual([]);
   }, 120_000);
 
-  test('for every refusal, which the verifier reproduces from the rules in the file', async () => {
-    const refusals = await findingsOfEvery('refusal');
+  test('for every refusal, which the verifier reproduces from the rules in the file, and tells in plain words', async () => {
+    const refusals = await summariesOfEvery('refusal');
     expect(refusals.length).toBeGreaterThan(100);
-    expect(refusals.filter(({ refusal }) => !refusal?.isChecked)).toEqual([]);
+    expect(refusals.filter(({ findings, wording }) => !findings.refusal?.isChecked || !wording?.grounds[0])).toEqual(
+      [],
+    );
+    const grounds = refusals.flatMap(({ wording }) => wording?.grounds ?? []);
+    expect(grounds).toContainEqual(expect.stringMatching(/^The barrier: .* mycelium board .* 21 September 2147/));
+    expect(grounds.filter((ground) => /\dT\d|mycelium-board/.test(ground))).toEqual([]);
   }, 120_000);
 
   test('for every handover whose difference was answered', async () => {
