@@ -40,12 +40,12 @@ inBrowser('what changed', (browser) => {
 
     await follow(oren, /^Slate, /);
     await follow(oren, 'What changed?');
-    await sees(oren, /From the end of 3\sApril\s2147 to now/);
+    await sees(oren, /From the end of 2\sApril\s2147 to now/);
     await sees(oren, /380\skg/);
     expect(await barriers(oren)).toEqual([]);
 
     await turnTo(oren, 'Decisions', 'Charter');
     await follow(oren, 'What changed?');
-    await sees(oren, 'Nothing is different.');
+    await sees(oren, 'Nothing has changed since it began.');
   }, 600_000);
 });
