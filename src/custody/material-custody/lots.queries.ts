@@ -221,6 +221,13 @@ export const chainOfCustody = (
 ): readonly LinkRow[] =>
   link.list({ where: { lot }, limit: MAX_LINKS }).rows.filter((row) => maySee(viewer, whoMaySeeCustodyLink(row)));
 
+/** The first party to whom a lot was handed over. */
+export const findFirstRecipient = (
+  tables: Pick<CustodyTables, 'link'>,
+  viewer: Viewer,
+  lot: string,
+): string | undefined => chainOfCustody(tables, viewer, lot).find(({ how }) => how === 'handed-over')?.custodian;
+
 export interface Balance {
   readonly material: string;
   /** Exact sum, in the dimension's base unit. */

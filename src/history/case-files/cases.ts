@@ -13,7 +13,7 @@ const listHandovers = (log: WholeLog, lot: string): string[] =>
   filterEventsByType(lotEventsOf(log, lot), 'CustodyOffered').map(({ data }) => data.transfer);
 
 /** The openings of the cases about the subject and, if it is a lot, about its handovers. Oldest first. */
-export const listCasesAbout = (log: WholeLog, { kind, id }: Subject): CaseOpening[] =>
+export const listCaseOpenings = (log: WholeLog, { kind, id }: Subject): CaseOpening[] =>
   [id, ...(kind === 'lot' ? listHandovers(log, id) : [])]
     .flatMap((subject) => filterEventsByType(readStreamEvents<CaseEvent>(log, docketStream(subject)), 'CaseOpened'))
     .toSorted((a, b) => a.position - b.position);

@@ -3,7 +3,7 @@
 import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
 import type { Inquiry } from '#runtime';
-import { listCasesAbout, readCaseEvents } from './cases.ts';
+import { listCaseOpenings, readCaseEvents } from './cases.ts';
 import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
 import { readStreamEvents, filterLog } from './partial-log.ts';
 import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
@@ -67,7 +67,7 @@ function chooseMatterEntries({ kind, id, lot = '' }: Subject, choosing: Selectio
 /** Adds the cases about a matter. A lot's file also gets each disputed handover, which may be that of a part. */
 function chooseEntriesWithCases(matter: Subject, choosing: SelectionContext): ChosenEntries {
   const { story, stated } = chooseMatterEntries(matter, choosing);
-  const cases = story.some(choosing.maySee) ? listCasesAbout(choosing.whole, matter).filter(choosing.maySee) : [];
+  const cases = story.some(choosing.maySee) ? listCaseOpenings(choosing.whole, matter).filter(choosing.maySee) : [];
   const disputed = new Map(
     cases.filter(({ data }) => data.subject !== matter.id).map(({ data }) => [data.subject, data]),
   );

@@ -3,7 +3,7 @@
 import { caseFold, caseStream } from '../cases/index.ts';
 import { defined, type EventCatalogue, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { listCasesAbout } from './cases.ts';
+import { listCaseOpenings } from './cases.ts';
 import { logFromEvents } from './partial-log.ts';
 import {
   deriveHandoverFindings,
@@ -57,7 +57,7 @@ export function deriveFindings(
   }
 
   const found = deriveFindingsAbout(subject);
-  const rulings = listCasesAbout(log, subject).flatMap(({ data }) => {
+  const rulings = listCaseOpenings(log, subject).flatMap(({ data }) => {
     const [ruling, offered] = [deriveCaseRulingFindings(log, data.case), stated.offers?.[data.subject]];
     const handover = offered && deriveHandoverFindings(log, entries, data.subject, { view: stated.view, offered });
     return ruling ? [{ ...ruling, ...defined({ handover }) }] : [];

@@ -4,7 +4,7 @@ import { attemptStream, lotStream } from '#custody';
 import { disputesStream, proposalStream } from '#governance';
 import type { Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { listCasesAbout, readCaseEvents } from './cases.ts';
+import { listCaseOpenings, readCaseEvents } from './cases.ts';
 import { lotEventsOf, withCorrections } from './material.ts';
 import { filterEventsByType, readStreamEvents } from './partial-log.ts';
 import type { Subject } from './subject.ts';
@@ -26,7 +26,7 @@ function readFamilyHistory(log: WholeLog, lot: string): Recorded[] {
   for (const id of family) {
     const events = lotEventsOf(log, id);
     for (const { data } of filterEventsByType(events, 'CustodyOffered')) family.add(data.lot);
-    histories.push(withCorrections(log, events), readCaseEvents(log, listCasesAbout(log, { kind: 'lot', id })));
+    histories.push(withCorrections(log, events), readCaseEvents(log, listCaseOpenings(log, { kind: 'lot', id })));
   }
   return histories.flat();
 }
@@ -36,7 +36,7 @@ function readHistory(log: WholeLog, matter: Subject): Recorded[] {
   if (kind === 'vote')
     return [proposalStream(id), disputesStream(id)].flatMap((stream) => readStreamEvents(log, stream));
   if (kind !== 'refusal') return readFamilyHistory(log, lot);
-  return [...readStreamEvents(log, attemptStream(id)), ...readCaseEvents(log, listCasesAbout(log, matter))];
+  return [...readStreamEvents(log, attemptStream(id)), ...readCaseEvents(log, listCaseOpenings(log, matter))];
 }
 
 /**

@@ -1,6 +1,6 @@
 // Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
 import { isMixed, findTheftFromLot, type HeapTables } from '../../heaps/index.ts';
-import { chainOfCustody, lotById, type LinkRow, type LoanTables } from '#custody';
+import { chainOfCustody, findFirstRecipient, lotById, type LinkRow, type LoanTables } from '#custody';
 import { quantityInUnit, type LedgerEntryRow, type LedgerTables } from '../index.ts';
 import { timingOfEntry } from '../ledger.queries.ts';
 import type { MovementFilter, MovementRow } from '../movements.queries.ts';
@@ -100,8 +100,8 @@ function describeRecipient({
 }: EntryProps & LedgerProps): string | undefined {
   if (kind !== 'split' || !amount.startsWith('-') || otherLot === null) return undefined;
   const { trace, movements } = visit.words.custody.ledger;
-  const handover = chainOfCustody(custody, visit.viewer, otherLot).find(({ how }) => how === 'handed-over');
-  if (handover) return trace.given({ name: visit.name(handover.custodian) });
+  const recipient = findFirstRecipient(custody, visit.viewer, otherLot);
+  if (recipient) return trace.given({ name: visit.name(recipient) });
   const offeredTo = lotById(custody, visit.viewer, otherLot)?.offeredTo;
   return offeredTo ? movements.offeredTo({ name: visit.name(offeredTo) }) : undefined;
 }

@@ -1,5 +1,5 @@
 // Looks up names and links for the ids in the record, as far as the reader may see them.
-import { lotById, materialCustodyView, transferById, chainOfCustody, type CustodyTables } from '#custody';
+import { lotById, materialCustodyView, transferById, findFirstRecipient, type CustodyTables } from '#custody';
 import { findVisibleProposal, protocolStatusView, type GovernanceTables } from '#governance';
 import type { Marked } from '#messages';
 import { nameInSentence } from '#web/kit/clause.ts';
@@ -42,10 +42,7 @@ export class RecordNames {
   /** The material's name, in the form used in the middle of a sentence. */
   material = (code: string): string => nameInSentence(this.visit.words, this.custody.material.get(code)?.name ?? code);
 
-  /** Who was the first to be handed a lot. */
-  firstRecipient = (lot: string): string | undefined =>
-    chainOfCustody(this.custody, this.visit.viewer, lot).find(({ how }) => how === 'handed-over')?.custodian;
-
+  firstRecipient = (lot: string) => findFirstRecipient(this.custody, this.visit.viewer, lot);
   lotRow = (id: string) => lotById(this.custody, this.visit.viewer, id);
   transferRow = (id: string) => transferById(this.custody, this.visit.viewer, id);
 }
