@@ -12,11 +12,15 @@ export type CaseOpening = Recorded<Extract<CaseEvent, { type: 'CaseOpened' }>>;
 const listHandovers = (log: WholeLog, lot: string): string[] =>
   filterEventsByType(lotEventsOf(log, lot), 'CustodyOffered').map(({ data }) => data.transfer);
 
-/** The openings of the cases about the subject and, if it is a lot, about its handovers. Oldest first. */
-export const listCaseOpenings = (log: WholeLog, { kind, id }: Subject): CaseOpening[] =>
-  [id, ...(kind === 'lot' ? listHandovers(log, id) : [])]
+/** The openings of the cases about any of these lots, transfers or refusals. Oldest first. */
+export const readDockets = (log: WholeLog, subjects: Iterable<string>): CaseOpening[] =>
+  [...subjects]
     .flatMap((subject) => filterEventsByType(readStreamEvents<CaseEvent>(log, docketStream(subject)), 'CaseOpened'))
     .toSorted((a, b) => a.position - b.position);
+
+/** The openings of the cases about the subject and, if it is a lot, about its handovers. */
+export const listCaseOpenings = (log: WholeLog, { kind, id }: Subject): CaseOpening[] =>
+  readDockets(log, [id, ...(kind === 'lot' ? listHandovers(log, id) : [])]);
 
 export const readCaseEvents = (log: WholeLog, cases: readonly CaseOpening[]): Recorded[] =>
   cases.flatMap(({ data }) => readStreamEvents(log, caseStream(data.case)));

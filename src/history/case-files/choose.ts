@@ -24,8 +24,6 @@ export interface Selection {
   readonly hidden: number;
   readonly stated: StatedFacts;
   readonly findings: Findings;
-  /** The ids in the history of the lot, refusal or vote, in an order that is the same for every reader and every copy. */
-  readonly roster: readonly string[];
 }
 
 interface CaseFileRequest {
@@ -57,19 +55,31 @@ function isShownTo(reader: Viewer, catalogue: EventCatalogue, event: Recorded): 
   return maySee(reader, catalogue.audienceOf(event)) && !withheld.some((name) => name in (event.data as object));
 }
 
-/** The entries about a vote or material. Those about material do not include its cases. */
-function chooseMatterEntries({ kind, id, lot = '' }: Subject, choosing: SelectionContext): ChosenEntries {
-  if (kind === 'vote') return chooseVoteEntries(id, choosing);
-  if (kind === 'lot') return chooseLotEntries(id, choosing);
-  return kind === 'handover' ? chooseHandoverEntries(id, lot, choosing) : chooseRefusalEntries(id, choosing);
+function chooseEntries({ kind, id, lot = '' }: Subject, choosing: SelectionContext): ChosenEntries {
+  switch (kind) {
+    case 'vote':
+      return chooseVoteEntries(id, choosing);
+    case 'lot':
+      return chooseLotEntries(id, choosing);
+    case 'handover':
+      return chooseHandoverEntries(id, lot, choosing);
+    case 'refusal':
+      return chooseRefusalEntries(id, choosing);
+    case 'case': {
+      const subject = subjectOfCase(filterLog(choosing.whole, choosing.maySee), id);
+      if (!subject) return { story: [] };
+      const chosen = chooseEntries(subject, choosing);
+      return { ...chosen, story: [...chosen.story, ...readStreamEvents(choosing.whole, caseStream(id))] };
+    }
+  }
 }
 
-/** Adds the cases about a matter. A lot's file also gets each disputed handover, which may be that of a part. */
-function chooseEntriesWithCases(matter: Subject, choosing: SelectionContext): ChosenEntries {
-  const { story, stated } = chooseMatterEntries(matter, choosing);
-  const cases = story.some(choosing.maySee) ? listCaseOpenings(choosing.whole, matter).filter(choosing.maySee) : [];
+/** Adds the cases about the subject. A lot's file also gets each disputed handover, which may be that of a part. */
+function chooseEntriesWithCases(subject: Subject, choosing: SelectionContext): ChosenEntries {
+  const { story, stated } = chooseEntries(subject, choosing);
+  const cases = story.some(choosing.maySee) ? listCaseOpenings(choosing.whole, subject).filter(choosing.maySee) : [];
   const disputed = new Map(
-    cases.filter(({ data }) => data.subject !== matter.id).map(({ data }) => [data.subject, data]),
+    cases.filter(({ data }) => data.subject !== subject.id).map(({ data }) => [data.subject, data]),
   );
   const handovers = [...disputed].map(([id, { lot = '' }]) => ({ id, ...chooseHandoverEntries(id, lot, choosing) }));
   const offers = handovers.flatMap((one) => (one.stated?.offered ? [[one.id, one.stated.offered] as const] : []));
@@ -77,11 +87,6 @@ function chooseEntriesWithCases(matter: Subject, choosing: SelectionContext): Ch
     story: [...story, ...handovers.flatMap((one) => one.story), ...readCaseEvents(choosing.whole, cases)],
     stated: { ...stated, ...(offers.length > 0 && { offers: Object.fromEntries(offers) }) },
   };
-}
-
-function chooseCaseEntries(id: string, matter: Subject, choosing: SelectionContext): ChosenEntries {
-  const chosen = chooseMatterEntries(matter, choosing);
-  return { ...chosen, story: [...chosen.story, ...readStreamEvents(choosing.whole, caseStream(id))] };
 }
 
 /** Selects a case file's entries. Returns undefined if the subject does not exist or the reader may see none of it. */
@@ -101,13 +106,7 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
     const includeSupportingEntries: SelectionContext['support'] = (work, concerns) =>
       void work(filterLog(whole, (one) => concerns(one) && includeIfVisible(one)));
 
-    const choosing = { whole, view, maySee: isShown, support: includeSupportingEntries } as const;
-    const matter = subject.kind === 'case' ? subjectOfCase(filterLog(whole, isShown), subject.id) : subject;
-    if (!matter) return undefined;
-    const chosen =
-      subject.kind === 'case'
-        ? chooseCaseEntries(subject.id, matter, choosing)
-        : chooseEntriesWithCases(matter, choosing);
+    const chosen = chooseEntriesWithCases(subject, { whole, view, maySee: isShown, support: includeSupportingEntries });
     const story = new Set(chosen.story.filter(includeIfVisible).map(({ position }) => position));
     if (story.size === 0) return undefined;
     const entries = [...taken.values()].toSorted((a, b) => a.position - b.position);
@@ -118,10 +117,16 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
       hidden: new Set(chosen.story.map(({ position }) => position)).size - story.size,
       stated,
       findings: deriveFindings(whole.catalogue, entries, subject, stated),
-      roster: listRoster(
-        filterLog(whole, (event) => isShownTo(ANY_MEMBER, whole.catalogue, event)),
-        matter,
-      ),
     };
+  },
+};
+
+/** The ids in the history of the lot, refusal or vote, in an order that is the same for every reader and every copy. */
+export const caseFileRoster: Inquiry<Subject, string[]> = {
+  name: 'case-file-roster',
+  answer(whole, subject) {
+    const log = filterLog(whole, (event) => isShownTo(ANY_MEMBER, whole.catalogue, event));
+    const matter = subject.kind === 'case' ? subjectOfCase(log, subject.id) : subject;
+    return matter ? listRoster(log, matter) : [];
   },
 };

@@ -41,21 +41,22 @@ export function deriveFindings(
   stated: StatedFacts,
 ): Findings {
   const log = logFromEvents(catalogue, entries);
-  const { kind, id } = subject;
-  if (kind === 'vote')
-    return { votes: deriveVoteFindings(log, id, stated), rulings: deriveDisputeFindings(log, id, stated) };
-
-  function deriveFindingsAbout(matter: Subject): Findings {
-    if (matter.kind === 'lot') return { lot: deriveLotFindings(log, matter.id, stated) };
-    return matter.kind === 'handover'
-      ? defined({ handover: deriveHandoverFindings(log, entries, matter.id, stated) })
-      : defined({ refusal: deriveRefusalFindings(log, matter.id, stated) });
+  function deriveFindingsAbout({ kind, id }: Subject): Findings {
+    switch (kind) {
+      case 'vote':
+        return { votes: deriveVoteFindings(log, id, stated), rulings: deriveDisputeFindings(log, id, stated) };
+      case 'lot':
+        return { lot: deriveLotFindings(log, id, stated) };
+      case 'handover':
+        return defined({ handover: deriveHandoverFindings(log, entries, id, stated) });
+      case 'refusal':
+        return defined({ refusal: deriveRefusalFindings(log, id, stated) });
+      case 'case': {
+        const [matter, ruling] = [subjectOfCase(log, id), deriveCaseRulingFindings(log, id)];
+        return matter && ruling ? { ...deriveFindingsAbout(matter), rulings: [ruling] } : {};
+      }
+    }
   }
-  if (kind === 'case') {
-    const [matter, ruling] = [subjectOfCase(log, id), deriveCaseRulingFindings(log, id)];
-    return matter && ruling ? { ...deriveFindingsAbout(matter), rulings: [ruling] } : {};
-  }
-
   const found = deriveFindingsAbout(subject);
   const rulings = listCaseOpenings(log, subject).flatMap(({ data }) => {
     const [ruling, offered] = [deriveCaseRulingFindings(log, data.case), stated.offers?.[data.subject]];

@@ -4,7 +4,7 @@ import { attemptStream, lotStream } from '#custody';
 import { disputesStream, proposalStream } from '#governance';
 import type { Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { listCaseOpenings, readCaseEvents } from './cases.ts';
+import { readCaseEvents, readDockets } from './cases.ts';
 import { lotEventsOf, withCorrections } from './material.ts';
 import { filterEventsByType, readStreamEvents } from './partial-log.ts';
 import type { Subject } from './subject.ts';
@@ -21,22 +21,24 @@ function findSourceOfPart(log: WholeLog, part: string): string | undefined {
 function readFamilyHistory(log: WholeLog, lot: string): Recorded[] {
   let root = lot;
   for (let source = findSourceOfPart(log, root); source; source = findSourceOfPart(log, root)) root = source;
-  const family = new Set([root]);
+  const [family, transfers] = [new Set([root]), new Set<string>()];
   const histories: Recorded[][] = [];
   for (const id of family) {
     const events = lotEventsOf(log, id);
-    for (const { data } of filterEventsByType(events, 'CustodyOffered')) family.add(data.lot);
-    histories.push(withCorrections(log, events), readCaseEvents(log, listCaseOpenings(log, { kind: 'lot', id })));
+    for (const { data } of filterEventsByType(events, 'CustodyOffered')) {
+      family.add(data.lot);
+      transfers.add(data.transfer);
+    }
+    histories.push(withCorrections(log, events));
   }
-  return histories.flat();
+  return [...histories.flat(), ...readCaseEvents(log, readDockets(log, [...family, ...transfers]))];
 }
 
-function readHistory(log: WholeLog, matter: Subject): Recorded[] {
-  const { kind, id, lot = id } = matter;
+function readHistory(log: WholeLog, { kind, id, lot = id }: Subject): Recorded[] {
   if (kind === 'vote')
     return [proposalStream(id), disputesStream(id)].flatMap((stream) => readStreamEvents(log, stream));
   if (kind !== 'refusal') return readFamilyHistory(log, lot);
-  return [...readStreamEvents(log, attemptStream(id)), ...readCaseEvents(log, listCaseOpenings(log, matter))];
+  return [...readStreamEvents(log, attemptStream(id)), ...readCaseEvents(log, readDockets(log, [id]))];
 }
 
 /**

@@ -6,10 +6,18 @@ export interface RuleLink {
   readonly to: string;
 }
 
-/** @param ruleId a protocol's code or a barrier's id */
-export function findRuleLink({ milestone }: Pick<GovernanceTables, 'milestone'>, ruleId: string): RuleLink | undefined {
-  const [last] = milestone.list({ where: { about: ruleId }, order: 'newest', limit: 1 }).rows;
-  return (
-    last && { title: last.title, to: last.what === 'barrier-raised' ? `/barriers/${ruleId}` : `/protocols/${ruleId}` }
-  );
+/**
+ * @param ruleId a protocol's code or a barrier's id
+ * @param position the title is the one that the rule had there, or its latest if it came later
+ */
+export function findRuleLink(
+  { milestone }: Pick<GovernanceTables, 'milestone'>,
+  ruleId: string,
+  position = Infinity,
+): RuleLink | undefined {
+  const milestones = [...milestone.scan({ about: ruleId })];
+  const last = milestones.at(-1);
+  if (!last) return undefined;
+  const { title } = milestones.findLast(({ since }) => since <= position) ?? last;
+  return { title, to: last.what === 'barrier-raised' ? `/barriers/${ruleId}` : `/protocols/${ruleId}` };
 }

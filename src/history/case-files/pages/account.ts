@@ -32,6 +32,8 @@ type Drafts = readonly (Paragraph | false | undefined)[];
 
 type Draft = readonly [heading: string, drafts: Drafts];
 
+const handoverOf = ({ findings }: Summary, { handover }: Dispute) => handover ?? findings.handover;
+
 const joinSentences = (...sentences: (string | false | undefined)[]): string =>
   sentences.flatMap((one) => (one ? capitalise(one) : [])).join(' ');
 
@@ -59,18 +61,15 @@ function quoteStatement(telling: Telling, opening: string, statement: StatementF
     : [joinSentences(opening, details), { quote }];
 }
 
-function describeDemand(
-  telling: Telling,
-  { about = 'refusal', remedy, ground, claim, handover }: Dispute,
-  first?: Omit<StatementFound, 'position'>,
-) {
+function describeDemand(telling: Telling, dispute: Dispute, first?: Omit<StatementFound, 'position'>) {
+  const { about = 'refusal', remedy, ground, claim } = dispute;
   const { summary, words, say } = telling;
   const { account } = words.caseFiles;
   const { votes = [] } = summary.findings;
   const [asked, reason] = [claim?.remedy ?? remedy, claim?.ground ?? ground];
   if (!first) return account.somebodyDisputed;
   const said = { who: describeAuthor(telling, first), day: say.full(first.time) };
-  const { transfer = '' } = handover ?? summary.findings.handover ?? {};
+  const { transfer = '' } = handoverOf(summary, dispute) ?? {};
   if (!asked) return account.complained[summary.wording?.loans[transfer] ? 'loan' : about](said);
   const vote = votes.length > 1 ? votes.findLast(({ time }) => time <= first.time) : undefined;
   return joinSentences(
@@ -134,7 +133,7 @@ function tellEnding({ summary, words, say, formatAmount }: Telling, dispute: Dis
   const { status = 'open', closed, votes, remedy, recount, isAnnulled, hearing } = dispute;
   const nobody = hearing?.judges?.length === 0 && words.disputes.judges.nobody;
   if (status === 'open' || !closed) return [joinSentences(account.open, nobody)];
-  const { correctedAt = 0, arrived } = dispute.handover ?? summary.findings.handover ?? {};
+  const { correctedAt = 0, arrived } = handoverOf(summary, dispute) ?? {};
   const isCorrected = correctedAt > closed.position;
   return [
     joinSentences(

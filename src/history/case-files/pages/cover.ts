@@ -44,7 +44,11 @@ export function collectNames(visit: Visit, things: RecordNames, findings: Findin
  * Gives everybody on the roster a letter. Complainants and judges are called by their part instead, unless the file
  * has several cases, in which one person can have different parts.
  */
-export function labelPeople({ people }: Visit, { roster, entries, findings }: Selection): Wording['labels'] {
+export function labelPeople(
+  { people }: Visit,
+  { entries, findings }: Selection,
+  roster: readonly string[],
+): Wording['labels'] {
   const persons = roster.filter((id) => people.person.get(id));
   const hasParts = findings.votes !== undefined || findings.rulings?.length === 1;
   const numberAs = (part: 'judge' | 'complainant') => (hasParts ? numberPeople(part, listPeopleAs(part, entries)) : {});

@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { renderToString } from 'preact-render-to-string';
 import {
   caseFileRejections,
+  caseFileRoster,
   isSummaryTooLong,
   MAX_FILE_BYTES,
   signCaseFile,
@@ -14,7 +15,7 @@ import {
 } from '../index.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { timingOf } from '#custody';
-import { LogReader, createPositionTimeLookup } from '#http';
+import { Inquiries, LogReader, createPositionTimeLookup } from '#http';
 import { defined, instantOf, type Recorded } from '#kernel';
 import { Proofs } from '../../proofs/proofs.service.ts';
 import { createEventDescriber } from '../../record/pages/sentences.ts';
@@ -34,6 +35,7 @@ const SPARE_BYTES = 4_096;
 @Injectable()
 export class CaseFileWriter {
   constructor(
+    private readonly inquiries: Inquiries,
     private readonly log: LogReader,
     private readonly proofs: Proofs,
     private readonly files: EvidenceFiles,
@@ -51,10 +53,9 @@ export class CaseFileWriter {
   ): Promise<string | Iterable<string>> {
     const { position, say, words } = reader;
     const { entries, hidden, stated, findings } = selection;
-    const [names, labels] = [
-      collectNames(reader, await RecordNames.of(reader), findings),
-      labelPeople(reader, selection),
-    ];
+    const asking = { by: reader.viewer.person ?? 'case-files', asOf: position };
+    const labels = labelPeople(reader, selection, await this.inquiries.answer(caseFileRoster, subject, asking));
+    const names = collectNames(reader, await RecordNames.of(reader), findings);
     const called = new CaseFileNames(findings, { names, ...defined({ disclosed }) }, labels, words.caseFiles.people);
     const visit = withNamesOfFile(reader, called);
     const title = await buildCaseFileTitle(visit, subject, selection);

@@ -30,10 +30,9 @@ export class RecordNames {
   }
 
   /** The link of a protocol, given its code, and its title at a log position. Also accepts the id of a barrier. */
-  protocolLink(code: string, position = Infinity): Marked | undefined {
-    const rule = findRuleLink(this.governance, code);
-    const then = [...this.governance.milestone.scan({ about: code })].findLast(({ since }) => since <= position);
-    return rule && { text: this.visit.words.people.said({ text: (then ?? rule).title }), to: rule.to };
+  protocolLink(code: string, position?: number): Marked | undefined {
+    const rule = findRuleLink(this.governance, code, position);
+    return rule && { text: this.visit.words.people.said({ text: rule.title }), to: rule.to };
   }
 
   /** The lot's number, as printed on its label. It links to the lot if the reader may see that. */
