@@ -63,8 +63,11 @@ inBrowser('the yard', (browser) => {
     const [name = '', value = ''] = (await browserOf(town.service, id)).cookie.split('=');
     await page.context().addCookies([{ name, value, url: network.url }]);
     await page.goto(`${network.url}/yard`);
+    // The yard also installs the alarm's worker, which logs an error if the network goes while its script is on its way.
     await page.evaluate(`navigator.serviceWorker.ready.then(async () => {
-      while (!(await caches.match('/yard', { ignoreVary: true }))) await new Promise((again) => setTimeout(again, 50));
+      const isReady = async () =>
+        (await caches.match('/yard', { ignoreVary: true })) && (await navigator.serviceWorker.getRegistration('/alarm'))?.active;
+      while (!(await isReady())) await new Promise((again) => setTimeout(again, 50));
     })`);
     return page;
   }
