@@ -25,7 +25,8 @@ const ENTITIES: Readonly<Record<string, string>> = {
 const textOf = (html: string): string =>
   html
     .replace(UNTOLD, ' ')
-    .replace(/<[^>]+>/g, ' ')
+    // Not `+`, which overflows the stack on an enclosed photo once V8 has stopped optimising patterns in a long run.
+    .replace(/<[^>]*>/g, ' ')
     .replace(/&\w+;|&#39;/g, (entity) => ENTITIES[entity] ?? entity)
     .replace(/\s+/g, ' ')
     .trim();
