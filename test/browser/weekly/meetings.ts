@@ -69,6 +69,8 @@ export async function holdFirstMeeting({ zara, mara, passes }: Group): Promise<v
   await home(zara);
   await follow(zara, 'Take the minutes');
   await follow(zara, /We agreed.*The shed’s lock/);
+  // A browser applies `autofocus` when it next draws, which may be after the page has loaded.
+  await zara.locator('textarea:focus').waitFor();
   await zara.keyboard.type('Buy a new lock');
   await zara.getByLabel('Who does it?').selectOption('Mara');
   await zara.getByLabel('By when?').fill('2147-03-13');
