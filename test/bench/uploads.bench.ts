@@ -1,26 +1,16 @@
 // Every route that takes a file, at its limit, alone and ten at once, each time in a newly started service: the peak
 // memory of the service and its child processes, and the longest that another request waits meanwhile.
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { request } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { MAX_PERSONS } from '#community/register/register-file.ts';
 import { MAX_LINES } from '#custody/tickets/rejections.ts';
 import { workbook } from '../support/workbook.ts';
 import { stated, worstOf, type Bench, type Figure } from './harness.ts';
 import { COMMUNITY, memberOf, openProposal } from './history.ts';
-import {
-  copyOf,
-  filledStore,
-  MB_PER_KIB,
-  PEAK_MEMORY,
-  residentMB,
-  startProduct,
-  Voters,
-  type Running,
-} from './product.ts';
+import { copyOf, filledStore, PEAK_MEMORY, startProduct, Voters } from './product.ts';
 import * as files from './upload-files.ts';
+import { watch } from './waiting.ts';
 import { Line } from './wire.ts';
 
 const { csv, MIB, registerRows, ticketRows } = files;
@@ -195,43 +185,6 @@ async function prepareTown(data: string, voters: Voters): Promise<Town> {
   line.close();
   await service.stop();
   return { place, caseFile, photo, withEvidence };
-}
-
-/**
- * Each child's peak so far, without the program's own pages, which it shares with the service. A child that has not yet
- * left `fork` still shows its parent's memory, and is left out.
- */
-function childrenMB(pid: number): number {
-  const read = (of: number | string, file: string) => readFileSync(`/proc/${of}/${file}`, 'utf8');
-  const children = read(pid, `task/${pid}/children`).split(' ').filter(Boolean);
-  return children.reduce((sum, child) => {
-    try {
-      if (read(child, 'cmdline') === read(pid, 'cmdline')) return sum;
-      const shared = Number(/RssFile:\s+(\d+)/.exec(read(child, 'status'))?.[1]) * MB_PER_KIB;
-      return sum + (residentMB(Number(child), 'peak') - shared || 0);
-    } catch {
-      // It has just ended.
-      return sum;
-    }
-  }, 0);
-}
-
-/** Watches the service's memory, and reads from it again and again, until `work` is done. */
-async function watch({ port, pid }: Running, work: () => Promise<readonly Answer[]>) {
-  const line = await Line.to(port);
-  const read = () => line.expect(200, ['GET', '/community', {}]);
-  await read();
-  let [peak, wait, isDone] = [0, 0, false];
-  const sampling = setInterval(() => (peak = Math.max(peak, residentMB(pid) + childrenMB(pid))), 10);
-  const working = work().finally(() => (isDone = true));
-  for (let isLast = false; !isLast; await sleep(20)) {
-    isLast = isDone;
-    const began = performance.now();
-    wait = Math.max(wait, (await read()).at - began);
-  }
-  clearInterval(sampling);
-  line.close();
-  return { answers: await working, peak: Math.max(peak, residentMB(pid, 'peak')), wait };
 }
 
 /** Others may be told that the service is busy, or that the first one has done the same already. */
