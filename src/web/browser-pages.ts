@@ -9,6 +9,7 @@ import {
   type SheetFile,
   type SheetFormat,
   type WholeList,
+  type Row,
 } from '#http';
 import type { Rejection } from '#kernel';
 import { Readable, titleOf } from './frame/readable.tsx';
@@ -50,7 +51,7 @@ export class PlainPages extends BrowserPages {
     return this.pages.show(visit, { title: titleOf(visit.path), main: Readable({ visit, body }) });
   }
 
-  rowsIn(route: string, body: unknown): WholeList['rows'] | undefined {
+  rowsIn(route: string, body: unknown): readonly Row[] | undefined {
     return findSheetSettings(route).rowsIn?.(body);
   }
 

@@ -11,6 +11,7 @@ const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
   ['custody', () => import('./custody.bench.ts')],
   ['dashboard', () => import('./dashboard.bench.ts')],
   ['defence', () => import('./defence.bench.ts')],
+  ['downloads', () => import('./downloads.bench.ts')],
   ['live', () => import('./live.bench.ts')],
   ['pages', () => import('./pages.bench.ts')],
   ['peers', () => import('./peers.bench.ts')],

@@ -1,13 +1,28 @@
 // Lists as spreadsheets open them.
+import { randomUUID } from 'node:crypto';
+import { Readable } from 'node:stream';
 import { expect, test } from '@jest/globals';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import * as fc from 'fast-check';
 import { readSheet } from 'read-excel-file/node';
-import { answer } from '#http';
-import { fetchAllRows } from '#engine/http/responses/sheets.ts';
-import type { Column } from '#web/spreadsheets/columns.ts';
-import { toCsv } from '#web/spreadsheets/csv.ts';
+import type { Column, Row } from '#web/spreadsheets/columns.ts';
+import { writeCsv } from '#web/spreadsheets/csv.ts';
+import { sampleRows } from '#web/spreadsheets/survey.ts';
 import { buildWorkbook } from '#web/spreadsheets/workbook.ts';
-import { reader } from './reader.ts';
+import { kg } from '../support/town-builders.ts';
+import { COMMUNITY, reader } from './reader.ts';
+
+const pagesOf = (...pages: readonly (readonly Row[])[]) => ({
+  async *[Symbol.asyncIterator]() {
+    yield* pages;
+  },
+});
+
+/** Each row is on a page of its own. */
+async function toCsv(visit: ReturnType<typeof reader>, list: readonly Row[], samples?: readonly Row[]) {
+  const pages = pagesOf(...list.map((row) => [row]));
+  const plain = { reshape: (row: Row) => row, samples: samples ?? (await sampleRows(visit, pages)) };
+  return (await Readable.from(writeCsv(visit, pages, { plain })).toArray()).join('');
+}
 
 const rows = [
   {
@@ -30,20 +45,33 @@ const rows = [
   },
 ];
 
-test('columns are named, empty ones left out, and text stays text', () => {
-  expect(toCsv(reader(), rows)).toBe(
+test('columns are named, empty ones left out, and text stays text', async () => {
+  expect(await toCsv(reader(), rows)).toBe(
     '\uFEFFKey,Amount,Waste code,Title,At\r\na,12.5,010203,"\'=HYPERLINK(""x"")",2026-06-21 12:00\r\nb,3,170401,"Glass, green",2026-06-21 12:00\r\n',
   );
 });
 
-test('semicolons separate the columns where the decimal sign is a comma', () => {
-  expect(toCsv(reader({ language: 'de' }), rows).split('\r\n')[2]).toBe('b;3;170401;Glass, green;2026-06-21 12:00');
-  expect(toCsv(reader({ language: 'de' }), rows)).toContain('a;12,5;010203;');
+test('semicolons separate the columns where the decimal sign is a comma', async () => {
+  expect((await toCsv(reader({ language: 'de' }), rows)).split('\r\n')[2]).toBe(
+    'b;3;170401;Glass, green;2026-06-21 12:00',
+  );
+  expect(await toCsv(reader({ language: 'de' }), rows)).toContain('a;12,5;010203;');
 });
 
-test('the amounts of a handover are numbers too', () => {
-  expect(toCsv(reader({ language: 'de' }), [{ arrived: '9.5', accepted: '8.25', refused: '1.25' }])).toContain(
+test('the amounts of a handover are numbers too', async () => {
+  expect(await toCsv(reader({ language: 'de' }), [{ arrived: '9.5', accepted: '8.25', refused: '1.25' }])).toContain(
     '9,5;8,25;1,25',
+  );
+});
+
+test('the samples of a list give the same file as all its rows', async () => {
+  const visit = reader();
+  const value = fc.constantFrom<unknown>(null, 1, true, '', 'Glass', rows[0]?.at, COMMUNITY, randomUUID(), [], kg(1));
+  const row = fc.dictionary(fc.constantFrom('a', 'b', 'c'), value);
+  await fc.assert(
+    fc.asyncProperty(fc.array(row, { maxLength: 40, size: 'max' }), async (list) => {
+      expect(await toCsv(visit, list)).toBe(await toCsv(visit, list, list));
+    }),
   );
 });
 
@@ -65,8 +93,20 @@ test('a workbook has the times that the community’s clocks showed', async () =
 });
 
 test('a workbook keeps whatever people wrote', async () => {
-  const texts = ['=SUM(A1)', '+49 30', '0042', '<b>&amp;', 'constructor', '__proto__'];
+  const texts = ['=SUM(A1)', '+49 30', '0042', '<b>&amp;', 'constructor', '__proto__', '"a"\nb', '🌱'];
   expect((await readBack('Source', 'text', texts)).flat()).toEqual(['Source', ...texts]);
+});
+
+test('a workbook drops only the characters that XML cannot hold', async () => {
+  expect((await readBack('Source', 'text', ['a\0b\u000Bc\uD800d\uFFFEe\tf'])).flat()).toEqual(['Source', 'abcde\tf']);
+});
+
+test('a workbook can have more columns than the alphabet has letters', async () => {
+  const numbers = Array.from({ length: 60 }, (_, n) => n);
+  const columns = numbers.map((n): Column => ({ heading: `Column ${n}`, kind: 'number', of: () => String(n) }));
+  expect((await readSheet(await buildWorkbook(reader(), [{ title: 'List', columns, rows: [{}] }])))[1]).toEqual(
+    numbers,
+  );
 });
 
 test('a text that is too long for a cell continues in the next', async () => {
@@ -74,18 +114,4 @@ test('a text that is too long for a cell continues in the next', async () => {
   const [headings, cells = []] = await readBack('Text', 'text', [prose]);
   expect(headings).toEqual(['Text', 'Text (continued)', 'Text (continued)']);
   expect(cells.join('')).toBe(prose);
-});
-
-test('a list is complete up to 100,000 rows, and refused beyond that', async () => {
-  const request = { url: '/lots', headers: {}, query: {} } as FastifyRequest;
-  const listOf = (length: number) => {
-    const server = { inject: async () => ({ json: () => ({ rows: [{}] }) }) } as unknown as FastifyInstance;
-    return fetchAllRows(
-      server,
-      request,
-      answer(1, { rows: Array.from({ length: length - 1 }, () => ({})), next: 'last' }),
-    );
-  };
-  expect(await listOf(100_000)).toHaveLength(100_000);
-  await expect(listOf(100_001)).rejects.toMatchObject({ name: 'TooManyRows' });
 });

@@ -28,5 +28,4 @@ export const documentaryRejections = defineRejections({
     'Ask its author to split it in two.',
   ],
   PeriodTooLong: [422, `this period has more than ${MAX_VOTES} votes`, 'Ask the author to choose a shorter one.'],
-  TooManyDownloads: [429, 'too many reports are being downloaded right now', 'Try again in a minute.'],
 });

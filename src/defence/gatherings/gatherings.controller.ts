@@ -139,7 +139,7 @@ export class GatheringsController {
       language: noticeLocaleOf(language),
       timeOf: createPositionTimeLookup(this.log),
     };
-    return answer(position, renderCalendar({ ...parts, entries: [entry] }), CALENDAR);
+    return answer(position, await renderCalendar({ ...parts, entries: [entry] }), CALENDAR);
   }
 
   @Get(':gathering/material')

@@ -13,6 +13,7 @@ import { CALLER } from './auth/caller.ts';
 import { watchCertificate, readCertificate, type CertificateFiles } from './operations/certificate.ts';
 import { compressPages } from './responses/compression.ts';
 import { allowCrossOriginReads } from './responses/cross-origin.ts';
+import { Downloads } from './responses/downloads.ts';
 import { installEmbeds } from './responses/embeds.ts';
 import { serveDocsPages, type DocsPages } from './openapi/docs-page.ts';
 import { moveExtensionToAcceptHeader } from './requests/extension.ts';
@@ -99,6 +100,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     server,
     () => pages,
     (route) => rowSchemaOf(app, route),
+    () => app.get(Downloads, { strict: false }),
   );
   logRequests(server, logger);
   setTimeline(server, timeline);

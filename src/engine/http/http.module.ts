@@ -42,6 +42,7 @@ import {
 import { RateLimit } from './auth/rate-limit.ts';
 import { Readiness } from './operations/readiness.ts';
 import { UploadQueue } from './requests/upload-queue.ts';
+import { Downloads } from './responses/downloads.ts';
 import { CallerStanding } from './auth/standing.ts';
 import { StatusController } from './operations/status.controller.ts';
 import { TokenVerifier } from './auth/tokens.ts';
@@ -132,6 +133,7 @@ export class HttpModule {
         Commands,
         HourlyLimits,
         UploadQueue,
+        Downloads,
         AccessGuard,
         { provide: APP_GUARD, useExisting: AccessGuard },
       ],
@@ -143,6 +145,7 @@ export class HttpModule {
         PendingSignIns,
         HourlyLimits,
         UploadQueue,
+        Downloads,
         EventCatalogue,
         Views,
         Inquiries,

@@ -56,7 +56,11 @@ export {
 } from './auth/access.ts';
 export { AccessKeys, ForAccessKeys, type KnownAccessKey } from './auth/access-keys.ts';
 export { Acknowledgement, Answer, answer, notFound, timeDependentAnswer } from './responses/answer.ts';
-export { runInSteps } from '#runtime';
+export { nextStep, runInSteps } from '#runtime';
+export { compressFile, prepareCompressedReply, type CompressedFile } from './responses/compression.ts';
+export { DownloadQueue, type Download } from './responses/download-queue.ts';
+export { Downloads } from './responses/downloads.ts';
+export type { PagedRows, Row } from './responses/whole-list.ts';
 export { readAssetBytes, assetPath } from './responses/assets.ts';
 export { Acting, NOBODY } from './commands/acting.ts';
 export { Command } from './commands/command.ts';

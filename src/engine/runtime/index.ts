@@ -29,6 +29,7 @@ export * from './view.ts';
 export * from './views/index.ts';
 export { readWorkbook } from './workbooks/read-workbook.ts';
 export * from './workbooks/write-workbook.ts';
+export * from './zip.ts';
 export type { Registered } from './registered.ts';
 export { freeBuffer } from './free-buffer.ts';
 export * from './upload-bytes.ts';

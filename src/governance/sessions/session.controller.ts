@@ -352,7 +352,7 @@ export class SessionController {
     const entries = toCalendarEntries(sessionStartDeadline(row), community, this.site.url);
     return answer(
       position,
-      renderCalendar({
+      await renderCalendar({
         ...community,
         language: noticeLocaleOf(community.language),
         entries,

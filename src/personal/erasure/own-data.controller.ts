@@ -1,4 +1,5 @@
 // The route by which people download their own data.
+import { Readable } from 'node:stream';
 import { Controller, Get, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import { actsView, communityView, readPersonName, type Somebody } from '#community';
@@ -6,23 +7,21 @@ import {
   answer,
   Answers,
   Describes,
+  Downloads,
   ForLinkedPersons,
-  runInSteps,
   LogReader,
   objectOf,
   Reading,
+  Rejects,
   Secrets,
   Viewing,
   Views,
 } from '#http';
 import { EventCatalogue } from '#kernel';
-import { collectOwnEntries, type OwnEntry } from './own-data.ts';
+import { writeOwnData, type OwnData, type OwnEntry } from './own-data.ts';
 
-interface OwnData {
-  readonly person: string;
-  readonly name: string | null;
-  readonly entries: readonly OwnEntry[];
-}
+/** Somebody with more acts than this has a large file, of about 3 MB. */
+const MAX_SMALL_ACTS = 5_000;
 
 const ownData = objectOf<OwnData>({
   person: { type: 'string', format: 'uuid', description: 'Your id.' },
@@ -47,6 +46,7 @@ export class OwnDataController {
     private readonly log: LogReader,
     private readonly catalogue: EventCatalogue,
     private readonly secrets: Secrets,
+    private readonly downloads: Downloads,
   ) {}
 
   @Get('data')
@@ -56,17 +56,20 @@ export class OwnDataController {
     'Your personal texts are decrypted. Those of other people, and secret ballots, are not.',
   )
   @Answers('OwnData', ownData)
+  @Rejects('TooManyDownloads')
   async download(@Reading() at: Reading, @Viewing() viewer: Somebody, @Res({ passthrough: true }) reply: FastifyReply) {
     const { views, log, catalogue, secrets } = this;
     const { position, tables: acts } = await views.read(actsView, { waitFor: log.head().position, ...at });
     const { tables: people } = await views.read(communityView, { asOf: position, waitFor: position });
-    const file: OwnData = {
-      person: viewer.person,
-      name: readPersonName(people, viewer.person, viewer, (sealed) => secrets.open(sealed)),
-      entries: await runInSteps(collectOwnEntries(viewer, { log, catalogue, secrets, acts, position })),
-    };
+    const name = readPersonName(people, viewer.person, viewer, (sealed) => secrets.open(sealed));
+    // The file has no limit, so it is written as it is read. Its turn only gives it a place among the large downloads.
+    if (acts.act.count({ person: viewer.person }) > MAX_SMALL_ACTS)
+      await this.downloads.make(reply, ({ takeTurn }) => takeTurn());
+    // Fastify would read the whole file for a HEAD request too.
+    const pieces =
+      reply.request.method === 'HEAD' ? [] : writeOwnData(viewer, name, { log, catalogue, secrets, acts, position });
     void reply.header('content-disposition', 'attachment; filename="my-data.json"');
     // An explicit media type makes browsers download the file instead of getting an HTML page.
-    return answer(position, `${JSON.stringify(file, undefined, 2)}\n`, 'application/json; charset=utf-8');
+    return answer(position, Readable.from(pieces, { objectMode: false }), 'application/json; charset=utf-8');
   }
 }

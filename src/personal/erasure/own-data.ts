@@ -1,8 +1,8 @@
 // A person's own data: what they did, and what was recorded about their account and membership.
 import { type actsView, memberStream, personStream, type Somebody } from '#community';
-import type { LogReader, StoredEvent } from '#event-log';
+import { readStreamHistory, type LogReader, type StoredEvent } from '#event-log';
 import { instantOf, maySee, type EventCatalogue, type Instant } from '#kernel';
-import { toRecordedEvent, SealBroken, type ReaderOf, type Secrets } from '#runtime';
+import { nextStep, toRecordedEvent, SealBroken, type ReaderOf, type Secrets } from '#runtime';
 
 export interface OwnEntry {
   readonly position: number;
@@ -10,6 +10,12 @@ export interface OwnEntry {
   readonly type: string;
   readonly by: string;
   readonly data: object;
+}
+
+export interface OwnData {
+  readonly person: string;
+  readonly name: string | null;
+  readonly entries: readonly OwnEntry[];
 }
 
 interface Sources {
@@ -21,7 +27,7 @@ interface Sources {
 }
 
 /** How many events to read before yielding to the event loop. */
-const STEP = 100;
+const STEP = 200;
 
 /**
  * Decrypts a value if it is one of the person's own encrypted texts, and otherwise returns undefined. A user can type
@@ -55,21 +61,42 @@ function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): Ow
   return { position, time: instantOf(time), type, by: actor, data: Object.fromEntries(fields) };
 }
 
-function* readEventsOfPerson(person: string, { log, acts, position }: Sources): Generator<StoredEvent> {
-  for (const stream of [personStream(person), memberStream(person)]) yield* log.readStream(stream);
-  // Create a new seeker for each look-up. This generator pauses between look-ups, and a seeker must not be kept across
-  // a pause.
-  const findFirstActFrom = (from: number) => acts.act.seeker({ person }, 'oldest')(from);
-  for (let at = findFirstActFrom(1); at !== undefined && at <= position; at = findFirstActFrom(at + 1))
-    yield* log.readAll(at - 1, 1);
+function* readActs(person: string, { log, acts }: Sources): Generator<StoredEvent> {
+  for (const { since } of acts.act.scan({ person })) yield* log.readAll(since - 1, 1);
 }
 
-/** Collects the log entries for a person's data export, oldest first. */
-export function* collectOwnEntries(viewer: Somebody, sources: Sources): Generator<undefined, OwnEntry[]> {
-  const entries = new Map<number, OwnEntry>();
-  for (const stored of readEventsOfPerson(viewer.person, sources)) {
-    const entry = stored.position <= sources.position ? toOwnEntry(stored, viewer, sources) : undefined;
-    if (entry && entries.set(entry.position, entry).size % STEP === 0) yield;
+/** Merges the person's acts with the streams of their account and membership: oldest first, and each event once. */
+function* readEventsOfPerson(person: string, sources: Sources): Generator<StoredEvent> {
+  const { log, position: upTo } = sources;
+  // `touchedAfter` leaves out the events of other streams that touch these.
+  const streams = [personStream(person), memberStream(person)].map((stream) =>
+    readStreamHistory(log, stream, { upTo, touchedAfter: upTo }),
+  );
+  const readers = [...streams, readActs(person, sources)];
+  let heads: (StoredEvent | undefined)[] = readers.map((reader) => reader.next().value);
+  for (;;) {
+    const [oldest] = heads.filter((head) => head !== undefined).toSorted((a, b) => a.position - b.position);
+    if (!oldest) return;
+    yield oldest;
+    heads = heads.map((head, index) => (head?.position === oldest.position ? readers[index]?.next().value : head));
   }
-  return [...entries.values()].toSorted((a, b) => a.position - b.position);
+}
+
+const toIndentedJson = (value: object, indent: string): string =>
+  JSON.stringify(value, undefined, 2).replaceAll('\n', `\n${indent}`);
+
+/** Yields the `OwnData` as JSON, piece by piece. Only the last piece closes its brackets, so a part is never valid. */
+export async function* writeOwnData(viewer: Somebody, name: OwnData['name'], sources: Sources): AsyncGenerator<string> {
+  let piece = `{\n  "person": ${JSON.stringify(viewer.person)},\n  "name": ${JSON.stringify(name)},\n  "entries": [`;
+  let [read, isEmpty] = [0, true];
+  for (const stored of readEventsOfPerson(viewer.person, sources)) {
+    const entry = toOwnEntry(stored, viewer, sources);
+    if (entry) piece += `${isEmpty ? '' : ','}\n    ${toIndentedJson(entry, '    ')}`;
+    isEmpty &&= !entry;
+    if (++read % STEP > 0) continue;
+    yield piece;
+    piece = '';
+    await nextStep();
+  }
+  yield `${piece}${isEmpty ? '' : '\n  '}]\n}\n`;
 }

@@ -63,7 +63,7 @@ export class CalendarController {
     );
     return answer(
       asOf,
-      renderCalendar({
+      await renderCalendar({
         ...community,
         language: noticeLocaleOf(community.language),
         entries: [...entries, ...listGatheringEntries(gatherings.tables, community.community, this.site.url)],

@@ -179,7 +179,7 @@ export class MyCalendarController {
     ];
     return answer(
       position,
-      renderCalendar({
+      await renderCalendar({
         ...here,
         language: noticeLocaleOf(here.language),
         entries: [

@@ -1,12 +1,13 @@
 // Builds spreadsheet columns from the rows that the API returns to the viewer.
-import { lotNumberOf, type CustodyTables, type HeapTables, type LoanTables } from '#custody';
+import { lotNumberOf, type CustodyTables, type HeapTables, type LoanTables, type MaterialRow } from '#custody';
 import type { GovernanceTables } from '#governance';
-import { inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
+import type { Row } from '#http';
+import { dimensionOf, inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
 import { formatLotNumber } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '../visit.ts';
 import type { Words } from '../words/index.ts';
 
-export type Row = Readonly<Record<string, unknown>>;
+export type { Row };
 
 export interface Column {
   readonly heading: string;
@@ -16,6 +17,8 @@ export interface Column {
   readonly format?: string;
   /** Returns the cell's text, or an empty string if the row has no value. */
   readonly of: (row: Row) => string;
+  /** Makes the column optional: it is left out unless some row needs it. */
+  readonly isNeededBy?: (row: Row) => boolean;
 }
 
 /** The tables used to look up names for codes and ids. */
@@ -52,16 +55,17 @@ const toCellText = (value: unknown): string =>
 export class Columns {
   readonly visit: Visit;
   readonly lookups: Lookups;
-  /** The list's rows. An empty list is represented by one blank row, so that its columns can still be worked out. */
-  readonly rows: readonly Row[];
+  /** For lists that do not name their columns: see `sampleRows`. An empty list has one blank row. */
+  readonly samples: readonly Row[];
   /** The texts in the language of the headings. */
   readonly words: Words;
+  private readonly materials = new Map<string, MaterialRow | undefined>();
 
   /** @param words The language of the headings. Cells are always in the viewer's language. */
-  constructor(visit: Visit, lookups: Lookups, rows: readonly Row[], words: Words) {
+  constructor(visit: Visit, lookups: Lookups, samples: readonly Row[], words: Words) {
     this.visit = visit;
     this.lookups = lookups;
-    this.rows = rows;
+    this.samples = samples;
     this.words = words;
   }
 
@@ -91,11 +95,15 @@ export class Columns {
     return this.text(heading, ({ [property]: lot }) => isUuid(lot) && formatLotNumber(lotNumberOf(lot)));
   }
 
-  materialName = (code: unknown): string => this.visit.materialName(toCellText(code)) ?? toCellText(code);
+  private findMaterial(code: string): MaterialRow | undefined {
+    if (!this.materials.has(code)) this.materials.set(code, this.lookups.custody.material.get(code));
+    return this.materials.get(code);
+  }
+
+  materialName = (code: unknown): string => this.findMaterial(toCellText(code))?.name ?? toCellText(code);
   material = (): Column => this.text('material', (row) => this.materialName(row['material']));
   materialCode = (): Column => this.text('materialCode', (row) => row['material']);
-  wasteCode = (): Column =>
-    this.text('wasteCode', (row) => this.lookups.custody.material.get(toCellText(row['material']))?.wasteCode);
+  wasteCode = (): Column => this.text('wasteCode', (row) => this.findMaterial(toCellText(row['material']))?.wasteCode);
 
   /**
    * Columns for the row's own `amount` and `unit`. Masses go in a `Kilograms` column, whichever unit they were entered
@@ -129,15 +137,13 @@ export class Columns {
    * only if a row uses them.
    */
   private columnsByUnit(value: Value, heading: (unit: (typeof BASE_UNITS)[number]) => string): Column[] {
-    const amountReaderForUnit = (unit: string) => (row: Row) => {
-      const found = value(row);
-      const base = isQuantity(found) && found.amount !== '' ? inBaseUnit(found) : undefined;
-      return base?.unit === unit ? base.amount : '';
-    };
-    return BASE_UNITS.map((unit): Column => ({
-      heading: heading(unit),
-      kind: 'number',
-      of: amountReaderForUnit(unit),
-    })).filter(({ of }, index) => BASE_UNITS[index] === 'KGM' || this.rows.some((row) => of(row) !== ''));
+    return BASE_UNITS.map((unit): Column => {
+      const of = (row: Row): string => {
+        const found = value(row);
+        const isInUnit = isQuantity(found) && found.amount !== '' && dimensionOf(found.unit) === dimensionOf(unit);
+        return isInUnit ? inBaseUnit(found).amount : '';
+      };
+      return { heading: heading(unit), kind: 'number', of, ...(unit !== 'KGM' && { isNeededBy: (row) => !!of(row) }) };
+    });
   }
 }

@@ -4,6 +4,7 @@ import type { DecidingBarrier, DecidingClause } from '#custody';
 import { findVisibleProposal, type AgendaItem, type DecidedVote, type ProposalRow } from '#governance';
 import type { Role } from '#kernel';
 import { describeProposalState } from '#governance/proposals/pages/state.ts';
+import { Remembered } from '../today/remembered.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
@@ -101,11 +102,13 @@ const refusingRulesOf = ({ clauses, barriers }: Row) => [
 const joinRules = (describe: (rule: ReturnType<typeof refusingRulesOf>[number]) => string) => (row: Row) =>
   [...new Set(refusingRulesOf(row).map(describe))].join('; ');
 
-const ruleTitleColumn = ({ text, visit }: Columns): Column =>
-  text(
+function ruleTitleColumn({ text, visit }: Columns): Column {
+  const titles = new Remembered<string>(Infinity);
+  return text(
     'rule',
-    joinRules(({ code }) => visit.protocolTitle(code) ?? code),
+    joinRules(({ code }) => titles.get(code, () => visit.protocolTitle(code) ?? code)),
   );
+}
 
 const ruleColumns = (make: Columns): Column[] => [
   ruleTitleColumn(make),

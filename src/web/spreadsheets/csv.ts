@@ -1,9 +1,11 @@
 // Writes a list as CSV. Adds names beside ids, formats numbers and times for the viewer's language, and escapes
 // formulas.
 import { ACCOUNTED, INCOMING } from '#custody';
+import type { PagedRows } from '#http';
 import { INSTANT, isUuid } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { propertyToHeading, type Column, type Row } from './columns.ts';
+import { keepNeededColumns } from './survey.ts';
 
 /**
  * Matches the places where a spreadsheet would start a formula: a cell that begins with `=`, `+`, `-`, `@`, a tab or a
@@ -24,14 +26,16 @@ const AMOUNTS = new Set<string>([
   ...ACCOUNTED,
 ]);
 
-const hasDecimalComma = ({ say }: Visit): boolean => say.number(0.5).includes(',');
-const localiseDecimal = (visit: Visit, decimal: string): string =>
-  hasDecimalComma(visit) ? decimal.replace('.', ',') : decimal;
+/** The viewer, and the decimal sign of their language. */
+interface Reader {
+  readonly visit: Visit;
+  readonly decimalSign: '.' | ',';
+}
 
-function formatCsvValue(visit: Visit, name: string, value: unknown): string {
+function formatCsvValue({ visit, decimalSign }: Reader, name: string, value: unknown): string {
   if (value === null || value === undefined) return '';
   if (typeof value === 'number' || (AMOUNTS.has(name) && typeof value === 'string' && DECIMAL.test(value)))
-    return localiseDecimal(visit, String(value));
+    return String(value).replace('.', decimalSign);
   if (typeof value === 'boolean') return visit.words.readable[value ? 'yes' : 'no'];
   if (typeof value !== 'string') return JSON.stringify(value);
   if (INSTANT.test(value)) return visit.say.local(value).replace('T', ' ');
@@ -55,15 +59,16 @@ function listScalarProperties(rows: readonly Row[]): string[] {
  * Builds a column for each top-level property. A property that holds the id of a person or party gets two: the name and
  * the id. The blank row of an empty list has no ids, so its `names` object says which properties would hold them.
  */
-function buildScalarColumns(visit: Visit, shown: readonly Row[]): Omit<Column, 'kind'>[] {
+function buildScalarColumns(reader: Reader, shown: readonly Row[]): Omit<Column, 'kind'>[] {
+  const { visit } = reader;
   return listScalarProperties(shown).flatMap((name) => {
     const heading = propertyToHeading(name);
-    const formatCell = (row: Row) => formatCsvValue(visit, name, row[name]);
+    const formatCell = (row: Row) => formatCsvValue(reader, name, row[name]);
     const holdsNamedId = ({ [name]: value, names }: Row): boolean =>
       isUuid(value) ? visit.nameOf(value) !== undefined : value === '' && name in Object(names);
     if (!shown.some(holdsNamedId)) return { heading, of: formatCell };
     return [
-      { heading, of: (row: Row) => formatCsvValue(visit, name, visit.nameOf(String(row[name]))) },
+      { heading, of: (row: Row) => formatCsvValue(reader, name, visit.nameOf(String(row[name]))) },
       { heading: `${heading} (id)`, of: formatCell },
     ];
   });
@@ -71,34 +76,37 @@ function buildScalarColumns(visit: Visit, shown: readonly Row[]): Omit<Column, '
 
 export interface CsvParts {
   readonly leading?: readonly Column[];
-  /**
-   * The rows from which the columns for top-level properties are read, one per list row. For an empty list, pass one
-   * blank row to supply the headings.
-   */
-  readonly plain?: readonly Row[];
+  /** Gives each top-level property a column. */
+  readonly plain?: {
+    /** Makes the row whose properties are shown. */
+    readonly reshape: (row: Row) => Row;
+    /** Of the reshaped rows. For an empty list, pass one blank row to supply the headings. */
+    readonly samples: readonly Row[];
+  };
   readonly columns?: readonly Column[];
 }
 
-export function toCsv(
-  visit: Visit,
-  rows: readonly Row[],
-  { leading = [], plain = rows, columns = [] }: CsvParts = {},
-): string {
+/** Yields the file a page at a time. */
+export async function* writeCsv(visit: Visit, pages: PagedRows, parts: CsvParts): AsyncGenerator<string> {
+  const reader: Reader = { visit, decimalSign: visit.say.number(0.5).includes(',') ? ',' : '.' };
   // In languages with a decimal comma, spreadsheets expect semicolons between columns.
-  const separator = hasDecimalComma(visit) ? ';' : ',';
-  const first = buildScalarColumns(visit, plain);
+  const separator = reader.decimalSign === ',' ? ';' : ',';
+  const leading = await keepNeededColumns(parts.leading ?? [], pages);
+  const scalars = buildScalarColumns(reader, parts.plain?.samples ?? []);
+  const columns = await keepNeededColumns(parts.columns ?? [], pages);
+  const toLine = (cells: readonly string[]): string =>
+    `${cells.map((text) => quoteCell(text, separator)).join(separator)}\r\n`;
   const cellsOf = (row: Row, some: readonly Column[]): string[] =>
     some.map(({ kind, of }) =>
-      kind === 'number' || kind === 'share' ? localiseDecimal(visit, of(row)) : formatCsvValue(visit, '', of(row)),
+      kind === 'number' || kind === 'share'
+        ? of(row).replace('.', reader.decimalSign)
+        : formatCsvValue(reader, '', of(row)),
     );
-  const lines = [
-    [...leading, ...first, ...columns].map(({ heading }) => heading),
-    ...rows.map((row, index) => [
-      ...cellsOf(row, leading),
-      ...first.map(({ of }) => of(plain[index] ?? row)),
-      ...cellsOf(row, columns),
-    ]),
-  ];
+  function writeRow(row: Row): string {
+    const shown = parts.plain?.reshape(row) ?? row;
+    return toLine([...cellsOf(row, leading), ...scalars.map(({ of }) => of(shown)), ...cellsOf(row, columns)]);
+  }
   // The byte order mark makes spreadsheets read the file as UTF-8.
-  return `\uFEFF${lines.map((line) => line.map((text) => quoteCell(text, separator)).join(separator)).join('\r\n')}\r\n`;
+  yield `\uFEFF${toLine([...leading, ...scalars, ...columns].map(({ heading }) => heading))}`;
+  for await (const page of pages) yield page.map(writeRow).join('');
 }

@@ -214,9 +214,9 @@ export const CUSTODY_LISTS: ListSheets = {
   },
   '/carbon-factors': {
     columns: factorColumns,
-    workbook(make, { rows }) {
+    workbook(make, { pages }) {
       const { title } = make.words.custody.factors;
-      return { name: title, tables: [{ title, columns: factorColumns(make), rows }] };
+      return { name: title, tables: [{ title, columns: factorColumns(make), rows: pages }] };
     },
   },
   '/requests': {

@@ -40,11 +40,11 @@ const listPropertyNames = (rows: readonly Row[]): string[] => [...new Set(rows.f
 
 /** Columns for every quantity in the rows, in base units, followed by the list's own nested columns. */
 export function quantityAndNestedColumns(make: Columns, { nested }: ListSheet): Column[] {
-  const properties = listPropertyNames(make.rows);
+  const properties = listPropertyNames(make.samples);
   return [
     ...(properties.includes('amount') && properties.includes('unit') ? make.amount() : []),
     ...properties
-      .filter((name) => make.rows.some((row) => isQuantity(row[name])))
+      .filter((name) => make.samples.some((row) => isQuantity(row[name])))
       .flatMap((name) => make.quantity(name)),
     ...(nested?.(make) ?? []),
   ];
@@ -54,8 +54,8 @@ export function quantityAndNestedColumns(make: Columns, { nested }: ListSheet): 
 const NOT_FOR_PEOPLE = /^(key|since|position|amount|unit)$|(Hash|Root|Revision)$/;
 
 function inferColumnForProperty(make: Columns, name: string): Column | undefined {
-  const { visit, rows } = make;
-  const values = rows.map((row) => row[name]).filter((value) => value !== null && value !== undefined);
+  const { visit, samples } = make;
+  const values = samples.map((row) => row[name]).filter((value) => value !== null && value !== undefined);
   const everyValuePasses = (test: (value: unknown) => boolean): boolean => values.length > 0 && values.every(test);
   const hasName = (value: unknown): boolean => !isUuid(value) || visit.nameOf(value) !== undefined;
   if (name === 'lot') return make.lot();
@@ -71,7 +71,7 @@ function inferColumnForProperty(make: Columns, name: string): Column | undefined
 /** The list's own columns or, by default, every property that is useful to people. */
 export const chooseWorkbookColumns = (make: Columns, list: ListSheet): readonly Column[] =>
   list.columns?.(make) ?? [
-    ...listPropertyNames(make.rows).flatMap((name) =>
+    ...listPropertyNames(make.samples).flatMap((name) =>
       NOT_FOR_PEOPLE.test(name) ? [] : (inferColumnForProperty(make, name) ?? []),
     ),
     ...quantityAndNestedColumns(make, list),

@@ -39,16 +39,22 @@ export function loanDetailColumns(make: Columns): Column[] {
   ];
 }
 
+const onlyIfSomeRow = (find: (row: Row) => object | undefined, columns: readonly Column[]): Column[] => {
+  const isNeededBy = (row: Row): boolean => find(row) !== undefined;
+  return columns.map((column) => ({ ...column, isNeededBy }));
+};
+
 /** For a list of lots. Left out if none of them is lent. */
 export const lentLotColumns = (make: Columns): Column[] =>
-  make.rows.some((row) => loanIn(make, row))
-    ? [
-        loanStateColumn(make),
-        loanPartyColumn(make, 'borrower'),
-        loanPartyColumn(make, 'lender'),
-        dueDayColumn(make, (row) => loanIn(make, row)),
-      ]
-    : [];
+  onlyIfSomeRow(
+    (row) => loanIn(make, row),
+    [
+      loanStateColumn(make),
+      loanPartyColumn(make, 'borrower'),
+      loanPartyColumn(make, 'lender'),
+      dueDayColumn(make, (row) => loanIn(make, row)),
+    ],
+  );
 
 /** Left out if no row is part of a loan. */
 function handoverColumns(make: Columns, handoverOf: (row: Row) => LoanHandoverRow | undefined): Column[] {
@@ -56,7 +62,7 @@ function handoverColumns(make: Columns, handoverOf: (row: Row) => LoanHandoverRo
     const handover = handoverOf(row);
     return handover && nameLoanStep(make.visit, handover);
   });
-  return make.rows.some(handoverOf) ? [step, dueDayColumn(make, handoverOf)] : [];
+  return onlyIfSomeRow(handoverOf, [step, dueDayColumn(make, handoverOf)]);
 }
 
 export const loanTransferColumns = (make: Columns): Column[] =>

@@ -1,17 +1,18 @@
 // Writes tables as an .xlsx file. Every cell has a type, so codes keep their zeros and user text never runs as a
 // formula.
-import { runInSteps } from '#http';
+import type { PagedRows } from '#http';
 import type { Instant } from '#kernel';
-import { writeWorkbook, type RowStyle, type Worksheet } from '#runtime';
+import { writeWorkbook, type RowStyle, type SheetRow, type Worksheet } from '#runtime';
 import type { Visit } from '../visit.ts';
 import type { Column, Row } from './columns.ts';
+import { keepNeededColumns } from './survey.ts';
 
 /** What one sheet shows. */
 export interface Table {
   /** At most 31 characters. */
   readonly title: string;
   readonly columns: readonly Column[];
-  readonly rows: readonly object[];
+  readonly rows: readonly object[] | PagedRows;
   readonly styleOf?: (row: object) => RowStyle;
   /** Lines of text below the table. */
   readonly notes?: readonly string[];
@@ -30,17 +31,17 @@ export interface Workbook {
  * UTF-16 units, and one character can take two.
  */
 const CELL_OF_TEXT = /.{1,16000}/gsu;
-const ROWS_IN_A_TURN = 200;
 /** Column widths, in characters. */
 const WIDTH = { least: 8, date: 16, most: 50, margin: 2, separatorsAndDecimals: 6 };
 /** Spreadsheets cannot show an earlier date, or disagree about it. */
 const FIRST_DATE = '1900-03-01';
 
 /** A proposal's text can be too long for one cell, so it continues in further columns. */
-function splitLongTextColumn({ words }: Visit, column: Column, rows: readonly Row[]): Column[] {
+async function splitLongTextColumn({ words }: Visit, column: Column, pages: PagedRows): Promise<Column[]> {
   if (column.heading !== words.spreadsheets.headings.prose) return [column];
   const splitIntoCells = (row: Row): readonly string[] => column.of(row).match(CELL_OF_TEXT) ?? [];
-  const length = rows.reduce((most, row) => Math.max(most, splitIntoCells(row).length), 1);
+  let length = 1;
+  for await (const page of pages) length = Math.max(length, ...page.map((row) => splitIntoCells(row).length));
   return Array.from({ length }, (_, part) => ({
     heading: part === 0 ? column.heading : `${column.heading} (${words.spreadsheets.continued})`,
     kind: 'text',
@@ -69,30 +70,45 @@ function measureCell({ kind, format }: Column, value: string, style: RowStyle | 
   return isFormatted ? value.replace(/\..*/, '').length + WIDTH.separatorsAndDecimals : value.length;
 }
 
-function* buildWorksheet(visit: Visit, table: Table): Generator<void, Worksheet> {
+async function measureColumns(columns: readonly Column[], pages: PagedRows, { styleOf }: Table): Promise<number[]> {
+  let widths = columns.map(({ heading }) => Math.max(WIDTH.least, heading.length));
+  for await (const page of pages) {
+    const widen = (column: Column, index: number): number =>
+      Math.max(widths[index] ?? 0, ...page.map((row) => measureCell(column, column.of(row), styleOf?.(row))));
+    widths = columns.map(widen);
+  }
+  return widths;
+}
+
+const pagesOf = ({ rows }: Table): PagedRows =>
+  Symbol.asyncIterator in rows
+    ? rows
+    : {
+        async *[Symbol.asyncIterator]() {
+          yield rows as readonly Row[];
+        },
+      };
+
+async function buildWorksheet(visit: Visit, table: Table): Promise<Worksheet> {
   const { title, styleOf, notes = [], widest = WIDTH.most } = table;
-  const rows = table.rows as readonly Row[];
+  const pages = pagesOf(table);
   const { dateFormat, dayFormat } = visit.words.spreadsheets;
   const formats = { text: '@', number: undefined, share: '0.00%', date: dateFormat, day: dayFormat };
-  const columns = table.columns.flatMap((column) => splitLongTextColumn(visit, column, rows));
-  const widths = columns.map(({ heading }) => Math.max(WIDTH.least, heading.length));
-  const rowStyles = new Map<number, RowStyle>();
-  const lines = [];
-  for (const row of rows) {
-    const style = styleOf?.(row);
-    if (style) rowStyles.set(lines.length, style);
-    const line = columns.map((column, index) => {
-      const value = column.of(row);
-      widths[index] = Math.max(widths[index] ?? 0, measureCell(column, value, style));
-      return toCellValue(visit, column.kind, value);
-    });
-    if (lines.push(line) % ROWS_IN_A_TURN === 0) yield;
+  const columns: Column[] = [];
+  for (const column of await keepNeededColumns(table.columns, pages))
+    columns.push(...(await splitLongTextColumn(visit, column, pages)));
+  const widths = await measureColumns(columns, pages, table);
+  const toSheetRow = (row: Row): SheetRow => ({
+    cells: columns.map(({ kind, of }) => toCellValue(visit, kind, of(row))),
+    style: styleOf?.(row),
+  });
+  async function* listSheetRows(): AsyncGenerator<SheetRow[]> {
+    for await (const page of pages) yield page.map(toSheetRow);
+    if (notes.length > 0) yield [{ cells: [] }, ...notes.map((note) => ({ cells: [note] }))];
   }
-  if (notes.length > 0) lines.push([], ...notes.map((note) => [note]));
   return {
     title,
-    rows: lines,
-    rowStyles,
+    pages: listSheetRows(),
     columns: columns.map(({ heading, kind, format }, index) => ({
       heading,
       align: kind === 'text' ? 'left' : 'right',
@@ -103,7 +119,5 @@ function* buildWorksheet(visit: Visit, table: Table): Generator<void, Worksheet>
 }
 
 export async function buildWorkbook(visit: Visit, tables: readonly Table[]): Promise<Buffer> {
-  const sheets = [];
-  for (const table of tables) sheets.push(await runInSteps(buildWorksheet(visit, table)));
-  return writeWorkbook(...sheets);
+  return writeWorkbook(await Promise.all(tables.map((table) => buildWorksheet(visit, table))));
 }

@@ -26,13 +26,13 @@ const calendar = (entries: readonly CalendarEntry[], rest: object = {}) =>
 const linesOf = (text: string): string[] => text.replaceAll('\r\n ', '').split('\r\n');
 
 describe('a calendar', () => {
-  test('keeps the direction of typed text within it', () => {
-    const lines = linesOf(calendar([{ ...entry, summary: 'Moss\u202e stays', location: 'אולם 2' }]));
+  test('keeps the direction of typed text within it', async () => {
+    const lines = linesOf(await calendar([{ ...entry, summary: 'Moss\u202e stays', location: 'אולם 2' }]));
     expect(lines).toEqual(expect.arrayContaining(['SUMMARY:Moss stays', 'LOCATION:\u2068אולם 2\u2069']));
   });
 
-  test('is published, and has its deadlines in UTC, with the local time in words', () => {
-    const lines = linesOf(calendar([entry]));
+  test('is published, and has its deadlines in UTC, with the local time in words', async () => {
+    const lines = linesOf(await calendar([entry]));
     expect(lines).toEqual(
       expect.arrayContaining([
         'METHOD:PUBLISH',
@@ -49,27 +49,38 @@ describe('a calendar', () => {
     expect(lines.find((line) => line.startsWith('DESCRIPTION:'))).toContain('março de 2147 às 09:00 (Europe/Lisbon)');
   });
 
-  test('is the same for the same deadlines, and keeps the UID of one that was moved', () => {
-    expect(calendar([entry])).toBe(calendar([entry]));
-    const moved = linesOf(calendar([{ ...entry, at: instantOf(Date.parse(MARCH) + 3_600_000), since: 9 }]));
+  test('is the same for the same deadlines, and keeps the UID of one that was moved', async () => {
+    expect(await calendar([entry])).toBe(await calendar([entry]));
+    const moved = linesOf(await calendar([{ ...entry, at: instantOf(Date.parse(MARCH) + 3_600_000), since: 9 }]));
     expect(moved).toEqual(expect.arrayContaining(['UID:p.closes@mossgate', 'DTSTART:21470301T100000Z', 'SEQUENCE:9']));
   });
 
-  test('escapes its name, and ends its last line', () => {
-    const text = calendar([], { name: 'Moss, Gate; A\\B\nEND:VCALENDAR' });
+  test('escapes its name, and ends its last line', async () => {
+    const text = await calendar([], { name: 'Moss, Gate; A\\B\nEND:VCALENDAR' });
     for (const property of ['NAME', 'X-WR-CALNAME'])
       expect(linesOf(text)).toContain(String.raw`${property}:Moss\, Gate\; A\\B\nEND:VCALENDAR`);
     expect(text).toMatch(/\r\nEND:VCALENDAR\r\n$/);
   });
 
-  test('falls back to English for an unknown language', () => {
-    expect(calendar([entry], { language: 'no_such' })).toContain('Wednesday');
+  test('has each of many entries once, in order, between one head and one end', async () => {
+    const uids = Array.from({ length: 120 }, (_, n) => `${n}@mossgate`);
+    const lines = linesOf(await calendar(uids.map((uid) => ({ ...entry, uid }))));
+    expect(lines.filter((line) => /^(UID|METHOD|\w+:VCALENDAR)/.test(line))).toEqual([
+      'BEGIN:VCALENDAR',
+      'METHOD:PUBLISH',
+      ...uids.map((uid) => `UID:${uid}`),
+      'END:VCALENDAR',
+    ]);
   });
 
-  test('escapes every title, so there is always one event per deadline', () => {
-    fc.assert(
-      fc.property(fc.array(fc.string({ unit: 'binary' }), { minLength: 1, maxLength: 3 }), (titles) => {
-        const text = calendar(
+  test('falls back to English for an unknown language', async () => {
+    expect(await calendar([entry], { language: 'no_such' })).toContain('Wednesday');
+  });
+
+  test('escapes every title, so there is always one event per deadline', async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(fc.string({ unit: 'binary' }), { minLength: 1, maxLength: 3 }), async (titles) => {
+        const text = await calendar(
           titles.map((title, n) => ({
             ...entry,
             uid: `${n}@mossgate`,

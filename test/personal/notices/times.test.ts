@@ -19,9 +19,9 @@ const say = (timeZone = town.timeZone) => new Formats('en', timeZone, Date.UTC(2
 const letter = (kind: NoticeKind, at: Instant) =>
   composeNoticeEmail(kind, { title: 'Moss', at, path: '/' }, 'de', town).text;
 
-function calendar(what: Deadline['what'], at: Instant): string {
+async function calendar(what: Deadline['what'], at: Instant): Promise<string> {
   const entries = toCalendarEntries([{ id: 'moss', at, what, title: 'Moss', path: '/', since: 1 }], town, town.url);
-  return renderCalendar({ ...town, entries, timeOf: () => 0 }).replaceAll(/\r\n |\\/g, '');
+  return (await renderCalendar({ ...town, entries, timeOf: () => 0 })).replaceAll(/\r\n |\\/g, '');
 }
 
 describe('when clocks go back', () => {
@@ -31,13 +31,13 @@ describe('when clocks go back', () => {
     ['2026-10-25T01:00:00.000Z', '02:00 UTC+01:00'],
     ['2026-10-25T01:59:00.000Z', '02:59 UTC+01:00'],
     ['2026-10-25T02:00:00.000Z', '03:00'],
-  ])('%s is %s in Berlin', (at, time) => {
+  ])('%s is %s in Berlin', async (at, time) => {
     expect([say().time(at), say().end.time(at), say().local(at)]).toEqual([
       time,
       time,
       `2026-10-25T${time.slice(0, 5)}`,
     ]);
-    for (const text of [letter('vote-opens', at), letter('session', at), calendar('closes', at)])
+    for (const text of [letter('vote-opens', at), letter('session', at), await calendar('closes', at)])
       expect(text).toContain(`${time} (Europe/Berlin)`);
   });
 
@@ -51,8 +51,8 @@ describe('when clocks go back', () => {
 describe('at midnight', () => {
   const at = '2026-03-06T23:00:00.000Z';
 
-  test('a vote closes at the end of the day before', () => {
-    for (const text of [letter('vote-closes', at), calendar('closes', at)])
+  test('a vote closes at the end of the day before', async () => {
+    for (const text of [letter('vote-closes', at), await calendar('closes', at)])
       expect(text).toContain('Freitag, 6. März 2026 um 24:00');
     expect(composeNoticeEmail('vote-opens', { title: 'Moss', at, path: '/' }, 'en', town).text).toContain(
       'until Friday, March 6, 2026 at 24:00 (',
@@ -62,8 +62,8 @@ describe('at midnight', () => {
     expect(say().end.moment('2026-03-06T23:01:00.000Z')).toBe('Saturday 7 March, 00:01');
   });
 
-  test('a session begins on the new day', () => {
-    for (const text of [letter('session', at), calendar('session', at)])
+  test('a session begins on the new day', async () => {
+    for (const text of [letter('session', at), await calendar('session', at)])
       expect(text).toContain('Samstag, 7. März 2026 um 00:00');
     expect(say().moment(at)).toBe('Saturday 7 March, 00:00');
   });

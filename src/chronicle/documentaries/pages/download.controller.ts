@@ -3,11 +3,10 @@ import { Readable } from 'node:stream';
 import { Controller, Get, Req, Res, StreamableFile } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { streamSignedZip } from '../bundle/index.ts';
-import { Answers, Describes, HourlyLimits, PathId, Public, Reading, Rejects } from '#http';
+import { Answers, Describes, DownloadQueue, HourlyLimits, PathId, Public, Reading, Rejects } from '#http';
 import { Proofs } from '#history/proofs/proofs.service.ts';
 import { Visits } from '#web/visits.ts';
 import { Documentaries } from './documentaries.service.ts';
-import { Downloads } from './downloads.ts';
 
 /** The limit per IP address. It is generous because a whole school may share one address. */
 const DOWNLOADS_AN_HOUR = 120;
@@ -24,7 +23,8 @@ function toZipFileName(title: string): string {
 
 @Controller('documentaries')
 export class DocumentaryDownloadController {
-  private readonly downloads = new Downloads();
+  /** Anybody may start one of these, so they do not share the queue of members' downloads. */
+  private readonly queue = new DownloadQueue();
 
   constructor(
     private readonly visits: Visits,
@@ -50,12 +50,13 @@ export class DocumentaryDownloadController {
   ): Promise<StreamableFile> {
     const visit = (await this.visits.begin(request)).asVisitor();
     const copy = await this.documentaries.loadFromPath(visit);
-    const files = await this.downloads.prepareInSlot(request.ip, reply.raw, () => {
+    const files = await this.queue.make(request.ip, reply.raw, async ({ takeTurn }) => {
+      await takeTurn();
       this.limits.take('documentary', request, DOWNLOADS_AN_HOUR);
       return this.documentaries.listDownloadFiles(copy);
     });
-    // Skip the zip for HEAD requests. Fastify would still read all of it, long after the download's slot was released.
-    const isWanted = files && !reply.raw.destroyed && request.method !== 'HEAD';
+    // Skip the zip for HEAD requests. Fastify would still read all of it, long after the download's place was released.
+    const isWanted = !reply.raw.destroyed && request.method !== 'HEAD';
     const pieces = isWanted ? streamSignedZip(files, (text) => this.proofs.signText(text)) : [];
     void reply.headers({ 'cache-control': 'no-store', 'biolithic-position': String(visit.position) });
     return new StreamableFile(Readable.from(pieces, { objectMode: false }), {

@@ -59,7 +59,12 @@ export class LetterPages {
     const site = shareableOriginOf(visit.origin, this.site);
     const main =
       made.length > 0
-        ? PrintableLettersPage({ visit, letters: made, contact: contact ?? visit.name(viewer.person ?? ''), site })
+        ? await PrintableLettersPage({
+            visit,
+            letters: made,
+            contact: contact ?? visit.name(viewer.person ?? ''),
+            site,
+          })
         : LettersPage({ visit, letters, contact });
     return this.pages.show(visit, { title: words.register.letters.title, main });
   }

@@ -3,6 +3,7 @@ import { pickNoticeLanguage } from '#community';
 import { msOfDuration } from '#kernel';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
+import { renderInSteps } from '#web/kit/in-steps.ts';
 import { QrCode } from '#web/kit/qr.tsx';
 import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
 import { Formats } from '#web/formats.ts';
@@ -118,7 +119,7 @@ function PrintableLetter({
   );
 }
 
-export function PrintableLettersPage({
+export async function PrintableLettersPage({
   visit,
   letters,
   contact,
@@ -133,6 +134,9 @@ export function PrintableLettersPage({
   const { letters: words } = visit.words.register;
   const [n, ready] = words.ready({ formatted: say.number(letters.length), count: letters.length });
   const inOrder = letters.toSorted((a, b) => visit.name(a.person).localeCompare(visit.name(b.person), say.language));
+  const printed = await renderInSteps(inOrder, (letter) => (
+    <PrintableLetter visit={visit} letter={letter} contact={contact} site={site} />
+  ));
   return (
     <>
       <div class="no-print">
@@ -145,9 +149,7 @@ export function PrintableLettersPage({
         <p>{words.secret}</p>
         {isLocalOrigin(site) && <p class="wrong">{words.hereAlone}</p>}
       </div>
-      {inOrder.map((letter) => (
-        <PrintableLetter visit={visit} letter={letter} contact={contact} site={site} />
-      ))}
+      <div dangerouslySetInnerHTML={printed} />
     </>
   );
 }

@@ -1,5 +1,6 @@
 import type { LotRow } from '#custody';
 import type { Page } from '#runtime';
+import { renderInSteps } from '#web/kit/in-steps.ts';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
@@ -9,13 +10,25 @@ import { formatLotName, formatNonBreakingLotNumber } from '../../lots/pages/nami
 /** Three columns by seven rows on an A4 sheet. */
 export const LABELS_ON_A_SHEET = 21;
 
-export function LabelsPage({
+export async function LabelsPage({
   visit,
   custody,
   page,
   url,
 }: LedgerProps & { readonly page: Page<LotRow>; readonly url: string }) {
   const { labels } = visit.words.custody.ledger;
+  // Each code takes several milliseconds.
+  const sheet = await renderInSteps(page.rows, (row) => (
+    <li>
+      <QrCode text={`${url}/lots/${row.key}`} label={formatLotName(visit, row.key)} isLasting />
+      <p>
+        <b>{formatNonBreakingLotNumber(row.key)}</b>
+        <span>{materialName(custody, row.material)}</span>
+        <span>{visit.formatQuantity(row)}</span>
+        <small>{visit.community?.name}</small>
+      </p>
+    </li>
+  ));
   return (
     <>
       <div class="no-print">
@@ -28,19 +41,7 @@ export function LabelsPage({
           <a href={stockListHref(visit, parseLotFilters(visit))}>{labels.choose}</a>
         </p>
       </div>
-      <ul class="label-sheet">
-        {page.rows.map((row) => (
-          <li>
-            <QrCode text={`${url}/lots/${row.key}`} label={formatLotName(visit, row.key)} isLasting />
-            <p>
-              <b>{formatNonBreakingLotNumber(row.key)}</b>
-              <span>{materialName(custody, row.material)}</span>
-              <span>{visit.formatQuantity(row)}</span>
-              <small>{visit.community?.name}</small>
-            </p>
-          </li>
-        ))}
-      </ul>
+      <ul class="label-sheet" dangerouslySetInnerHTML={sheet} />
       <LedgerPager visit={visit} page={page} />
     </>
   );

@@ -3,38 +3,35 @@ import { isMixed } from '../../heaps/index.ts';
 import { lotNumberOf } from '#custody';
 import type { Unit } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
-import type { Lookups, Row } from '#web/spreadsheets/columns.ts';
-import type { Visit } from '#web/visit.ts';
+import type { Columns, Row } from '#web/spreadsheets/columns.ts';
 import { formatLotNumber } from '../../lots/pages/naming.ts';
 
-const isMaterialRow = (row: Row): row is Row & { readonly material: string; readonly unit: Unit | null } =>
-  typeof row['material'] === 'string' && 'unit' in row;
+export const isMaterialRow = (row: Row): boolean => typeof row['material'] === 'string' && 'unit' in row;
 
 const formatLotNumberCell = (lot: unknown): string | null =>
   typeof lot === 'string' ? formatLotNumber(lotNumberOf(lot)) : null;
 
 /** A movement's day, and what it counts, have columns of their own, which come after all the others. */
-function withoutCountingColumns<R extends Row>(row: R): R {
+function withoutCountingColumns(row: Row): Row {
   if (!('counted' in row)) return row;
   return { ...row, day: undefined, measure: undefined, counted: undefined, outsideParty: undefined };
 }
 
-/** Returns the rows unchanged if they are not about material. */
-export function withMaterialsNamed(visit: Visit, { custody, heaps }: Lookups, rows: readonly Row[]): readonly Row[] {
-  if (!rows.every(isMaterialRow)) return rows;
-  return rows.map(withoutCountingColumns).map(({ key, since, number, lot, otherLot, place, ...row }) => ({
+export function withMaterialNamed({ visit, lookups, materialName }: Columns, listed: Row): Row {
+  const { key, since, number, lot, otherLot, place, ...row } = withoutCountingColumns(listed);
+  return {
     lot: formatLotNumberCell(lot ?? number),
     ...row,
-    material: custody.material.get(row.material)?.name ?? row.material,
-    unit: row.unit && unitName(visit, row.unit),
+    material: materialName(row['material']),
+    unit: row['unit'] && unitName(visit, row['unit'] as Unit),
     ...(number !== undefined &&
-      isMixed(heaps, String(key)) && { provenance: visit.words.custody.counts.sheet.heap, ticket: null }),
+      isMixed(lookups.heaps, String(key)) && { provenance: visit.words.custody.counts.sheet.heap, ticket: null }),
     otherLot: formatLotNumberCell(otherLot),
-    materialCode: row.material,
+    materialCode: row['material'],
     lotId: lot,
     otherLotId: otherLot,
     placeId: place,
     id: key,
     logPosition: since,
-  }));
+  };
 }

@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { hideScreenLink } from '../auth/access-keys.ts';
 import { DryRunFinished } from '../commands/dry-run.ts';
 import { prepareHtmlReply, type BrowserPages } from '../responses/pages.ts';
-import { askWallToRetry, INTERNAL_ERROR, noteProblem, rejectionOf, sendProblem, type OnProblem } from './problem.ts';
+import { askToRetry, INTERNAL_ERROR, noteProblem, rejectionOf, sendProblem, type OnProblem } from './problem.ts';
 import { edgeRejections } from './rejections.ts';
 import { isBrowserDownload } from '../requests/extension.ts';
 import { asksForPage } from '../requests/representation.ts';
@@ -52,8 +52,7 @@ export class ProblemFilter implements ExceptionFilter {
   ): Promise<void> {
     try {
       const page = await pages.refused(request, rejectionOf(error) ?? INTERNAL_ERROR);
-      noteProblem(error, request, this.onProblem);
-      askWallToRetry(request, reply, page.status);
+      askToRetry(request, reply, noteProblem(error, request, this.onProblem));
       if (!reply.sent) void reply.send(prepareHtmlReply(reply, page));
     } catch {
       sendProblem(error, request, reply, this.onProblem);

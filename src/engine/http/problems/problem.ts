@@ -111,8 +111,10 @@ export function noteProblem(error: unknown, request: FastifyRequest, onProblem: 
   return rejection;
 }
 
-/** Nobody is there to reload the wall, so its browser is told to try again after a failure that will pass. */
-export function askWallToRetry({ url }: FastifyRequest, reply: FastifyReply, status: number): void {
+/** Says when to try again after a failure that will pass. Nobody is there to reload the wall, so its browser does. */
+export function askToRetry({ url }: FastifyRequest, reply: FastifyReply, rejection: Rejection): void {
+  const { status } = rejection;
+  if (status === 503 || status === 429) void reply.header('retry-after', formatRetryAfter(rejection));
   if ((status >= 500 || status === 429) && /[?&]wall(?:[=&]|$)/.test(url)) void reply.header('refresh', '30');
 }
 
@@ -125,8 +127,7 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
     const isInvalid = rejection.name === 'InvalidToken' || rejection.name === 'InvalidAccessKey';
     reply.header('www-authenticate', isInvalid ? 'Bearer error="invalid_token"' : 'Bearer');
   }
-  if (rejection.status === 503 || rejection.status === 429) reply.header('retry-after', formatRetryAfter(rejection));
-  askWallToRetry(request, reply, rejection.status);
+  askToRetry(request, reply, rejection);
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));
   // Close the connection instead of reading the rest of an oversized body.
   if (rejection.status === 413) reply.header('connection', 'close');

@@ -110,6 +110,7 @@ export const edgeRejections = defineRejections({
     'The limit is 100,000 rows. Filter the list, or read it page by page.',
   ],
   TooSlow: [408, 'the request took too long to arrive', 'Check your connection and try again.'],
+  DownloadAbandoned: [408, 'the connection was closed before the file was ready', 'Start the download again.'],
   TooLarge: [413, 'what you sent is too large', 'Choose a smaller file, or shorten the text.'],
   HeadersTooLarge: [
     431,
@@ -125,6 +126,7 @@ export const edgeRejections = defineRejections({
   ClockMovesForward: [422, 'the clock only moves forward', 'Choose a later time.'],
   TooManyRequests: [429, 'there have been too many requests from you or your network', 'Wait a while, then try again.'],
   TooManyUploads: [429, 'the service is busy with other files', 'Yours was not read. Send it again in a minute.'],
+  TooManyDownloads: [429, 'the service is busy with other large downloads', 'Try again in a minute.'],
   TooManyListeners: [
     503,
     'the service cannot take another connection for live updates',

@@ -2,6 +2,7 @@
 import ical, { ICalCalendarMethod, ICalEventStatus, ICalEventTransparency } from 'ical-generator';
 import { formatDeadlineInWords, instantOf, formatTimeInWords, type Instant } from '#kernel';
 import { isolate } from '#messages';
+import { nextStep } from '#runtime';
 
 /** An event or a deadline. */
 export interface CalendarEntry {
@@ -44,11 +45,13 @@ const CONTROL_CHARACTERS = /[\p{Cc}--[\n\t]]/gv;
 /** The library escapes the texts of events, but not the calendar's name. */
 const escapeCalendarText = (text: string): string => text.replaceAll(/[\\;,]/g, '\\$&').replaceAll('\n', '\\n');
 
-/**
- * Renders the calendar. The same input gives the same file, because SEQUENCE and LAST-MODIFIED come from log positions.
- */
-export function renderCalendar({ name, timeZone, language, entries, timeOf }: CalendarParts): string {
-  const sanitiseText = (text: string): string => isolate(text.toWellFormed().replace(CONTROL_CHARACTERS, ' '));
+const sanitiseText = (text: string): string => isolate(text.toWellFormed().replace(CONTROL_CHARACTERS, ' '));
+
+const ENTRIES_IN_A_STEP = 50;
+const END = 'END:VCALENDAR';
+
+/** A calendar's text without its last line. */
+function renderWithoutEnd({ name, timeZone, language, entries, timeOf }: CalendarParts): string {
   const prodId = { company: 'Biolithic', product: 'Biolithic', language: 'EN' };
   const calendar = ical({ name: escapeCalendarText(sanitiseText(name)), method: ICalCalendarMethod.PUBLISH, prodId });
   for (const { uid, at, until, location, isEnd, isCalledOff, summary, description, url, since } of entries) {
@@ -71,7 +74,19 @@ export function renderCalendar({ name, timeZone, language, entries, timeOf }: Ca
       transparency: ICalEventTransparency.TRANSPARENT,
     });
   }
+  return calendar.toString().trimEnd().slice(0, -END.length);
+}
+
+/**
+ * Renders the calendar. The same input gives the same file, because SEQUENCE and LAST-MODIFIED come from log positions.
+ */
+export async function renderCalendar(parts: CalendarParts): Promise<string> {
+  const head = renderWithoutEnd({ ...parts, entries: [] });
   // Insert X-WR-TIMEZONE by hand. The library would put it after the events, which RFC 5545 does not allow.
-  const text = calendar.toString().replace('METHOD:PUBLISH\r\n', `METHOD:PUBLISH\r\nX-WR-TIMEZONE:${timeZone}\r\n`);
-  return `${text.trimEnd()}\r\n`;
+  let text = head.replace('METHOD:PUBLISH\r\n', `METHOD:PUBLISH\r\nX-WR-TIMEZONE:${parts.timeZone}\r\n`);
+  for (let at = 0; at < parts.entries.length; at += ENTRIES_IN_A_STEP) {
+    await nextStep();
+    text += renderWithoutEnd({ ...parts, entries: parts.entries.slice(at, at + ENTRIES_IN_A_STEP) }).slice(head.length);
+  }
+  return `${text}${END}\r\n`;
 }

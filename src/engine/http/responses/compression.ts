@@ -1,7 +1,15 @@
-// Compresses pages and CSV files, because on a slow phone connection the download takes longer than the server does.
+// Compresses pages and text files, because on a slow phone connection the download takes longer than the server does.
+import { pipeline, type Readable } from 'node:stream';
 import { promisify } from 'node:util';
-import { brotliCompress, brotliCompressSync, constants } from 'node:zlib';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import {
+  brotliCompress,
+  brotliCompressSync,
+  brotliDecompressSync,
+  constants,
+  createBrotliCompress,
+  createBrotliDecompress,
+} from 'node:zlib';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 
 const compress = promisify(brotliCompress);
 
@@ -14,7 +22,11 @@ const QUALITY = 4;
  * work to a thread would, and uses half the CPU.
  */
 const MAX_SYNC_LENGTH = 16_384;
-const TYPES = /^text\/(html|csv)/;
+const TYPES = /^text\/html/;
+/** How much is compressed or decompressed at a time, in bytes. */
+const PIECE = 256 * 1024;
+/** A window of 512 KiB. Every reader who cannot take Brotli needs one in memory. */
+const WINDOW_BITS = 19;
 
 export const acceptsBrotli = ({ headers }: FastifyRequest): boolean =>
   /\bbr\b/.test(String(headers['accept-encoding']));
@@ -34,4 +46,31 @@ export function compressPages(server: FastifyInstance): void {
     if (payload.length <= MAX_SYNC_LENGTH) return sendCompressed(brotliCompressSync(payload, options));
     compress(payload, options).then(sendCompressed, done);
   });
+}
+
+/** A whole text file. It is kept compressed, so that somebody who reads it slowly holds little memory. */
+export interface CompressedFile {
+  readonly bytes: Buffer;
+  /** In bytes, before compression. */
+  readonly length: number;
+}
+
+/** The compression itself runs off the main thread. */
+export async function compressFile(text: AsyncIterable<string>): Promise<CompressedFile> {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: QUALITY, [constants.BROTLI_PARAM_LGWIN]: WINDOW_BITS };
+  const compressor = createBrotliCompress({ params, chunkSize: PIECE });
+  // The pipeline's callback is empty because reading its end rethrows its errors.
+  const pieces: Buffer[] = await pipeline(text, compressor, () => {}).toArray();
+  return { bytes: Buffer.concat(pieces), length: compressor.bytesWritten };
+}
+
+/** Sets the file's encoding or length, and returns the body to send. */
+export function prepareCompressedReply(reply: FastifyReply, { bytes, length }: CompressedFile): Buffer | Readable {
+  if (acceptsBrotli(reply.request)) {
+    void reply.header('content-encoding', 'br');
+    return bytes;
+  }
+  if (length <= PIECE) return brotliDecompressSync(bytes);
+  void reply.header('content-length', length);
+  return createBrotliDecompress({ chunkSize: PIECE }).end(bytes);
 }

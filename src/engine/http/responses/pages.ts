@@ -3,6 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Rejection } from '#kernel';
 import type { Answer } from './answer.ts';
 import type { SheetFile, SheetFormat, WholeList } from './sheets.ts';
+import type { Row } from './whole-list.ts';
 import { NEGOTIATED_BY } from '../requests/representation.ts';
 
 /** A page, ready to be sent. */
@@ -43,7 +44,7 @@ export abstract class BrowserPages {
   /** Shows an API response as a readable page. */
   abstract readable(request: FastifyRequest, answer: Answer): Promise<Html>;
   /** Extracts spreadsheet rows from a response that is not a paged list, if it has any. */
-  abstract rowsIn(route: string, body: unknown): WholeList['rows'] | undefined;
+  abstract rowsIn(route: string, body: unknown): readonly Row[] | undefined;
   abstract sheet(request: FastifyRequest, format: SheetFormat, list: WholeList): Promise<SheetFile>;
 }
 

@@ -5,13 +5,9 @@ import { prepareHtmlReply, prepareRedirectReply, Html, SeeOther, type BrowserPag
 import { edgeRejections } from '../problems/rejections.ts';
 import { hasSheetExtension } from '../requests/extension.ts';
 import { asksForPage, NEGOTIATED_BY } from '../requests/representation.ts';
-import {
-  fetchAllRows,
-  prepareSheetDownload,
-  requestedSheetFormat,
-  type SheetFormat,
-  type WholeList,
-} from './sheets.ts';
+import type { Downloads } from './downloads.ts';
+import { prepareSheetDownload, requestedSheetFormat, type SheetFormat, type WholeList } from './sheets.ts';
+import { fetchWholeList, toPagedRows } from './whole-list.ts';
 
 export const POSITION_HEADER = 'biolithic-position';
 
@@ -51,6 +47,7 @@ export function installResponseHook(
   server: FastifyInstance,
   pages: () => BrowserPages | undefined,
   rowSchema: (route: string) => WholeList['schema'],
+  downloads: () => Downloads,
 ): void {
   async function exportAsSheet(
     request: FastifyRequest,
@@ -60,18 +57,15 @@ export function installResponseHook(
     browsers: BrowserPages,
   ): Promise<unknown> {
     const route = request.routeOptions.url ?? '';
-    const rows = (await fetchAllRows(server, request, answer)) ?? browsers.rowsIn(route, answer.body);
-    if (!rows) {
-      if (format === 'xlsx' || hasSheetExtension(request.raw)) throw edgeRejections.NoSpreadsheet();
-      // An Accept header for CSV is only a preference.
-      return unwrapAnswer(request, reply, answer);
-    }
-    return prepareSheetDownload(
-      request,
-      reply,
-      format,
-      await browsers.sheet(request, format, { route, rows, schema: rowSchema(route), answer }),
-    );
+    const file = await downloads().make(reply, async (download) => {
+      const rows = browsers.rowsIn(route, answer.body);
+      const pages = rows ? toPagedRows(rows, download) : await fetchWholeList(request, answer, download);
+      return pages && browsers.sheet(request, format, { route, pages, schema: rowSchema(route), answer });
+    });
+    if (file) return prepareSheetDownload(request, reply, format, file);
+    if (format === 'xlsx' || hasSheetExtension(request.raw)) throw edgeRejections.NoSpreadsheet();
+    // An Accept header for CSV is only a preference.
+    return unwrapAnswer(request, reply, answer);
   }
 
   server.addHook('preSerialization', (request, reply, payload: unknown, done) => {

@@ -1,6 +1,8 @@
-// Reads one sheet of an .xlsx file as CSV, in a worker thread.
+// Reads one sheet of an .xlsx file as CSV, in a worker thread, one file at a time. A large one takes seconds and much
+// memory, which is given back when its thread ends.
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
 import { errorCodeOf } from '#kernel';
-import { runWorkbookThread } from './thread.ts';
 
 export interface SheetRequest {
   readonly bytes: Uint8Array;
@@ -30,14 +32,28 @@ export type ReadSheet =
 /** Enough for any workbook that may be unpacked. */
 const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 12 };
 
-export async function readWorkbook(request: SheetRequest): Promise<ReadSheet> {
+async function readInThread(request: SheetRequest): Promise<ReadSheet> {
   // Any other memory would be copied twice on its way to the thread.
   const bytes = new Uint8Array(new SharedArrayBuffer(request.bytes.length));
   bytes.set(request.bytes);
+  const file = new URL(`./read-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
+  const worker = new Worker(file, { workerData: { ...request, bytes }, resourceLimits: LIMITS });
   try {
-    return await runWorkbookThread<ReadSheet>('read', { workerData: { ...request, bytes }, resourceLimits: LIMITS });
+    const [sheet] = await once(worker, 'message');
+    return sheet;
   } catch (error) {
     if (errorCodeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY') return { fault: 'too-large' };
     throw error;
+  } finally {
+    await worker.terminate();
   }
+}
+
+let previous: Promise<unknown> = Promise.resolve();
+
+export function readWorkbook(request: SheetRequest): Promise<ReadSheet> {
+  const sheet = previous.then(() => readInThread(request));
+  // The next workbook waits for this one, but must not fail if this one does.
+  previous = Promise.allSettled([sheet]).then(() => undefined);
+  return sheet;
 }

@@ -26,7 +26,7 @@ function listAmountColumns(make: Columns, measure: Measure): Column[] {
   return [{ ...make.column(measure === 'turnout' ? 'share' : 'number', 'amount'), heading }];
 }
 
-export function layOutSeries(make: Columns, { rows, answer: { position } }: WholeList): Workbook {
+export function layOutSeries(make: Columns, { pages, answer: { position } }: WholeList): Workbook {
   const { visit } = make;
   const { say, query, words } = visit;
   const { names, dimensions, firstDay, steps } = words.spreadsheets.figures;
@@ -45,7 +45,7 @@ export function layOutSeries(make: Columns, { rows, answer: { position } }: Whol
   return {
     name: nameFile(visit, names[measure], period),
     tables: [
-      { title: steps[step], columns, rows },
+      { title: steps[step], columns, rows: pages },
       describeFigures(visit, { period, position, figures: [measure], filters }),
     ],
   };

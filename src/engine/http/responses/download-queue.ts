@@ -1,0 +1,109 @@
+// Decides when a large download may be made, and how many may be on their way to their readers.
+import type { ServerResponse } from 'node:http';
+import { nextStep } from '#runtime';
+import { edgeRejections } from '../problems/rejections.ts';
+
+/** How many large downloads may be under way. Each keeps its file in memory until it has been read. */
+const MAX_OPEN = 16;
+const MAX_OPEN_PER_READER = 4;
+const MAX_WAITING_PER_READER = 16;
+/** How long a download waits for its turn, in ms. Proxies commonly give up after a minute. */
+const PATIENCE_MS = 30_000;
+/** A download that transfers nothing for this long is broken off, which frees its place. */
+const STALL_TIMEOUT_MS = 60_000;
+
+/** What the code that makes a file can ask of the queue. Both throw DownloadAbandoned once the reader has gone. */
+export interface Download {
+  /** Lets other requests through. */
+  readonly pause: () => Promise<void>;
+  /**
+   * Waits until no other large download is being made. Call it on finding that this one is large: a small one never
+   * queues.
+   * @throws Rejection TooManyDownloads
+   */
+  readonly takeTurn: () => Promise<void>;
+}
+
+interface Place {
+  readonly reader: string;
+  readonly response: ServerResponse;
+}
+
+const busy = () => edgeRejections.TooManyDownloads({ retryAfter: 60 });
+
+const countOf = (reader: string, places: Iterable<Place>): number =>
+  [...places].filter((place) => place.reader === reader).length;
+
+export class DownloadQueue {
+  private making: Place | undefined;
+  /** Those that have had their turn, and have not been read to the end. */
+  private readonly open = new Set<Place>();
+  /** In order, each with the function that wakes it. */
+  private readonly waiting = new Map<Place, () => void>();
+
+  /**
+   * Runs `make`. If that takes a turn, the turn ends with it, so that a slow reader holds nobody up.
+   * @param reader downloads of the same reader share that reader's limits
+   */
+  async make<R>(reader: string, response: ServerResponse, make: (download: Download) => Promise<R>): Promise<R> {
+    const place = { reader, response };
+    const assertWanted = (): void => {
+      if (response.destroyed) throw edgeRejections.DownloadAbandoned();
+    };
+    try {
+      return await make({
+        pause: () => nextStep().then(assertWanted),
+        takeTurn: async () => {
+          assertWanted();
+          if (this.making !== place) await this.waitForTurn(place);
+          assertWanted();
+        },
+      });
+    } finally {
+      if (this.making === place) this.endTurn(place);
+    }
+  }
+
+  private waitForTurn(place: Place): Promise<void> {
+    if (countOf(place.reader, this.waiting.keys()) >= MAX_WAITING_PER_READER) throw busy();
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => {
+        this.waiting.delete(place);
+        reject(busy());
+      }, PATIENCE_MS);
+      const wake = (): void => {
+        clearTimeout(timer);
+        this.waiting.delete(place);
+        resolve();
+      };
+      this.waiting.set(place, wake);
+      place.response.once('close', () => {
+        this.open.delete(place);
+        wake();
+        this.giveNextTurn();
+      });
+      this.giveNextTurn();
+    });
+  }
+
+  private endTurn({ reader, response }: Place): void {
+    this.making = undefined;
+    response.setTimeout(STALL_TIMEOUT_MS, () => response.destroy());
+    // This reader's other downloads go to the back, so that one person's ten do not hold up another's first.
+    for (const [place, wake] of [...this.waiting].filter(([one]) => one.reader === reader)) {
+      this.waiting.delete(place);
+      this.waiting.set(place, wake);
+    }
+    this.giveNextTurn();
+  }
+
+  private giveNextTurn(): void {
+    if (this.making || this.open.size >= MAX_OPEN) return;
+    const [place, wake] =
+      [...this.waiting].find(([{ reader }]) => countOf(reader, this.open) < MAX_OPEN_PER_READER) ?? [];
+    if (!place) return;
+    this.making = place;
+    this.open.add(place);
+    wake?.();
+  }
+}

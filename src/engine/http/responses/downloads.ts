@@ -1,0 +1,17 @@
+// The one queue for lists, case files and people's own data.
+import type { FastifyReply } from 'fastify';
+import { callerOf } from '../auth/caller.ts';
+import { DownloadQueue, type Download } from './download-queue.ts';
+
+export class Downloads {
+  private readonly queue = new DownloadQueue();
+
+  /** All visitors count as one reader, so that they cannot lock members out. A read key counts by itself. */
+  make<R>({ request, raw }: FastifyReply, make: (download: Download) => Promise<R>): Promise<R> {
+    return this.queue.make(
+      callerOf(request).identity?.person ?? request.headers.authorization ?? 'visitors',
+      raw,
+      make,
+    );
+  }
+}

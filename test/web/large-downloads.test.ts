@@ -1,0 +1,96 @@
+// Large downloads from a running service: they are whole, they take turns, and a broken one does not look whole.
+import { mock } from 'node:test';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
+import { parse } from 'csv-parse/sync';
+import { readSheet } from 'read-excel-file/node';
+import { Downloads, type Download } from '#http';
+import { edgeRejections } from '#engine/http/problems/rejections.ts';
+import { uploadTickets } from '../support/ticket-file.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+const LOADS = 8_000;
+const PLACES = 250;
+let town: TownWithYard;
+let oil: string;
+
+beforeAll(async () => {
+  town = await openTownWithYard();
+  const { kim, service, place, community } = town;
+  oil = await town.lot(await town.material('Oil'), 0, { quantity: { amount: '3', unit: 'LTR' }, method: 'estimated' });
+  const lines = Array.from({ length: LOADS }, (_, n) => `${100 + n};2024-03-04;Mill Lane;Jars;100`);
+  const query = `place=${place}&material=Jars=${await town.material()}`;
+  await uploadTickets(service.url, kim.token, query, ['Ticket;Date;Source;Material;Net kg', ...lines]);
+  await Promise.all(
+    Array.from({ length: PLACES }, (_, n) => kim.posts('/places', { name: `Bay ${n}`, party: community })),
+  );
+  await town.shown();
+});
+afterEach(() => mock.restoreAll());
+afterAll(() => town.close());
+
+const get = (path: string, headers: object = {}) =>
+  fetch(town.service.url + path, { headers: { authorization: `Bearer ${town.kim.token}`, ...headers } });
+
+describe('a long list', () => {
+  test.each(['br', 'identity'])('has every row, and the columns that only one row needs, as %s', async (encoding) => {
+    const response = await get('/movements.csv', { 'accept-encoding': encoding });
+    expect(response.headers.get('content-encoding') ?? 'identity').toBe(encoding);
+    const rows = parse<Record<string, string>>(await response.text(), { columns: true, bom: true });
+    expect(new Set(rows.map((row) => row['Ticket']).filter(Boolean)).size).toBe(LOADS);
+    expect(rows.at(-1)).toMatchObject({ Material: 'Oil', Litres: '3' });
+  });
+
+  test('is whole as a workbook too', async () => {
+    const [headings = [], ...rows] = await readSheet(Buffer.from(await (await get('/movements.xlsx')).arrayBuffer()));
+    expect(new Set(rows.map((row) => row[headings.indexOf('Ticket')]).filter(Boolean)).size).toBe(LOADS);
+    expect(rows.at(-1)?.[headings.indexOf('Litres')]).toBe(3);
+  });
+});
+
+describe('when no turn is to be had', () => {
+  function refuseTurns(): void {
+    const takeTurn = () => Promise.reject(edgeRejections.TooManyDownloads({ retryAfter: 60 }));
+    const make = (_: unknown, work: (download: Download) => unknown) => work({ pause: async () => {}, takeTurn });
+    mock.method(town.service.service.edge.app.get(Downloads), 'make', make);
+  }
+
+  test.each([
+    ['a program', '*/*', 'application/problem+json'],
+    ['a browser', 'text/html', 'text/html'],
+  ])('%s is told when to ask for a long list again', async (_, accept, type) => {
+    refuseTurns();
+    const response = await get('/movements.csv', { accept });
+    expect([response.status, response.headers.get('retry-after')]).toEqual([429, '60']);
+    expect(response.headers.get('content-type')).toContain(type);
+    expect(response.headers.has('content-disposition')).toBe(false);
+    expect(await response.text()).toContain('busy with other large downloads');
+  });
+
+  test('small files are still served', async () => {
+    refuseTurns();
+    for (const path of [`/movements.csv?lot=${oil}`, '/places.xlsx', '/my-page/data', `/case-files/lot/${oil}`])
+      expect([path, (await get(path, { accept: 'text/html' })).status]).toEqual([path, 200]);
+  });
+});
+
+describe('a person’s own data', () => {
+  test('is indented JSON with each entry once, oldest first', async () => {
+    const text = await (await get('/my-page/data')).text();
+    const file = JSON.parse(text) as { entries: { position: number; type: string }[] };
+    expect(text).toBe(`${JSON.stringify(file, undefined, 2)}\n`);
+    const positions = file.entries.map(({ position }) => position);
+    expect(positions).toEqual([...new Set(positions)].toSorted((a, b) => a - b));
+    expect(file.entries.filter(({ type }) => type.startsWith('Place'))).toHaveLength(PLACES + 1);
+  });
+
+  test('breaks off the connection if it fails half way', async () => {
+    const { log } = town.service.service.stores;
+    const readAll = log.readAll.bind(log);
+    let read = 0;
+    mock.method(log, 'readAll', (after: number, limit?: number) => {
+      if (limit === 1 && ++read > PLACES) throw new Error('the disk is gone');
+      return readAll(after, limit);
+    });
+    await expect(get('/my-page/data').then((response) => response.text())).rejects.toThrow(/terminated|fetch failed/);
+  });
+});
