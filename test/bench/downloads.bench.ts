@@ -12,6 +12,8 @@ import { csv, LONG_LOT, registerRows } from './upload-files.ts';
 
 /** Lists that are longer in this history are read as of when they had just under 100,000 rows. */
 const EVENTS = 210_000;
+const PEOPLE = 10 * MAX_LETTERS;
+const LETTERS = '/register/letters?since=0';
 
 const once = <T>(make: () => Promise<T>): (() => Promise<T>) => {
   let made: Promise<T> | undefined;
@@ -29,12 +31,25 @@ async function prepareBusyTown(): Promise<Store> {
     if (Number(response.statusCode) >= 400) throw new Error(`${path} was refused: ${answer}`);
     return answer;
   }
-  const staged = JSON.parse(await post('/register/imports', csv(registerRows(10 * MAX_LETTERS)), {})) as {
+  const staged = JSON.parse(await post('/register/imports', csv(registerRows(PEOPLE)), {})) as {
     import: string;
   };
-  await post(`/register/imports/${staged.import}/confirmation`, '{}', { 'content-type': 'application/json' }, 1);
+  for (const steward of [1, 2])
+    await post(
+      `/register/imports/${staged.import}/confirmation`,
+      '{}',
+      { 'content-type': 'application/json' },
+      steward,
+    );
   const form = { ...AS_PAGE, 'content-type': 'application/x-www-form-urlencoded' };
-  for (let n = 0; n < 10; n += 1) await post('/register/letters', `contact=Zara&idempotency-key=${randomUUID()}`, form);
+  const countLetters = async () =>
+    (await text(await send(service.port, voters, { path: LETTERS, headers: AS_PAGE }))).split('class="letter"').length -
+    1;
+  // The people become members in the background, so the first tries may make no letters.
+  for (let tries = 0; (await countLetters()) < PEOPLE; tries += 1) {
+    if (tries === 100) throw new Error('the letters were not made');
+    await post('/register/letters', `contact=Zara&idempotency-key=${randomUUID()}`, form);
+  }
   await service.stop();
   return { data, voters };
 }
@@ -65,7 +80,7 @@ function listScenarios(keep?: string): Readonly<Record<string, () => Promise<rea
     'calendar-public': download(busyTown, '/calendar'),
     'calendar-own': download(busyTown, '/my-page/calendar'),
     'print-labels': download(year, '/labels', { headers: AS_PAGE }),
-    'print-letters': download(busyTown, '/register/letters?since=0', { headers: AS_PAGE, ...first }),
+    'print-letters': download(busyTown, LETTERS, { headers: AS_PAGE, ...first }),
     'case-entries': download(heavyTown, `/case-files/lot/${LONG_LOT}`, { headers: AS_PAGE }),
     'case-evidence': async () => download(heavyTown, (await heavyTown()).withEvidence.path, { headers: AS_PAGE })(),
   };

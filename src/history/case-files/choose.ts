@@ -5,7 +5,7 @@ import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from
 import type { Inquiry } from '#runtime';
 import { listCaseOpenings, readCaseEvents } from './cases.ts';
 import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
-import { readStreamEvents, filterLog } from './partial-log.ts';
+import { readStreamEvents, filterLog, limitLog, ReadTooMuch } from './partial-log.ts';
 import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts, Subject } from './subject.ts';
 import { caseFileRejections, MAX_ENTRIES } from './rejections.ts';
@@ -118,6 +118,22 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
       stated,
       findings: deriveFindings(whole.catalogue, entries, subject, stated),
     };
+  },
+};
+
+/** A file that takes more reading than this is large. */
+const MAX_SMALL_READ = 5_000;
+
+/** Like `caseFileEntries`, but gives up early on a large file, which must wait for its turn. */
+export const smallCaseFileEntries: Inquiry<CaseFileRequest, Selection | 'large' | undefined> = {
+  name: 'small-case-file-entries',
+  answer(whole, request) {
+    try {
+      return caseFileEntries.answer(limitLog(whole, MAX_SMALL_READ), request);
+    } catch (error) {
+      if (error instanceof ReadTooMuch) return 'large';
+      throw error;
+    }
   },
 };
 

@@ -122,16 +122,6 @@ export function* streamCaseFile(
   yield `${NOTE_START}${signedNote(buildTextToSign(digest.digest('base64')))}${NOTE_END}`;
 }
 
-/**
- * A whole case file that has no evidence.
- * @throws Rejection TooMuchForOneFile
- */
-export function signCaseFile(page: string, block: Block, signedNote: (text: string) => string): string {
-  const file = [...streamCaseFile(page, block, signedNote, [])].join('');
-  if (Buffer.byteLength(file) > MAX_FILE_BYTES) throw rejections.TooMuchForOneFile();
-  return file;
-}
-
 const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): unknown[] => [
   ...Object.values(people),
   ...Object.values(statements),

@@ -1,6 +1,6 @@
 import type { Registered } from '#runtime';
 import { caseFileCheck } from './check.ts';
-import { caseFileEntries, caseFileRoster } from './choose.ts';
+import { caseFileEntries, caseFileRoster, smallCaseFileEntries } from './choose.ts';
 
 export type { CaseOpening } from './cases.ts';
 export * from './check.ts';
@@ -15,4 +15,6 @@ export type { RulingFound } from './rulings.ts';
 export { FILE_KINDS, type FileKind, type Subject } from './subject.ts';
 export type { VoteFound } from './vote.ts';
 
-export const caseFilesRegistry: Registered = { inquiries: [caseFileEntries, caseFileRoster, caseFileCheck] };
+export const caseFilesRegistry: Registered = {
+  inquiries: [caseFileEntries, smallCaseFileEntries, caseFileRoster, caseFileCheck],
+};

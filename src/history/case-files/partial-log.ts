@@ -32,6 +32,27 @@ export const filterLog = (log: WholeLog, keep: (event: Recorded) => boolean): Wh
 
 export const logUpTo = (log: WholeLog, last: number): WholeLog => filterLog(log, ({ position }) => position <= last);
 
+export class ReadTooMuch extends Error {}
+
+/** The same log, which throws `ReadTooMuch` once more than `most` events have been read from it. */
+export function limitLog(log: WholeLog, most: number): WholeLog {
+  let read = 0;
+  function count<E>(event: E): E {
+    if (++read > most) throw new ReadTooMuch();
+    return event;
+  }
+  function* countAll<E>(events: Iterable<E>): Generator<E> {
+    for (const event of events) yield count(event);
+  }
+  return {
+    catalogue: log.catalogue,
+    fold: <E extends Event, S>(fold: Fold<E, S>, stream: string) =>
+      log.fold<E, S>({ ...fold, evolve: (state, event) => fold.evolve(state, count(event)) }, stream),
+    events: (types, after, upTo) => countAll(log.events(types, after, upTo)),
+    facts: (types, after, upTo) => countAll(log.facts(types, after, upTo)),
+  };
+}
+
 /** Builds a `WholeLog` from a list of events, which must be in log order. */
 export function logFromEvents(catalogue: EventCatalogue, events: readonly Recorded[]): WholeLog {
   const streams = new Map<string, Recorded[]>();

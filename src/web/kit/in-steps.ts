@@ -10,12 +10,16 @@ export interface Rendered {
 
 const STEP_MS = 10;
 
-export async function renderInSteps<T>(items: Iterable<T>, render: (item: T) => VNode): Promise<Rendered> {
+export async function renderInSteps<T>(
+  items: Iterable<T>,
+  render: (item: T) => VNode,
+  pause = nextStep,
+): Promise<Rendered> {
   const pieces: string[] = [];
   let stepEnd = 0;
   for (const item of items) {
     if (performance.now() > stepEnd) {
-      await nextStep();
+      await pause();
       stepEnd = performance.now() + STEP_MS;
     }
     pieces.push(renderToString(render(item)));

@@ -25,7 +25,7 @@ let queue: DownloadQueue;
 
 beforeEach(() => {
   mock.timers.enable({ apis: ['setTimeout'] });
-  queue = new DownloadQueue();
+  queue = new DownloadQueue(8);
 });
 afterEach(() => mock.timers.reset());
 
@@ -124,8 +124,8 @@ test('four may be on their way to one reader, until one of them stalls', async (
   expect(fifth.state).toBe('made');
 });
 
-test('sixteen may be on their way in all', async () => {
+test('only so many may be on their way in all', async () => {
   const all = [];
-  for (let n = 0; n <= 16; n += 1) all.push(await leaveUnread(`reader ${n}`));
-  expect(statesOf(...all).indexOf('waiting')).toBe(16);
+  for (let n = 0; n <= 8; n += 1) all.push(await leaveUnread(`reader ${n}`));
+  expect(statesOf(...all).indexOf('waiting')).toBe(8);
 });

@@ -23,7 +23,7 @@ async function serveList(pageAt: (page: number, url: string) => readonly [rows: 
       const [rows, isLast] = pageAt(page, url);
       return { rows: Array.from({ length: rows }, () => ({})), ...(!isLast && { next: String(page + 1) }) };
     }
-    const counted = new DownloadQueue().make('ada', reply.raw, async (download) => {
+    const counted = new DownloadQueue(1).make('ada', reply.raw, async (download) => {
       const pages = await fetchWholeList(request, answer(1, { rows: [{}], next: '1' }), download);
       return (await Readable.from(pages ?? []).toArray()).flat().length;
     });

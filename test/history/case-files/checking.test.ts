@@ -1,7 +1,7 @@
 // Verifying stored case files, and files that somebody has tampered with.
 import { hash as hashOf } from 'node:crypto';
 import { describe, expect, test } from '@jest/globals';
-import { readSignedBlock, verifyCaseFile, MAX_FILE_BYTES, signCaseFile, type Block } from '#history/case-files';
+import { readSignedBlock, verifyCaseFile, MAX_FILE_BYTES, streamCaseFile, type Block } from '#history/case-files';
 import { leafHash, Rejection } from '#kernel';
 import { buildCaseFileReport } from '#history/case-files/pages';
 import {
@@ -144,7 +144,9 @@ describe('a file that a dishonest service has signed', () => {
       (span) => tree.rootOf(span)?.toString('base64') ?? '',
     );
     const forged = { ...block, entries, hashes, checkpoint: signCheckpoint({ size, root }, signer) };
-    const sealed = signCaseFile(page, { ...forged, ...changes?.(forged) }, (text) => signNote(text, signer));
+    const sealed = [
+      ...streamCaseFile(page, { ...forged, ...changes?.(forged) }, (text) => signNote(text, signer), []),
+    ].join('');
     return verdictOn(sealed, formatPublicKey(signer));
   }
 

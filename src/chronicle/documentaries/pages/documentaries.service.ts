@@ -1,6 +1,6 @@
 // Reads a documentary for its pages, and gathers the files of its download.
-import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
+import { nextStep } from '#runtime';
 import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
 import { documentariesView, documentaryById, documentaryRejections, MAX_MEDIA, type DocumentaryRow } from '../index.ts';
 import { readAssetBytes, LogReader, PublicUrl, Views } from '#http';
@@ -98,7 +98,7 @@ export class Documentaries {
       });
       chapters.push(told);
       pages.push({ path: chapterFileName(index), title: story.title, main });
-      await turn();
+      await nextStep();
     }
     const report = await this.buildReport(visit, documentary);
     if (report)
@@ -112,7 +112,7 @@ export class Documentaries {
     const files: BundledFile[] = [];
     for (const [index, page] of pages.entries()) {
       files.push(textFile(page.path, renderOfflinePage(copy, page, pages[index + 1])));
-      await turn();
+      await nextStep();
     }
     const media = this.listMediaFiles(chapters);
     const record = await buildBundleRecord(copy, chapters, report, (shown) =>

@@ -10,6 +10,7 @@ import { Documentaries } from './documentaries.service.ts';
 
 /** The limit per IP address. It is generous because a whole school may share one address. */
 const DOWNLOADS_AN_HOUR = 120;
+const MAX_OPEN = 16;
 const MAX_NAME_LENGTH = 60;
 
 function toZipFileName(title: string): string {
@@ -24,7 +25,7 @@ function toZipFileName(title: string): string {
 @Controller('documentaries')
 export class DocumentaryDownloadController {
   /** Anybody may start one of these, so they do not share the queue of members' downloads. */
-  private readonly queue = new DownloadQueue();
+  private readonly queue = new DownloadQueue(MAX_OPEN);
 
   constructor(
     private readonly visits: Visits,

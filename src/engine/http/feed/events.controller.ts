@@ -3,9 +3,8 @@ import { Controller, Get, Req, Res } from '@nestjs/common';
 import { Transform, Type } from 'class-transformer';
 import { ArrayMaxSize, Equals, IsInt, Matches, Max, Min } from 'class-validator';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { setImmediate as turn } from 'node:timers/promises';
 import { maySee, msOf, type Viewer } from '#kernel';
-import { runtimeRejections } from '#runtime';
+import { runtimeRejections, nextStep } from '#runtime';
 import { Public } from '../auth/access.ts';
 import { BROWSER_ISSUER, callerOf, type Caller } from '../auth/caller.ts';
 import { Answers, Describes, Rejects, Resumes } from '../openapi/describe.ts';
@@ -201,7 +200,7 @@ export class EventsController {
       }
       if (lines < limit) cursor = events.at(-1)?.position ?? end;
       page = Math.min(PAGE, page * 2);
-      await turn();
+      await nextStep();
     }
     if (inConfidence) await this.disclosures.record(caller.viewer, 'log');
     if (cursor < end) reply.header('link', `</events?${buildNextPageQuery(request.query, cursor, asOf)}>; rel="next"`);

@@ -3,8 +3,6 @@ import type { ServerResponse } from 'node:http';
 import { nextStep } from '#runtime';
 import { edgeRejections } from '../problems/rejections.ts';
 
-/** How many large downloads may be under way. Each keeps its file in memory until it has been read. */
-const MAX_OPEN = 16;
 const MAX_OPEN_PER_READER = 4;
 const MAX_WAITING_PER_READER = 16;
 /** How long a download waits for its turn, in ms. Proxies commonly give up after a minute. */
@@ -40,6 +38,12 @@ export class DownloadQueue {
   private readonly open = new Set<Place>();
   /** In order, each with the function that wakes it. */
   private readonly waiting = new Map<Place, () => void>();
+  private readonly maxOpen: number;
+
+  /** @param maxOpen how many may be under way, given that each keeps its file in memory until it has been read */
+  constructor(maxOpen: number) {
+    this.maxOpen = maxOpen;
+  }
 
   /**
    * Runs `make`. If that takes a turn, the turn ends with it, so that a slow reader holds nobody up.
@@ -98,7 +102,7 @@ export class DownloadQueue {
   }
 
   private giveNextTurn(): void {
-    if (this.making || this.open.size >= MAX_OPEN) return;
+    if (this.making || this.open.size >= this.maxOpen) return;
     const [place, wake] =
       [...this.waiting].find(([{ reader }]) => countOf(reader, this.open) < MAX_OPEN_PER_READER) ?? [];
     if (!place) return;

@@ -10,20 +10,17 @@ import { NEGOTIATED_BY } from '../requests/representation.ts';
 export class Html {
   readonly text: string;
   readonly status: number;
-  /** A file name in ASCII, if the browser is to save the page instead of showing it. */
-  readonly savedAs: string | undefined;
   /** A Set-Cookie header. */
   readonly cookie: string | undefined;
 
-  constructor(text: string, status = 200, savedAs?: string, cookie?: string) {
+  constructor(text: string, status = 200, cookie?: string) {
     this.text = text;
     this.status = status;
-    this.savedAs = savedAs;
     this.cookie = cookie;
   }
 
   withCookie(cookie: string): Html {
-    return new Html(this.text, this.status, this.savedAs, cookie);
+    return new Html(this.text, this.status, cookie);
   }
 }
 
@@ -79,9 +76,8 @@ const HEADERS = {
 };
 
 /** Sets a page's headers and returns the text to send. */
-export function prepareHtmlReply(reply: FastifyReply, { text, status, savedAs, cookie }: Html): string {
+export function prepareHtmlReply(reply: FastifyReply, { text, status, cookie }: Html): string {
   if (cookie !== undefined) void reply.header('set-cookie', cookie);
-  if (savedAs !== undefined) void reply.header('content-disposition', `attachment; filename="${savedAs}"`);
   void reply
     .code(status)
     .headers(HEADERS)

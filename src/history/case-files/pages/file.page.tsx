@@ -1,11 +1,8 @@
 // The readable page of a case file, meant for a mediator. It is self-contained: no scripts or external resources.
-import { evidenceIn, type Selection } from '../index.ts';
-import type { Timing } from '#custody';
-import type { Instant, Recorded } from '#kernel';
-import { findRepeatedBookings } from '../../record/pages/repeats.ts';
-import type { DescribeEvent } from '../../record/pages/sentences.ts';
+import type { Recorded } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { EntryTable } from './entries.tsx';
 import { EvidenceSection } from './evidence.tsx';
 import type { Enclosure } from './exhibits.ts';
 import { capitalise } from './names.ts';
@@ -36,78 +33,6 @@ code { overflow-wrap: anywhere }
 @media print { body { max-width: none; padding: 0; font-size: 11pt } details:not([open]) { display: none } }
 `;
 
-/**
- * For each event type, the property that holds a reason to quote in the case file. Personal statements are not listed,
- * because they are encrypted.
- */
-const QUOTED: Readonly<Record<string, string>> = {
-  OpinionGiven: 'reasons',
-  CaseOpinionGiven: 'reasons',
-  VetoCast: 'reasons',
-  DifferenceExplained: 'explanation',
-  CorrectionMade: 'reason',
-  OfferAccepted: 'reason',
-};
-
-interface EntryProps {
-  readonly visit: Visit;
-  readonly tell: DescribeEvent;
-  readonly timing: (event: Recorded) => Timing | undefined;
-}
-
-function LogEntryRow({ visit: { say, words }, tell, timing, event }: EntryProps & { readonly event: Recorded }) {
-  const sentence = tell(event)
-    .map((part) => (typeof part === 'string' ? part : part.text))
-    .join('');
-  const { arrival, ...data } = event.data as { readonly arrival?: object };
-  const said: Readonly<Record<string, unknown>> = { ...data, ...arrival };
-  const quoted = said[QUOTED[event.type] ?? ''];
-  const dates = timing(event);
-  const formatDateAndTime = (at: Instant): string => `${say.full(at)}, ${say.time(at)}`;
-  return (
-    <tr>
-      <td class="soft">{say.time(event.time)}</td>
-      <td>
-        {capitalise(sentence)}
-        {dates && (
-          <p class="soft">
-            {words.lateEntries[dates.kind]({
-              happened: formatDateAndTime(dates.happenedAt),
-              recorded: formatDateAndTime(dates.recordedAt),
-            })}
-          </p>
-        )}
-        {typeof quoted === 'string' && !sentence.includes(quoted) && <blockquote>{quoted}</blockquote>}
-        {evidenceIn(event).map((hash) => (
-          <p class="soft">
-            {words.caseFiles.file.evidence} <code>{hash}</code>
-          </p>
-        ))}
-      </td>
-      <td class="soft">#{event.position}</td>
-    </tr>
-  );
-}
-
-function LogEntryTable({ entries, ...telling }: EntryProps & { readonly entries: readonly Recorded[] }) {
-  return (
-    <table>
-      {[...Map.groupBy(entries, ({ time }) => telling.visit.say.full(time))].map(([day, ofDay]) => (
-        <tbody>
-          <tr>
-            <th colSpan={3} scope="rowgroup">
-              {day}
-            </th>
-          </tr>
-          {ofDay.map((event) => (
-            <LogEntryRow {...telling} event={event} />
-          ))}
-        </tbody>
-      ))}
-    </table>
-  );
-}
-
 interface PeopleProps {
   readonly visit: Visit;
   readonly entries: readonly Recorded[];
@@ -132,11 +57,11 @@ function PeopleInvolvedSection({ visit, entries, hasNames }: PeopleProps) {
   );
 }
 
-interface Props extends EntryProps, ProposalTold {
-  readonly selection: Selection;
+interface Props extends ProposalTold {
+  readonly visit: Visit;
+  readonly story: EntryTable;
+  readonly support: EntryTable;
   readonly report: Report;
-  /** Describes the entries that only support the outcome. */
-  readonly tellSupport: DescribeEvent;
   readonly hasNames: boolean;
   readonly enclosures: readonly Enclosure[];
 }
@@ -148,24 +73,18 @@ interface Props extends EntryProps, ProposalTold {
 export const withoutEndTags = (html: string): string => html.replace(/<\/body><\/html>$/, '');
 
 export function CaseFileDocument({
-  selection,
+  visit,
+  story,
+  support,
   report,
   question,
   attached,
   effect,
   hasNames,
   enclosures,
-  tellSupport,
-  ...telling
 }: Props) {
-  const { visit } = telling;
   const { file: words, headings } = visit.words.caseFiles;
   const community = visit.community?.name ?? '';
-  const inStory = new Set(selection.story);
-  const repeated = findRepeatedBookings(selection.entries);
-  const { story = [], support = [] } = Object.groupBy(selection.entries, ({ position }) =>
-    inStory.has(position) && !repeated.has(position) ? 'story' : 'support',
-  );
   return (
     <html lang={visit.say.language}>
       <head>
@@ -200,10 +119,10 @@ export function CaseFileDocument({
             ))}
           </Section>
         )}
-        <PeopleInvolvedSection visit={visit} entries={story} hasNames={hasNames} />
+        <PeopleInvolvedSection visit={visit} entries={story.entries} hasNames={hasNames} />
         <Section title={words.history}>
           <p class="soft">{words.howToRead({ zone: visit.say.timeZone })}</p>
-          <LogEntryTable {...telling} entries={story} />
+          {story.table}
         </Section>
         <ProofLists visit={visit} report={report} checked={headings.checkable} />
         <Section title={words.howToCheck}>
@@ -214,10 +133,10 @@ export function CaseFileDocument({
           </p>
           <p>{words.keep}</p>
         </Section>
-        {support.length > 0 && (
+        {support.entries.length > 0 && (
           <details>
-            <summary>{words.support({ number: visit.say.number(support.length) })}</summary>
-            <LogEntryTable {...telling} tell={tellSupport} entries={support} />
+            <summary>{words.support({ number: visit.say.number(support.entries.length) })}</summary>
+            {support.table}
           </details>
         )}
       </body>

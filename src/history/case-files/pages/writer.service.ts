@@ -6,7 +6,6 @@ import {
   caseFileRoster,
   isSummaryTooLong,
   MAX_FILE_BYTES,
-  signCaseFile,
   streamCaseFile,
   type Cover,
   type Disclosure,
@@ -15,13 +14,21 @@ import {
 } from '../index.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { timingOf } from '#custody';
-import { Inquiries, LogReader, createPositionTimeLookup } from '#http';
+import {
+  compressFile,
+  Inquiries,
+  LogReader,
+  createPositionTimeLookup,
+  type CompressedFile,
+  type Download,
+} from '#http';
 import { defined, instantOf, type Recorded } from '#kernel';
 import { Proofs } from '../../proofs/proofs.service.ts';
 import { createEventDescriber } from '../../record/pages/sentences.ts';
 import { RecordNames } from '../../record/pages/record-names.ts';
 import type { Visit } from '#web/visit.ts';
 import { collectNames, keepLabelsInFindings, labelPeople, withNamesOfFile } from './cover.ts';
+import { renderEntryTable, splitEntries } from './entries.tsx';
 import { encloseExhibits, listExhibits, type Enclosure } from './exhibits.ts';
 import { CaseFileDocument, withoutEndTags } from './file.page.tsx';
 import { CaseFileNames } from './names.ts';
@@ -31,6 +38,15 @@ import { buildCaseFileTitle, collectSentences } from './wording.ts';
 
 /** For the lines about evidence that a file gains in its list of what is proven. */
 const SPARE_BYTES = 4_096;
+/** More evidence than this, in bytes, makes a file large. */
+const MAX_SMALL_EVIDENCE = 4 * 1024 * 1024;
+
+async function* withPauses(pieces: Iterable<string>, { pause }: Download): AsyncGenerator<string> {
+  for (const piece of pieces) {
+    yield piece;
+    await pause();
+  }
+}
 
 @Injectable()
 export class CaseFileWriter {
@@ -42,15 +58,16 @@ export class CaseFileWriter {
   ) {}
 
   /**
-   * With `disclosed`, the file also encloses as much of the evidence as a verifier can take, and then comes in pieces.
-   * @throws Rejection TooMuchForOneFile
+   * With `disclosed`, the file also encloses as much of the evidence as a verifier can take.
+   * @throws Rejection TooMuchForOneFile, TooManyDownloads
    */
   async write(
     reader: Visit,
     subject: Subject,
     selection: Selection,
-    disclosed?: Disclosure,
-  ): Promise<string | Iterable<string>> {
+    disclosed: Disclosure | undefined,
+    download: Download,
+  ): Promise<CompressedFile> {
     const { position, say, words } = reader;
     const { entries, hidden, stated, findings } = selection;
     const asking = { by: reader.viewer.person ?? 'case-files', asOf: position };
@@ -66,6 +83,11 @@ export class CaseFileWriter {
     const nameless = withNamesOfFile(reader, { person: () => words.people.somebody });
     const tellSupport = stated.view === 'limited' ? await createEventDescriber(nameless) : tell;
     const timing = (event: Recorded) => timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
+    const exhibits = disclosed ? await listExhibits(visit, selection, proposal.attached) : [];
+    if (exhibits.reduce((sum, { row }) => sum + (row?.size ?? 0), 0) > MAX_SMALL_EVIDENCE) await download.takeTurn();
+    const parts = splitEntries(selection);
+    const story = await renderEntryTable(parts.story, { visit, tell, timing }, download);
+    const support = await renderEntryTable(parts.support, { visit, tell: tellSupport, timing }, download);
     const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
 
     const compose = (enclosures: readonly Enclosure[]) => {
@@ -92,27 +114,24 @@ export class CaseFileWriter {
       const page = renderToString(
         CaseFileDocument({
           visit,
-          tell,
-          tellSupport,
-          timing,
-          selection,
+          story,
+          support,
           report,
           hasNames: !!disclosed,
           enclosures,
           ...proposal,
         }),
       );
-      return [withoutEndTags(page), { ...cover, ...excerpt }, (text: string) => this.proofs.signText(text)] as const;
+      const contents = enclosures.flatMap(({ content }) => content?.bytes ?? []);
+      const sign = (text: string) => this.proofs.signText(text);
+      return compressFile(
+        withPauses(streamCaseFile(withoutEndTags(page), { ...cover, ...excerpt }, sign, contents), download),
+      );
     };
 
-    const exhibits = disclosed ? await listExhibits(visit, selection, proposal.attached) : [];
-    const withoutEvidence = signCaseFile(...compose(exhibits.map((exhibit) => ({ ...exhibit, leftOut: 'tooLarge' }))));
+    const withoutEvidence = await compose(exhibits.map((exhibit) => ({ ...exhibit, leftOut: 'tooLarge' })));
+    if (withoutEvidence.length > MAX_FILE_BYTES) throw caseFileRejections.TooMuchForOneFile();
     if (exhibits.length === 0) return withoutEvidence;
-    const room = MAX_FILE_BYTES - Buffer.byteLength(withoutEvidence) - SPARE_BYTES;
-    const enclosures = await encloseExhibits(this.files, exhibits, room);
-    return streamCaseFile(
-      ...compose(enclosures),
-      enclosures.flatMap(({ content }) => content?.bytes ?? []),
-    );
+    return compose(await encloseExhibits(this.files, exhibits, MAX_FILE_BYTES - withoutEvidence.length - SPARE_BYTES));
   }
 }
