@@ -1,11 +1,13 @@
 // Pages that create letters with access codes for imported members who cannot vote online yet.
-import { Controller } from '@nestjs/common';
+import { Controller, Res } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
 import { communityRejections, INVITATION_KEY } from '#community';
 import { MoveRelinking } from '../../people/relinking.commands.ts';
 import {
   Acting,
   Command,
   Commands,
+  Downloads,
   ForLinkedPersons,
   LogReader,
   PublicUrl,
@@ -35,6 +37,7 @@ class MakeLetters {
 export class LetterPages {
   constructor(
     private readonly commands: Commands,
+    private readonly downloads: Downloads,
     private readonly secrets: Secrets,
     private readonly site: PublicUrl,
     private readonly clock: ServiceClock,
@@ -46,9 +49,10 @@ export class LetterPages {
   /**
    * Shows who still needs a letter. With `?since=`, it shows the printable letters that this steward has created since
    * that time instead.
+   * @param reply omitted when a refused form is shown again
    */
   @Page('')
-  async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+  async letters(@Visiting() visit: Visit, @Res({ passthrough: true }) reply?: FastifyReply): Promise<Html | SeeOther> {
     const { viewer, isPast, words } = visit;
     const { since, contact } = visit.query;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
@@ -56,17 +60,16 @@ export class LetterPages {
     if (isPast) return new SeeOther('/register/letters');
     const letters = await this.loadLetterStatus(visit);
     const made = since === undefined ? [] : letters.own.filter(({ madeAt }) => madeAt >= since);
+    const { title } = words.register.letters;
+    if (made.length === 0 || !reply)
+      return this.pages.show(visit, { title, main: LettersPage({ visit, letters, contact }) });
     const site = shareableOriginOf(visit.origin, this.site);
-    const main =
-      made.length > 0
-        ? await PrintableLettersPage({
-            visit,
-            letters: made,
-            contact: contact ?? visit.name(viewer.person ?? ''),
-            site,
-          })
-        : LettersPage({ visit, letters, contact });
-    return this.pages.show(visit, { title: words.register.letters.title, main });
+    return this.downloads.make(reply, async ({ takeTurn, pause }) => {
+      if (made.length > MAX_LETTERS) await takeTurn();
+      const asked = contact ?? visit.name(viewer.person ?? '');
+      const main = await PrintableLettersPage({ visit, letters: made, contact: asked, site, pause });
+      return this.pages.show(visit, { title, main });
+    });
   }
 
   @Form('', 'letters')

@@ -1,5 +1,6 @@
 // The page that shows who still needs a letter, and the printable letters.
 import { pickNoticeLanguage } from '#community';
+import type { Download } from '#http';
 import { msOfDuration } from '#kernel';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -124,19 +125,23 @@ export async function PrintableLettersPage({
   letters,
   contact,
   site,
+  pause,
 }: {
   readonly visit: Visit;
   readonly letters: readonly LetterMade[];
   readonly contact: string;
   readonly site: string;
+  readonly pause: Download['pause'];
 }) {
   const { say } = visit;
   const { letters: words } = visit.words.register;
   const [n, ready] = words.ready({ formatted: say.number(letters.length), count: letters.length });
   const inOrder = letters.toSorted((a, b) => visit.name(a.person).localeCompare(visit.name(b.person), say.language));
-  const printed = await renderInSteps(inOrder, (letter) => (
-    <PrintableLetter visit={visit} letter={letter} contact={contact} site={site} />
-  ));
+  const printed = await renderInSteps(
+    inOrder,
+    (letter) => <PrintableLetter visit={visit} letter={letter} contact={contact} site={site} />,
+    pause,
+  );
   return (
     <>
       <div class="no-print">
