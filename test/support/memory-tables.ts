@@ -174,6 +174,11 @@ class MemoryTable implements TableReader<Columns> {
     );
     return dated.toSorted((a, b) => msOfRow(a) - msOfRow(b)).slice(0, limit);
   }
+
+  laterThan(column: string, instant: string): readonly Read<Columns>[] {
+    const dated = new Set(this.first(column, undefined, Infinity));
+    return this.rows.filter((row) => dated.has(row) && msOf((row as Cells)[column] as string) > msOf(instant));
+  }
 }
 
 /** A simple reference model of a view, which can be read as of any position. */

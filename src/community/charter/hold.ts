@@ -6,7 +6,7 @@ import type { Rules } from './rules.ts';
 export const MAX_HOLD_HOURS = 72;
 
 /** Once a hold is ordered, another hold at the same place needs a vote until this much time has passed. */
-const REPEAT_NEEDS_VOTE = { days: 30 };
+export const REPEAT_NEEDS_VOTE = { days: 30 };
 
 /** Where a hold applies: a place, a facility, or both. The unused field is null in view rows and absent in events. */
 export interface HoldSite {

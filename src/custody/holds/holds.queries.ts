@@ -1,6 +1,6 @@
 // Queries for holds and the lots that they cover.
-import { isHoldActive, repeatNeedsVoteUntil } from '#community';
-import type { Instant } from '#kernel';
+import { isHoldActive, REPEAT_NEEDS_VOTE, toPageOptions } from '#community';
+import { after, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import type { holdsView } from './holds.view.ts';
@@ -19,19 +19,24 @@ const MAX_LOTS_BY_LOCATION = 500;
  * The holds that are active, or were ordered so recently that a new hold on the same place would need a vote. There is
  * at most one per place.
  */
-export const recentHolds = ({ hold }: HoldTables, now: Instant): HoldRow[] =>
-  [...hold.scan()].filter((row) => now < repeatNeedsVoteUntil(row));
+export const recentHolds = ({ hold }: HoldTables, now: Instant): readonly HoldRow[] =>
+  hold.laterThan('orderedAt', after(now, { days: -REPEAT_NEEDS_VOTE.days }));
 
-export const activeHolds = (tables: HoldTables, now: Instant): HoldRow[] =>
-  recentHolds(tables, now).filter((row) => isHoldActive(row, now));
+export const activeHolds = ({ hold }: HoldTables, now: Instant): HoldRow[] =>
+  hold.laterThan('until', now).filter((row) => isHoldActive(row, now));
 
-const holdsLotWasMovedUnder = ({ moved }: HoldTables, lot: string) => moved.get(lot)?.holds ?? [];
+/** The ids of the lots that were moved to safety under a hold. */
+function listMovedUnder(tables: HoldTables, hold: string, cursor?: string): string[] {
+  const { rows, next } = tables.moved.find({ text: hold, ...toPageOptions({ after: cursor }) });
+  const lots = rows.filter(({ holds }) => holds.includes(hold)).map(({ key }) => key);
+  return next === undefined ? lots : [...lots, ...listMovedUnder(tables, hold, next)];
+}
 
 /** The lot's active hold that ends last, or undefined if it has none. */
 export function findActiveHoldOnLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRow | undefined {
-  const moved = holdsLotWasMovedUnder(tables, lot.key);
-  return [...tables.hold.scan()]
-    .filter((row) => isHoldActive(row, now) && (moved.includes(row.key) || isAtHoldSite(lot, row)))
+  const moved = tables.moved.get(lot.key)?.holds ?? [];
+  return activeHolds(tables, now)
+    .filter((row) => moved.includes(row.key) || isAtHoldSite(lot, row))
     .toSorted((a, b) => b.until.localeCompare(a.until))[0];
 }
 
@@ -47,9 +52,8 @@ export function lotsOnHold(tables: HoldTables, { lot }: CustodyTables, hold: Hol
     limit: MAX_LOTS_BY_LOCATION,
   }).rows;
   const found = [...lists.flatMap((where) => [...lot.scan(where)]), ...named].filter((row) => isAtHoldSite(row, hold));
-  const moved = [...tables.moved.scan()]
-    .filter(({ key }) => holdsLotWasMovedUnder(tables, key).includes(hold.key))
-    .flatMap(({ key }) => lot.get(key) ?? [])
+  const moved = listMovedUnder(tables, hold.key)
+    .flatMap((key) => lot.get(key) ?? [])
     .filter(({ place }) => place !== hold.place);
   const there = new Map(found.map((row) => [row.key, row]));
   for (const { key } of moved) there.delete(key);

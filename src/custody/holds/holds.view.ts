@@ -19,9 +19,10 @@ const tables = {
       liftedBy: 'text?',
     },
     [['incident'], ['place'], ['facility']],
+    { ordered: ['orderedAt', 'until'] },
   ),
-  /** The holds under which each lot was moved to safety, keyed by lot id. */
-  moved: temporal({ holds: json<readonly string[]>() }),
+  /** The holds under which each lot was moved to safety, keyed by lot id. The text index finds a hold's lots. */
+  moved: temporal({ holds: json<readonly string[]>() }, [], { text: ['holds'] }),
 };
 
 function clearMovedLot(lot: string, { moved }: RowsOf<typeof tables>): void {
@@ -32,7 +33,7 @@ const NOT_LIFTED = { lifted: false, liftedBy: null };
 
 export const holdsView = view<HoldEvent | AnyLotEvent>()({
   name: 'holds',
-  version: 1,
+  version: 2,
   tables,
   project: {
     HoldOrdered({ data: { hold, place = null, facility = null, ...order }, time }, rows) {

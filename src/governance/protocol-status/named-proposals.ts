@@ -18,6 +18,7 @@ export function withNamesInTitles(tables: GovernanceTables, nameOf: NameOf, lang
       list: (options) => mapPage(proposal.list(options), withNamedTitle),
       find: (options) => mapPage(proposal.find(options), withNamedTitle),
       first: (...asked) => proposal.first(...asked).map(withNamedTitle),
+      laterThan: (...asked) => proposal.laterThan(...asked).map(withNamedTitle),
       count: (where) => proposal.count(where),
       *scan(where, after) {
         for (const row of proposal.scan(where, after)) yield withNamedTitle(row);

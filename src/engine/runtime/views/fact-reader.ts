@@ -115,6 +115,10 @@ export class FactReader {
     throw new Error(`${this.layout.name} holds facts, which are not ordered by anything but their positions`);
   }
 
+  laterThan(): never {
+    return this.first();
+  }
+
   private readPage(filter: Filter, low: number, high: number, limit: number, descending: boolean): Cells[] {
     const list = this.findListNumber(filter);
     const statements = this.lists.get(filter.list.at);

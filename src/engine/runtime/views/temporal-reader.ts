@@ -177,8 +177,7 @@ export class TemporalReader {
   }
 
   first(position: number, column: string, upTo: string | undefined, limit: number): ReadRow[] {
-    const ordered = this.layout.ordered.find(({ name }) => name === column);
-    if (!ordered) throw new Error(`${this.layout.name} is not declared as ordered by ${column}`);
+    const ordered = this.requireOrdered(column);
     const last = upTo === undefined ? Infinity : msOf(upTo);
     const tree = this.historyTreeOf(ordered.at);
     const members = readMembersInRange(
@@ -200,6 +199,24 @@ export class TemporalReader {
       const due = dated.filter(({ ms }) => ms <= last).slice(0, limit);
       return due.map(({ cells }) => this.decode(cells));
     });
+  }
+
+  laterThan(position: number, column: string, instant: string): ReadRow[] {
+    const [ordered, ms] = [this.requireOrdered(column), msOf(instant)];
+    const range = {
+      position,
+      low: { list: toTreeSecond(ms), id: 0 },
+      high: { list: toTreeSecond(Infinity), id: LAST_ID },
+    };
+    const members = readMembersInRange(this.historyTreeOf(ordered.at), range, Infinity).toSorted((a, b) => a.id - b.id);
+    // The tree knows only whole seconds, so its first one can include earlier rows.
+    return this.readRows(position, members).filter((row) => msOf(String(row[column])) > ms);
+  }
+
+  private requireOrdered(column: string): TableLayout['ordered'][number] {
+    const ordered = this.layout.ordered.find(({ name }) => name === column);
+    if (!ordered) throw new Error(`${this.layout.name} is not declared as ordered by ${column}`);
+    return ordered;
   }
 
   private cellsAt(position: number, id: number): Cells {

@@ -103,6 +103,7 @@ export function tablesAt<T extends Tables>(
       },
       first: (column, upTo, limit = FIRST) =>
         withErrorMapping(() => reader().table(name).first(position, column, upTo, limit)),
+      laterThan: (column, instant) => withErrorMapping(() => reader().table(name).laterThan(position, column, instant)),
       seeker(where, order) {
         const seek = withErrorMapping(() => (reader().table(name) as FactReader).seeker(position, where, order));
         return (from) => withErrorMapping(() => seek(from));

@@ -119,6 +119,11 @@ function agreeOn(
         remembered.first(column, upTo, limit),
         () => `first ${limit} of ${name} by ${column} up to ${upTo}`,
       );
+      same(
+        read.laterThan(column, upTo),
+        remembered.laterThan(column, upTo),
+        () => `${name} with ${column} after ${upTo}`,
+      );
     }
   }
 }
