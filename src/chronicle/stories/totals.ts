@@ -2,8 +2,8 @@
 // that is measured by weight.
 import { communityView, type CommunityTables } from '#community';
 import { ledgerView, materialCustodyView } from '#custody';
-import { defenceLogView } from '#defence/defence-log';
-import { add, negated, type Quantity } from '#kernel';
+import { countBlockedOffers, defenceLogView } from '#defence/defence-log';
+import { add, ALL_TIME, negated, type Quantity } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
 
 /** Reads views, all at the same position. */
@@ -70,7 +70,9 @@ export async function computeTotals(read: ReadView): Promise<Totals> {
   return {
     ...all,
     refusals: [...defence.attempts.scan()].reduce((sum, row) => sum + row.all, 0),
-    deniedOffers: [...defence.deniedOffer.scan()].length,
+    deniedOffers: countBlockedOffers(defence, [ALL_TIME])
+      .flat()
+      .reduce((sum, { count }) => sum + count, 0),
     materials: [...sums].map(([material, masses]) => ({
       material,
       name: custody.material.get(material)?.name ?? material,
