@@ -22,9 +22,9 @@ export { amendmentsView } from './deliberation/amendments.view.ts';
 export { listAttachments } from './deliberation/attachments.queries.ts';
 export {
   COMMENTS_PER_PAGE,
-  isStandingComment,
   listAppealsForSteward,
   listRepliesTo,
+  listUnanswered,
   type AwaitedAppeal,
   type CommentTables,
 } from './deliberation/comments.queries.ts';

@@ -1,7 +1,7 @@
 // Queries for comments. Access depends on a comment's current state, even when reading the past, so a historical query
 // cannot reveal a comment that was later hidden or withdrawn.
 import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
-import { maySee, type Audience, type Viewer } from '#kernel';
+import { maySee, type Audience, type Instant, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import { HIDDEN_COMMENT_STATES, type CommentState } from './comment.ts';
 import { commentsView } from './comments.view.ts';
@@ -114,26 +114,44 @@ export function listAppealsForSteward(
 }
 
 /** Whether a comment is neither withdrawn nor hidden. */
-export const isStandingComment = ({ state }: CommentRow): boolean => state === 'shown' || state === 'restored';
+const isStandingComment = ({ state }: CommentRow): boolean => state === 'shown' || state === 'restored';
+
+/** How far back to look for new comments. */
+interface Lookback {
+  readonly since: Instant;
+  /** The most comments to read from any one list. */
+  readonly limit: number;
+}
+
+/** The standing comments on a proposal or in a thread that the person has not answered, newest first. */
+export function listUnanswered(
+  { comment }: CommentTables,
+  where: { readonly proposal: string } | { readonly replyTo: string },
+  person: string,
+  { since, limit }: Lookback,
+): CommentRow[] {
+  const isKnown = ({ author, madeAt }: CommentRow): boolean => author === person || madeAt <= since;
+  // Most discussions are over, and their last comment shows it.
+  if (comment.list({ where, order: 'newest', limit: 1 }).rows.every(isKnown)) return [];
+  const { rows } = comment.list({ where, order: 'newest', limit });
+  const known = rows.findIndex(isKnown);
+  return rows.slice(0, known === -1 ? limit : known).filter(isStandingComment);
+}
 
 /**
  * The replies in each thread since the viewer last wrote in it, newest first. Pages file every reply under the thread's
  * first comment, so one that follows the viewer's own reply answers them too.
- * @param limit how many of the viewer's latest comments, and of each thread's latest replies, to read
  */
-export function listRepliesTo({ comment }: CommentTables, viewer: Viewer, limit: number): CommentRow[][] {
+export function listRepliesTo(tables: CommentTables, viewer: Viewer, lookback: Lookback): CommentRow[][] {
   const { person: author } = viewer;
   if (author === undefined) return [];
-  const listLatest = (where: { author: string } | { replyTo: string }) =>
-    comment.list({ where, order: 'newest', limit }).rows;
-  const own = listLatest({ author }).filter(isStandingComment);
+  const own = tables.comment
+    .list({ where: { author }, order: 'newest', limit: lookback.limit })
+    .rows.filter(isStandingComment);
   const threads = new Set(own.flatMap(({ key, replyTo }) => (replyTo === null ? [key] : [key, replyTo])));
-  return [...threads].map((replyTo) => {
-    const replies = listLatest({ replyTo });
-    const answered = replies.findIndex((reply) => reply.author === author);
-    const later = answered === -1 ? replies : replies.slice(0, answered);
-    return later.filter((reply) => isStandingComment(reply) && maySee(viewer, audienceOf(reply)));
-  });
+  return [...threads].map((replyTo) =>
+    listUnanswered(tables, { replyTo }, author, lookback).filter((reply) => maySee(viewer, audienceOf(reply))),
+  );
 }
 
 export const countStandingComments = ({ comment }: CommentTables, proposal: string): number =>
