@@ -36,7 +36,7 @@ export class Lookups {
     delegations: DelegationTables,
     present: CommunityTables,
   ): Promise<(row: ProposalRow) => InterimTally | undefined> {
-    const all = snapshotDelegations(delegations);
+    const all = rows.some((row) => row.delegation !== null) && snapshotDelegations(delegations);
     const counts = await Promise.all(
       rows.map(async (row): Promise<readonly [string, InterimTally | undefined]> => {
         const vote = currentVoteKey(row);

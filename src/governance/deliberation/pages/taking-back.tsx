@@ -6,6 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { TakeBackVote } from '../../proposals/proposal.commands.ts';
 import {
+  currentVoteKey,
   findVisibleProposal,
   type GovernanceTables,
   type ProposalRow,
@@ -18,10 +19,18 @@ export const takeBackForm = commandForm(TakeBackVote, {
   next: (_, { id }) => `/proposals/${String(id)}/measure`,
 });
 
-/** Tries the command, because only the log knows of every kind of ballot. */
-export async function renderTakeBackOffer(visit: Visit, { key, state, proposer }: ProposalRow, commands: Commands) {
+export async function renderTakeBackOffer(
+  visit: Visit,
+  tables: GovernanceTables,
+  row: ProposalRow,
+  commands: Commands,
+) {
+  const { key, state, proposer } = row;
   const { offer, form } = visit.words.decisions.takingBack;
   if (visit.isPast || proposer !== visit.viewer.person || (state !== 'frozen' && state !== 'voting')) return null;
+  const ballots = tables.ballot.list({ where: { vote: currentVoteKey(row) }, limit: 2 }).rows;
+  if (ballots.some(({ voter }) => voter !== proposer)) return null;
+  // The view has no other ballot, but only the log knows of every kind. So try the command, which reads the whole roll.
   if (await commands.previewRejection(Object.assign(new TakeBackVote(), { proposal: key }), proposer)) return null;
   return (
     <section class="no-print">
