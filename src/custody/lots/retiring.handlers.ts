@@ -6,17 +6,21 @@ import { loadRetiringContext, partyRetirementDecider, partyStream } from '#commu
 import { DeciderHandler } from '#http';
 import type { ReaderOf } from '#runtime';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
+import { TRANSFER_STATES } from '../material-custody/transfer.rows.ts';
 
 type Tables = ReaderOf<typeof materialCustodyView.tables>;
 
 const hasDealings = ({ lot, holding, place, request, transfer }: Tables, party: string): boolean =>
   [
-    lot.find({ where: { owner: party }, limit: 1 }),
-    holding.find({ where: { custodian: party }, limit: 1 }),
-    place.find({ where: { party }, limit: 1 }),
-    request.find({ where: { party }, limit: 1 }),
-    transfer.find({ where: { to: party }, limit: 1 }),
-    transfer.find({ where: { from: party }, limit: 1 }),
+    lot.list({ where: { owner: party }, limit: 1 }),
+    holding.list({ where: { custodian: party }, limit: 1 }),
+    place.list({ where: { party }, limit: 1 }),
+    request.list({ where: { party }, limit: 1 }),
+    // Transfers are indexed by party only together with their state.
+    ...TRANSFER_STATES.flatMap((state) => [
+      transfer.list({ where: { to: party, state }, limit: 1 }),
+      transfer.list({ where: { from: party, state }, limit: 1 }),
+    ]),
   ].some(({ rows }) => rows.length > 0);
 
 @CommandHandler(RetireParty)

@@ -255,8 +255,12 @@ function toBalances(sums: readonly Balance[]): Balances {
 
 type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding'>;
 
-const canUseStoredTotals = (viewer: Viewer, { search, owner, place }: LotSearch): boolean =>
-  maySee(viewer, ['community']) && search === undefined && owner === undefined && place === undefined;
+/** A holder's representatives see all of its lots, so its totals tell them nothing more. */
+const canUseStoredTotals = (viewer: Viewer, { search, owner, place, custodian }: LotSearch): boolean =>
+  maySee(viewer, ['community', ...toPartyAudiences(custodian ?? null)]) &&
+  search === undefined &&
+  owner === undefined &&
+  place === undefined;
 
 /**
  * Reads the view's running totals for the whole stock or one party. Undefined if the lots have to be added up instead.
@@ -274,8 +278,9 @@ function readStoredBalances(
   return toBalances(rows.map((row) => ({ material: row.material, quantity: quantityOf(row), lots: row.lots })));
 }
 
-/** How many lots match a filter. Undefined if finding out would mean reading them all. */
+/** How many lots match a filter, for members. Undefined if finding out would mean reading them all. */
 export function countLotsIfCheap(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
+  if (!maySee(viewer, ['community'])) return undefined;
   const sums = readStoredBalances(tables, viewer, asked);
   if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
   const { custodian, material } = asked;

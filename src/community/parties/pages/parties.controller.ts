@@ -136,7 +136,7 @@ export class PartyPages {
       custody,
       governance,
       holds:
-        custody.lot.count({ custodian: party }) === 0
+        custody.lot.list({ where: asked, limit: 1 }).rows.length === 0
           ? undefined
           : summariseStock(visit, custody, asked, await runInSteps(sumBalances(custody, viewer, asked))).heading,
       requests: listRequests(custody, viewer, { party, limit: RECENT_REQUESTS_SHOWN }).rows,
