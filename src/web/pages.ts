@@ -17,10 +17,11 @@ export class Pages {
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
   ) {}
 
-  show(visit: Visit, shown: Shown): Html {
+  async show(visit: Visit, shown: Shown): Promise<Html> {
     const status = shown.status ?? visit.refused?.rejection.status ?? 200;
     const around = {
       strata: visit.isPast ? this.core.strata() : undefined,
+      tabs: await visit.listTabs(),
       asset: assetPath,
       top: this.example && ExampleSignInBar({ visit, cast: this.example.cast }),
     };

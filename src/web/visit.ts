@@ -43,7 +43,7 @@ export interface VisitFacts {
   /** The id of the sign-in that the reader's cookie belongs to. */
   readonly signIn?: string | undefined;
   readonly evidenceLimit: number;
-  readonly tabs?: readonly Tab[];
+  readonly listTabs?: () => Promise<readonly Tab[]>;
   readonly open: (sealed: string) => string | undefined;
   readonly names: NameIndex;
   /** Overrides the look-up of people's and parties' names. */
@@ -138,9 +138,9 @@ export class Visit {
     return submittedFieldsOf(this.facts.request).find(([field]) => field === name)?.[1];
   }
 
-  /** The tabs that the reader is offered. */
-  get tabs(): readonly Tab[] {
-    return this.facts.tabs ?? [];
+  /** The tabs that the reader is offered. Finding them reads several views, so only a page that is shown asks. */
+  async listTabs(): Promise<readonly Tab[]> {
+    return this.facts.listTabs?.() ?? [];
   }
 
   /** The largest file that can be filed as evidence, in bytes. */

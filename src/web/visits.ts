@@ -83,7 +83,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       position,
       people,
       isPast,
-      tabs: await this.tabs.list(viewerOfRequest(request).viewer, request.url),
+      listTabs: () => this.tabs.list(viewerOfRequest(request).viewer, request.url),
       now: isPast ? (chosen ?? createPositionTimeLookup(this.log)(position)) : this.clock.now(),
     };
     const visit = await this.createVisit({ ...facts, refused: undefined });

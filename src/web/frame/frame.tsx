@@ -42,6 +42,8 @@ interface LinkPreview {
 export interface Around {
   /** The core is folded away, except on pages of the past. */
   readonly strata: Strata | undefined;
+  /** The tabs that the reader is offered. */
+  readonly tabs: readonly Tab[];
   readonly asset: (name: string) => string;
   /** Above everything: who one can be in the example. */
   readonly top?: VNode | undefined;
@@ -119,7 +121,7 @@ export function Document({
   const { marks = [], alone = false, replay, main } = shown;
   const { strata, asset, top } = around;
   const current = shown.tab ?? tabOfPath(visit.path);
-  const tabs = { current, offered: TAB_NAMES.filter((tab) => tab === shown.tab || visit.tabs.includes(tab)) };
+  const tabs = { current, offered: TAB_NAMES.filter((tab) => tab === shown.tab || around.tabs.includes(tab)) };
   const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
   return (
     <html lang={say.language} class={[isPast && 'then', alone && 'alone'].filter(Boolean).join(' ') || undefined}>

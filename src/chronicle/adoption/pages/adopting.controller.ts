@@ -68,7 +68,7 @@ export class AdoptingPages {
   ) {}
 
   @Page('')
-  start(@Visiting() visit: Visit): Html {
+  start(@Visiting() visit: Visit): Promise<Html> {
     return this.show(visit, StartPage({ visit }));
   }
 
@@ -144,7 +144,7 @@ export class AdoptingPages {
   }
 
   /** Most steps are responses to a POST, so the page cannot be refreshed by fetching its URL again. */
-  private show(visit: Visit, main: Shown['main']): Html {
+  private show(visit: Visit, main: Shown['main']): Promise<Html> {
     const { title } = visit.words.adoption;
     return this.pages.show(visit, { title, alone: true, refreshesItself: true, main });
   }

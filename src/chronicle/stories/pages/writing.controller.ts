@@ -193,14 +193,14 @@ export class StoryWritingPages {
    * Redirects or refuses anybody who may not write now. A rejected form is still shown to non-writers, so that their
    * text is not lost.
    */
-  private redirectOrRefuseNonWriter(visit: Visit, title: string): Html | SeeOther | undefined {
+  private redirectOrRefuseNonWriter(visit: Visit, title: string): Promise<Html> | SeeOther | undefined {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/stories'));
     if (mayWrite(visit) || visit.refused) return undefined;
     return this.pages.show(visit, { title, status: 403, main: NotAWriterPage({ visit, title }) });
   }
 
-  private showEditorPage(props: Parameters<typeof EditorPage>[0]): Html {
+  private showEditorPage(props: Parameters<typeof EditorPage>[0]): Promise<Html> {
     const { visit, title } = props;
     return this.pages.show(visit, { title, scripts: ['draft'], main: EditorPage(props) });
   }

@@ -55,7 +55,7 @@ export class AccessKeyPages {
   }
 
   @Page('new/:kind')
-  newKey(@Visiting() visit: Visit): Html | SeeOther {
+  async newKey(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { kind: asked = '' } = visit.params;
     const kind = ACCESS_KEY_KINDS.find((one) => one === asked) ?? notFound('kind of access key', asked);
     const title = visit.words.accessKeys[kind].create;

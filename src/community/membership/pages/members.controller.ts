@@ -35,7 +35,7 @@ export class MemberPages {
   async members(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.people.community.get(SELF)?.status !== 'in-force' && !visit.isPast) return new SeeOther('/founding');
     const { viewer, query } = visit;
-    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Promise<Html> =>
       this.pages.show(visit, { title: visit.words.joining.members.title, main });
     if (!viewer.member && !viewer.roles.includes('auditor')) return renderPage(MembersOnlyNotice({ visit }));
     if (searchQueryOf(visit) !== '')

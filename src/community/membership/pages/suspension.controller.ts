@@ -28,7 +28,7 @@ export class SuspensionPages {
     if (viewer.person !== id) assertMembersOnly(viewer);
     const member = readMember(people, viewer, open, id) ?? notFound('member', id);
     const shown = readMemberSuspension(people, viewer, open, id);
-    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Promise<Html> =>
       this.pages.show(visit, { title: visit.words.standing.suspension.title, main });
     if (!shown)
       return renderPage(

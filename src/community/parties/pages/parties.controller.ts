@@ -55,7 +55,7 @@ export class PartyPages {
   }
 
   @Page('new')
-  add(@Visiting() visit: Visit): Html | SeeOther {
+  async add(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const mayAdd = registrablePartyKinds(visit.viewer.roles).length > 0 && !visit.isPast;
     if (!mayAdd && !visit.refused) return new SeeOther(visit.to('/parties'));
     return this.pages.show(visit, { title: visit.words.parties.add, main: AddPartyPage({ visit }) });
@@ -85,7 +85,7 @@ export class PartyPages {
   }
 
   @Page(':party/invitations')
-  invitation(@Visiting() visit: Visit): Html | SeeOther {
+  async invitation(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const party = requireParty(visit);
     if (!mayInviteRepresentative(visit, party) && !visit.refused)
       return new SeeOther(visit.to(`/parties/${party.party}`));

@@ -25,7 +25,7 @@ export class InvitationPages {
   ) {}
 
   @Page('')
-  all(@Visiting() visit: Visit): Html | SeeOther {
+  async all(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, people, words } = visit;
     const mayInvite = viewer.roles.includes('steward') && people.community.get(SELF)?.status === 'in-force';
     if (!mayInvite && !visit.refused) return new SeeOther(visit.to('/members'));

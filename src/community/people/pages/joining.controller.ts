@@ -75,7 +75,7 @@ export class JoiningPages {
     const row = readOpenInvitation(visit.people, visit.params['invitation'] ?? '');
     // The `inviter` script fetches the name of the person who issued the invitation. A poster does not need it.
     const scripts = row?.several ? ['code'] : ['code', 'inviter'];
-    const renderPage = (main: Parameters<Pages['show']>[1]['main'], status = 200): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main'], status = 200): Promise<Html> =>
       this.pages.show(visit, {
         title: join.title,
         alone: true,

@@ -87,7 +87,7 @@ export class SignInPages {
             signedOut,
             hasSteward: isAnyStewardSignedIn(visit, this.standing),
           });
-    const page = this.pages.show(visit, { title, main });
+    const page = await this.pages.show(visit, { title, main });
     const { to = '/' } = visit.query;
     if (!request || this.issuer || returnToQuery(to) === '') return page;
     // A link from another device cannot know which page this browser wanted, so the browser remembers it.

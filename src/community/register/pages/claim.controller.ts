@@ -56,7 +56,7 @@ export class ClaimPages {
     const { people, now, open } = visit;
     const { person, linked } = visit.viewer;
     const { claim } = visit.words.register;
-    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Promise<Html> =>
       this.pages.show(visit, { title: claim.title, alone: true, scripts: ['code'], main });
     if (person !== undefined && linked)
       return renderPage(AccessGrantedPage({ visit, isPosted: this.post.means !== 'file' }));

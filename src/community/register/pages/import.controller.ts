@@ -31,7 +31,7 @@ export class ImportPages {
     const { viewer, people, params, query, position, words } = visit;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
     const shown = findPendingImport(people);
-    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Promise<Html> =>
       this.pages.show(visit, { title: nameBeingAdded(visit) ?? words.register.title, main });
     if (shown === undefined || shown.import !== params['import']) return renderPage(ImportClosedPage({ visit }));
     const part = /^\d{1,3}$/.test(query['part'] ?? '') ? Number(query['part']) : 0;

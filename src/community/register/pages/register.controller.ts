@@ -130,7 +130,7 @@ export class RegisterPages {
    * Renders the page for an invalid register. If the steward can resolve it by answering a question (sheet, hidden rows,
    * columns or namesakes), it asks that. Otherwise it lists the errors to correct in the file.
    */
-  private showInvalidRegister(upload: UploadState, { details, status }: Rejection): Html {
+  private showInvalidRegister(upload: UploadState, { details, status }: Rejection): Promise<Html> {
     const { visit } = upload;
     const { faults, total, sheets, hiddenRows, question } = details as unknown as Invalid;
     if (sheets) return this.renderPage(visit, SheetChoicePage({ ...columnStepProps(upload), sheets }));
@@ -144,7 +144,7 @@ export class RegisterPages {
     );
   }
 
-  private renderPage(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Html {
+  private renderPage(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Promise<Html> {
     return this.pages.show(visit, {
       title: visit.words.register.title,
 

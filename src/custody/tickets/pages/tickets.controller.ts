@@ -146,7 +146,7 @@ export class TicketFilePages {
     return this.showImportPage(visit, intakes.length > 0 ? PreviewPage(step) : NothingNewPage(step));
   }
 
-  private showImportPage(visit: Visit, main: VNode, more: Partial<Shown> = {}): Html {
+  private showImportPage(visit: Visit, main: VNode, more: Partial<Shown> = {}): Promise<Html> {
     return this.pages.show(visit, { title: visit.words.custody.tickets.title, main, ...more });
   }
 }

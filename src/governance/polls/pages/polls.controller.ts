@@ -43,7 +43,7 @@ export class PollPages {
   }
 
   @Page('new')
-  fresh(@Visiting() visit: Visit): Html {
+  fresh(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     return this.pages.show(visit, { title: visit.words.polls.ask, alone: true, main: AskingPage({ visit }) });
   }

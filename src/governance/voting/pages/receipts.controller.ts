@@ -32,13 +32,13 @@ export class ReceiptPages {
   /** Checks a receipt. This changes nothing, so a receipt can be checked any number of times. */
   @Form('', 'ask')
   @Public()
-  check(@Command(ShownReceipt) { receipt: text }: ShownReceipt, @Visiting() visit: Visit): Html {
+  check(@Command(ShownReceipt) { receipt: text }: ShownReceipt, @Visiting() visit: Visit): Promise<Html> {
     const receipt = parseReceipt(text);
     const key = visit.community ? this.proofs.publicKey() : undefined;
     return this.render(visit, receipt ? checkReceiptAgainstLog(receipt, this.log, key) : 'unreadable', text);
   }
 
-  private render(visit: Visit, checked?: CheckedReceipt | 'unreadable', text = ''): Html {
+  private render(visit: Visit, checked?: CheckedReceipt | 'unreadable', text = ''): Promise<Html> {
     return this.pages.show(visit, {
       title: visit.words.decisions.receipt.check.title,
       scripts: ['receipt'],

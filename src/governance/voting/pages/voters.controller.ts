@@ -47,7 +47,7 @@ export class VoterPages {
     );
   }
 
-  private showVoterList(visit: Visit, row: ProposalRow, list: VoterList, voters: Voters): Html {
+  private showVoterList(visit: Visit, row: ProposalRow, list: VoterList, voters: Voters): Promise<Html> {
     return this.pages.show(visit, {
       title: visit.words.decisions.voters[list],
       main: VotersPage({ visit, row, list, voters }),

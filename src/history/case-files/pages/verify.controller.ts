@@ -30,7 +30,7 @@ export class VerifyPages {
   ) {}
 
   @Page('verify')
-  form(@Visiting() visit: Visit): Html {
+  form(@Visiting() visit: Visit): Promise<Html> {
     const main = VerifyForm({ visit, ownKey: this.communityPublicKey(visit) });
     return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main });
   }

@@ -34,7 +34,7 @@ export class TokenPages {
   ) {}
 
   @Page('')
-  own(@Visiting() visit: Visit): Html | SeeOther {
+  async own(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     if (visit.isPast) return new SeeOther(visit.to('/my-page'));
     const ending = this.standing.tokensEndedAt(visit.viewer.person);
