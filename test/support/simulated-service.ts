@@ -4,24 +4,29 @@ import { Person } from './person.ts';
 import { headOf } from './requests.ts';
 import { startTestService, type ServiceHere, type ServiceHereOptions } from './service.ts';
 
-/** Where the clock starts. */
 const MORNING = '2147-03-01T09:00:00.000Z';
+
+export interface SimulatedOptions extends ServiceHereOptions {
+  /** Where the clock starts. */
+  readonly begins?: string;
+}
 
 export class SimulatedService {
   readonly service: ServiceHere;
   /** A visitor without a token. */
   readonly anybody: Person;
-  private now = MORNING;
+  private now: string;
 
-  private constructor(service: ServiceHere) {
+  private constructor(service: ServiceHere, now: string) {
+    this.now = now;
     this.service = service;
     this.anybody = new Person(service.url);
   }
 
-  static async open({ argv = [], ...options }: ServiceHereOptions = {}): Promise<SimulatedService> {
+  static async open({ argv = [], begins = MORNING, ...options }: SimulatedOptions = {}): Promise<SimulatedService> {
     const service = await startTestService({ ...options, argv: ['--clock', 'simulated', ...argv] });
-    await service.passTime(MORNING);
-    return new SimulatedService(service);
+    await service.passTime(begins);
+    return new SimulatedService(service, begins);
   }
 
   /** The first founder, with a token that outlasts any test. */

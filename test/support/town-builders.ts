@@ -1,11 +1,10 @@
 // Builders of a `TestTown` that has its own service and a simulated clock.
 import { randomUUID } from 'node:crypto';
 import { communityView } from '#community';
-import type { ServiceHereOptions } from './service.ts';
-import { SimulatedService } from './simulated-service.ts';
+import { SimulatedService, type SimulatedOptions } from './simulated-service.ts';
 import { TestTown } from './town.ts';
 
-export interface TownOptions extends ServiceHereOptions {
+export interface TownOptions extends SimulatedOptions {
   /** Overrides for the charter's default rules. */
   readonly rules?: object;
 }
