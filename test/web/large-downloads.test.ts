@@ -1,15 +1,17 @@
 // Large downloads from a running service: they are whole, they take turns, and a broken one does not look whole.
+import { randomBytes } from 'node:crypto';
 import { mock } from 'node:test';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import { readSheet } from 'read-excel-file/node';
-import { Downloads, type Download } from '#http';
+import { Downloads, Inquiries, type Download } from '#http';
 import { edgeRejections } from '#engine/http/problems/rejections.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 const LOADS = 8_000;
 const PLACES = 250;
+const AS_PAGE = { accept: 'text/html' };
 let town: TownWithYard;
 let oil: string;
 
@@ -28,8 +30,8 @@ beforeAll(async () => {
 afterEach(() => mock.restoreAll());
 afterAll(() => town.close());
 
-const get = (path: string, headers: object = {}) =>
-  fetch(town.service.url + path, { headers: { authorization: `Bearer ${town.kim.token}`, ...headers } });
+const get = (path: string, headers: object = {}, { token } = town.kim) =>
+  fetch(town.service.url + path, { headers: { authorization: `Bearer ${token}`, ...headers } });
 
 describe('a long list', () => {
   test.each(['br', 'identity'])('has every row, and the columns that only one row needs, as %s', async (encoding) => {
@@ -45,6 +47,23 @@ describe('a long list', () => {
     expect(new Set(rows.map((row) => row[headings.indexOf('Ticket')]).filter(Boolean)).size).toBe(LOADS);
     expect(rows.at(-1)?.[headings.indexOf('Litres')]).toBe(3);
   });
+});
+
+test('a case file with a long history is made in its turn', async () => {
+  const { app } = town.service.service.edge;
+  const [inquiries, downloads] = [app.get(Inquiries), app.get(Downloads)];
+  const [answer, make] = [inquiries.answer.bind(inquiries), downloads.make.bind(downloads)];
+  const steps: string[] = [];
+  mock.method(inquiries, 'answer', (...asked: Parameters<typeof answer>) =>
+    steps.push(asked[0].name) === 1 ? 'large' : answer(...asked),
+  );
+  mock.method(downloads, 'make', (...[reply, work]: Parameters<typeof make>) =>
+    make(reply, ({ pause, takeTurn }) =>
+      work({ pause, takeTurn: () => takeTurn().then(() => void steps.push('turn')) }),
+    ),
+  );
+  expect(await (await get(`/case-files/lot/${oil}`, AS_PAGE)).text()).toContain('biolithic-case-file-1');
+  expect(steps.slice(0, 3)).toEqual(['small-case-file-entries', 'turn', 'case-file-entries']);
 });
 
 describe('when no turn is to be had', () => {
@@ -66,10 +85,24 @@ describe('when no turn is to be had', () => {
     expect(await response.text()).toContain('busy with other large downloads');
   });
 
+  test('so is the keeper who asks for her data, which has every load', async () => {
+    refuseTurns();
+    expect((await get('/my-page/data')).status).toBe(429);
+  });
+
+  test('so is a party who asks for a case file with much evidence', async () => {
+    const { body } = await town.kim.brings(Buffer.concat([Buffer.from('OggS'), randomBytes(5_000_000)]), 'audio/ogg');
+    const dispute = await town.makes(town.kim, 'POST /cases', { lot: oil, statement: 'Wet.', evidence: [body.hash] });
+    await town.shown();
+    refuseTurns();
+    expect((await get(`/case-files/case/${dispute}?with=names`, AS_PAGE)).status).toBe(429);
+    expect((await get(`/case-files/case/${dispute}`, AS_PAGE)).status).toBe(200);
+  });
+
   test('small files are still served', async () => {
     refuseTurns();
     for (const path of [`/movements.csv?lot=${oil}`, '/places.xlsx', '/my-page/data', `/case-files/lot/${oil}`])
-      expect([path, (await get(path, { accept: 'text/html' })).status]).toEqual([path, 200]);
+      expect([path, (await get(path, AS_PAGE, town.mara)).status]).toEqual([path, 200]);
   });
 });
 

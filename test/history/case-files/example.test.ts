@@ -4,7 +4,8 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseFileEntries, verifyCaseFile, type FileKind } from '#history/case-files';
+import { lotStream } from '#custody';
+import { caseFileEntries, smallCaseFileEntries, verifyCaseFile, type FileKind } from '#history/case-files';
 import { readExample } from '#cli/story/example.ts';
 import { loadViewer } from '#community';
 import { logFileIn, openLogReader, type LogReader } from '#event-log';
@@ -207,6 +208,16 @@ test('a lot’s file reads the lot’s own streams, and never scans the log', ()
   expect(
     caseFileEntries.answer(readLogAsOf(streamsOnly, catalogue, Infinity), asked)?.findings.lot?.held,
   ).toBeDefined();
+});
+
+test('a file is found to be large without reading all of its history', () => {
+  const id = subjects().lot[0] as string;
+  const asked = { subject: { kind: 'lot', id }, viewer: viewerFor(cast['member']), isInvolved: false } as const;
+  const [first] = reader.readStream(lotStream(id));
+  const endless = { readStream: () => Array(4_096).fill(first), readOf: () => [], readFacts: () => [] };
+  expect(smallCaseFileEntries.answer(readLogAsOf(endless, catalogue, Infinity), asked)).toBe('large');
+  const whole = readLogAsOf(reader, catalogue, Infinity);
+  expect(smallCaseFileEntries.answer(whole, asked)).toEqual(caseFileEntries.answer(whole, asked));
 });
 
 test('a file is a download, and a file as of a past moment shows nothing later', async () => {
