@@ -160,7 +160,10 @@ export async function listening(child: ChildProcess, pattern: RegExp): Promise<n
  * The built service on a store. It has no rate limit, unless it is to keep the one that it ships with.
  * `root` is the checkout to run, if it is not this one.
  */
-export async function startProduct(data: string, { isRateLimited = false, root = ROOT } = {}): Promise<Running> {
+export async function startProduct(
+  data: string,
+  { isRateLimited = false, isExample = false, root = ROOT } = {},
+): Promise<Running> {
   const began = performance.now();
   const flags = [
     '--data',
@@ -170,9 +173,10 @@ export async function startProduct(data: string, { isRateLimited = false, root =
     '--log-level',
     'silent',
     ...(isRateLimited ? [] : ['--rate-limit', '0']),
+    ...(isExample ? ['--example'] : []),
   ];
   const child = spawn(join(root, 'bin/biolithic'), ['start', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] });
-  const port = await listening(child, /listens on http:\/\/127\.0\.0\.1:(\d+)/);
+  const port = await listening(child, /(?:listens on|^Open) http:\/\/127\.0\.0\.1:(\d+)/);
   await untilReady(`http://127.0.0.1:${port}`, 1_800_000);
   return running(child, port, performance.now() - began);
 }
@@ -208,6 +212,14 @@ export const servingSecondsOf = (pid: number): number =>
     .flatMap((thread) => statOf(`/proc/${pid}/task/${thread}/stat`))
     .filter((stat) => !stat.includes('(WorkerThread)'))
     .reduce((sum, stat) => sum + secondsIn(stat), 0);
+
+/** Starts a stopwatch for the CPU of all threads, in ms. Unlike `cpuSecondsOf`, it is fine enough for one request. */
+export function startCpuWatch(pid: number): () => number {
+  const read = (thread: string) => statOf(`/proc/${pid}/task/${thread}/schedstat`).map((stat) => parseInt(stat) / 1e6);
+  const byThread = () => readdirSync(`/proc/${pid}/task`).flatMap((id) => read(id).map((ms) => [id, ms] as const));
+  const before = new Map(byThread());
+  return () => byThread().reduce((sum, [thread, ms]) => sum + ms - (before.get(thread) ?? 0), 0);
+}
 
 export const PEAK_MEMORY = ['at most', 700] as const;
 

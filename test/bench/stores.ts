@@ -42,9 +42,18 @@ export async function prepareStore(
   keep?: BenchOptions['keep'],
 ): Promise<string> {
   const make = async () => settle(await HISTORIES[history](events));
-  if (keep === undefined) return make();
   // A year ends today, so yesterday's is of no use.
-  const kept = join(keep, history === 'year' ? `year-${events}-${TODAY}` : `${history}-${events}`);
+  return keepStore(history === 'year' ? `year-${events}-${TODAY}` : `${history}-${events}`, make, keep);
+}
+
+/** A copy of the store that is kept under this name. It is made first if there is none. */
+export async function keepStore(
+  name: string,
+  make: () => Promise<string>,
+  keep: BenchOptions['keep'],
+): Promise<string> {
+  if (keep === undefined) return make();
+  const kept = join(keep, name);
   if (!existsSync(kept)) {
     const made = await make();
     rmSync(`${kept}.part`, { recursive: true, force: true });

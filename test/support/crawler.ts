@@ -15,7 +15,7 @@ const FILE = /\.[a-z]+(\?|$)/;
 const CHOOSING = new Set(['show', 'kind', 'start']);
 
 /** `/lots/4f…?cursor=x` is of the kind `/lots/:?cursor`. */
-function kindOf(address: string): string {
+export function kindOf(address: string): string {
   const { pathname, searchParams } = new URL(address, 'http://town');
   const query = [...searchParams].map(([name, value]) => (CHOOSING.has(name) ? `${name}=${value}` : name));
   const path = pathname
@@ -37,7 +37,7 @@ export const shapeOf = (kind: string, html: string): string =>
     ),
   ].join(' ');
 
-const linksIn = (html: string): string[] =>
+export const linksIn = (html: string): string[] =>
   [...html.matchAll(/<a [^>]*href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'));
 
 /** The HTML that a phone shows before any section or the menu is opened. */

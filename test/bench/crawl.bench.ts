@@ -1,0 +1,189 @@
+// Reads everything in two histories, one ten times the other. Prints what costs more than twice as much although its
+// answer has not grown so, what makes others wait, and what it could not reach.
+import { planCrawl, SPREADSHEETS, UNREACHABLE, type Read } from './crawl-plan.ts';
+import { makeUnlistedThings, Site } from './crawl-site.ts';
+import {
+  compared,
+  interleaved,
+  stated,
+  worstOf,
+  type Bench,
+  type BenchOptions,
+  type Emit,
+  type Figure,
+} from './harness.ts';
+import { newDirectory, startCpuWatch, startProduct } from './product.ts';
+import { repeatExample } from './repeated.ts';
+import { keepStore } from './stores.ts';
+import { watch } from './waiting.ts';
+
+const READERS = ['steward', 'member', 'outsider', 'visitor'];
+const MAX_GROWTH = 2;
+const MAX_WAIT_MS = 500;
+/** A smaller difference in CPU is noise. */
+const MIN_DIFFERENCE_MS = 2;
+
+/** The kinds of read that may grow, by their reason. `docs/performance.md` names the same. None may make others wait. */
+const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
+  'worked out from the log itself, on a worker thread':
+    /\/(recount|outlook|tally-over-time|delegates|preview|minutes|disputes\/:)/,
+  'adds up what happened in its period': /^\/series\?measure=(votes|turnout)|^\/gatherings\/:(\/material)?$/,
+  'reads the lots in stock, at a place or up to a fixed number': /^\/places(\/:)?$|^\/search/,
+};
+
+async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, many: Site]> {
+  const play = async () => {
+    const data = newDirectory();
+    await (await startProduct(data, { isExample: true })).stop();
+    return data;
+  };
+  const example = await keepStore('example', play, keep);
+  const start = async (times: number) => {
+    const make = async () => {
+      const data = await repeatExample(example, times);
+      await (await Site.start(data)).service.stop();
+      return data;
+    };
+    return Site.start(await keepStore(`repeated-${times}`, make, keep));
+  };
+  return [await start(quick ? 10 : 20), await start(quick ? 100 : 200)];
+}
+
+async function measure(site: Site, read: Read, address: string) {
+  const [cpuTaken, began] = [startCpuWatch(site.service.pid), performance.now()];
+  const { status, text } = await site.get({ ...read, address });
+  return { address, status, length: text.length, elapsed: performance.now() - began, cpu: cpuTaken() };
+}
+
+type Measured = Awaited<ReturnType<typeof measure>>;
+
+/** An answer that has grown may cost twice as much for each byte. */
+function limitFor(few: Measured, many: Measured): number {
+  const longer = many.length / few.length;
+  return MAX_GROWTH * (longer > MAX_GROWTH ? longer : 1);
+}
+
+const isOver = (limit: number, few: number, many: number) => many > limit * few && many - few > MIN_DIFFERENCE_MS;
+
+/** Measures again, after a change each time. Noise only adds, so the cheapest round counts. */
+async function confirmGrowth(few: Site, many: Site, read: Read, address: string, limit: number) {
+  const costOn = (site: Site) => async () => {
+    await site.change();
+    return (await measure(site, read, address)).cpu;
+  };
+  let [small, large] = [Infinity, Infinity];
+  for (let rounds = 0; rounds < 3; rounds += 1) {
+    const costs = await interleaved(2, { few: costOn(few), many: costOn(many) });
+    [small, large] = [Math.min(small, ...costs.few), Math.min(large, ...costs.many)];
+    if (!isOver(limit, small, large)) return undefined;
+  }
+  return [small, large] as const;
+}
+
+async function confirmWait(site: Site, read: Read, address: string): Promise<number | undefined> {
+  let least = Infinity;
+  for (let round = 0; round < 2 && least > MAX_WAIT_MS; round += 1) {
+    await site.change();
+    least = Math.min(least, (await watch(site.service, () => site.get({ ...read, address }))).wait);
+  }
+  return least > MAX_WAIT_MS ? least : undefined;
+}
+
+const titleOf = ({ kind, format, reader }: Read): string => `${kind} (${format}, ${reader})`;
+
+/** Reads each address once in both histories. */
+async function measureRead(few: Site, many: Site, read: Read): Promise<[small: Measured, large: Measured][]> {
+  const pairs: [Measured, Measured][] = [];
+  for (const address of read.addresses)
+    pairs.push([await measure(few, read, address), await measure(many, read, address)]);
+  return pairs;
+}
+
+const toGrowth = (read: Read, small: number, large: number, limit?: number): Figure =>
+  compared({
+    name: `crawl/growth ${titleOf(read)}`,
+    unit: 'ms CPU',
+    ours: [large],
+    theirs: [small],
+    against: 'a tenth of the history',
+    ...(limit && { bound: ['at most', Math.floor(limit)] }),
+  });
+
+async function compareReads(
+  few: Site,
+  many: Site,
+  reads: readonly Read[],
+  emit: Emit,
+): Promise<[reason: string, Figure][]> {
+  const excused: [string, Figure][] = [];
+  const suspects: [Read, Measured, Measured][] = [];
+  for (const read of reads) {
+    const pairs = await measureRead(few, many, read);
+    const answered = pairs.filter((pair) => pair.every(({ status }) => status === 200));
+    const status = Math.max(...pairs.flat().map((one) => one.status));
+    if (status === 422 && answered.length === 0)
+      excused.push(['refused at its stated limit', stated(`crawl/limit ${titleOf(read)}`, 'status', status, 1)]);
+    else if (answered.length === 0 || status >= 500)
+      emit(
+        { ...stated(`crawl/status ${titleOf(read)}`, 'status', status, 1), reached: false },
+        `${titleOf(read)} is refused`,
+      );
+    // Nobody can have waited for longer than the answer took.
+    const [, slow] = answered.find(([, { elapsed }]) => elapsed > MAX_WAIT_MS) ?? [];
+    const wait = slow && (await confirmWait(many, read, slow.address));
+    if (wait)
+      emit(
+        stated(`crawl/wait ${titleOf(read)}`, 'ms', wait, 2, ['at most', MAX_WAIT_MS]),
+        `Others wait for ${titleOf(read)}`,
+      );
+    const [worst] = answered
+      .filter(([small, large]) => isOver(limitFor(small, large), small.cpu, large.cpu))
+      .toSorted(([, a], [, b]) => b.cpu - a.cpu);
+    if (worst) suspects.push([read, ...worst]);
+  }
+  for (const [read, small, large] of suspects) {
+    const [reason] = Object.entries(EXCEPTIONS).find(([, kinds]) => kinds.test(read.kind)) ?? [];
+    if (reason) excused.push([reason, toGrowth(read, small.cpu, large.cpu)]);
+    const limit = limitFor(small, large);
+    const costs = !reason && (await confirmGrowth(few, many, read, large.address, limit));
+    if (costs) emit(toGrowth(read, ...costs, limit), `${titleOf(read)} grows`);
+  }
+  return excused;
+}
+
+export const bench: Bench = {
+  name: 'crawl',
+  parts: [...READERS, 'downloads'],
+  async run(options, emit) {
+    const [few, many] = await startSites(options);
+    const unlisted = await makeUnlistedThings(few);
+    await makeUnlistedThings(many);
+    const { reads, unreached } = await planCrawl(
+      few,
+      unlisted,
+      READERS.filter((one) => options.parts.includes(one)),
+    );
+    for (const path of unreached) {
+      const [figure, reason] = [stated(`crawl/unreached ${path}`, 'route', 1, 1), UNREACHABLE[path]];
+      emit(
+        reason ? figure : { ...figure, reached: false },
+        reason ? `Exception: ${path} is not reached, as ${reason}` : `${path} is not reached`,
+      );
+    }
+    // Downloads come last, because their garbage makes whatever follows look dearer.
+    const partOf = ({ format, reader }: Read) =>
+      format in SPREADSHEETS || format === 'file' ? 'downloads' : READERS.includes(reader) ? reader : 'steward';
+    const excused: [string, Figure][] = [];
+    for (const part of options.parts) {
+      const own = reads.filter((read) => partOf(read) === part);
+      excused.push(...(await compareReads(few, many, own, emit)));
+      emit(stated(`crawl/${part}`, 'kinds of read', own.length, 1), `Compared: ${part}`);
+    }
+    for (const [reason, found] of Map.groupBy(excused, ([one]) => one)) {
+      const figures = found.map(([, figure]) => figure);
+      for (const figure of figures) emit(figure);
+      emit(worstOf('crawl/exception', figures), `Exception, ${figures.length} reads: ${reason}`);
+    }
+    await Promise.all([few.service.stop(), many.service.stop()]);
+  },
+};
