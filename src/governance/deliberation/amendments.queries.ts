@@ -101,8 +101,7 @@ export function amendmentsAwaiting(
   limit: number,
 ): AwaitedAmendment[] {
   const waiting: AwaitedAmendment[] = [];
-  for (const own of proposals.proposal.scan({ proposer })) {
-    if (own.state !== 'deliberation') continue;
+  for (const own of proposals.proposal.scan({ proposer, state: 'deliberation' })) {
     for (const row of amendment.scan({ proposal: own.key, state: 'open' })) {
       if (isOpen(proposals, row) && waiting.push({ proposal: own.key, amendment: row.key, title: row.title }) === limit)
         return waiting;

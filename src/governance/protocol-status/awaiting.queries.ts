@@ -32,15 +32,12 @@ export function protocolsEndingSoon(tables: GovernanceTables, limit: number): En
 
 /** A proposer's proposals that must be rewritten because another vote changed the same part of the charter. */
 export function proposalsAwaitingRebase(tables: GovernanceTables, proposer: string, limit: number): ProposalRow[] {
-  const waiting: ProposalRow[] = [];
-  for (const row of tables.proposal.scan({ proposer })) {
-    if (
-      (row.state === 'needs-rebase' || (row.state === 'deliberation' && isBasedOnOutdatedCharter(tables, row))) &&
-      waiting.push(row) === limit
-    )
-      break;
-  }
-  return waiting;
+  const outdated = [...tables.proposal.scan({ proposer, state: 'deliberation' })].filter((row) =>
+    isBasedOnOutdatedCharter(tables, row),
+  );
+  return [...tables.proposal.scan({ proposer, state: 'needs-rebase' }), ...outdated]
+    .toSorted((a, b) => a.draftedAt.localeCompare(b.draftedAt))
+    .slice(0, limit);
 }
 
 /** The viewer, and the parties that they represent. */
@@ -71,9 +68,8 @@ export function ownProposalsAwaitingFreeze(
   limit: number,
 ): OwnFreeze[] {
   const waiting: OwnFreeze[] = [];
-  for (const row of tables.proposal.scan({ proposer: viewer.person })) {
+  for (const row of tables.proposal.scan({ proposer: viewer.person, state: 'deliberation' })) {
     if (
-      row.state !== 'deliberation' ||
       isBasedOnOutdatedCharter(tables, row) ||
       (viewer.roles.includes('steward') && !mustStandAside(row, viewer, rulesInForce(tables)))
     )

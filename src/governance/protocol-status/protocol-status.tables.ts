@@ -142,7 +142,18 @@ export const tables = {
       vetoes: nullable(json<readonly VetoShown[]>()),
       vetoedCertificate: nullable(json<Certificate>()),
     },
-    [['state'], ['shown'], ['shown', 'state'], ['proposer'], ['kind', 'state']],
+    // A search starts from the first of the longest lists that fit. Nearly every proposal is shown, so those come last.
+    [
+      ['state'],
+      ['proposer'],
+      ['protocol'],
+      ['kind'],
+      ['decisionClass'],
+      ['shown'],
+      ['proposer', 'state'],
+      ['kind', 'state'],
+      ['shown', 'state'],
+    ],
     { text: ['title', 'prose', 'protocol'] },
   ),
   /** The people and parties that a proposal is about, or was about in an earlier revision. */

@@ -134,7 +134,7 @@ export const protocolStatusView = view<
   | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 33,
+  version: 34,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {
