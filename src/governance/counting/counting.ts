@@ -8,7 +8,12 @@ import { readProvisionalBallots } from '../paper-votes/provisional-count.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import { unsealedChoiceToCount, type Choice } from '../proposal-state/choice.ts';
 import { countElection, type Choices } from '../voting/election.ts';
-import { summariseDelegatedVotes, cappedVotesByDelegate } from '../delegation/loads.ts';
+import {
+  summariseDelegatedVotes,
+  cappedVotesByDelegate,
+  readBeforeFreeze,
+  type BeforeFreeze,
+} from '../delegation/loads.ts';
 import type { ChooseOne, ElectionMethod } from '../proposal-state/measure.ts';
 import { currentElectionOf, proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -71,6 +76,7 @@ export function readBallotBox(
   upTo: number,
   log: WholeLog,
   before?: Ballots,
+  beforeFreeze?: BeforeFreeze,
 ): BallotBox {
   const { round, frozen, canvassedAt } = cast;
   const ballots = readBallots(proposal, cast, upTo, log, before);
@@ -85,7 +91,7 @@ export function readBallotBox(
     ...(frozen.meeting ? { hands: readHandCount({ proposal, round }, frozen.at.position, upTo, log) } : {}),
     ...(frozen.sealing ? { isSealed: true } : {}),
     ...(frozen.delegation
-      ? { carried: cappedVotesByDelegate(proposal, frozen.delegation, { cast, ballots, upTo }, log) }
+      ? { carried: cappedVotesByDelegate(proposal, frozen.delegation, { cast, ballots, upTo, beforeFreeze }, log) }
       : {}),
     ...(canvass
       ? { papers: countPaperBallots({ ...canvass, marks: ballots.marks }, log), provisional: provisional?.votes }
@@ -204,6 +210,9 @@ export const talliesAtPositionsInquiry: Inquiry<
   answer(log, { proposal, positions }) {
     const { canvassedAt: _, ...cast } = readCurrentVote(proposal, log);
     const ballots = new Ballots();
-    return positions.map((upTo) => tallyBallotBox(cast.election, readBallotBox(proposal, cast, upTo, log, ballots)));
+    const beforeFreeze = cast.frozen.delegation ? readBeforeFreeze(cast, log) : undefined;
+    return positions.map((upTo) =>
+      tallyBallotBox(cast.election, readBallotBox(proposal, cast, upTo, log, ballots, beforeFreeze)),
+    );
   },
 };

@@ -9,10 +9,21 @@ import { scopesCoveringProposal, type DelegationEvent } from './delegation.ts';
 import type { FrozenDelegation, DelegatedVotes } from '../proposal-state/certificate.ts';
 import type { Ballots, VoteToCount } from '../counting/ballots.ts';
 
+const readDelegationChanges = (log: WholeLog, after: number, upTo: number) =>
+  log.facts<DelegationEvent>(['DelegationGiven', 'DelegationRevoked'], after, upTo);
+
+/** What a count needs from before the freeze. That means searching all of history, so a series of counts shares it. */
+export const readBeforeFreeze = ({ frozen }: VoteToCount, log: WholeLog) => ({
+  roll: new Set(readRoll(frozen, log)),
+  changes: [...readDelegationChanges(log, 0, frozen.at.position)],
+});
+export type BeforeFreeze = ReturnType<typeof readBeforeFreeze>;
+
 interface VoteAtPosition {
   readonly cast: VoteToCount;
   readonly ballots: Ballots;
   readonly upTo: number;
+  readonly beforeFreeze?: BeforeFreeze | undefined;
 }
 
 /**
@@ -22,23 +33,19 @@ interface VoteAtPosition {
 export function uncappedVotesByDelegate(
   proposal: string,
   { topic }: FrozenDelegation,
-  { cast, ballots, upTo }: VoteAtPosition,
+  { cast, ballots, upTo, beforeFreeze }: VoteAtPosition,
   log: WholeLog,
 ): ReadonlyMap<string, number> {
   const scopes: readonly string[] = scopesCoveringProposal(proposal, topic);
   const given = scopes.map(() => new Map<string, string>());
   const frozenAt = cast.frozen.at.position;
   const closes = msOf(cast.frozen.closesAt);
-  for (const [from, to] of [
-    [0, Math.min(frozenAt, upTo)],
-    [frozenAt, upTo],
-  ] as const) {
-    for (const { type, data, time } of log.facts<DelegationEvent>(['DelegationGiven', 'DelegationRevoked'], from, to)) {
-      if (time >= closes) continue;
-      const reach = given[scopes.indexOf(data.scope)];
-      if (type === 'DelegationGiven') reach?.set(data.person, data.to);
-      else if (from === 0 || !data.keeps) reach?.delete(data.person);
-    }
+  const { roll, changes } = beforeFreeze ?? readBeforeFreeze(cast, log);
+  for (const { type, data, time, position } of [...changes, ...readDelegationChanges(log, frozenAt, upTo)]) {
+    if (time >= closes || position > upTo) continue;
+    const reach = given[scopes.indexOf(data.scope)];
+    if (type === 'DelegationGiven') reach?.set(data.person, data.to);
+    else if (position <= frozenAt || !data.keeps) reach?.delete(data.person);
   }
   // Find the members whose delegations do not count. A member who resigns gives up their vote at once, although their
   // delegation is only revoked later. A member who votes on paper cannot have a delegate vote online for them.
@@ -52,7 +59,7 @@ export function uncappedVotesByDelegate(
   }
   const voted = ballots.voted();
   const carried = countCarriedVotes({
-    roll: new Set(readRoll(cast.frozen, log)),
+    roll,
     hasBallot: (person) => voted.has(person),
     delegateOf: (person) => (without.has(person) ? undefined : given.find((reach) => reach.has(person))?.get(person)),
   });
