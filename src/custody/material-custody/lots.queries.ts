@@ -253,7 +253,7 @@ function toBalances(sums: readonly Balance[]): Balances {
   return { balanced: all.filter(isMass), unbalanced: all.filter((sum) => !isMass(sum)) };
 }
 
-type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding'>;
+type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding' | 'owning'>;
 
 const canUseStoredTotals = (viewer: Viewer, { search, owner, place }: LotSearch): boolean =>
   maySee(viewer, ['community']) && search === undefined && owner === undefined && place === undefined;
@@ -262,22 +262,24 @@ const canUseStoredTotals = (viewer: Viewer, { search, owner, place }: LotSearch)
  * Reads the view's running totals for the whole stock or one party. Undefined if the lots have to be added up instead.
  */
 function readStoredBalances(
-  { stock, holder, holding }: SumTables,
+  { stock, holder, holding, owning }: SumTables,
   viewer: Viewer,
   asked: LotSearch,
 ): Balances | undefined {
-  const { custodian, material } = asked;
-  if (!canUseStoredTotals(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
-  const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter(
-    (row) => row.lots > 0 && (material ?? row.material) === row.material,
-  );
+  const { custodian, owner, material } = asked;
+  const party = custodian ?? owner;
+  const isStored = canUseStoredTotals(viewer, custodian === undefined ? { ...asked, owner: undefined } : asked);
+  if (!isStored || (party !== undefined && !holder.get(party))) return undefined;
+  const totals = custodian ? holding.scan({ custodian }) : owner ? owning.scan({ owner }) : stock.scan();
+  const rows = [...totals].filter((row) => row.lots > 0 && (material ?? row.material) === row.material);
   return toBalances(rows.map((row) => ({ material: row.material, quantity: quantityOf(row), lots: row.lots })));
 }
 
 /** How many lots match a filter. Undefined if finding out would mean reading them all. */
 export function countLotsIfCheap(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
   const sums = readStoredBalances(tables, viewer, asked);
-  if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
+  if (sums && asked.owner === undefined)
+    return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
   const { custodian, material } = asked;
   return custodian && !material && canUseStoredTotals(viewer, asked) ? tables.lot.count({ custodian }) : undefined;
 }
