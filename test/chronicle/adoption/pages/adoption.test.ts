@@ -74,6 +74,8 @@ describe('a protocol for other towns', () => {
     ]);
     const request = { party: town.meridian, lot: await town.lot(glass, 10), purpose: 'Bottles' };
     await town.tries(town.rana, 'POST /requests', request);
+    for (const what of ['custody', 'ownership-and-custody'])
+      await town.tries(town.kim, `POST /lots/${request.lot}/offers`, { to: town.meridian, passes: what });
     before = await town.passes({});
     await town.shown();
   });
@@ -99,7 +101,7 @@ describe('a protocol for other towns', () => {
     const page = await visitor.open('/protocols/glass-stays/share');
     expect(page.text).toMatch(/except Northern Smelter.*Facility 1.*refused 1 siphon attempt by 1 party/);
     const file = await visitor.open('/protocols/glass-stays/file');
-    expect(JSON.parse(file.html)).toMatchObject({ record: { effect: { refused: 1, parties: 1 } } });
+    expect(JSON.parse(file.html)).toMatchObject({ record: { effect: { refused: 1, parties: 1, deniedOffers: 2 } } });
     for (const secret of ['Loom', town.loom, 'East yard']) expect(page.html + file.html).not.toContain(secret);
     expect((await visitor.open(`/protocols/glass-stays/share?asOf=${before}`)).text).toContain('Outside party 1');
   });
