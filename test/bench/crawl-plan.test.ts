@@ -22,6 +22,7 @@ afterAll(async () => {
 test.each([
   ['/incidents?state=closed', 3],
   ['/incidents?state=open', 1],
+  ['/sessions?state=convened', 2],
   ['/holds', 3],
   ['/polls', 3 + 1],
 ])('the history repeats what has ended, and not what is open: %s has %d rows', async (address, count) => {

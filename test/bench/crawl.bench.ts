@@ -1,5 +1,5 @@
-// Reads everything in two histories, one ten times the other. Prints what costs more than twice as much although its
-// answer has not grown so, what makes others wait, and what it could not reach.
+// Reads everything in two histories, one ten times the other. Prints what costs more than twice as much for the
+// same length of answer, what makes others wait, and what it could not reach.
 import { planCrawl, SPREADSHEETS, UNREACHABLE, type Read } from './crawl-plan.ts';
 import { makeUnlistedThings, Site } from './crawl-site.ts';
 import {
@@ -23,13 +23,17 @@ const MAX_WAIT_MS = 500;
 /** A smaller difference in CPU is noise. */
 const MIN_DIFFERENCE_MS = 2;
 
-/** The kinds of read that may grow, by their reason. `docs/performance.md` names the same. None may make others wait. */
+/** The reads that may grow, by their reason. `docs/performance.md` names the same. None may make others wait. */
 const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
   'worked out from the log itself, on a worker thread':
-    /\/(recount|outlook|tally-over-time|delegates|preview|minutes|disputes\/:)/,
-  'adds up what happened in its period': /^\/series\?measure=(votes|turnout)|^\/gatherings\/:(\/material)?$/,
-  'reads the lots in stock, at a place or up to a fixed number': /^\/places(\/:)?$|^\/search/,
+    /\/(recount|outlook|tally-over-time|delegates|preview|minutes|disputes\/:|case-files\/|network\/gate)/,
+  'adds up what happened in its period':
+    /^\/(series\?measure=(votes|turnout)|dashboard|proposals\?from|gatherings\/:(\/material)? )/,
+  'reads the lots at a place, or a fixed number of matches': /^\/(places|search)\b/,
+  'picks out an outside party’s own lots and entries':
+    /^\/(lots|labels|materials|balances|containers|transfers|movements|facilities|denied-offers|defence-log)\b.*outsider\)$/,
 };
+const NOT_COMPARED = 'not compared, being over its stated limit or addressed by a log position';
 
 async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, many: Site]> {
   const play = async () => {
@@ -58,10 +62,7 @@ async function measure(site: Site, read: Read, address: string) {
 type Measured = Awaited<ReturnType<typeof measure>>;
 
 /** An answer that has grown may cost twice as much for each byte. */
-function limitFor(few: Measured, many: Measured): number {
-  const longer = many.length / few.length;
-  return MAX_GROWTH * (longer > MAX_GROWTH ? longer : 1);
-}
+const limitFor = (few: Measured, many: Measured): number => MAX_GROWTH * Math.max(1, many.length / few.length || 1);
 
 const isOver = (limit: number, few: number, many: number) => many > limit * few && many - few > MIN_DIFFERENCE_MS;
 
@@ -106,7 +107,7 @@ const toGrowth = (read: Read, small: number, large: number, limit?: number): Fig
     ours: [large],
     theirs: [small],
     against: 'a tenth of the history',
-    ...(limit && { bound: ['at most', Math.floor(limit)] }),
+    ...(limit && { bound: ['at most', Math.floor(limit * 10) / 10] }),
   });
 
 async function compareReads(
@@ -121,13 +122,12 @@ async function compareReads(
     const pairs = await measureRead(few, many, read);
     const answered = pairs.filter((pair) => pair.every(({ status }) => status === 200));
     const status = Math.max(...pairs.flat().map((one) => one.status));
-    if (status === 422 && answered.length === 0)
-      excused.push(['refused at its stated limit', stated(`crawl/limit ${titleOf(read)}`, 'status', status, 1)]);
-    else if (answered.length === 0 || status >= 500)
-      emit(
-        { ...stated(`crawl/status ${titleOf(read)}`, 'status', status, 1), reached: false },
-        `${titleOf(read)} is refused`,
-      );
+    if (answered.length === 0 || status >= 500) {
+      const figure = stated(`crawl/status ${titleOf(read)}`, 'status', status, 1);
+      const isMoved = status === 404 && read.addresses.every((address) => /\/\d+(\/|$)/.test(address));
+      if (status === 422 || isMoved) excused.push([NOT_COMPARED, figure]);
+      else emit({ ...figure, reached: false }, `${titleOf(read)} is refused`);
+    }
     // Nobody can have waited for longer than the answer took.
     const [, slow] = answered.find(([, { elapsed }]) => elapsed > MAX_WAIT_MS) ?? [];
     const wait = slow && (await confirmWait(many, read, slow.address));
@@ -142,7 +142,7 @@ async function compareReads(
     if (worst) suspects.push([read, ...worst]);
   }
   for (const [read, small, large] of suspects) {
-    const [reason] = Object.entries(EXCEPTIONS).find(([, kinds]) => kinds.test(read.kind)) ?? [];
+    const [reason] = Object.entries(EXCEPTIONS).find(([, kinds]) => kinds.test(titleOf(read))) ?? [];
     if (reason) excused.push([reason, toGrowth(read, small.cpu, large.cpu)]);
     const limit = limitFor(small, large);
     const costs = !reason && (await confirmGrowth(few, many, read, large.address, limit));

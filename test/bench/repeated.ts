@@ -81,6 +81,8 @@ function findOpenIds(acts: readonly Act[]): Set<string> {
     const values: Readonly<Record<string, unknown>> = Object(data);
     // No event ends a gathering.
     if (type.includes('gathering-planned') && String(values['endsAt']) > now) open.add(String(values['gathering']));
+    // The service would convene a next meeting for each copy.
+    if (type.includes('session-convened') && values['follows']) open.add(String(values['follows']));
     for (const [property, [opens, ends]] of Object.entries(LIVES)) {
       const id = String(values[property]);
       if (opens.test(type)) open.add(id);
@@ -103,7 +105,7 @@ function* withCopies(acts: readonly Act[], rare: readonly Act[], times: number):
     if (ids.some((id) => open.has(id)) && !has(act, /comment/)) return NEVER;
     const streams = [
       ...(has(act, IN_SHARED_STREAM) ? [] : [act.stream]),
-      ...act.events.flatMap(({ touches = [] }) => touches),
+      ...act.events.flatMap(({ touches = [] }) => touches).filter((stream) => !stream.startsWith('scene-')),
     ];
     const least = has(act, COMMON) && !rare.includes(act) ? COMMON_EVERY : 1;
     return Math.max(least, ...streams.map(everyOfStream));
