@@ -2,16 +2,7 @@
 // same length of answer, what makes others wait, and what it could not reach.
 import { planCrawl, SPREADSHEETS, UNREACHABLE, type Read } from './crawl-plan.ts';
 import { makeUnlistedThings, Site } from './crawl-site.ts';
-import {
-  compared,
-  interleaved,
-  stated,
-  worstOf,
-  type Bench,
-  type BenchOptions,
-  type Emit,
-  type Figure,
-} from './harness.ts';
+import { compared, interleaved, stated, type Bench, type BenchOptions, type Emit, type Figure } from './harness.ts';
 import { newDirectory, startCpuWatch, startProduct } from './product.ts';
 import { repeatExample } from './repeated.ts';
 import { keepStore } from './stores.ts';
@@ -26,7 +17,7 @@ const MIN_DIFFERENCE_MS = 2;
 /** The reads that may grow, by their reason. `docs/performance.md` names the same. None may make others wait. */
 const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
   'worked out from the log itself, on a worker thread':
-    /\/(recount|outlook|tally-over-time|delegates|preview|minutes|disputes\/:|case-files\/|network\/gate)/,
+    /:\/(recount|outlook|tally-over-time|delegates|preview|minutes|disputes\/:)|^\/(case-files\/|network\/gate)/,
   'adds up what happened in its period':
     /^\/(series\?measure=(votes|turnout)|dashboard|proposals\?from|gatherings\/:(\/material)? )/,
   'reads the lots at a place, or a fixed number of matches': /^\/(places|search)\b/,
@@ -139,7 +130,8 @@ async function compareReads(
     const [worst] = answered
       .filter(([small, large]) => isOver(limitFor(small, large), small.cpu, large.cpu))
       .toSorted(([, a], [, b]) => b.cpu - a.cpu);
-    if (worst) suspects.push([read, ...worst]);
+    // A workbook is compressed, so its length says little. Its CSV has the same rows.
+    if (worst && read.format !== 'workbook') suspects.push([read, ...worst]);
   }
   for (const [read, small, large] of suspects) {
     const [reason] = Object.entries(EXCEPTIONS).find(([, kinds]) => kinds.test(titleOf(read))) ?? [];
@@ -182,7 +174,8 @@ export const bench: Bench = {
     for (const [reason, found] of Map.groupBy(excused, ([one]) => one)) {
       const figures = found.map(([, figure]) => figure);
       for (const figure of figures) emit(figure);
-      emit(worstOf('crawl/exception', figures), `Exception, ${figures.length} reads: ${reason}`);
+      const dearest = figures.reduce((a, b) => (b.value > a.value ? b : a));
+      emit({ ...dearest, name: 'crawl/exception' }, `Exception, ${figures.length} reads: ${reason}`);
     }
     await Promise.all([few.service.stop(), many.service.stop()]);
   },
