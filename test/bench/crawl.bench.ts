@@ -19,8 +19,8 @@ const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
   'worked out from the log itself, on a worker thread':
     /:\/(recount|outlook|tally-over-time|delegates|preview|minutes|disputes\/:)|^\/(case-files\/|network\/gate)/,
   'adds up what happened in its period':
-    /^\/(series\?measure=(votes|turnout)|dashboard|proposals\?from|gatherings\/:(\/material)? )/,
-  'reads the lots at a place, or a fixed number of matches': /^\/(places|search)\b/,
+    /^\/(series\?measure=(votes|turnout)|dashboard|embed|proposals\?from|gatherings\/:(\/material)? )/,
+  'reads the lots at a place, or a fixed number of matches': /^\/(places|balances\?place|search)\b/,
   'picks out an outside party’s own lots and entries':
     /^\/(lots|labels|materials|balances|containers|transfers|movements|facilities|denied-offers|defence-log)\b.*outsider\)$/,
 };
