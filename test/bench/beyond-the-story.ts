@@ -1,4 +1,4 @@
-// The kinds of thing that the example's story lacks, or never ends.
+// The kinds of thing that the example's story lacks, has few of, or never ends.
 import { neighbourStream, type NeighbourEvent } from '#chronicle/neighbours/neighbour.events.ts';
 import { lotStream, type LotEvent } from '#custody';
 import { claimsStream } from '#governance/paper-votes/claim.ts';
@@ -52,7 +52,14 @@ export function beyondTheStory(story: readonly Act[]): Act[] {
     metadata: { actor: by },
     events: typed.map((event) => catalogue.encode(event)),
   });
+  // The story's three blocked offers are too few to show in a cost.
+  const blocked = story.filter((one) => one.events.some(({ type }) => type.includes('offer-denied'))).slice(0, 1);
+  const blockAgain = (one: Act, n: number): Act => ({
+    ...(JSON.parse(JSON.stringify(one).replaceAll(one.commandId, idOf('blocked offer', n))) as Act),
+    time,
+  });
   return [
+    ...blocked.flatMap((one) => Array.from({ length: 12 }, (_, n) => blockAgain(one, n))),
     act(lotStream(LENT_LOT), ...lendAndReturn(community, by)),
     act(
       pollStream(poll),
