@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { MAX_LETTERS } from '#community/register/pages/letters.ts';
 import type { Bench } from './harness.ts';
 import { AS_PAGE, prepareHeavyTown } from './heavy-town.ts';
+import { COMMUNITY } from './history.ts';
 import { filledStore, startProduct, Voters } from './product.ts';
 import { prepareStore } from './stores.ts';
 import { asBody, chooseScenarios, listKinds, send, Strain, type Sending, type Store } from './strain.ts';
@@ -76,6 +77,7 @@ function listScenarios(keep?: string): Readonly<Record<string, () => Promise<rea
     'record-csv': download(year, '/record.csv?asOf=100000'),
     'record-workbook': download(year, '/record.xlsx?asOf=100000'),
     'record-events': download(year, '/events?limit=10000'),
+    'record-epcis': download(year, `/parties/${COMMUNITY}/epcis?asOf=30000`),
     'own-data': download(year, '/my-page/data', first),
     'calendar-public': download(busyTown, '/calendar'),
     'calendar-own': download(busyTown, '/my-page/calendar'),

@@ -117,6 +117,7 @@ describe('a valid register', () => {
       ['Pia Lind', 'Lind, Nils', 'Pia Lind'],
       null,
     ]);
+    expect(told(await town.oren.reads(`/register/imports/${id}/persons.csv`))).toBe('404 NoSpreadsheet');
     expect(told(await (asta as Person).reads(`/register/imports/${id}/persons`))).toBe('403 StewardRequired');
     expect(told(await town.oren.reads(`/register/imports/${randomUUID()}/persons`))).toBe('404 NotFound');
     expect(told(await decide(town.oren, id))).toBe('200 ImportSupported');

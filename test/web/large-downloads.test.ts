@@ -49,6 +49,11 @@ describe('a long list', () => {
   });
 });
 
+test('a page of raw data says that it shows only the first rows', async () => {
+  const page = await (await get(`/parties/${town.community}/epcis`, AS_PAGE)).text();
+  expect(page).toMatch(/These are the first 1,000 of 8,0\d\d rows/);
+});
+
 test('a case file with a long history is made in its turn', async () => {
   const { app } = town.service.service.edge;
   const [inquiries, downloads] = [app.get(Inquiries), app.get(Downloads)];
@@ -85,9 +90,10 @@ describe('when no turn is to be had', () => {
     expect(await response.text()).toContain('busy with other large downloads');
   });
 
-  test('so is the keeper who asks for her data, which has every load', async () => {
+  test('so is the keeper who asks for her data or for EPCIS, which have every load', async () => {
     refuseTurns();
     expect((await get('/my-page/data')).status).toBe(429);
+    expect((await get(`/parties/${town.community}/epcis`)).status).toBe(429);
   });
 
   test('so is a party who asks for a case file with much evidence', async () => {
@@ -101,7 +107,13 @@ describe('when no turn is to be had', () => {
 
   test('small files are still served', async () => {
     refuseTurns();
-    for (const path of [`/movements.csv?lot=${oil}`, '/places.xlsx', '/my-page/data', `/case-files/lot/${oil}`])
+    for (const path of [
+      `/movements.csv?lot=${oil}`,
+      '/places.xlsx',
+      `/lots/${oil}/epcis`,
+      '/my-page/data',
+      `/case-files/lot/${oil}`,
+    ])
       expect([path, (await get(path, AS_PAGE, town.mara)).status]).toEqual([path, 200]);
   });
 });

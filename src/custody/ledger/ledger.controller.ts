@@ -1,5 +1,6 @@
 // API routes for tracing lots, reading the ledger and exporting histories.
-import { Controller, Get } from '@nestjs/common';
+import { Controller, Get, Res } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
 import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsString, IsUUID, Min } from 'class-validator';
@@ -7,6 +8,7 @@ import type { Unit, Viewer } from '#kernel';
 import {
   Answers,
   Describes,
+  Downloads,
   ForLinkedPersons,
   runInSteps,
   Listing,
@@ -97,6 +99,9 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
 @DocsFrom(MovementListing)
 class HistoryPart extends PickType(MovementListing, ['after'] as const) {}
 
+/** An EPCIS document that takes more steps than this has thousands of entries, and counts as a large download. */
+const MAX_SMALL_STEPS = 20;
+
 const AS_EPCIS =
   'Members see every entry, and others those that name them. Splits, merges and runs are transformation ' +
   'events. A correction adds or deletes the difference, and its `biolithic:corrects` is the ' +
@@ -106,6 +111,7 @@ const AS_EPCIS =
 export class LedgerController {
   constructor(
     private readonly views: Views,
+    private readonly downloads: Downloads,
     private readonly names: Names,
     private readonly publicUrl: PublicUrl,
     private readonly log: LogReader,
@@ -176,39 +182,50 @@ export class LedgerController {
   @ForLinkedPersons()
   @Describes('Export a lot’s history as EPCIS 2.0', AS_EPCIS)
   @Answers('EpcisDocument', EPCIS)
-  @Rejects('HistoryTooLong')
+  @Rejects('HistoryTooLong', 'TooManyDownloads')
   ofLot(
     @PathId('lot') lot: string,
     @Reading() at: Reading,
     @Listing(HistoryPart) part: HistoryPart,
     @Viewing() viewer: Viewer,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ) {
-    return this.exportHistory({ lot }, part, at, viewer);
+    return this.exportHistory({ lot }, part, at, viewer, reply);
   }
 
   @Get('parties/:party/epcis')
   @ForLinkedPersons()
   @Describes('Export the history of everything a party has owned or held as EPCIS 2.0', AS_EPCIS)
   @Answers('EpcisDocument', EPCIS)
-  @Rejects('HistoryTooLong')
+  @Rejects('HistoryTooLong', 'TooManyDownloads')
   ofParty(
     @PathId('party') party: string,
     @Reading() at: Reading,
     @Listing(HistoryPart) part: HistoryPart,
     @Viewing() viewer: Viewer,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ) {
-    return this.exportHistory({ party }, part, at, viewer);
+    return this.exportHistory({ party }, part, at, viewer, reply);
   }
 
-  private async exportHistory(filter: EntryFilter, { after }: HistoryPart, at: Reading, viewer: Viewer) {
+  private async exportHistory(
+    filter: EntryFilter,
+    { after }: HistoryPart,
+    at: Reading,
+    viewer: Viewer,
+    reply: FastifyReply,
+  ) {
     const { position, tables } = await this.views.read(ledgerView, at);
     const { rows, next } = listLedgerEntries(tables, viewer, filter);
     if (rows.length === 0 && next === undefined) notFound('history', filter.lot ?? filter.party ?? '');
     const timeZone = readTimeZone(tables);
     const publisher = { url: this.publicUrl.url, timeZone, now: momentOf(at, this.log, this.clock) };
-    return timeDependentAnswer(
-      position,
-      await runInSteps(epcisDocument(tables, viewer, { ...filter, afterPosition: after }, publisher)),
-    );
+    const document = await this.downloads.make(reply, ({ pause, takeTurn }) => {
+      let steps = 0;
+      return runInSteps(epcisDocument(tables, viewer, { ...filter, afterPosition: after }, publisher), () =>
+        ++steps === MAX_SMALL_STEPS ? takeTurn() : pause(),
+      );
+    });
+    return timeDependentAnswer(position, document);
   }
 }

@@ -60,7 +60,7 @@ export { nextStep, runInSteps } from '#runtime';
 export { compressFile, prepareCompressedReply, type CompressedFile } from './responses/compression.ts';
 export { DownloadQueue, type Download } from './responses/download-queue.ts';
 export { Downloads } from './responses/downloads.ts';
-export type { PagedRows, Row } from './responses/whole-list.ts';
+export { isPageOfRows, type PagedRows, type Row } from './responses/whole-list.ts';
 export { readAssetBytes, assetPath } from './responses/assets.ts';
 export { Acting, NOBODY } from './commands/acting.ts';
 export { Command } from './commands/command.ts';

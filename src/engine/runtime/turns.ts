@@ -10,10 +10,10 @@ let lastStep: Promise<void> = Promise.resolve();
 export const nextStep = (): Promise<void> => (lastStep = lastStep.then(() => turn()));
 
 /** Runs a generator to its end, yielding to the event loop after each step. */
-export async function runInSteps<R>(work: Generator<unknown, R>): Promise<R> {
+export async function runInSteps<R>(work: Generator<unknown, R>, pause = nextStep): Promise<R> {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;
-    await nextStep();
+    await pause();
   }
 }

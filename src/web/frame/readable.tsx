@@ -1,5 +1,6 @@
 // Data that has no page of its own yet, in words that can be read: names for ids, days for instants, lists as tables.
 import type { ComponentChildren } from 'preact';
+import { isPageOfRows } from '#http';
 import { INSTANT, isUuid, type Quantity } from '#kernel';
 import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
@@ -14,6 +15,7 @@ const heading = (name: string): string => {
 const isForPrograms = (name: string): boolean =>
   /^(since|cursor|names|position|version|passes)$|(Hash|Root|Revision)$/.test(name);
 const MAX_COLUMNS = 6;
+const MAX_ROWS = 1_000;
 const DEEPEST = 5;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -97,7 +99,10 @@ function Rows({
   readonly rows: readonly unknown[];
   readonly depth: number;
 }) {
-  const fields = rows.filter(isFields).map((row) => withUnits(visit, row));
+  const fields = rows
+    .slice(0, MAX_ROWS)
+    .filter(isFields)
+    .map((row) => withUnits(visit, row));
   const fitsCell = ([, value]: readonly [string, unknown]): boolean => isPlain(value) && !isNamelessId(visit, value);
   const columns = [
     ...new Set(
@@ -134,6 +139,7 @@ function Rows({
           ))}
         </tbody>
       </table>
+      {rows.length > MAX_ROWS && <p>{visit.words.readable.cut({ shown: MAX_ROWS, all: rows.length })}</p>}
     </div>
   );
 }
@@ -168,7 +174,7 @@ export function Readable({ visit, body }: { readonly visit: Visit; readonly body
             <a href={next}>{readable.next}</a>
           </p>
         )}
-        {isPage && rows.length > 0 && <SpreadsheetLink visit={visit} list={path} filters={filters} />}
+        {isPageOfRows(body) && body.rows.length > 0 && <SpreadsheetLink visit={visit} list={path} filters={filters} />}
       </section>
       <p class="soft">
         {readable.from({ entry: say.number(visit.position) })} <a href="/docs">{readable.api}</a>

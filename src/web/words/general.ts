@@ -188,6 +188,9 @@ export const readable = {
   from: message<{ entry: string }>('As of entry {entry} of the record.'),
   nothing: 'There is nothing here yet.',
   next: 'Show more',
+  cut: message<{ shown: number; all: number }>(
+    'These are the first {shown, number} of {all, number} rows. The API gives them all.',
+  ),
   yes: 'yes',
   no: 'no',
   api: 'The API reference says what can be done here.',

@@ -1,4 +1,4 @@
-// The one queue for lists, case files, letters and people's own data.
+// The queue that all large downloads share, except documentaries.
 import type { FastifyReply } from 'fastify';
 import { callerOf } from '../auth/caller.ts';
 import { DownloadQueue, type Download } from './download-queue.ts';

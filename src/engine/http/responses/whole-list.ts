@@ -20,12 +20,15 @@ const PAGE = 500;
 /** A list with more JSON than this is large. That is about 5,000 rows. */
 const MAX_SMALL_BYTES = 4 * 1024 * 1024;
 
-const isPage = (body: unknown): body is PageOfRows =>
-  Array.isArray((body as { readonly rows?: unknown } | undefined)?.rows);
+/** Whether the body is a page of a list that goes on by cursor. Only those can be exported. */
+export function isPageOfRows(body: unknown): body is PageOfRows {
+  const { rows, next = '' } = (body ?? {}) as { readonly rows?: unknown; readonly next?: unknown };
+  return Array.isArray(rows) && typeof next === 'string';
+}
 
 const parsePage = (json: Buffer): PageOfRows | undefined => {
   const body: unknown = JSON.parse(json.toString());
-  return isPage(body) ? body : undefined;
+  return isPageOfRows(body) ? body : undefined;
 };
 
 /** @param later further pages, as deflated JSON. As objects they would take twenty times the memory. */
@@ -52,7 +55,7 @@ export async function fetchWholeList(
   { body: first, position }: Answer,
   download: Download,
 ): Promise<PagedRows | undefined> {
-  if (!isPage(first)) return undefined;
+  if (!isPageOfRows(first)) return undefined;
   const path = url.replace(/\?.*/s, '');
   const headers = { accept: 'application/json', ...(authorization && { authorization }), ...(cookie && { cookie }) };
   const later: Buffer[] = [];
