@@ -138,7 +138,7 @@ class Planner {
         for (const one of new Set([reader, ...readers]))
           for (const [format, type] of Object.entries(formats))
             await this.add({ kind, format, reader: one, accept: type }, address);
-      for (const [format, type] of Object.entries(n === 0 ? SPREADSHEETS : {}))
+      for (const [format, type] of Object.entries(n === 0 ? SPREADSHEETS : { CSV: SPREADSHEETS.CSV }))
         await this.add({ kind, format, reader, accept: type }, addresses[0] ?? '');
     }
   }

@@ -24,6 +24,8 @@ const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
   'picks out an outside party’s own lots and entries':
     /^\/(lots|labels|materials|balances|containers|transfers|movements|facilities|denied-offers|defence-log)\b.*outsider\)$/,
 };
+/** In a refusal's name, or in its words on a page. */
+const OVER_LIMIT = /too ?(many|much|long|large)/i;
 const NOT_COMPARED = 'not compared, being over its stated limit or addressed by a log position';
 
 async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, many: Site]> {
@@ -47,7 +49,8 @@ async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, ma
 async function measure(site: Site, read: Read, address: string) {
   const [cpuTaken, began] = [startCpuWatch(site.service.pid), performance.now()];
   const { status, text } = await site.get({ ...read, address });
-  return { address, status, length: text.length, elapsed: performance.now() - began, cpu: cpuTaken() };
+  const isOverLimit = status === 422 && OVER_LIMIT.test(text);
+  return { address, status, isOverLimit, length: text.length, elapsed: performance.now() - began, cpu: cpuTaken() };
 }
 
 type Measured = Awaited<ReturnType<typeof measure>>;
@@ -83,11 +86,13 @@ async function confirmWait(site: Site, read: Read, address: string): Promise<num
 
 const titleOf = ({ kind, format, reader }: Read): string => `${kind} (${format}, ${reader})`;
 
-/** Reads each address once in both histories. */
+/** Reads each address in both histories. The short one is read twice, as a slow first read there would hide growth. */
 async function measureRead(few: Site, many: Site, read: Read): Promise<[small: Measured, large: Measured][]> {
   const pairs: [Measured, Measured][] = [];
-  for (const address of read.addresses)
-    pairs.push([await measure(few, read, address), await measure(many, read, address)]);
+  for (const address of read.addresses) {
+    const [first, second] = [await measure(few, read, address), await measure(few, read, address)];
+    pairs.push([first.cpu < second.cpu ? first : second, await measure(many, read, address)]);
+  }
   return pairs;
 }
 
@@ -116,7 +121,7 @@ async function compareReads(
     if (answered.length === 0 || status >= 500) {
       const figure = stated(`crawl/status ${titleOf(read)}`, 'status', status, 1);
       const isMoved = status === 404 && read.addresses.every((address) => /\/\d+(\/|$)/.test(address));
-      if (status === 422 || isMoved) excused.push([NOT_COMPARED, figure]);
+      if (pairs.flat().some(({ isOverLimit }) => isOverLimit) || isMoved) excused.push([NOT_COMPARED, figure]);
       else emit({ ...figure, reached: false }, `${titleOf(read)} is refused`);
     }
     // Nobody can have waited for longer than the answer took.

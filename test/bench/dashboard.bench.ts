@@ -126,8 +126,7 @@ async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
     );
   if (parts.includes('series')) {
     emit(await compareSeries('dashboard/series', few, quick ? 5 : 25), 'A year’s series, against 52 reads of /totals');
-    // `/totals` counts every blocked offer, so a round takes seconds here.
-    emit(await compareSeries('dashboard/series-large', many, 3), 'The same on a long log');
+    emit(await compareSeries('dashboard/series-large', many, quick ? 5 : 25), 'The same on a long log');
   }
   if (parts.includes('changes')) {
     await Promise.all([few, many].map(takeInRareLoad));

@@ -58,13 +58,13 @@ async function prepareBusyTown(): Promise<Store> {
 function listScenarios(keep?: string): Readonly<Record<string, () => Promise<readonly [Store, Sending]>>> {
   const year = once(async () => {
     const data = await prepareStore('year', EVENTS, keep);
-    return { data, voters: await Voters.of(data, 3) };
+    return { data, voters: await Voters.of(data, 4) };
   });
   const [heavyTown, busyTown] = [once(prepareHeavyTown), once(prepareBusyTown)];
   const download =
     (store: () => Promise<Store>, path: string, more: Partial<Sending> = {}) =>
     async () =>
-      [await store(), { path, headers: {}, isReadLate: true, ...more }] as const;
+      [await store(), { path, headers: {}, isReadLate: true, from: [0, 1, 2, 3], ...more }] as const;
   // The first member has done everything, and made every letter.
   const first = { from: [0], isReadLate: false };
   return {

@@ -16,7 +16,7 @@ export interface HeavyTown extends Store {
   readonly caseFile: Buffer;
   /** The hash of a photo that is filed as evidence. */
   readonly photo: string;
-  /** A dispute's copy with names, and as much evidence as fits. */
+  /** A dispute's copy with names, and as much evidence as fits. The first four members may have it. */
   readonly withEvidence: { readonly path: string; readonly file: Buffer };
 }
 
@@ -46,8 +46,8 @@ export async function prepareHeavyTown(): Promise<HeavyTown> {
     as(0),
     { material: 'slate', name: 'Slate', productClass: 'reclaimed' },
   ]);
-  const ours = { owner: COMMUNITY, custodian: COMMUNITY, place, provenance: 'Kiln Road' };
-  const load = { material: 'slate', quantity: { amount: '1', unit: 'KGM' }, ...ours };
+  const held = { owner: memberOf(3), custodian: COMMUNITY, place, provenance: 'Kiln Road' };
+  const load = { material: 'slate', quantity: { amount: '1', unit: 'KGM' }, ...held };
   const lot = ((await line.expect(200, ['POST', '/intakes', as(0), load])).body as { id: string }).id;
   const complaint = {
     lot,

@@ -62,10 +62,14 @@ async function readAnswer(response: IncomingMessage): Promise<Answer> {
   return { status, body: '', bytes };
 }
 
-/** Others may be told that the service is busy, or that the first one has done the same already. */
-function assertAnswered(name: string, answers: readonly Answer[], expected: number): void {
+const isBusy = (status: number): boolean => status === 429 || status === 503;
+
+/** Others may be told that the service is busy or, after an upload, that the first one has done the same already. */
+function assertAnswered(name: string, { body }: Sending, answers: readonly Answer[], expected: number): void {
   const isServed = answers.some(({ status }) => status === expected);
-  const odd = answers.find(({ status }) => status !== expected && (!isServed || status === 500));
+  const odd = answers.find(
+    ({ status }) => status !== expected && (!isServed || (body ? status === 500 : !isBusy(status))),
+  );
   const said = String(odd?.body)
     .replace(/^.*<main/s, '<')
     .replaceAll(/<[^>]*>/g, ' ');
@@ -111,7 +115,7 @@ export class Strain {
       const seconds = (performance.now() - began) / 1000;
       await service.stop();
       rmSync(copy, { recursive: true });
-      assertAnswered(name, answers, expected);
+      assertAnswered(name, sending, answers, expected);
       const figure = `${this.bench}/${name}/${count === 1 ? 'alone' : 'ten'}`;
       const memory = stated(`${figure}/peak`, 'MB', peak, 1, PEAK_MEMORY);
       const waited = stated(`${figure}/longest-wait`, 'ms', wait, 1, ['at most', 500]);
@@ -119,7 +123,7 @@ export class Strain {
       this.waits.push(waited);
       for (const one of [memory, waited, stated(`${figure}/took`, 's', seconds, 1)]) this.emit(one);
       this.emit(stated(`${figure}/answer`, 'MB', Math.max(...answers.map(({ bytes }) => bytes)) / 1e6, 1));
-      const busy = answers.filter(({ status }) => status === 429 || status === 503).length;
+      const busy = answers.filter(({ status }) => isBusy(status)).length;
       if (busy > 0) this.emit(stated(`${figure}/told-to-retry`, this.bench, busy, 1));
     }
   }

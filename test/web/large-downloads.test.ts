@@ -128,8 +128,12 @@ describe('a person’s own data', () => {
     expect(file.entries.filter(({ type }) => type.startsWith('Place'))).toHaveLength(PLACES + 1);
   });
 
-  test('breaks off the connection if it fails half way', async () => {
-    const { log } = town.service.service.stores;
+  test('breaks off the connection if it fails half way, and the operator is told', async () => {
+    const {
+      logger,
+      stores: { log },
+    } = town.service.service;
+    const logged = mock.method(logger, 'error', () => {});
     const readAll = log.readAll.bind(log);
     let read = 0;
     mock.method(log, 'readAll', (after: number, limit?: number) => {
@@ -137,5 +141,6 @@ describe('a person’s own data', () => {
       return readAll(after, limit);
     });
     await expect(get('/my-page/data').then((response) => response.text())).rejects.toThrow(/terminated|fetch failed/);
+    expect(logged.mock.calls.map((call) => call.arguments[1])).toContain('download failed');
   });
 });

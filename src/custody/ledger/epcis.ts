@@ -7,7 +7,6 @@ import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
 const MAX_ENTRIES = 20_000;
-const RUNS_PER_TURN = 20;
 
 export interface Publisher {
   /** The service's public URL. */
@@ -178,12 +177,12 @@ export function* epcisDocument(
   const own = yield* collectAllPages((page) => listLedgerEntries(tables, viewer, { ...filter, ...page }), MAX_ENTRIES);
   if (own.length > MAX_ENTRIES) throw ledgerRejections.HistoryTooLong();
   const byPosition = new Map(own.map((row) => [row.since, row]));
-  for (const [index, run] of [...new Set(own.flatMap((row) => row.run ?? []))].entries()) {
+  for (const run of new Set(own.flatMap((row) => row.run ?? []))) {
     const lines = [...tables.entry.scan({ run })].filter(
       (row) => maySeeLedgerEntry(viewer, row) && row.since > (filter.afterPosition ?? 0),
     );
     for (const row of lines) byPosition.set(row.since, row);
-    if (index % RUNS_PER_TURN === 0) yield;
+    yield;
   }
   const zone = new Intl.DateTimeFormat('en', { timeZone: publisher.timeZone, timeZoneName: 'longOffset' });
   const eventList: object[] = [];

@@ -33,7 +33,7 @@ import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 import { readTimeZone } from './calendar.rows.ts';
 import { epcisDocument } from './epcis.ts';
 import { FIGURE_UNITS, MATERIAL_MEASURES, type MaterialMeasure } from './figures.ts';
-import { listLedgerEntries, listLedgerAccounts, type EntryFilter } from './ledger.queries.ts';
+import { listLedgerEntries, listLedgerAccounts, collectAllPages, type EntryFilter } from './ledger.queries.ts';
 import { ACCOUNT, ENTRY, ENTRY_PARTIES, EPCIS, TRACE } from './ledger.schemas.ts';
 import { ledgerView } from './ledger.view.ts';
 import { listMovements } from './movements.queries.ts';
@@ -99,8 +99,8 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
 @DocsFrom(MovementListing)
 class HistoryPart extends PickType(MovementListing, ['after'] as const) {}
 
-/** An EPCIS document that takes more steps than this has thousands of entries, and counts as a large download. */
-const MAX_SMALL_STEPS = 20;
+/** An EPCIS document with more entries than this is a large download. */
+const MAX_SMALL_ENTRIES = 2_000;
 
 const AS_EPCIS =
   'Members see every entry, and others those that name them. Splits, merges and runs are transformation ' +
@@ -220,11 +220,14 @@ export class LedgerController {
     if (rows.length === 0 && next === undefined) notFound('history', filter.lot ?? filter.party ?? '');
     const timeZone = readTimeZone(tables);
     const publisher = { url: this.publicUrl.url, timeZone, now: momentOf(at, this.log, this.clock) };
-    const document = await this.downloads.make(reply, ({ pause, takeTurn }) => {
-      let steps = 0;
-      return runInSteps(epcisDocument(tables, viewer, { ...filter, afterPosition: after }, publisher), () =>
-        ++steps === MAX_SMALL_STEPS ? takeTurn() : pause(),
+    const asked = { ...filter, afterPosition: after };
+    const document = await this.downloads.make(reply, async ({ pause, takeTurn }) => {
+      const first = collectAllPages(
+        (page) => listLedgerEntries(tables, viewer, { ...asked, ...page }),
+        MAX_SMALL_ENTRIES,
       );
+      if ((await runInSteps(first, pause)).length > MAX_SMALL_ENTRIES) await takeTurn();
+      return runInSteps(epcisDocument(tables, viewer, asked, publisher), pause);
     });
     return timeDependentAnswer(position, document);
   }

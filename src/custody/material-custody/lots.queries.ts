@@ -259,8 +259,8 @@ type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | '
 const canUseStoredTotals = (viewer: Viewer, { search, owner, place, custodian }: LotSearch): boolean =>
   maySee(viewer, ['community', ...toPartyAudiences(custodian ?? null)]) &&
   search === undefined &&
-  owner === undefined &&
-  place === undefined;
+  place === undefined &&
+  (owner === undefined || custodian === undefined);
 
 /**
  * Reads the view's running totals for the whole stock or one party. Undefined if the lots have to be added up instead.
@@ -272,19 +272,17 @@ function readStoredBalances(
 ): Balances | undefined {
   const { custodian, owner, material } = asked;
   const party = custodian ?? owner;
-  const isStored = canUseStoredTotals(viewer, custodian === undefined ? { ...asked, owner: undefined } : asked);
-  if (!isStored || (party !== undefined && !holder.get(party))) return undefined;
+  if (!canUseStoredTotals(viewer, asked) || (party !== undefined && !holder.get(party))) return undefined;
   const totals = custodian ? holding.scan({ custodian }) : owner ? owning.scan({ owner }) : stock.scan();
   const rows = [...totals].filter((row) => row.lots > 0 && (material ?? row.material) === row.material);
   return toBalances(rows.map((row) => ({ material: row.material, quantity: quantityOf(row), lots: row.lots })));
 }
 
-/** How many lots match a filter, for members. Undefined if finding out would mean reading them all. */
+/** How many lots match a filter, for members. Undefined for an owner, and if it would mean reading them all. */
 export function countLotsIfCheap(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
-  if (!maySee(viewer, ['community'])) return undefined;
+  if (!maySee(viewer, ['community']) || asked.owner !== undefined) return undefined;
   const sums = readStoredBalances(tables, viewer, asked);
-  if (sums && asked.owner === undefined)
-    return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
+  if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
   const { custodian, material } = asked;
   return custodian && !material && canUseStoredTotals(viewer, asked) ? tables.lot.count({ custodian }) : undefined;
 }

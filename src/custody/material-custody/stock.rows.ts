@@ -49,20 +49,21 @@ const addToTotal = (sum: { readonly amount: string }, change: Quantity): string 
 /** Adjusts what the lot's custodian holds, or what its owner owns. */
 function adjustPartyTotal(
   rows: Rows,
-  as: 'custodian' | 'owner',
+  side: 'custodian' | 'owner',
   lot: StockFields,
   change: Quantity,
   lots: number,
 ): void {
-  const { material, [as]: party } = lot;
+  const { material, [side]: party } = lot;
   if (!rows.holder.current(party)) return;
   const key = `${party} ${material} ${change.unit}`;
-  const totals = as === 'owner' ? rows.owning : rows.holding;
+  const totals = side === 'owner' ? rows.owning : rows.holding;
   const { amount, lots: before = 0 } = totals.current(key) ?? {};
   const first = { material, amount: change.amount, unit: change.unit, lots };
-  if (amount === undefined && as === 'owner') rows.owning.open(key, { ...first, owner: party });
-  else if (amount === undefined) rows.holding.open(key, { ...first, custodian: party });
-  else if (before + lots === 0) totals.close(key);
+  if (amount === undefined) {
+    if (side === 'owner') rows.owning.open(key, { ...first, owner: party });
+    else rows.holding.open(key, { ...first, custodian: party });
+  } else if (before + lots === 0) totals.close(key);
   else totals.change(key, { amount: addToTotal({ amount }, change), lots: before + lots });
 }
 

@@ -9,11 +9,16 @@ let lastStep: Promise<void> = Promise.resolve();
  */
 export const nextStep = (): Promise<void> => (lastStep = lastStep.then(() => turn()));
 
-/** Runs a generator to its end, yielding to the event loop after each step. */
+/** A pause can last for a step of every other caller, so it is not taken sooner than this. */
+const STEP_MS = 10;
+
+/** Runs a generator to its end. Wherever it yields, and has run long enough, other requests are let through. */
 export async function runInSteps<R>(work: Generator<unknown, R>, pause = nextStep): Promise<R> {
-  for (;;) {
+  for (let began = performance.now(); ;) {
     const { done, value } = work.next();
     if (done) return value;
+    if (performance.now() - began < STEP_MS) continue;
     await pause();
+    began = performance.now();
   }
 }

@@ -62,14 +62,18 @@ export class OwnDataController {
     const { position, tables: acts } = await views.read(actsView, { waitFor: log.head().position, ...at });
     const { tables: people } = await views.read(communityView, { asOf: position, waitFor: position });
     const name = readPersonName(people, viewer.person, viewer, (sealed) => secrets.open(sealed));
-    // The file has no limit, so it is written as it is read. Its turn only gives it a place among the large downloads.
-    if (acts.act.count({ person: viewer.person }) > MAX_SMALL_ACTS)
-      await this.downloads.make(reply, ({ takeTurn }) => takeTurn());
     // Fastify would read the whole file for a HEAD request too.
-    const pieces =
-      reply.request.method === 'HEAD' ? [] : writeOwnData(viewer, name, { log, catalogue, secrets, acts, position });
+    const isWanted = reply.request.method !== 'HEAD';
+    // The file has no limit, so it is written as it is read. Its turn only gives it a place among the large downloads.
+    if (isWanted && acts.act.count({ person: viewer.person }) > MAX_SMALL_ACTS)
+      await this.downloads.make(reply, ({ takeTurn }) => takeTurn());
+    const pieces = isWanted ? writeOwnData(viewer, name, { log, catalogue, secrets, acts, position }) : [];
+    // Once the headers are out, Fastify only breaks off the connection.
+    const file = Readable.from(pieces, { objectMode: false }).on('error', (err) =>
+      reply.log.error({ request: reply.request.id, err }, 'download failed'),
+    );
     void reply.header('content-disposition', 'attachment; filename="my-data.json"');
     // An explicit media type makes browsers download the file instead of getting an HTML page.
-    return answer(position, Readable.from(pieces, { objectMode: false }), 'application/json; charset=utf-8');
+    return answer(position, file, 'application/json; charset=utf-8');
   }
 }

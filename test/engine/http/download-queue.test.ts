@@ -114,14 +114,14 @@ test('one whose reader leaves while it is made keeps the turn until its work has
   expect(second.state).toBe('making');
 });
 
-test('four may be on their way to one reader, until one of them stalls', async () => {
+test('one reader may hold a quarter of the places, until one of their downloads stalls', async () => {
   const slow = await leaveUnread('ada');
-  for (let n = 1; n < 4; n += 1) await leaveUnread('ada');
-  const [fifth, other] = [await leaveUnread('ada'), await leaveUnread('ben')];
-  expect(statesOf(fifth, other)).toEqual(['waiting', 'made']);
+  await leaveUnread('ada');
+  const [third, other] = [await leaveUnread('ada'), await leaveUnread('ben')];
+  expect(statesOf(third, other)).toEqual(['waiting', 'made']);
   slow.response.stall();
   await turn();
-  expect(fifth.state).toBe('made');
+  expect(third.state).toBe('made');
 });
 
 test('only so many may be on their way in all', async () => {

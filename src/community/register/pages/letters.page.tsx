@@ -1,10 +1,10 @@
 // The page that shows who still needs a letter, and the printable letters.
 import { pickNoticeLanguage } from '#community';
-import type { Download } from '#http';
+import { runInSteps, type Download } from '#http';
 import { msOfDuration } from '#kernel';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import { renderInSteps } from '#web/kit/in-steps.ts';
+import { renderEach } from '#web/kit/render-each.ts';
 import { QrCode } from '#web/kit/qr.tsx';
 import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
 import { Formats } from '#web/formats.ts';
@@ -137,11 +137,10 @@ export async function PrintableLettersPage({
   const { letters: words } = visit.words.register;
   const [n, ready] = words.ready({ formatted: say.number(letters.length), count: letters.length });
   const inOrder = letters.toSorted((a, b) => visit.name(a.person).localeCompare(visit.name(b.person), say.language));
-  const printed = await renderInSteps(
-    inOrder,
-    (letter) => <PrintableLetter visit={visit} letter={letter} contact={contact} site={site} />,
-    pause,
+  const renderLetter = (letter: LetterMade) => (
+    <PrintableLetter visit={visit} letter={letter} contact={contact} site={site} />
   );
+  const printed = await runInSteps(renderEach(inOrder, renderLetter), pause);
   return (
     <>
       <div class="no-print">

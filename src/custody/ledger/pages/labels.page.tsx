@@ -1,6 +1,6 @@
 import type { LotRow } from '#custody';
-import type { Page } from '#runtime';
-import { renderInSteps } from '#web/kit/in-steps.ts';
+import { runInSteps, type Page } from '#runtime';
+import { renderEach } from '#web/kit/render-each.ts';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
@@ -18,17 +18,19 @@ export async function LabelsPage({
 }: LedgerProps & { readonly page: Page<LotRow>; readonly url: string }) {
   const { labels } = visit.words.custody.ledger;
   // Each code takes several milliseconds.
-  const sheet = await renderInSteps(page.rows, (row) => (
-    <li>
-      <QrCode text={`${url}/lots/${row.key}`} label={formatLotName(visit, row.key)} isLasting />
-      <p>
-        <b>{formatNonBreakingLotNumber(row.key)}</b>
-        <span>{materialName(custody, row.material)}</span>
-        <span>{visit.formatQuantity(row)}</span>
-        <small>{visit.community?.name}</small>
-      </p>
-    </li>
-  ));
+  const sheet = await runInSteps(
+    renderEach(page.rows, (row) => (
+      <li>
+        <QrCode text={`${url}/lots/${row.key}`} label={formatLotName(visit, row.key)} isLasting />
+        <p>
+          <b>{formatNonBreakingLotNumber(row.key)}</b>
+          <span>{materialName(custody, row.material)}</span>
+          <span>{visit.formatQuantity(row)}</span>
+          <small>{visit.community?.name}</small>
+        </p>
+      </li>
+    )),
+  );
   return (
     <>
       <div class="no-print">

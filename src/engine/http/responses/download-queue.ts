@@ -3,7 +3,8 @@ import type { ServerResponse } from 'node:http';
 import { nextStep } from '#runtime';
 import { edgeRejections } from '../problems/rejections.ts';
 
-const MAX_OPEN_PER_READER = 4;
+/** The part of the places that one reader may hold. */
+const SHARE = 1 / 4;
 const MAX_WAITING_PER_READER = 16;
 /** How long a download waits for its turn, in ms. Proxies commonly give up after a minute. */
 const PATIENCE_MS = 30_000;
@@ -104,7 +105,7 @@ export class DownloadQueue {
   private giveNextTurn(): void {
     if (this.making || this.open.size >= this.maxOpen) return;
     const [place, wake] =
-      [...this.waiting].find(([{ reader }]) => countOf(reader, this.open) < MAX_OPEN_PER_READER) ?? [];
+      [...this.waiting].find(([{ reader }]) => countOf(reader, this.open) < this.maxOpen * SHARE) ?? [];
     if (!place) return;
     this.making = place;
     this.open.add(place);

@@ -8,7 +8,7 @@ import type { FromInquiry, InquiryWorkerData, Question } from './inquiry-worker.
 
 /**
  * Memory limits for an inquiry thread: enough to count a million ballots. An inquiry that needs more fails, without
- * crashing the service.
+ * crashing the service. The young generation is small because two busy threads share the service's memory.
  */
 const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 24 };
 /**

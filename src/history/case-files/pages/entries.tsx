@@ -2,11 +2,10 @@
 import type { VNode } from 'preact';
 import { evidenceIn, type Selection } from '../index.ts';
 import type { Timing } from '#custody';
-import type { Download } from '#http';
 import type { Instant, Recorded } from '#kernel';
 import { findRepeatedBookings } from '../../record/pages/repeats.ts';
 import type { DescribeEvent } from '../../record/pages/sentences.ts';
-import { renderInSteps } from '#web/kit/in-steps.ts';
+import { renderEach } from '#web/kit/render-each.ts';
 import type { Visit } from '#web/visit.ts';
 import { capitalise } from './names.ts';
 
@@ -76,16 +75,13 @@ export interface EntryTable {
   readonly table: VNode;
 }
 
-export async function renderEntryTable(
-  entries: readonly Recorded[],
-  telling: Telling,
-  { pause }: Download,
-): Promise<EntryTable> {
+/** Run it with `runInSteps`. */
+export function* renderEntryTable(entries: readonly Recorded[], telling: Telling): Generator<void, EntryTable> {
   const renderRow = (row: string | Recorded) =>
     typeof row === 'string' ? <DayRow day={row} /> : <LogEntryRow {...telling} event={row} />;
   const days = [];
   for (const [day, ofDay] of Map.groupBy(entries, ({ time }) => telling.visit.say.full(time)))
-    days.push(<tbody dangerouslySetInnerHTML={await renderInSteps([day, ...ofDay], renderRow, pause)} />);
+    days.push(<tbody dangerouslySetInnerHTML={yield* renderEach([day, ...ofDay], renderRow)} />);
   return { entries, table: <table>{days}</table> };
 }
 

@@ -19,6 +19,7 @@ import {
   Inquiries,
   LogReader,
   createPositionTimeLookup,
+  runInSteps,
   type CompressedFile,
   type Download,
 } from '#http';
@@ -86,8 +87,11 @@ export class CaseFileWriter {
     const exhibits = disclosed ? await listExhibits(visit, selection, proposal.attached) : [];
     if (exhibits.reduce((sum, { row }) => sum + (row?.size ?? 0), 0) > MAX_SMALL_EVIDENCE) await download.takeTurn();
     const parts = splitEntries(selection);
-    const story = await renderEntryTable(parts.story, { visit, tell, timing }, download);
-    const support = await renderEntryTable(parts.support, { visit, tell: tellSupport, timing }, download);
+    const story = await runInSteps(renderEntryTable(parts.story, { visit, tell, timing }), download.pause);
+    const support = await runInSteps(
+      renderEntryTable(parts.support, { visit, tell: tellSupport, timing }),
+      download.pause,
+    );
     const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
 
     const compose = (enclosures: readonly Enclosure[]) => {
