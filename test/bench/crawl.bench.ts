@@ -15,17 +15,44 @@ const MAX_WAIT_MS = 500;
 const MIN_DIFFERENCE_MS = 2;
 
 /** The reads that may grow, by their reason. `docs/performance.md` names the same. None may make others wait. */
-const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
-  'worked out from the log itself, on a worker thread':
-    /:\/(recount|outlook|tally-over-time|delegates|preview|minutes|disputes\/:)|^\/(case-files\/|network\/gate)/,
-  'adds up what happened in its period':
-    /^\/(series\?measure=(votes|turnout)|dashboard|embed|proposals\?from|gatherings\/:(\/material)? )/,
-  'reads the lots at a place, or a fixed number of matches': /^\/(places|balances\?place|search)\b/,
-  'picks out an outside party’s own lots and entries':
-    /^\/(lots|labels|materials|balances|containers|transfers|movements|facilities|denied-offers|defence-log)\b.*outsider\)$/,
+const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
+  'worked out from the log itself, on a worker thread': [
+    ...['recount', 'outlook', 'tally-over-time', 'delegates', 'preview', 'disputes/:'].map(
+      (one) => `/proposals/:/${one}`,
+    ),
+    ...['case', 'refusal', 'vote'].flatMap((kind) => [`/case-files/${kind}/:`, `/case-files/${kind}/:/about`]),
+    '/sessions/:/minutes',
+    '/network/gate',
+  ],
+  'adds up what happened in its period': [
+    '/series?measure=votes',
+    '/series?measure=turnout',
+    '/dashboard',
+    '/embed/custody',
+    '/embed/protocols',
+    '/proposals?from',
+    '/gatherings/:',
+    '/gatherings/:/material',
+  ],
+  'adds up the lots at a place': ['/places', '/places/:', '/places/:/name', '/balances?place'],
+  'reads more than it shows, up to a limit': ['/search', '/parties/:/epcis'],
 };
+const FOR_OUTSIDERS = 'picks out what an outside party may see';
+const PICKED_OUT = [
+  ...['/lots', '/lots/:', '/lots/:/handover', '/lots/:/change/split', '/lots/:/change/used', '/labels'],
+  ...['/materials', '/materials/:', '/balances', '/containers/new', '/transfers', '/transfers/:/arrival'],
+  ...['/movements', '/facilities/:/runs', '/denied-offers', '/defence-log', '/sabotage'],
+];
+
+/** An entry covers its path with any further query, and no path below it. */
+function findException({ kind, reader }: Read): string | undefined {
+  const covers = (entry: string) => kind.startsWith(entry) && /^($|[?&=])/.test(kind.slice(entry.length));
+  if (reader === 'outsider' && PICKED_OUT.some(covers)) return FOR_OUTSIDERS;
+  return Object.keys(EXCEPTIONS).find((reason) => EXCEPTIONS[reason]?.some(covers));
+}
+
 /** In a refusal's name, or in its words on a page. */
-const OVER_LIMIT = /too ?(many|much|long|large)/i;
+const OVER_LIMIT = /too ?(many|much|long|large)|has more than/i;
 const NOT_COMPARED = 'not compared, being over its stated limit or addressed by a log position';
 
 async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, many: Site]> {
@@ -139,7 +166,7 @@ async function compareReads(
     if (worst && read.format !== 'workbook') suspects.push([read, ...worst]);
   }
   for (const [read, small, large] of suspects) {
-    const [reason] = Object.entries(EXCEPTIONS).find(([, kinds]) => kinds.test(titleOf(read))) ?? [];
+    const reason = findException(read);
     if (reason) excused.push([reason, toGrowth(read, small.cpu, large.cpu)]);
     const limit = limitFor(small, large);
     const costs = !reason && (await confirmGrowth(few, many, read, large.address, limit));

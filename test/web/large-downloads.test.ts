@@ -87,7 +87,9 @@ describe('when no turn is to be had', () => {
     expect([response.status, response.headers.get('retry-after')]).toEqual([429, '60']);
     expect(response.headers.get('content-type')).toContain(type);
     expect(response.headers.has('content-disposition')).toBe(false);
-    expect(await response.text()).toContain('busy with other large downloads');
+    const text = await response.text();
+    expect(text).toContain('busy with other large downloads');
+    expect(text.includes('href="/movements.csv">Try again')).toBe(type === 'text/html');
   });
 
   test('so is the keeper who asks for her data or for EPCIS, which have every load', async () => {

@@ -1,7 +1,19 @@
 // The charter's state: the community's identity, its rules and the protocols in force. It is one stream that rarely
 // changes. Every enactment and every movement of material is written only if that stream has not changed since it was
 // read.
-import { canonicalJson, contentHash, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
+import {
+  canonicalJson,
+  contentHash,
+  instantOf,
+  msOf,
+  bucketOf,
+  emptyBuckets,
+  withBucket,
+  type Fold,
+  type Instant,
+  type Recorded,
+  type Buckets,
+} from '#kernel';
 import type { Encrypted } from '#runtime';
 import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from './barrier.ts';
 import type { CharterEvent, FounderInvitation, CharterPart, TrackedPart } from './charter.events.ts';
@@ -78,7 +90,7 @@ export type Charter =
       /** Starts at 1, and goes up with each measure that changes the charter. */
       readonly revision: number;
       /** The latest enactment result for each proposal id. */
-      readonly settled: Readonly<Record<string, EnactmentResult>>;
+      readonly settled: Buckets<Readonly<Record<string, EnactmentResult>>>;
       /** Suspensions of clauses in the protocols in force. */
       readonly suspensions: readonly Suspension[];
       readonly holds?: readonly Hold[];
@@ -165,9 +177,12 @@ function markPartChanged(
   };
 }
 
+export const findEnactmentResult = ({ settled }: FoundedCharter, proposal: string): EnactmentResult | undefined =>
+  bucketOf(settled, proposal)[proposal];
+
 const recordEnactmentResult = (state: FoundedCharter, proposal: string, settled: EnactmentResult): FoundedCharter => ({
   ...state,
-  settled: { ...state.settled, [proposal]: settled },
+  settled: withBucket(state.settled, proposal, { ...bucketOf(state.settled, proposal), [proposal]: settled }),
 });
 
 /** Records the result of a proposal that creates no new revision. */
@@ -226,7 +241,7 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
       openSeats: founderInvitations,
       founders: [],
       revision: 1,
-      settled: {},
+      settled: emptyBuckets({}),
       protocols: [],
       suspensions: [],
       barriers: [],

@@ -5,12 +5,16 @@ import {
   after,
   decider,
   refuse,
+  emptyBuckets,
+  bucketOf,
+  withBucket,
   type Act,
   type Decision,
   type Instant,
   type Recorded,
   type Rejection,
   type Fold,
+  type Buckets,
 } from '#kernel';
 import type { Correctable, Membership } from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
@@ -22,7 +26,6 @@ import { couldChangeOutcome, fewestBallotsToChangeOutcome } from '../counting/ma
 import { answerDeadline, checkNames, type Candidates, type DrawTerms, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
 import type { Provisional } from '../paper-votes/provisional.ts';
-import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposal-state/person-buckets.ts';
 import {
   lastCertifiedVote,
   hasConflictOfInterest,
@@ -32,13 +35,13 @@ import {
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { Certificate } from '../proposal-state/certificate.ts';
 
-type Persons = PersonBuckets<readonly string[]>;
+type Persons = Buckets<readonly string[]>;
 const NOBODY: Persons = emptyBuckets([]);
 const withPerson = (persons: Persons, person: string): Persons =>
   withBucket(persons, person, [...bucketOf(persons, person), person]);
 
 /** Maps each claim's id to its claimant's PersonId. */
-type Claims = PersonBuckets<Readonly<Record<string, string>>>;
+type Claims = Buckets<Readonly<Record<string, string>>>;
 const withClaim = (claims: Claims, claim: string, by: string): Claims =>
   withBucket(claims, claim, { ...bucketOf(claims, claim), [claim]: by });
 

@@ -22,6 +22,7 @@ import {
   MAX_HOLD_HOURS,
   findRemainingEffect,
   suspensionOf,
+  findEnactmentResult,
   type Charter,
   type CharterEvent,
   type CharterInForce,
@@ -61,7 +62,7 @@ export function enactmentResultOf(
   proposal: string,
   outcomeOf: () => OrderOutcome,
 ): MeasureEnactmentResult {
-  const settled = state.status === 'absent' ? undefined : state.settled[proposal];
+  const settled = state.status === 'absent' ? undefined : findEnactmentResult(state, proposal);
   if (!settled) return {};
   if (settled.cause !== undefined) return { failed: { cause: settled.cause } };
   if (settled.ordered) {
@@ -211,7 +212,7 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
       if (!isInForce(state) || proposal.status !== 'passed' || !proposal.frozen)
         return refuse(enactmentRejections.NotPassed());
       const { proposal: id, frozen } = proposal;
-      const before = state.settled[id];
+      const before = findEnactmentResult(state, id);
       // A proposal is enacted or refused only once. The exception is one that was refused, then rebased and passed
       // again.
       if (before && (before.refused === undefined || before.frozenAt === frozen.charterRevision))

@@ -27,6 +27,7 @@ import {
   needsSuccessor,
   party,
   partyStream,
+  findEnactmentResult,
   type Membership,
   type MembershipEvent,
   type Office,
@@ -91,7 +92,7 @@ export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPer
 export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
   const self = load(charter, CHARTER_STREAM);
   if (!isInForce(self)) return [];
-  const { ordered, orders } = self.settled[proposal] ?? {};
+  const { ordered, orders } = findEnactmentResult(self, proposal) ?? {};
   if (!orders) return ordered ? [loadOrderTarget(ordered, load)] : [];
   const seats = orders.map((order) => ({ order, membership: load(membership, memberStream(order.person)) }));
   const winners = seats.filter(({ order }) => order.kind === 'grant-role');

@@ -5,14 +5,17 @@ import {
   defineRejections,
   describeEvents,
   refuse,
+  emptyBuckets,
+  bucketOf,
+  withBucket,
   type Act,
   type Decision,
   type Event,
   type Recorded,
+  type Buckets,
 } from '#kernel';
 import { communityRejections, holdsRole, type Membership } from '#community';
 import type { Encrypted } from '#runtime';
-import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposal-state/person-buckets.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { hasConflictOfInterest, VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -68,7 +71,7 @@ export interface Claims {
   /** The stewards who have given a finding. */
   readonly judges: readonly string[];
   /** For each voter: each steward's finding, or the final finding once the claim is decided. */
-  readonly findings: PersonBuckets<Readonly<Record<string, Judged | ClaimFinding>>>;
+  readonly findings: Buckets<Readonly<Record<string, Judged | ClaimFinding>>>;
 }
 
 /** The findings on a voter's claim in a round; undefined if there are none. */

@@ -97,6 +97,7 @@ export function Refused({
   }
   // `Unavailable` can come before the form's origin is checked.
   const mayRetry = status === 503 && rejection.name !== 'Unavailable' && typed.length > 0;
+  const mayReload = request.method === 'GET' && status === 429;
   const overtakenBy = visit.refused?.overtakenBy;
   return (
     <>
@@ -106,8 +107,13 @@ export function Refused({
       <p class="big">{overtakenBy ?? refusalText(visit, rejection)}</p>
       {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}
       {mayRetry && <Kept visit={visit} url={request.url} typed={typed} />}
-      <p class={mayRetry ? 'acts' : undefined}>
-        <a class={mayRetry ? 'btn line' : 'btn'} href="/">
+      <p class={mayRetry || mayReload ? 'acts' : undefined}>
+        {mayReload && (
+          <a class="btn" href={request.originalUrl.replace(/^[/\\]+/, '/')}>
+            {refused.tryAgain}
+          </a>
+        )}
+        <a class={mayRetry || mayReload ? 'btn line' : 'btn'} href="/">
           {refused.toToday}
         </a>
       </p>

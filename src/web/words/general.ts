@@ -112,7 +112,7 @@ export const people = {
 
 export const refused = {
   title: message<{ status: number; isOurFault: boolean }>(
-    '{status, plural, =404 {There is nothing here} other {{isOurFault, select, true {That did not work} other {That is not possible}}}}',
+    '{status, plural, =404 {There is nothing here} =429 {Please wait a little} other {{isOurFault, select, true {That did not work} other {That is not possible}}}}',
   ),
   earliestLastDay: message<{ day: string }>(
     'If the vote is called today, the earliest last day that works is {day}. Allow a few days more.',
@@ -123,6 +123,7 @@ export const refused = {
   ended: 'You are not signed in any more',
   kept: 'What you typed is kept below. Sign in in another tab, then send it again.',
   again: 'Send it again',
+  tryAgain: 'Try again',
   typed: 'What you typed',
   toToday: 'Go to Today',
   mend: message<{ count: number }>('{count, plural, =1 {One thing to correct} other {{count} things to correct}}'),

@@ -83,6 +83,16 @@ test('one person’s many do not hold up another’s first', async () => {
   expect(statesOf(second, other)).toEqual(['waiting', 'making']);
 });
 
+test('one person’s many take no more steps than another’s one', async () => {
+  const steps: string[] = [];
+  const step = (reader: string) =>
+    make(reader, async ({ pause }) => {
+      for (let n = 0; n < 3; n += 1) await pause().then(() => steps.push(reader));
+    });
+  await Promise.all([...Array<string>(20).fill('ada'), 'ben'].map(step));
+  expect(steps.lastIndexOf('ben')).toBeLessThan(6);
+});
+
 test('one that has waited for 30 seconds is refused, and takes no turn afterwards', async () => {
   const [first, late] = [await begin('ada'), await begin('ben')];
   mock.timers.tick(29_999);

@@ -9,6 +9,7 @@ import {
   membership,
   party,
   USUAL_PRIVACY,
+  findEnactmentResult,
   type CharterEvent,
   type MembershipEvent,
   type Office,
@@ -218,10 +219,9 @@ describe('a decision about a person', () => {
     given(enactMeasureDecider, inForce, { proposal: folded(proposalFold, ...passedWith(grant)) })
       .when('EnactMeasure', { proposal: P })
       .then(ordered(grant));
-    expect(folded(charter, ...inForce, ordered(grant))).toMatchObject({
-      revision: 1,
-      settled: { [P]: { charterRevision: 1, ordered: grant } },
-    });
+    const state = folded(charter, ...inForce, ordered(grant));
+    expect(state).toMatchObject({ revision: 1 });
+    expect(state.status !== 'absent' && findEnactmentResult(state, P)).toEqual({ charterRevision: 1, ordered: grant });
     given(enactMeasureDecider, inForce, ordered(grant), { proposal: folded(proposalFold, ...passedWith(grant)) })
       .when('EnactMeasure', { proposal: P })
       .thenRefused('AlreadyConcluded');

@@ -126,7 +126,11 @@ export const edgeRejections = defineRejections({
   ClockMovesForward: [422, 'the clock only moves forward', 'Choose a later time.'],
   TooManyRequests: [429, 'there have been too many requests from you or your network', 'Wait a while, then try again.'],
   TooManyUploads: [429, 'the service is busy with other files', 'Yours was not read. Send it again in a minute.'],
-  TooManyDownloads: [429, 'the service is busy with other large downloads', 'Try again in a minute.'],
+  TooManyDownloads: [
+    429,
+    'the service is busy with other large downloads',
+    'If some are yours, let them finish. Try again in a minute.',
+  ],
   TooManyListeners: [
     503,
     'the service cannot take another connection for live updates',

@@ -8,7 +8,7 @@ const SHARE = 1 / 4;
 const MAX_WAITING_PER_READER = 16;
 /** How long a download waits for its turn, in ms. Proxies commonly give up after a minute. */
 const PATIENCE_MS = 30_000;
-/** A download that transfers nothing for this long is broken off, which frees its place. */
+/** A download that transfers nothing for this long is broken off, which frees its place. Node may take twice as long. */
 const STALL_TIMEOUT_MS = 60_000;
 
 /** What the code that makes a file can ask of the queue. Both throw DownloadAbandoned once the reader has gone. */
@@ -39,6 +39,8 @@ export class DownloadQueue {
   private readonly open = new Set<Place>();
   /** In order, each with the function that wakes it. */
   private readonly waiting = new Map<Place, () => void>();
+  /** Each reader's latest pause. */
+  private readonly pauses = new Map<string, Promise<void>>();
   private readonly maxOpen: number;
 
   /** @param maxOpen how many may be under way, given that each keeps its file in memory until it has been read */
@@ -57,7 +59,7 @@ export class DownloadQueue {
     };
     try {
       return await make({
-        pause: () => nextStep().then(assertWanted),
+        pause: () => this.pause(reader).then(assertWanted),
         takeTurn: async () => {
           assertWanted();
           if (this.making !== place) await this.waitForTurn(place);
@@ -67,6 +69,14 @@ export class DownloadQueue {
     } finally {
       if (this.making === place) this.endTurn(place);
     }
+  }
+
+  /** One reader's downloads pause one after another, so that twenty of them slow others no more than one does. */
+  private async pause(reader: string): Promise<void> {
+    const pause = this.pauses.get(reader)?.then(nextStep) ?? nextStep();
+    this.pauses.set(reader, pause);
+    await pause;
+    if (this.pauses.get(reader) === pause) this.pauses.delete(reader);
   }
 
   private waitForTurn(place: Place): Promise<void> {

@@ -35,7 +35,7 @@ const parsePage = (json: Buffer): PageOfRows | undefined => {
 export const toPagedRows = (first: readonly Row[], { pause }: Download, later: readonly Buffer[] = []): PagedRows => ({
   async *[Symbol.asyncIterator]() {
     for (let at = 0; at < first.length; at += PAGE) {
-      await pause();
+      if (at > 0) await pause();
       yield first.slice(at, at + PAGE);
     }
     for (const page of later) {
