@@ -34,14 +34,36 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     '/gatherings/:',
     '/gatherings/:/material',
   ],
-  'adds up the lots at a place': ['/places', '/places/:', '/places/:/name', '/balances?place'],
-  'reads more than it shows, up to a limit': ['/search', '/parties/:/epcis'],
+  'goes through the lots now at a place, or of an owner': [
+    '/places',
+    '/places/:',
+    '/places/:/name',
+    '/balances?place',
+    '/balances?owner',
+    '/lots?owner',
+    '/yields/:',
+  ],
+  'reads more than it shows, up to a limit': ['/search', '/transfers?state', '/requests?state', '/parties/:/epcis'],
 };
 const FOR_OUTSIDERS = 'picks out what an outside party may see';
 const PICKED_OUT = [
-  ...['/lots', '/lots/:', '/lots/:/handover', '/lots/:/change/split', '/lots/:/change/used', '/labels'],
-  ...['/materials', '/materials/:', '/balances', '/containers/new', '/transfers', '/transfers/:/arrival'],
-  ...['/movements', '/facilities/:/runs', '/denied-offers', '/defence-log', '/sabotage'],
+  '/lots',
+  '/lots/:',
+  '/lots/:/handover',
+  '/lots/:/change/split',
+  '/lots/:/change/used',
+  '/labels',
+  '/materials',
+  '/materials/:',
+  '/balances',
+  '/containers/new',
+  '/transfers',
+  '/transfers/:/arrival',
+  '/movements',
+  '/facilities/:/runs',
+  '/denied-offers',
+  '/defence-log',
+  '/sabotage',
 ];
 
 /** An entry covers its path with any further query, and no path below it. */

@@ -50,8 +50,7 @@ const columns = {
 } as const;
 
 export const lotTables = {
-  // A search starts from the first list that fits. The community owns most lots, so `material` comes before `owner`.
-  lot: temporal(columns, [['custodian'], ['material'], ['owner'], ['inTrustFor'], ['offeredTo'], ['place']], {
+  lot: temporal(columns, [['custodian'], ['owner'], ['material'], ['inTrustFor'], ['offeredTo'], ['place']], {
     ordered: ['leaveBy'],
     text: ['number', 'material', 'provenance', 'location'],
     code: 'material',

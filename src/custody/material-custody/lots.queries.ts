@@ -253,34 +253,34 @@ function toBalances(sums: readonly Balance[]): Balances {
   return { balanced: all.filter(isMass), unbalanced: all.filter((sum) => !isMass(sum)) };
 }
 
-type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding' | 'owning'>;
+type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding'>;
 
 /** A holder's representatives see all of its lots, so its totals tell them nothing more. */
 const canUseStoredTotals = (viewer: Viewer, { search, owner, place, custodian }: LotSearch): boolean =>
   maySee(viewer, ['community', ...toPartyAudiences(custodian ?? null)]) &&
   search === undefined &&
-  place === undefined &&
-  (owner === undefined || custodian === undefined);
+  owner === undefined &&
+  place === undefined;
 
 /**
  * Reads the view's running totals for the whole stock or one party. Undefined if the lots have to be added up instead.
  */
 function readStoredBalances(
-  { stock, holder, holding, owning }: SumTables,
+  { stock, holder, holding }: SumTables,
   viewer: Viewer,
   asked: LotSearch,
 ): Balances | undefined {
-  const { custodian, owner, material } = asked;
-  const party = custodian ?? owner;
-  if (!canUseStoredTotals(viewer, asked) || (party !== undefined && !holder.get(party))) return undefined;
-  const totals = custodian ? holding.scan({ custodian }) : owner ? owning.scan({ owner }) : stock.scan();
-  const rows = [...totals].filter((row) => row.lots > 0 && (material ?? row.material) === row.material);
+  const { custodian, material } = asked;
+  if (!canUseStoredTotals(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
+  const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter(
+    (row) => row.lots > 0 && (material ?? row.material) === row.material,
+  );
   return toBalances(rows.map((row) => ({ material: row.material, quantity: quantityOf(row), lots: row.lots })));
 }
 
-/** How many lots match a filter, for members. Undefined for an owner, and if it would mean reading them all. */
+/** How many lots match a filter, for members. Undefined if finding out would mean reading them all. */
 export function countLotsIfCheap(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
-  if (!maySee(viewer, ['community']) || asked.owner !== undefined) return undefined;
+  if (!maySee(viewer, ['community'])) return undefined;
   const sums = readStoredBalances(tables, viewer, asked);
   if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
   const { custodian, material } = asked;

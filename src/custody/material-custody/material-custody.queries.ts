@@ -54,7 +54,7 @@ export function listTransfers(
         ? { where: { to, state: indexedState } }
         : from !== undefined
           ? { where: { from, state: indexedState } }
-          : state && { where: { state } };
+          : {};
   return readVisiblePage(viewer, whoMaySeeTransfer, (later) => {
     const { rows, ...rest } = transfer.list({ ...list, order: 'newest', ...toPageOptions(page, later) });
     const wanted = rows.filter(
@@ -121,7 +121,7 @@ export function listRequests(
         ? { where: { lot } }
         : holder !== undefined
           ? { where: { holder, state: state ?? 'open' } }
-          : state && { where: { state } };
+          : {};
   return readVisiblePage(viewer, whoMaySeeRequest, (later) => {
     const { rows, ...rest } = request.list({ ...list, order: 'newest', ...toPageOptions(page, later) });
     const wanted = rows.filter(

@@ -30,7 +30,7 @@ export const requestTables = {
       /** The new protocol that made the request lapse, if any. */
       because: nullable(json<LapseReason>()),
     },
-    [['party'], ['lot'], ['state'], ['holder', 'state']],
+    [['party'], ['lot'], ['holder', 'state']],
   ),
 };
 

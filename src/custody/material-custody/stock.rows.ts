@@ -19,8 +19,6 @@ export const stockTables = {
   holder: temporal({}),
   /** Each holder's total, keyed by holder, material and unit. */
   holding: temporal({ ...totalColumns, custodian: 'text' }, [['custodian']]),
-  /** What each of the same parties owns, keyed likewise. */
-  owning: temporal({ ...totalColumns, owner: 'text' }, [['owner']]),
   /** Carriers and external parties. */
   outsider: temporal({}),
   /**
@@ -46,25 +44,18 @@ const countIfNotEmpty = ({ amount }: Quantity): number => (amount === '0' ? 0 : 
 const addToTotal = (sum: { readonly amount: string }, change: Quantity): string =>
   add(change, { amount: sum.amount, unit: change.unit }).amount;
 
-/** Adjusts what the lot's custodian holds, or what its owner owns. */
-function adjustPartyTotal(
-  rows: Rows,
-  side: 'custodian' | 'owner',
-  lot: StockFields,
+function adjustHolderTotal(
+  { holder, holding }: Rows,
+  { custodian, material }: Pick<StockFields, 'custodian' | 'material'>,
   change: Quantity,
   lots: number,
 ): void {
-  const { material, [side]: party } = lot;
-  if (!rows.holder.current(party)) return;
-  const key = `${party} ${material} ${change.unit}`;
-  const totals = side === 'owner' ? rows.owning : rows.holding;
-  const { amount, lots: before = 0 } = totals.current(key) ?? {};
-  const first = { material, amount: change.amount, unit: change.unit, lots };
-  if (amount === undefined) {
-    if (side === 'owner') rows.owning.open(key, { ...first, owner: party });
-    else rows.holding.open(key, { ...first, custodian: party });
-  } else if (before + lots === 0) totals.close(key);
-  else totals.change(key, { amount: addToTotal({ amount }, change), lots: before + lots });
+  if (!holder.current(custodian)) return;
+  const key = `${custodian} ${material} ${change.unit}`;
+  const [amount, before = 0] = [holding.cell(key, 'amount'), holding.cell(key, 'lots')];
+  if (amount === undefined) holding.open(key, { material, amount: change.amount, unit: change.unit, lots, custodian });
+  else if (before + lots === 0) holding.close(key);
+  else holding.change(key, { amount: addToTotal({ amount }, change), lots: before + lots });
 }
 
 type OutsideClaim = 'owned' | 'held';
@@ -87,10 +78,6 @@ function adjustOutsideTotal(rows: Rows, lot: StockFields, change: Quantity, lots
 /** Updates the totals when a lot's owner or custodian changes. */
 export function updateTotalsForHandover(rows: Rows, before: StockFields, after: StockFields): void {
   moveBetweenHolderTotals(rows, before, after.custodian);
-  if (before.amount !== '0' && before.owner !== after.owner) {
-    adjustPartyTotal(rows, 'owner', before, negated(toBaseQuantity(before)), -1);
-    adjustPartyTotal(rows, 'owner', after, toBaseQuantity(after), 1);
-  }
   if (before.amount === '0' || classifyOutsiderClaim(rows, before) === classifyOutsiderClaim(rows, after)) return;
   adjustOutsideTotal(rows, before, negated(toBaseQuantity(before)), -1);
   adjustOutsideTotal(rows, after, toBaseQuantity(after), 1);
@@ -103,8 +90,7 @@ export function updateTotalsForAmount(rows: Rows, before: Quantity, after: Stock
     subtract(toBaseQuantity(after), toBaseQuantity(before)),
     countIfNotEmpty(after) - countIfNotEmpty(before),
   ];
-  adjustPartyTotal(rows, 'custodian', after, change, lots);
-  adjustPartyTotal(rows, 'owner', after, change, lots);
+  adjustHolderTotal(rows, after, change, lots);
   adjustOutsideTotal(rows, after, change, lots);
   const key = `${after.material} ${change.unit}`;
   const sum = rows.stock.current(key);
@@ -117,8 +103,8 @@ function moveBetweenHolderTotals(rows: Rows, lot: StockFields, custodian: string
   if (lot.amount === '0' || !(rows.holder.current(lot.custodian) ?? rows.holder.current(custodian))) return;
   const { material } = lot;
   const quantity = toBaseQuantity(lot);
-  adjustPartyTotal(rows, 'custodian', lot, negated(quantity), -1);
-  adjustPartyTotal(rows, 'custodian', { ...lot, custodian }, quantity, 1);
+  adjustHolderTotal(rows, lot, negated(quantity), -1);
+  adjustHolderTotal(rows, { material, custodian }, quantity, 1);
   const key = `${material} ${quantity.unit}`;
   rows.stock.change(key, { changes: (rows.stock.cell(key, 'changes') ?? 0) + 1 });
 }

@@ -55,7 +55,7 @@ export const transferTables = {
       enteredBy: 'text?',
       enteredFor: nullable(json<readonly string[]>()),
     },
-    [['lot'], ['state'], ['to', 'state'], ['from', 'state']],
+    [['lot'], ['to', 'state'], ['from', 'state']],
   ),
   /** The open offers, keyed by lot id. */
   onOffer: temporal({ transfer: 'text' }),

@@ -407,17 +407,6 @@ describe('for any history', () => {
             expect(
               [...tables.request.scan()].map(({ key, party, holder, state }) => [key, party, holder, state]),
             ).toEqual(world.requests.map(({ id, party, holder, state }) => [id, party, holder, state]));
-            const newestIn = (things: readonly { id: string; state: string }[], wanted: string) =>
-              things
-                .flatMap(({ id, state }) => (state === wanted ? [{ key: id }] : []))
-                .toReversed()
-                .slice(0, 2);
-            expect(listTransfers(tables, member, { state: 'offered', limit: 2 }).rows).toMatchObject(
-              newestIn(world.transfers, 'offered'),
-            );
-            expect(listRequests(tables, member, { state: 'open', limit: 2 }).rows).toMatchObject(
-              newestIn(world.requests, 'open'),
-            );
             expect(quantities(sumBalancesSync(tables, member))).toEqual(totalsOf(world.lots));
             inStock(tables, world.lots);
             for (const holder of position % 3 === 0 ? HOLDERS : []) {

@@ -29,7 +29,7 @@ type Answer = { readonly answer: unknown } | { readonly rejection: RejectionJson
 export type FromInquiry = Answer & { readonly ends: boolean };
 
 /** A thread whose heap grows beyond this many bytes exits, to free the memory that a large count used. */
-const MAX_HEAP_BYTES = 128 * 1024 * 1024;
+const MAX_HEAP_BYTES = 64 * 1024 * 1024;
 
 const port = parentPort as MessagePort;
 const { logFile, registryUrl } = workerData as InquiryWorkerData;
