@@ -41,7 +41,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     '/balances?place',
     '/balances?owner',
     '/lots?owner',
-    '/yields/:',
+    '/yields/school-gardens',
   ],
   'reads more than it shows, up to a limit': ['/search', '/transfers?state', '/requests?state', '/parties/:/epcis'],
 };
