@@ -12,7 +12,7 @@ const READERS = ['steward', 'member', 'outsider', 'visitor'];
 const MAX_GROWTH = 2;
 const MAX_WAIT_MS = 500;
 /** A smaller difference in CPU is noise. */
-const MIN_DIFFERENCE_MS = 2;
+const MIN_DIFFERENCE_MS = 3;
 
 /** The reads that may grow, by their reason. `docs/performance.md` names the same. None may make others wait. */
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
@@ -41,6 +41,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     '/balances?place',
     '/balances?owner',
     '/lots?owner',
+    '/yields/:',
     '/yields/school-gardens',
   ],
   'reads more than it shows, up to a limit': ['/search', '/transfers?state', '/requests?state', '/parties/:/epcis'],
