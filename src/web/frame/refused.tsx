@@ -97,7 +97,8 @@ export function Refused({
   }
   // `Unavailable` can come before the form's origin is checked.
   const mayRetry = status === 503 && rejection.name !== 'Unavailable' && typed.length > 0;
-  const mayReload = request.method === 'GET' && status === 429;
+  // Only for downloads: the original address of a wall would repeat its screen link's secret.
+  const mayReload = rejection.name === 'TooManyDownloads';
   const overtakenBy = visit.refused?.overtakenBy;
   return (
     <>
