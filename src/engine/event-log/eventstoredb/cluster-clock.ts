@@ -77,7 +77,8 @@ export class ClusterClock {
 
   /**
    * Measures how far this machine's clock is ahead of the cluster's (negative if behind), in ms. The cluster timestamps
-   * a probe event somewhere between our request and its reply, so the result is the smallest skew that fits.
+   * a probe event somewhere between our request and its reply, so a range of skews fits. The result is the one nearest
+   * to the previous skew: a slow probe, as when the machine is paused, must not clear a clock that is known to be wrong.
    */
   private async measureSkew(): Promise<number> {
     // A simulated clock defines the log's time, so the cluster's clock does not matter.
@@ -102,6 +103,6 @@ export class ClusterClock {
     );
     const stamped = look?.event?.created.getTime();
     if (stamped === undefined) throw new Error('the look is gone');
-    return Math.max(sent - stamped, 0) + Math.min(answered - stamped, 0);
+    return Math.min(Math.max(this.ahead ?? 0, sent - stamped), answered - stamped);
   }
 }
