@@ -1,5 +1,6 @@
 // Decides when an upload may be read into memory, and when it may be processed.
 import { edgeRejections } from '../problems/rejections.ts';
+import { WaitingLine } from '../waiting-line.ts';
 
 /** How many bytes all admitted uploads may hold together. */
 const BUDGET = 64 * 1024 * 1024;
@@ -7,8 +8,6 @@ const BUDGET = 64 * 1024 * 1024;
 const SHARE = BUDGET / 2;
 /** How many uploads one sender may have open, admitted or not. */
 const MAX_OPEN = 32;
-/** How long an upload waits for room, and then for its turn, in ms. */
-const PATIENCE_MS = 30_000;
 
 export interface Upload {
   /** A person's id, or a visitor's IP address. */
@@ -21,10 +20,10 @@ export interface Upload {
 }
 
 interface Waiter {
+  readonly upload: Upload;
   readonly group: ReadonlySet<Upload>;
   /** Takes what the upload is waiting for, if it is free. */
   readonly take: () => boolean;
-  readonly resume: () => void;
 }
 
 const weightOf = ({ length = SHARE }: Upload): number => Math.min(length, SHARE);
@@ -39,7 +38,7 @@ export class UploadQueue {
   private readonly opened = new Set<Upload>();
   private readonly admitted = new Set<Upload>();
   private readonly processing = new Set<Upload>();
-  private readonly waiting = new Map<Upload, Waiter>();
+  private readonly line = new WaitingLine<Waiter>(busy);
 
   /** @throws Rejection TooManyUploads */
   open(upload: Upload): void {
@@ -49,7 +48,7 @@ export class UploadQueue {
 
   /** Whether any upload is waiting to be admitted. */
   get isCrowded(): boolean {
-    return [...this.waiting.values()].some(({ group }) => group === this.admitted);
+    return this.line.waiters.some(({ group }) => group === this.admitted);
   }
 
   /** Waits until the upload fits into the budget. A smaller one may overtake it. @throws Rejection TooManyUploads */
@@ -71,8 +70,7 @@ export class UploadQueue {
   /** Frees whatever the upload holds. From now on it waits for nothing. */
   close(upload: Upload): void {
     for (const group of [this.opened, this.admitted, this.processing]) group.delete(upload);
-    this.waiting.get(upload)?.resume();
-    for (const { take, resume } of this.waiting.values()) if (take()) resume();
+    for (const waiter of this.line.waiters) if (waiter.upload === upload || waiter.take()) this.line.wake(waiter);
   }
 
   private async join(group: Set<Upload>, upload: Upload, fits: (others: readonly Upload[]) => boolean): Promise<void> {
@@ -81,17 +79,6 @@ export class UploadQueue {
       return group.has(upload);
     };
     if (!this.opened.has(upload) || group.has(upload) || take()) return;
-    await new Promise<void>((resolve, reject) => {
-      const timer = setTimeout(() => {
-        this.waiting.delete(upload);
-        reject(busy());
-      }, PATIENCE_MS);
-      const resume = (): void => {
-        clearTimeout(timer);
-        this.waiting.delete(upload);
-        resolve();
-      };
-      this.waiting.set(upload, { group, take, resume });
-    });
+    await this.line.wait({ upload, group, take });
   }
 }

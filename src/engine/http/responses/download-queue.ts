@@ -2,12 +2,11 @@
 import type { ServerResponse } from 'node:http';
 import { nextStep } from '#runtime';
 import { edgeRejections } from '../problems/rejections.ts';
+import { WaitingLine } from '../waiting-line.ts';
 
 /** The part of the places that one reader may hold. */
 const SHARE = 1 / 4;
 const MAX_WAITING_PER_READER = 16;
-/** How long a download waits for its turn, in ms. Proxies commonly give up after a minute. */
-const PATIENCE_MS = 30_000;
 /** A download that transfers nothing for this long is broken off, which frees its place. Node may take twice as long. */
 const STALL_TIMEOUT_MS = 60_000;
 
@@ -37,8 +36,7 @@ export class DownloadQueue {
   private making: Place | undefined;
   /** Those that have had their turn, and have not been read to the end. */
   private readonly open = new Set<Place>();
-  /** In order, each with the function that wakes it. */
-  private readonly waiting = new Map<Place, () => void>();
+  private readonly line = new WaitingLine<Place>(busy);
   /** Each reader's latest pause. */
   private readonly pauses = new Map<string, Promise<void>>();
   private readonly maxOpen: number;
@@ -80,45 +78,31 @@ export class DownloadQueue {
   }
 
   private waitForTurn(place: Place): Promise<void> {
-    if (countOf(place.reader, this.waiting.keys()) >= MAX_WAITING_PER_READER) throw busy();
-    return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => {
-        this.waiting.delete(place);
-        reject(busy());
-      }, PATIENCE_MS);
-      const wake = (): void => {
-        clearTimeout(timer);
-        this.waiting.delete(place);
-        resolve();
-      };
-      this.waiting.set(place, wake);
-      place.response.once('close', () => {
-        this.open.delete(place);
-        wake();
-        this.giveNextTurn();
-      });
+    if (countOf(place.reader, this.line.waiters) >= MAX_WAITING_PER_READER) throw busy();
+    const turn = this.line.wait(place);
+    place.response.once('close', () => {
+      this.open.delete(place);
+      this.line.wake(place);
       this.giveNextTurn();
     });
+    this.giveNextTurn();
+    return turn;
   }
 
   private endTurn({ reader, response }: Place): void {
     this.making = undefined;
     response.setTimeout(STALL_TIMEOUT_MS, () => response.destroy());
     // This reader's other downloads go to the back, so that one person's ten do not hold up another's first.
-    for (const [place, wake] of [...this.waiting].filter(([one]) => one.reader === reader)) {
-      this.waiting.delete(place);
-      this.waiting.set(place, wake);
-    }
+    for (const place of this.line.waiters) if (place.reader === reader) this.line.sendToBack(place);
     this.giveNextTurn();
   }
 
   private giveNextTurn(): void {
     if (this.making || this.open.size >= this.maxOpen) return;
-    const [place, wake] =
-      [...this.waiting].find(([{ reader }]) => countOf(reader, this.open) < this.maxOpen * SHARE) ?? [];
+    const place = this.line.waiters.find(({ reader }) => countOf(reader, this.open) < this.maxOpen * SHARE);
     if (!place) return;
     this.making = place;
     this.open.add(place);
-    wake?.();
+    this.line.wake(place);
   }
 }
