@@ -2,11 +2,8 @@
 import { defined, derivedId, msOf, type Instant, type Viewer } from '#kernel';
 import type { EntryKind } from './entries.ts';
 import { ENTRIES_PER_TURN } from './flows.ts';
-import { collectAllPages, listLedgerEntries, maySeeLedgerEntry, type EntryFilter } from './ledger.queries.ts';
+import { maySeeLedgerEntry } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
-import { ledgerRejections } from './rejections.ts';
-
-const MAX_ENTRIES = 20_000;
 
 export interface Publisher {
   /** The service's public URL. */
@@ -165,21 +162,20 @@ function toEpcisEvent(tables: LedgerTables, row: LedgerEntryRow, url: string, zo
 }
 
 /**
- * Builds the document, oldest event first. Includes all inputs and outputs of each run involved.
- * @throws Rejection HistoryTooLong
+ * Builds the document of these entries, oldest first. Includes all inputs and outputs of each run involved, if they come
+ * after `afterPosition`.
  */
 export function* epcisDocument(
   tables: LedgerTables,
   viewer: Viewer,
-  filter: EntryFilter,
+  entries: readonly LedgerEntryRow[],
+  afterPosition: number,
   publisher: Publisher,
 ): Generator<void, object> {
-  const own = yield* collectAllPages((page) => listLedgerEntries(tables, viewer, { ...filter, ...page }), MAX_ENTRIES);
-  if (own.length > MAX_ENTRIES) throw ledgerRejections.HistoryTooLong();
-  const byPosition = new Map(own.map((row) => [row.since, row]));
-  for (const run of new Set(own.flatMap((row) => row.run ?? []))) {
+  const byPosition = new Map(entries.map((row) => [row.since, row]));
+  for (const run of new Set(entries.flatMap((row) => row.run ?? []))) {
     const lines = [...tables.entry.scan({ run })].filter(
-      (row) => maySeeLedgerEntry(viewer, row) && row.since > (filter.afterPosition ?? 0),
+      (row) => maySeeLedgerEntry(viewer, row) && row.since > afterPosition,
     );
     for (const row of lines) byPosition.set(row.since, row);
     yield;

@@ -27,6 +27,7 @@ import {
   Viewing,
   Views,
 } from '#http';
+import type { RequestedPage } from '#community';
 import { Names } from '#community/directory/names.service.ts';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
@@ -37,6 +38,7 @@ import { listLedgerEntries, listLedgerAccounts, collectAllPages, type EntryFilte
 import { ACCOUNT, ENTRY, ENTRY_PARTIES, EPCIS, TRACE } from './ledger.schemas.ts';
 import { ledgerView } from './ledger.view.ts';
 import { listMovements } from './movements.queries.ts';
+import { ledgerRejections } from './rejections.ts';
 import { traceLot } from './trace.ts';
 
 class LedgerListing extends Paging {
@@ -101,6 +103,7 @@ class HistoryPart extends PickType(MovementListing, ['after'] as const) {}
 
 /** An EPCIS document with more entries than this is a large download. */
 const MAX_SMALL_ENTRIES = 2_000;
+const MAX_ENTRIES = 20_000;
 
 const AS_EPCIS =
   'Members see every entry, and others those that name them. Splits, merges and runs are transformation ' +
@@ -210,7 +213,7 @@ export class LedgerController {
 
   private async exportHistory(
     filter: EntryFilter,
-    { after }: HistoryPart,
+    { after = 0 }: HistoryPart,
     at: Reading,
     viewer: Viewer,
     reply: FastifyReply,
@@ -220,14 +223,16 @@ export class LedgerController {
     if (rows.length === 0 && next === undefined) notFound('history', filter.lot ?? filter.party ?? '');
     const timeZone = readTimeZone(tables);
     const publisher = { url: this.publicUrl.url, timeZone, now: momentOf(at, this.log, this.clock) };
-    const asked = { ...filter, afterPosition: after };
+    const readPage = (page: RequestedPage) =>
+      listLedgerEntries(tables, viewer, { ...filter, afterPosition: after, ...page });
     const document = await this.downloads.make(reply, async ({ pause, takeTurn }) => {
-      const first = collectAllPages(
-        (page) => listLedgerEntries(tables, viewer, { ...asked, ...page }),
-        MAX_SMALL_ENTRIES,
-      );
-      if ((await runInSteps(first, pause)).length > MAX_SMALL_ENTRIES) await takeTurn();
-      return runInSteps(epcisDocument(tables, viewer, asked, publisher), pause);
+      let entries = await runInSteps(collectAllPages(readPage, MAX_SMALL_ENTRIES), pause);
+      if (entries.length > MAX_SMALL_ENTRIES) {
+        await takeTurn();
+        entries = await runInSteps(collectAllPages(readPage, MAX_ENTRIES), pause);
+      }
+      if (entries.length > MAX_ENTRIES) throw ledgerRejections.HistoryTooLong();
+      return runInSteps(epcisDocument(tables, viewer, entries, after, publisher), pause);
     });
     return timeDependentAnswer(position, document);
   }
