@@ -75,6 +75,15 @@ describe('a read key', () => {
 });
 
 describe('Show elsewhere', () => {
+  test('a screen that has met its rate limit does not show its link’s secret', async () => {
+    const { id, secret } = (await here.does(here.zara, 'POST /access-keys', { kind: 'screen', name: 'Busy' })).body;
+    mock.method(first().service.edge.app.get(RateLimit), 'take', (who: string) => who !== id);
+    const { status, html } = await new Browser(here.url).open(`/?wall&key=${secret}`);
+    await here.does(here.zara, `DELETE /access-keys/${id}`);
+    expect(status).toBe(429);
+    expect(html).not.toContain(secret);
+  });
+
   test('a steward creates a screen link, sees it once, and revokes it after a question', async () => {
     const steward = await browserOf(first(), here.zara.id);
     const form = '/access-keys/new/screen';
