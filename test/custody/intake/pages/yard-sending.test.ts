@@ -1,5 +1,6 @@
 // Which answers settle an entry in the keeper's phone, and which make it try again.
-import { afterEach, expect, test } from '@jest/globals';
+import { mock } from 'node:test';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { sendEntry } from '#web/browser/yard/api-client.ts';
 import type { Entry } from '#custody/intake/pages/screens';
 import { intake } from '#custody/intake/texts.ts';
@@ -9,7 +10,12 @@ const words = { ...intake, locale: 'en-GB' };
 const realFetch = globalThis.fetch;
 const answers = (status: number) => (globalThis.fetch = () => Promise.resolve(new Response(null, { status })));
 
-afterEach(() => void (globalThis.fetch = realFetch));
+// A request's time limit would keep the process alive for minutes.
+beforeEach(() => mock.timers.enable({ apis: ['setTimeout'] }));
+afterEach(() => {
+  mock.timers.reset();
+  globalThis.fetch = realFetch;
+});
 
 test.each([403, 404, 409])(
   'an entry or photo answered with %i is refused, and does not wait for a network',
