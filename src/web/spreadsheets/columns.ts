@@ -4,6 +4,7 @@ import type { GovernanceTables } from '#governance';
 import type { Row } from '#http';
 import { dimensionOf, inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
 import { formatLotNumber } from '#custody/lots/pages/naming.ts';
+import { Remembered } from '../today/remembered.ts';
 import type { Visit } from '../visit.ts';
 import type { Words } from '../words/index.ts';
 
@@ -59,7 +60,7 @@ export class Columns {
   readonly samples: readonly Row[];
   /** The texts in the language of the headings. */
   readonly words: Words;
-  private readonly materials = new Map<string, MaterialRow | undefined>();
+  private readonly materials = new Remembered<MaterialRow | undefined>(Infinity);
 
   /** @param words The language of the headings. Cells are always in the viewer's language. */
   constructor(visit: Visit, lookups: Lookups, samples: readonly Row[], words: Words) {
@@ -96,8 +97,7 @@ export class Columns {
   }
 
   private findMaterial(code: string): MaterialRow | undefined {
-    if (!this.materials.has(code)) this.materials.set(code, this.lookups.custody.material.get(code));
-    return this.materials.get(code);
+    return this.materials.get(code, () => this.lookups.custody.material.get(code));
   }
 
   materialName = (code: unknown): string => this.findMaterial(toCellText(code))?.name ?? toCellText(code);
