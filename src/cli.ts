@@ -17,9 +17,11 @@ import { addVerifyDocumentaryCommand } from '#cli/verify-documentary.command.ts'
 import { addVerifyFileCommand } from '#cli/verify-file.command.ts';
 import { addViewCommands } from '#cli/views.command.ts';
 import { addWitnessCommand } from '#cli/witness.command.ts';
+import { VERSION } from '#kernel';
 
 const program = new Command('biolithic')
   .description('Run and manage Biolithic, the service where a community decides how its materials are used.')
+  .version(VERSION, '--version', 'show the version')
   .showSuggestionAfterError()
   .showHelpAfterError('Run it with --help to see its options.')
   .addHelpText(

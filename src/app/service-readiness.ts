@@ -1,6 +1,7 @@
 // Works out whether the service is ready, from its log, views, obligations and clock.
 import type { EventLog } from '#event-log';
 import type { Readiness, ReadinessCheck, ReadinessReport } from '#engine/http/opening';
+import { VERSION } from '#kernel';
 import type { ClockWatch, ObligationsRunner } from '#runtime';
 import type { LiveViews } from '#engine/runtime/views';
 
@@ -31,7 +32,7 @@ export class ServiceReadiness implements Readiness {
       clock: this.checkClock(),
       accepting: this.checkAcceptingRequests(),
     };
-    return { ready: Object.values(checks).every(({ ok }) => ok), checks };
+    return { ready: Object.values(checks).every(({ ok }) => ok), version: VERSION, checks };
   }
 
   /** How many events each view is behind. */

@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConfigError, type Config } from './config.ts';
-import { logFileIn, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
+import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
 import { errorCodeOf, SimulatedClock, systemClock, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
 import {
@@ -69,7 +69,8 @@ function ensureWritableDirectory(directory: string, flag: string): void {
 
 /**
  * @throws ConfigError for a simulated clock on an existing log
- * @throws DirectoryUnwritable, LogLocked, LogFileRejected, LogUnavailable, LogDiverged, SecretsMissing, ViewsLocked
+ * @throws DirectoryUnwritable, LogLocked, LogFileRejected, LogTooNew, LogUnavailable, LogDiverged, SecretsMissing,
+ * ViewsLocked
  */
 export async function openStores(config: Config, observer: StoresObserver = {}, given?: Clock): Promise<Stores> {
   const simulated = config.clock === 'simulated';
@@ -83,6 +84,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   const blobs = await openBlobsDirectory(config.evidence);
   const log = await openLog(config, clock, observer);
   try {
+    await assertUnderstandsCluster(log);
     const isFresh = await isLogEmpty(log);
     if (simulated && !isFresh)
       throw new ConfigError([
@@ -114,6 +116,16 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
 }
 
 /**
+ * Reads on to the cluster's end. If that is out of reach, or takes too long, the service starts and is not ready yet.
+ * @throws LogTooNew
+ */
+async function assertUnderstandsCluster(log: EventLog): Promise<void> {
+  await log.catchUp().catch(({ cause }: Error) => {
+    if (cause instanceof LogTooNew) throw cause;
+  });
+}
+
+/**
  * Whether the log is still empty. New secrets may only be created for an empty log, because new keys could not verify
  * existing tokens or decrypt existing texts.
  */
@@ -132,10 +144,15 @@ async function openLog(
   clock: Clock,
   { committed, skipped }: StoresObserver,
 ): Promise<EventLog> {
-  const onCommit = committed ? { onCommit: committed } : {};
-  if (eventLog === 'sqlite') return openSqliteLog({ directory: data, namespace, clock, ...onCommit });
+  const knowsType = (type: string): boolean => registry.catalogue.knows(type);
+  const options = { directory: data, namespace, clock, knowsType, ...(committed ? { onCommit: committed } : {}) };
+  if (eventLog === 'sqlite') return openSqliteLog(options);
   // Loaded on demand, because the client brings its own HTTP/2 stack.
   const { openEventStoreDbLog } = await import('#engine/event-log/eventstoredb');
-  const observers = { ...onCommit, ...(skipped ? { onSkipped: skipped } : {}) };
-  return openEventStoreDbLog({ connectionString: eventLog, directory: data, namespace, clock, maxLag, ...observers });
+  return openEventStoreDbLog({
+    ...options,
+    connectionString: eventLog,
+    maxLag,
+    ...(skipped ? { onSkipped: skipped } : {}),
+  });
 }

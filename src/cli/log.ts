@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { logFileIn, openLogReader, type LogReader, type StoredEvent } from '#event-log';
 import { instantOf } from '#kernel';
 import type { Config } from '#app/config.ts';
+import { catalogue } from '#registry.ts';
 import { EXIT, Failure } from './failure.ts';
 
 /** How often `--follow` polls for new events, in ms. */
@@ -24,7 +25,10 @@ export interface LogFilter {
 export const resolveLogFile = ({ data }: Pick<Config, 'data'>): string =>
   existsSync(data) && statSync(data).isFile() ? data : logFileIn(data);
 
-/** Opens a log file for reading, by default the one in the data directory. @throws Failure NoLog, LogFileRejected */
+/**
+ * Opens a log file for reading, by default the one in the data directory.
+ * @throws Failure NoLog, LogFileRejected, LogTooNew
+ */
 export function openConfiguredLog(
   { data, namespace }: Config,
   file = logFileIn(data),
@@ -35,7 +39,7 @@ export function openConfiguredLog(
       `${data} holds no log; say where it is with --data, or put a backup in place with biolithic restore`,
       EXIT.unreachable,
     );
-  return openLogReader(file, { namespace });
+  return openLogReader(file, { namespace, knowsType: (type) => catalogue.knows(type) });
 }
 
 /** Yields the matching events. With `follow`, keeps waiting for new ones until the signal aborts. */

@@ -10,6 +10,8 @@ import {
   type AppendRequest,
 } from '#event-log';
 import { encodeAppend } from '#engine/event-log/append-encoding.ts';
+import { EVENT_FORMAT } from '#engine/event-log/event-format.ts';
+import { VERSION } from '#kernel';
 import type { Subject } from './event-log.contract.ts';
 import { everything, notes, placeOf, request, settled, streamOf } from './requests.ts';
 
@@ -24,7 +26,7 @@ export function appending(subject: Subject): void {
         type: 'log.opened.v1',
         void: false,
       });
-      expect(opening?.data).toMatchObject({ format: 1, namespace: subject.log.namespace });
+      expect(opening?.data).toMatchObject({ format: EVENT_FORMAT, version: VERSION, namespace: subject.log.namespace });
     });
 
     test('events take the next positions and the next revisions of their stream', async () => {

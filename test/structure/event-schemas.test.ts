@@ -1,5 +1,7 @@
+import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
+import { EVENT_FORMAT } from '#engine/event-log/event-format.ts';
 import { catalogue } from '#registry.ts';
 import { readDataSchemas } from '#web/meanings/data-schemas.ts';
 import { generateEventSchemas } from '../../scripts/event-schemas/generate.ts';
@@ -12,4 +14,19 @@ test('the committed schemas of events match their types', () => {
 
 test('every event has a schema', () => {
   expect(Object.keys(readDataSchemas().events).toSorted()).toEqual(catalogue.types().toSorted());
+});
+
+/** What the events of each format look like. */
+const FINGERPRINTS: Readonly<Record<number, string>> = { 2: '236246c5764c427d' };
+
+test('the events are those of their format', () => {
+  const wireNames = catalogue.types().flatMap((type) => catalogue.wireNamesOf(type));
+  const shapes = JSON.stringify([wireNames.toSorted(), readDataSchemas()], (key, value) =>
+    key === 'description' && typeof value === 'string' ? undefined : value,
+  );
+  const fingerprint = hash('sha256', shapes).slice(0, 16);
+  if (fingerprint !== FINGERPRINTS[EVENT_FORMAT])
+    throw new Error(
+      `The events have changed. If format ${EVENT_FORMAT} is released and its version would misread them, raise EVENT_FORMAT. Then enter ${fingerprint} in FINGERPRINTS.`,
+    );
 });

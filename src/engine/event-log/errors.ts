@@ -1,4 +1,5 @@
 // The event log's error classes.
+import { VERSION } from '#kernel';
 
 export class LogError extends Error {
   constructor(message: string, options?: ErrorOptions) {
@@ -77,6 +78,15 @@ export class LogFileRejected extends LogError {
     super(`${file}: ${message}`);
     this.file = file;
     this.why = why;
+  }
+}
+
+/** A later version has written to the log, and this one would misread it. */
+export class LogTooNew extends LogError {
+  /** @param writer the version that wrote it, if the log names one */
+  constructor(what: string, writer?: string) {
+    const needed = writer === undefined ? 'a later version' : `${writer} or later`;
+    super(`the log has ${what}, which Biolithic ${VERSION} does not understand; upgrade to ${needed}`);
   }
 }
 

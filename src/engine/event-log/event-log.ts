@@ -213,7 +213,7 @@ export interface EventLog extends Omit<LogReader, 'close' | 'readOf' | 'readFact
   /**
    * Resolves once reads see every event that any replica acknowledged before this call. With SQLite it resolves at
    * once.
-   * @throws LogUnavailable if the log cannot be reached
+   * @throws LogUnavailable if the log cannot be reached, or with LogTooNew as its cause
    */
   catchUp(): Promise<void>;
   /**

@@ -3,7 +3,6 @@ export { assertValidAppend } from './append-encoding.ts';
 export * from './errors.ts';
 export * from './event-log.ts';
 export { followWithRetry, type Following } from './follow-with-retry.ts';
-export { LOG_OPENED_STREAM, LOG_OPENED_TYPE, type LogOpened } from './log-opened.ts';
 export { prepareArrays, type ArrayStatement } from './sqlite/array-statement.ts';
 export { backupLog, restoreLog, TargetExists, type RestoreOptions } from './sqlite/backup.ts';
 export { toDiskError } from './sqlite/failure.ts';

@@ -1,16 +1,14 @@
-// The first event of every log. It fixes the format, the namespace and the kind of clock.
+// The first event of every log. It names the first format, and fixes the namespace and the kind of clock.
 import { v5 } from 'uuid';
+import { LOG_OPENED_TYPE, OWN_FORMAT, type FormatNotice } from './event-format.ts';
 import type { AppendRequest } from './event-log.ts';
 import { SYSTEM_ACTOR } from '#kernel';
 
 export const LOG_OPENED_STREAM = 'log-opened';
-export const LOG_OPENED_TYPE = 'log.opened.v1';
-export const LOG_FORMAT = 1;
 
 const LOGS = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b04';
 
-export interface LogOpened {
-  readonly format: number;
+export interface LogOpened extends FormatNotice {
   readonly namespace: string;
   readonly clock: 'system' | 'simulated';
 }
@@ -22,7 +20,7 @@ export interface LogOpened {
 export const createOpeningAppend = (namespace: string, clock: LogOpened['clock']): AppendRequest => ({
   stream: LOG_OPENED_STREAM,
   expected: 'none',
-  events: [{ type: LOG_OPENED_TYPE, data: { format: LOG_FORMAT, namespace, clock } satisfies LogOpened }],
+  events: [{ type: LOG_OPENED_TYPE, data: { ...OWN_FORMAT, namespace, clock } satisfies LogOpened }],
   guards: [],
   commandId: v5(namespace, LOGS),
   attempt: 0,

@@ -104,6 +104,10 @@ export class EventCatalogue {
     return { type: decoding.type, data: decoding.upcast ? decoding.upcast(data as never) : data };
   }
 
+  knows(wire: string): boolean {
+    return this.byWire.has(wire);
+  }
+
   touchedBy({ type, data }: Event): readonly string[] {
     return this.describe(type).touches?.(data as never) ?? [];
   }

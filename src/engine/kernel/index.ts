@@ -15,4 +15,5 @@ export * from './quantity.ts';
 export * from './rejection.ts';
 export * from './signed-code.ts';
 export * from './time-in-words.ts';
+export * from './version.ts';
 export * from './viewer.ts';

@@ -304,6 +304,7 @@ export async function openToyService({
     readiness: {
       report: () => ({
         ready: true,
+        version: '1.0.0',
         checks: {
           log: { ok: true },
           views: { ok: true },

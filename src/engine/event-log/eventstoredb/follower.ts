@@ -3,7 +3,7 @@
 import { streamNameFilter } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, AllStreamSubscription, EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
-import { LogDiverged, LogUnavailable } from '../errors.ts';
+import { LogDiverged, LogTooNew, LogUnavailable } from '../errors.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { withTimeout } from './connection.ts';
 import { Handover } from './handover.ts';
@@ -24,8 +24,8 @@ class WentBack extends Error {}
 class BufferFull extends Error {}
 
 export class Follower {
-  /** Set if the local copy's history differs from the cluster's. Following then stops for good. */
-  diverged: LogDiverged | undefined;
+  /** Why following has stopped for good: the cluster has another history, or goes on in a later format. */
+  halted: LogDiverged | LogTooNew | undefined;
   /** While disconnected: the reason, and the monotonic time at which the interruption began. */
   interruption: { readonly reason: Error; readonly since: number } | undefined;
   private readonly client: EventStoreDBClient;
@@ -80,8 +80,8 @@ export class Follower {
         });
       } catch (error) {
         this.noteInterruption(error as Error);
-        if (error instanceof LogDiverged) {
-          this.diverged = error;
+        if (error instanceof LogDiverged || error instanceof LogTooNew) {
+          this.halted = error;
           this.onProgress();
           return;
         }

@@ -1,6 +1,8 @@
 // A bounded buffer for events that a subscription has delivered but the local copy has not stored yet.
 // The cluster delivers an append's events one by one, but the copy gets them together, so no reader sees half of one.
 import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-client';
+import type { LogTooNew } from '../errors.ts';
+import { findTooNew } from '../event-format.ts';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
 import type { ClusterEvent, LocalCopy } from '../sqlite/local-copy.ts';
 import { assertNoRetention, assertRestoreFinished } from './history.ts';
@@ -32,6 +34,7 @@ export class Handover {
   private checking = false;
   private scheduled = false;
   private over = false;
+  private tooNew: LogTooNew | undefined;
   /** How many items have been put in the buffer so far. `done` counts those that have been processed. */
   private taken = 0;
   private done = 0;
@@ -66,7 +69,7 @@ export class Handover {
 
   /** Buffers an event, and returns false if the buffer is now full. @throws LogDiverged */
   bufferEvent({ event }: AllStreamResolvedEvent): boolean {
-    if (!event || this.over) return true;
+    if (!event || this.over || this.tooNew) return true;
     const changed = this.naming.streamDescribedBy(event.streamId);
     const stream = this.naming.fromClusterName(event.streamId);
     if (changed !== undefined) this.enqueue(() => assertNoRetention(this.client, this.naming, this.copy, changed));
@@ -76,7 +79,9 @@ export class Handover {
       if ('foreign' in followed && event.position.commit <= this.copy.reachedPosition()) return true;
       if (stream === LOG_OPENED_STREAM && 'wasVoid' in followed)
         this.enqueue(() => assertRestoreFinished(this.client, this.naming));
-      this.enqueue(followed);
+      this.tooNew = 'foreign' in followed ? undefined : findTooNew(followed, this.copy.knowsType);
+      if (this.tooNew) this.failAfterBuffered(this.tooNew);
+      else this.enqueue(followed);
     }
     return this.waiting.length < MAX_BUFFERED;
   }
@@ -96,6 +101,12 @@ export class Handover {
     this.over = true;
     this.waiting = [];
     await Promise.all(this.running);
+  }
+
+  /** The copy ends with the last whole append that this version understands, so views never see the rest. */
+  private failAfterBuffered(error: Error): void {
+    this.unfinished = [];
+    this.enqueue(() => Promise.reject(error));
   }
 
   private enqueue(item: ClusterEvent | Check): void {

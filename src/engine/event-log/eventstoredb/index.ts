@@ -13,7 +13,7 @@ import { StreamNaming } from './wire.ts';
 export { EventStoreDbLog } from './log.ts';
 export { restoreToCluster } from './restore.ts';
 
-export interface EventStoreDbOptions extends Pick<LocalCopyOptions, 'onCommit' | 'onSkipped'> {
+export interface EventStoreDbOptions extends Pick<LocalCopyOptions, 'knowsType' | 'onCommit' | 'onSkipped'> {
   /** `esdb://[user:password@]host:port[,host:port]?tls=true…`, which also sets credentials and TLS. */
   readonly connectionString: string;
   /**
@@ -47,7 +47,7 @@ const withRealTimeouts = (clock: Clock): Clock =>
  * @throws LogError for a malformed connection string or namespace
  * @throws LogLocked or LogFileRejected if the copy cannot be used, or has another namespace or kind of clock
  * @throws LogUnavailable if there is no copy and the cluster does not respond
- * @throws LogDiverged
+ * @throws LogDiverged, LogTooNew
  */
 export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise<EventStoreDbLog> {
   const { connectionString, namespace, clock, maxLag = DEFAULT_WAIT, patience = DEFAULT_WAIT } = options;

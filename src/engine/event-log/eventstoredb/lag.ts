@@ -133,7 +133,7 @@ export class Lag {
       // If the cluster does not reply, the lag keeps growing, as it should.
       this.refusal = describeRefusal(error);
     }
-    if (!this.stopped && !this.follower.diverged) {
+    if (!this.stopped && !this.follower.halted) {
       this.timer = setTimeout(() => {
         this.looking = this.poll();
       }, INTERVAL);

@@ -3,7 +3,8 @@
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
 import { encodeAppend } from '../append-encoding.ts';
-import { LogError, LogUnavailable } from '../errors.ts';
+import { LogError, LogTooNew, LogUnavailable } from '../errors.ts';
+import { raisingFormatFirst } from '../event-format.ts';
 import type {
   Appended,
   AppendRequest,
@@ -59,6 +60,7 @@ export class EventStoreDbLog implements EventLog {
   private readonly acknowledger: Acknowledger;
   private readonly appends = new Set<Promise<Appended>>();
   private readonly outcomes = new Outcomes();
+  private readonly appendInOwnFormat: EventLog['append'];
   private closing: Promise<void> | undefined;
 
   constructor(
@@ -86,13 +88,14 @@ export class EventStoreDbLog implements EventLog {
     );
     this.clusterClock = new ClusterClock(client, naming.namespace, clock, () => this.progress.notifyAdvanced());
     this.writeAccess = new WriteAccess(client);
+    this.appendInOwnFormat = raisingFormatFirst(copy.reader, (request) => this.appendChecked(request));
     this.follower.start();
     this.lag.start();
     this.clusterClock.start();
   }
 
   append(request: AppendRequest): Promise<Appended> {
-    const appended = this.appendChecked(request);
+    const appended = this.appendInOwnFormat(request);
     this.appends.add(appended);
     const forget = (): void => void this.appends.delete(appended);
     appended.then(forget, forget);
@@ -102,7 +105,7 @@ export class EventStoreDbLog implements EventLog {
 
   /**
    * Writes the log's first event unless another replica has, and waits until the local copy has it.
-   * @throws LogDiverged, or LogUnavailable if the cluster does not respond
+   * @throws LogDiverged, LogTooNew, or LogUnavailable if the cluster does not respond
    */
   async writeOpeningEvent(opening: AppendRequest): Promise<void> {
     const until = this.clock.monotonic() + this.limits.patience;
@@ -113,7 +116,7 @@ export class EventStoreDbLog implements EventLog {
         if (!(error instanceof LogError) || (error instanceof LogUnavailable && error.outcome === 'none')) throw error;
       });
     if (await this.progress.waitUntil(() => this.head().position > 0, until)) return;
-    if (this.follower.diverged) throw this.follower.diverged;
+    if (this.follower.halted) throw this.follower.halted;
     throw new LogUnavailable(`the log cannot be opened: ${this.status().reason ?? 'no answer'}`, 'none');
   }
 
@@ -129,14 +132,16 @@ export class EventStoreDbLog implements EventLog {
     const sight = await this.lag.fetchFreshHead().catch((error: unknown) => {
       throw new LogUnavailable(`the cluster's end cannot be seen: ${describeClientError(error)}`, 'none');
     });
-    if (!(await this.progress.waitUntil(sight.reached, until)))
-      throw new LogUnavailable('the local copy does not reach the cluster’s end', 'none');
+    if (await this.progress.waitUntil(sight.reached, until)) return;
+    const cause = this.follower.halted;
+    throw new LogUnavailable(cause?.message ?? 'the local copy does not reach the cluster’s end', 'none', { cause });
   }
 
   status(): LogStatus {
     const lag = Math.round(this.lag.age);
-    const { diverged, interruption } = this.follower;
-    if (diverged) return { state: 'diverged', reason: `${diverged.message}; ${KEEP_THE_COPY}`, lag };
+    const { halted, interruption } = this.follower;
+    if (halted instanceof LogTooNew) return { state: 'unavailable', reason: halted.message, lag };
+    if (halted) return { state: 'diverged', reason: `${halted.message}; ${KEEP_THE_COPY}`, lag };
     const copied = this.copy.status();
     if (copied.state !== 'ok') return { ...copied, lag };
     const refusal = this.refusal ?? this.writeAccess.refusal;
@@ -241,9 +246,9 @@ export class EventStoreDbLog implements EventLog {
 
   /** @throws LogUnavailable 'none' */
   private assertCanAppend(): void {
-    const { state, reason = '', lag } = this.status();
+    const { reason = '', lag } = this.status();
     const behind = !this.lag.caughtUp || lag > this.limits.maxLag;
-    if (behind || this.refusal !== undefined || state === 'diverged' || this.copy.status().state !== 'ok')
+    if (behind || this.refusal !== undefined || this.follower.halted || this.copy.status().state !== 'ok')
       throw new LogUnavailable(reason, 'none');
     if (!this.clusterClock.hasCompared) throw new LogUnavailable('the cluster’s clock has not been seen yet', 'none');
     this.assertClocksAgree();
@@ -260,7 +265,7 @@ export class EventStoreDbLog implements EventLog {
 
   private handleFollowerProgress(): void {
     this.lag.checkCaughtUp();
-    if (this.follower.diverged) this.stopFollowing(this.follower.diverged.message);
+    if (this.follower.halted) this.stopFollowing(this.follower.halted.message);
     else this.progress.notifyAdvanced();
   }
 

@@ -3,6 +3,7 @@ import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from '
 import { dirname } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import { LogFileRejected } from '../errors.ts';
+import { findTooNew, readFormatNotice, type KnowsType } from '../event-format.ts';
 import { assertChained, genesisHashOf } from './chain.ts';
 import { describeSqliteError, isDamage, isOutOfSpace, isUnopenable, sqliteCode, toDiskError } from './failure.ts';
 import { SqliteLogReader } from './reader.ts';
@@ -78,21 +79,26 @@ function walContainsPages(wal: string, pageSize: number, from: number, to: numbe
   return missing.size === 0;
 }
 
+interface Expected {
+  readonly kind?: LogFileKind;
+  readonly namespace?: string;
+  readonly knowsType?: KnowsType | undefined;
+}
+
 /**
- * Opens a log for reading, and checks its kind, its namespace and the hashes of its first and last rows. It uses only
- * SQLite, so the file may already be open in this process. The caller closes the reader.
- * @throws LogFileRejected
+ * Opens a log for reading, and checks its kind, its namespace, the hashes of its first and last rows, and that this
+ * version understands its events. It uses only SQLite, so the file may already be open in this process. The caller
+ * closes the reader.
+ * @throws LogFileRejected, LogTooNew
  */
-export function openCheckedReader(
-  file: string,
-  expected: { kind?: LogFileKind; namespace?: string } = {},
-): SqliteLogReader {
+export function openCheckedReader(file: string, expected: Expected = {}): SqliteLogReader {
   let reader: SqliteLogReader | undefined;
   try {
     assertApplicationAndVersion(file);
     reader = new SqliteLogReader(file);
     assertIdentity(reader, expected);
     assertEndsAreChained(reader);
+    assertUnderstood(reader, expected);
     return reader;
   } catch (error) {
     reader?.close();
@@ -120,10 +126,7 @@ function assertFormat(file: string, application: number, format: number): void {
     throw new LogFileRejected(file, 'newer', `the file has format ${format}, this program knows ${FILE_FORMAT}`);
 }
 
-function assertIdentity(
-  { file, kind, namespace }: SqliteLogReader,
-  expected: { kind?: LogFileKind; namespace?: string },
-): void {
+function assertIdentity({ file, kind, namespace }: SqliteLogReader, expected: Expected): void {
   if (expected.kind !== undefined && kind !== expected.kind) {
     const is = kind === 'copy' ? 'the copy of a log that a cluster orders' : 'a log, not the copy of one';
     throw new LogFileRejected(file, 'foreign', `the file is ${is}`);
@@ -145,6 +148,14 @@ function assertEndsAreChained(reader: SqliteLogReader): void {
   const start = reader.chainAt(before);
   if (start === undefined) throw new LogFileRejected(reader.file, 'damaged', `position ${before} is missing`);
   assertChained(reader.file, Buffer.from(start, 'hex'), before, reader.readRows(before));
+}
+
+function assertUnderstood(reader: SqliteLogReader, { knowsType }: Expected): void {
+  // The format comes first, because its notice names the version that is needed.
+  for (const event of [readFormatNotice(reader), ...reader.listTypes().map((type) => ({ type }))]) {
+    const tooNew = event && findTooNew(event, knowsType);
+    if (tooNew) throw tooNew;
+  }
 }
 
 /** Converts SQLite's errors about the file or its disk to a LogError, and returns other errors unchanged. */

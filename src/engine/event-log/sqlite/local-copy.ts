@@ -1,5 +1,6 @@
 // The local copy of a cluster's log. It assigns positions to incoming events, and works out which ones are void.
 import { LogDiverged, LogUnavailable } from '../errors.ts';
+import type { KnowsType } from '../event-format.ts';
 import type {
   EventMetadata,
   Guard,
@@ -10,7 +11,7 @@ import type {
   Subscription,
 } from '../event-log.ts';
 import type { EventHandler } from '../tail.ts';
-import { LogFile } from './log-file.ts';
+import { LogFile, type LogFileOptions } from './log-file.ts';
 import { countSkipped, isLater, reachedPositionOf } from './following.ts';
 import { writeFollow, type ForeignEvent, type Reply } from './protocol.ts';
 
@@ -56,12 +57,7 @@ interface Verdict {
   readonly void: boolean;
 }
 
-export interface LocalCopyOptions {
-  /** Created if it is missing. */
-  readonly directory: string;
-  readonly namespace: string;
-  /** Called after each commit, with the number of batches in it. */
-  readonly onCommit?: (size: number) => void;
+export interface LocalCopyOptions extends LogFileOptions {
   /** Called for each foreign event that the copy skips. */
   readonly onSkipped?: (event: ForeignEvent) => void;
 }
@@ -74,6 +70,7 @@ export interface LocalCopy {
   readonly location: LogLocation;
   readonly namespace: string;
   readonly reader: LogReader;
+  readonly knowsType: KnowsType | undefined;
   /** The cluster position of the last stored event, which survives restarts. undefined for a new copy. */
   sourcePosition(): string | undefined;
   /** The cluster position of the last event that was stored or skipped, or -1. */
@@ -108,7 +105,7 @@ export interface LocalCopy {
   shutdown(): Promise<void>;
 }
 
-/** @throws LogLocked, LogFileRejected */
+/** @throws LogLocked, LogFileRejected, LogTooNew */
 export async function openLocalCopy(options: LocalCopyOptions): Promise<LocalCopy> {
   return new SqliteLocalCopy(LogFile.open('copy', options), options);
 }
@@ -125,6 +122,7 @@ class SqliteLocalCopy implements LocalCopy {
   readonly location: LogLocation;
   readonly namespace: string;
   readonly reader: LogReader;
+  readonly knowsType: KnowsType | undefined;
   private readonly log: LogFile;
   private readonly waiting = new Map<string, Set<Waiting>>();
   private readonly onSkipped: LocalCopyOptions['onSkipped'];
@@ -134,11 +132,12 @@ class SqliteLocalCopy implements LocalCopy {
   private diverged: string | undefined;
   private closed = false;
 
-  constructor(log: LogFile, { namespace, onSkipped }: LocalCopyOptions) {
+  constructor(log: LogFile, { namespace, knowsType, onSkipped }: LocalCopyOptions) {
     this.log = log;
     this.namespace = namespace;
     this.location = { file: log.file };
     this.reader = log.reader;
+    this.knowsType = knowsType;
     this.onSkipped = onSkipped;
     this.reached = reachedPositionOf(log.reader);
     this.handed = this.reached;

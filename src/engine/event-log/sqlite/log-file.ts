@@ -4,6 +4,7 @@ import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSy
 import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { LogUnavailable, RestoreUnfinished } from '../errors.ts';
+import type { KnowsType } from '../event-format.ts';
 import type { LogStatus } from '../event-log.ts';
 import { Tail } from '../tail.ts';
 import { checkHeader, openCheckedReader } from './file-check.ts';
@@ -17,6 +18,8 @@ export interface LogFileOptions {
   /** Created (0700) if it is missing. */
   readonly directory: string;
   readonly namespace: string;
+  /** If given, a log with any other type of event is refused. */
+  readonly knowsType?: KnowsType;
   /** Called after each commit, with the number of appends in it. */
   readonly onCommit?: (size: number) => void;
 }
@@ -65,9 +68,9 @@ export class LogFile {
     }, CHECK_AFTER_MS).unref();
   }
 
-  /** @throws LogLocked, LogFileRejected, RestoreUnfinished */
+  /** @throws LogLocked, LogFileRejected, LogTooNew, RestoreUnfinished */
   static open(kind: LogFileKind, options: LogFileOptions): LogFile {
-    const { directory, namespace } = options;
+    const { directory, namespace, knowsType } = options;
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     const lock = lockDirectory(directory);
     try {
@@ -76,7 +79,7 @@ export class LogFile {
         if (existsSync(restoreDraftIn(directory))) throw new RestoreUnfinished(directory);
         createFile(file, namespace, kind);
       }
-      return new LogFile(file, lock, openCheckedReader(file, { kind, namespace }), options);
+      return new LogFile(file, lock, openCheckedReader(file, { kind, namespace, knowsType }), options);
     } catch (error) {
       lock.release();
       throw error;

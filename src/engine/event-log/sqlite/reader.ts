@@ -169,6 +169,11 @@ export class SqliteLogReader implements LogReader {
     return row && toHex(row[0]);
   }
 
+  /** The wire names of all types of event in the log. */
+  listTypes(): string[] {
+    return this.withDamageDetection(() => this.statements.types.all().map(([, name]) => name));
+  }
+
   readSetting(key: 'namespace' | 'kind' | CopySetting): string | undefined {
     return this.statements.setting.all(key)[0]?.[0];
   }

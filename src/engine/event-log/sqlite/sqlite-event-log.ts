@@ -2,6 +2,7 @@
 import type { Clock } from '#kernel';
 import { encodeAppend } from '../append-encoding.ts';
 import { CommandAlreadyAppended, LogFileRejected, RevisionConflict } from '../errors.ts';
+import { LOG_OPENED_TYPE, raisingFormatFirst } from '../event-format.ts';
 import type {
   Appended,
   AppendRequest,
@@ -15,7 +16,7 @@ import type {
   StoredEvent,
   Subscription,
 } from '../event-log.ts';
-import { LOG_FORMAT, LOG_OPENED_TYPE, createOpeningAppend, type LogOpened } from '../log-opened.ts';
+import { createOpeningAppend, type LogOpened } from '../log-opened.ts';
 import { Outcomes } from '../outcomes.ts';
 import type { EventHandler } from '../tail.ts';
 import { LogFile, type LogFileOptions } from './log-file.ts';
@@ -31,6 +32,7 @@ export interface SqliteLogOptions extends LogFileOptions {
  * @throws LogLocked if another process is writing to it
  * @throws LogFileRejected if it is not a log, is damaged, or has another namespace or kind of clock; it is left
  * unchanged
+ * @throws LogTooNew
  * @throws LogUnavailable if a new log's first event cannot be written
  */
 export async function openSqliteLog(options: SqliteLogOptions): Promise<SqliteEventLog> {
@@ -47,6 +49,7 @@ export async function openSqliteLog(options: SqliteLogOptions): Promise<SqliteEv
 export class SqliteEventLog implements EventLog {
   readonly location: LogLocation;
   readonly namespace: string;
+  readonly append: EventLog['append'];
   private readonly log: LogFile;
   private readonly clock: Clock;
   private readonly outcomes = new Outcomes();
@@ -57,20 +60,17 @@ export class SqliteEventLog implements EventLog {
     this.clock = clock;
     this.namespace = namespace;
     this.location = { file: log.file };
+    this.append = raisingFormatFirst(log.reader, (request) => this.write(request));
   }
 
-  /**
-   * Writes the opening event if the log is new, then checks the format and the kind of clock that the opening event
-   * records.
-   */
+  /** Writes the opening event if the log is new, then checks the kind of clock that the opening event records. */
   async ensureOpeningEvent(): Promise<void> {
     const { kind } = this.clock;
-    if (this.head().position === 0) await this.append(createOpeningAppend(this.namespace, kind));
+    if (this.head().position === 0) await this.write(createOpeningAppend(this.namespace, kind));
     const [first] = this.readAll(0, 1);
     if (first?.type !== LOG_OPENED_TYPE)
       throw new LogFileRejected(this.location.file, 'damaged', 'the log has no opening');
-    const { format, clock } = first.data as LogOpened;
-    if (format > LOG_FORMAT) throw new LogFileRejected(this.location.file, 'newer', `the log has format ${format}`);
+    const { clock } = first.data as LogOpened;
     if (clock !== kind)
       throw new LogFileRejected(
         this.location.file,
@@ -79,7 +79,7 @@ export class SqliteEventLog implements EventLog {
       );
   }
 
-  async append(request: AppendRequest): Promise<Appended> {
+  private async write(request: AppendRequest): Promise<Appended> {
     const encoded = encodeAppend(request);
     const recordedAt = this.clock.now();
     const written = this.log.write((to) => writeAppend(to, encoded, recordedAt), [request.stream, ...encoded.touched]);

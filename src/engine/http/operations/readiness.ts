@@ -9,6 +9,7 @@ export interface ReadinessCheck {
 
 export interface ReadinessReport {
   readonly ready: boolean;
+  readonly version: string;
   readonly checks: Readonly<Record<'log' | 'views' | 'obligations' | 'clock' | 'accepting', ReadinessCheck>>;
 }
 

@@ -53,6 +53,7 @@ const CHECKS: Checks = {
 
 const REPORT = objectOf({
   ready: { type: 'boolean', description: 'Whether the service is ready for requests.' },
+  version: { type: 'string', description: 'The version of Biolithic, such as 1.0.0.' },
   checks: { ...objectOf(CHECKS), description: 'The individual checks.' },
 });
 
