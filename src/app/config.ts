@@ -10,6 +10,7 @@ type Table = typeof OPTIONS;
 type Optional =
   | 'secrets'
   | 'evidence'
+  | 'backups'
   | 'tlsCert'
   | 'tlsKey'
   | 'mail'
@@ -31,9 +32,10 @@ type Values = { readonly [K in Exclude<keyof Table, Optional>]: ValueOf<K> } & {
 };
 
 /** The validated configuration. Directory paths are absolute. */
-export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'audience' | 'mail'> {
+export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'backups' | 'audience' | 'mail'> {
   readonly secrets: string;
   readonly evidence: string;
+  readonly backups: string;
   readonly audience: string;
   readonly mail: URL;
 }
@@ -48,6 +50,7 @@ const FIXED_BY_EXAMPLE: Partial<Record<keyof Table, string>> = {
   clock: "the example's clock goes on from where its story ends",
   secrets: 'the example keeps its keys with the rest of its data',
   evidence: 'the example keeps its evidence with the rest of its data',
+  backups: 'the example makes no backups',
   privateNeighbours: 'the example contacts nobody',
   issuer: 'the example signs the tokens of its people itself',
 };
@@ -190,6 +193,7 @@ function finaliseConfig(values: Values, given: OptionSources): Config {
     data,
     secrets: values.secrets === undefined ? join(data, 'secrets') : resolve(values.secrets),
     evidence: values.evidence === undefined ? join(data, 'evidence') : resolve(values.evidence),
+    backups: values.backups === undefined ? join(data, 'backups') : resolve(values.backups),
     mail: values.mail ?? pathToFileURL(join(data, 'mail')),
     audience: values.audience ?? values.clientId ?? `urn:biolithic:${values.namespace}`,
   };

@@ -102,6 +102,22 @@ export const OPTIONS = {
     help: 'Directory for evidence. Defaults to `evidence` in the data directory.',
     parse: parseNonEmpty,
   }),
+  backups: defineOption({
+    env: 'BIOLITHIC_BACKUPS',
+    flag: 'backups',
+    takes: 'DIRECTORY',
+    default: undefined,
+    help: 'Directory for nightly backups. Defaults to `backups` in the data directory.',
+    parse: parseNonEmpty,
+  }),
+  keepBackups: defineOption({
+    env: 'BIOLITHIC_KEEP_BACKUPS',
+    flag: 'keep-backups',
+    takes: 'NUMBER',
+    default: '14',
+    help: 'How many nightly backups to keep; 0 makes none.',
+    parse: wholeNumberParser(0, 1_000),
+  }),
   shared: defineOption({
     env: 'BIOLITHIC_SHARED',
     flag: 'shared',

@@ -26,7 +26,7 @@ import {
 } from '#engine/http/opening';
 import { Standing } from '#community/people/standing.service.ts';
 import { after, instantOf, personIdOf, SIGN_IN_KEY, SimulatedClock, type Clock } from '#kernel';
-import { readLastBackupTime } from './last-backup.ts';
+import { BackupRunner } from './backups/backup-runner.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
 import { describeEventsForApi } from '#web/meanings';
@@ -57,6 +57,7 @@ export interface Service {
   readonly stores: Stores;
   readonly executor: CommandExecutor;
   readonly obligations: ObligationsRunner;
+  readonly backups: BackupRunner | undefined;
   /** The local token issuer. undefined if an external one is configured. */
   readonly issuer: SigningIssuer | undefined;
   readonly edge: Edge;
@@ -154,6 +155,7 @@ async function assembleService(
   announceAddress(config, url, logger);
   runtime.outages.start();
   runtime.erasureRunner.start();
+  runtime.backups?.start();
   // Alerts start at once, whereas mail waits until the overdue obligations have run.
   const ready = Promise.all([obligations.start(), alerts.start()])
     .then(() => obligations.ready)
@@ -168,6 +170,7 @@ async function assembleService(
     stores,
     executor,
     obligations,
+    backups: runtime.backups,
     issuer,
     openIdIssuer: parts.openIdIssuer,
     edge,
@@ -211,6 +214,7 @@ function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores:
     post,
     alerts,
     erasureRunner: new ErasureRunner(sending),
+    backups: hasBackups(config, clock) ? new BackupRunner(sending, () => readCommunityTimeZone(executor)) : undefined,
     outages: new OutageWatch(log, logger),
     issuer: config.issuer ?? new SigningIssuer(secrets, config.namespace, config.audience),
     readiness: new ServiceReadiness({ log, views, obligations, clockWatch, maxLag: config.maxLag }),
@@ -220,6 +224,10 @@ function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores:
         : undefined,
   };
 }
+
+/** The example and trials, whose clocks are not real, have none. A cluster may be backed up with its own tools instead. */
+const hasBackups = ({ eventLog, keepBackups }: Config, clock: Clock): boolean =>
+  clock.kind === 'system' && (keepBackups > 0 || eventLog === 'sqlite');
 
 /** @param getEdge returns the edge that is opened with these parts */
 function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: ExampleCast): EdgeParts {
@@ -244,9 +252,6 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
     outbound: new Outbound({ permitted: config.privateNeighbours ?? [], isExample: example !== undefined }),
     ...(moveClock ? { dial: { now: () => clock.now(), advanceTo: moveClock } } : {}),
     ...(example ? { example } : {}),
-    ...(config.eventLog === 'sqlite' && clock.kind === 'system' && !example
-      ? { backups: { last: () => readLastBackupTime(config.data) } }
-      : {}),
   };
 }
 
@@ -285,7 +290,7 @@ async function shutDown(runtime: Runtime, { outbound, readers, feed }: EdgeParts
   outbound.close();
   runtime.erasureRunner.stop();
   // Let mail and alerts record their progress while the rest shuts down.
-  const posted = Promise.all([runtime.post.stop(), runtime.alerts.stop()]);
+  const posted = Promise.all([runtime.post.stop(), runtime.alerts.stop(), runtime.backups?.stop()]);
   readers.close();
   feed.close();
   await runtime.inquiries.close();

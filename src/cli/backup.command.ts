@@ -1,20 +1,20 @@
 // The `backup` and `restore` commands, for all data or for the log alone.
 import { statSync } from 'node:fs';
-import { join } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
+import { assertComplete, backUpAll } from '#app/backups/full-backup.ts';
+import { recordBackup } from '#app/backups/last-backup.ts';
+import { deleteBackup, findRedundantBackups } from '#app/backups/old-backups.ts';
 import type { Config } from '#app/config.ts';
-import { recordBackup } from '#app/last-backup.ts';
 import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
+import { instantOf, systemClock } from '#kernel';
 import { readErasureList, reapplyErasures } from './erasures.ts';
-import { Failure } from './failure.ts';
-import { backUpAll, restoreAll } from './full-backup.ts';
 import { openConfiguredLog } from './log.ts';
-import { deleteOldBackups } from './old-backups.ts';
 import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
+import { restoreForOwner } from './ownership.ts';
+import { restoreAll } from './restore-all.ts';
 import { restoreConfiguredLog } from './restore-log.ts';
 import { printNote, Progress, printLine } from './terminal.ts';
 
-const MAX_PEOPLE_LISTED = 20;
 const BACKUP_OPTIONS = [...LOG_OPTIONS, 'secrets', 'evidence'] as const;
 const RESTORE_OPTIONS = [...BACKUP_OPTIONS, 'eventLog'] as const;
 
@@ -66,32 +66,19 @@ const reportProgressTo =
     progress.update(position, of);
 
 async function runFullBackup(config: Config, target: string, progress: Progress, keep?: number): Promise<void> {
-  const { directory, at, position, chain, damaged, keyless } = await backUpAll(
-    config,
-    target,
-    reportProgressTo(progress),
-  );
+  const at = instantOf(systemClock.now());
+  const backup = await backUpAll(config, target, { at, onProgress: reportProgressTo(progress) });
+  const { directory, position, chain } = backup;
   printLine(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
   await recordBackup(config.data, at).catch(({ message }: Error) =>
     printNote(`The backup is good, but stewards will not see its date: ${config.data} cannot be written (${message})`),
   );
-  if (keyless.length > 0) {
-    const named =
-      keyless.slice(0, MAX_PEOPLE_LISTED).join(', ') +
-      (keyless.length > MAX_PEOPLE_LISTED ? `, … (${keyless.length})` : '');
-    const advice = `keep your older backups, and copy the keys from one into ${join(config.secrets, 'person')}`;
-    printNote(`The keys of these people are missing or wrong; ${advice}: ${named}`);
+  assertComplete(backup, config);
+  if (keep === undefined) return;
+  for (const old of (await findRedundantBackups(config, directory, printNote)).slice(keep - 1)) {
+    await deleteBackup(old);
+    printNote(`Deleted ${old}`);
   }
-  if (damaged.length > 0) {
-    const advice = 'check --evidence, or copy them from an older backup';
-    throw new Failure(
-      'EvidenceDamaged',
-      `the backup was made, but these files are missing or damaged; ${advice}: ${damaged.join(', ')}`,
-    );
-  }
-  if (keyless.length > 0) throw new Failure('KeyMissing', 'the backup was made, but some names in it cannot be read');
-  // Only now, because older backups are the remedy for the faults above.
-  if (keep !== undefined) await deleteOldBackups(config, directory, keep);
 }
 
 async function runLogBackup(config: Config, target: string, progress: Progress): Promise<void> {
@@ -103,9 +90,11 @@ async function runLogBackup(config: Config, target: string, progress: Progress):
 
 async function runRestore(config: Config, backup: string, erased: readonly string[]): Promise<void> {
   const isFull = statSync(backup, { throwIfNoEntry: false })?.isDirectory();
-  const { summary, chain } = isFull
-    ? await restoreAll(config, backup, erased)
-    : await restoreConfiguredLog(config, backup, async () => reapplyErasures(config, erased));
+  const { summary, chain } = await restoreForOwner(config, backup, () =>
+    isFull
+      ? restoreAll(config, backup, erased)
+      : restoreConfiguredLog(config, backup, async () => reapplyErasures(config, erased)),
+  );
   printLine(`${config.data}: ${isFull ? 'keys, evidence and ' : ''}${summary}, checked. Chain ${chain}`);
   printNote('The views are built from it when the service starts.');
   printNote('If this is a move, delete the old data directory once all is well: its keys keep erased names readable.');

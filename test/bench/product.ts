@@ -172,6 +172,8 @@ export async function startProduct(
     '0',
     '--log-level',
     'silent',
+    // A store's history is old, so a backup would be due during the measurement.
+    '--keep-backups=0',
     ...(isRateLimited ? [] : ['--rate-limit', '0']),
     ...(isExample ? ['--example'] : []),
   ];

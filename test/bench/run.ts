@@ -47,7 +47,11 @@ const program: Command = new Command('npm run bench --')
   .option('--quick', 'smaller logs and fewer rounds, for a rough result', false)
   .option('--detail', 'print every figure as a line of JSON, instead of the tables', false)
   .option('--keep <directory>', 'keep the large stores here, and reuse them in later runs', parseDirectory)
-  .option('--baseline <directory>', 'a built checkout to compare with on the slow phone', parseCheckout)
+  .option(
+    '--baseline <directory>',
+    'a built checkout of 1.0 or later, to compare with on the slow phone',
+    parseCheckout,
+  )
   .showHelpAfterError()
   .parse();
 const { quick, detail, keep, baseline } = program.opts<

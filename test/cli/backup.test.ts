@@ -1,6 +1,7 @@
 // One command backs up everything beside a running service, one restores it, and stewards see how long ago that was.
 import { spawnSync } from 'node:child_process';
 import {
+  chownSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -15,10 +16,10 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { copyDurably } from '#cli/backup-files.ts';
+import { copyDurably } from '#app/backups/backup-files.ts';
 import { openSqliteLog } from '#event-log';
 import { instantOf, systemClock } from '#kernel';
-import { readLastBackupTime, recordBackup } from '#app/last-backup.ts';
+import { readLastBackupTime, recordBackup } from '#app/backups/last-backup.ts';
 import { KEY_PURPOSES, PublishedFiles } from '#runtime';
 import { addPicture, EVERYTHING_PUBLIC } from '../chronicle/media/pictures.ts';
 import { CHILD_ENV } from '../support/child-env.ts';
@@ -52,7 +53,7 @@ function copyOfBackup(name: string): string {
 
 beforeAll(async () => {
   files = temporaryDirectory();
-  service = await startTestService();
+  service = await startTestService({ argv: ['--keep-backups', '0'] });
   town = await TestTown.found(service, { publicity: EVERYTHING_PUBLIC });
   kept = await addPicture(service.url, town.zara);
   regretted = await addPicture(service.url, town.zara);
@@ -211,4 +212,30 @@ test('a restore fills in what was lost, but never overwrites a key or brings bac
   expect(await biolithic('restore', backup, '--data', data)).toMatchObject({ code: 0 });
   expect(readFileSync(join(data, KEY))).toEqual(readFileSync(join(service.data, KEY)));
   expect(existsSync(join(data, 'evidence/published', regretted))).toBe(false);
+});
+
+const rootTest = process.getuid?.() === 0 ? test : test.skip;
+const ownersIn = (directory: string) =>
+  new Set(
+    ['', ...readdirSync(directory, { recursive: true, encoding: 'utf8' })].map(
+      (one) => statSync(join(directory, one)).uid,
+    ),
+  );
+
+rootTest('what root restores belongs to the owner of the data directory, or else of the backup', async () => {
+  chownSync(copyOfBackup('owned'), 4001, 4001);
+  mkdirSync(at('prepared'));
+  chownSync(at('prepared'), 4002, 4002);
+  mkdirSync(at('made-by-root'));
+  for (const data of ['prepared', 'made-by-root', 'not/there/yet'])
+    expect(await biolithic('restore', at('owned'), '--data', at(data))).toMatchObject({ code: 0 });
+  expect(['prepared', 'made-by-root', 'not'].map((one) => [...ownersIn(at(one))])).toEqual([[4002], [4001], [4001]]);
+});
+
+rootTest('a restore gives away nothing that root had before, and says so if it finds no other owner', async () => {
+  mkdirSync(at('system/other'), { recursive: true });
+  chownSync(copyOfBackup('theirs'), 4001, 4001);
+  await biolithic('restore', at('theirs'), '--data', at('system'));
+  expect(['', 'other', 'log.sqlite'].map((one) => statSync(at('system', one)).uid)).toEqual([0, 0, 4001]);
+  expect(await biolithic('restore', backup, '--data', at('roots'))).toMatchObject(failure(0, 'chown -R USER:'));
 });

@@ -73,7 +73,7 @@ export interface EdgeParts {
   readonly publicUrl: PublicUrl;
   readonly post: Post;
   readonly outbound: Outbound;
-  readonly backups?: Backups;
+  readonly backups?: Backups | undefined;
   /** Reports on the views and rebuilds them. */
   readonly viewKeeping?: ViewKeeping;
   /** Moves the clock. Set only if the clock is simulated. */

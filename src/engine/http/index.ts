@@ -90,6 +90,7 @@ export { LocalIssuer, type MintedToken } from './auth/local-issuer.ts';
 export { issuerRejections, OpenIdIssuer } from './auth/openid-issuer.ts';
 export {
   Backups,
+  type BackupStatus,
   Blobs,
   EvidenceLimit,
   ExampleCast,

@@ -110,13 +110,20 @@ export abstract class Post {
   abstract send(letter: Letter): Promise<Delivery>;
 }
 
-/**
- * Tells when the last backup was made. It is not provided in the example town, or on EventStoreDB, which has its own
- * backups.
- */
-export abstract class Backups {
+export interface BackupStatus {
   /** When the last full backup was made, if there is one on record. */
-  abstract last(): Promise<Instant | undefined>;
+  readonly last: Instant | undefined;
+  /** Whether the service makes one every night. */
+  readonly isNightly: boolean;
+  /** Whether its latest attempt failed, or found damage. */
+  readonly hasFailed: boolean;
+  /** When somebody was erased whose name should have left the backups by now, and has not. */
+  readonly overdueErasure: Instant | undefined;
+}
+
+/** Tells how the backups stand. It is not provided where none are expected, as in the example town. */
+export abstract class Backups {
+  abstract status(): Promise<BackupStatus>;
 }
 
 /** Largest evidence file, in bytes, as configured. */

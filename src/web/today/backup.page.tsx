@@ -1,24 +1,43 @@
-// For stewards: how old the last full backup is.
-import type { Instant } from '#kernel';
+// For stewards: how the backups stand.
+import type { BackupStatus } from '#http';
 import type { Visit } from '../visit.ts';
 
-export interface BackupShown {
-  readonly last: Instant | undefined;
-}
+type Props = BackupStatus & { readonly visit: Visit };
 
 /** A nightly backup that is older than this has missed a night. */
 const RECENT_DAYS = 1;
 
-export function LastBackup({ visit, last }: BackupShown & { readonly visit: Visit }) {
+function findProblem({ visit, last, isNightly, hasFailed }: Props): string | undefined {
   const { backup } = visit.words.today;
-  const days = last === undefined ? Infinity : -visit.say.daysFromNow(last);
-  if (last !== undefined && days <= RECENT_DAYS)
-    return <p class="soft small">{backup.recent({ when: visit.formatDayAndTime(last) })}</p>;
+  if (last === undefined) return isNightly && !hasFailed ? undefined : backup.none;
+  const days = -visit.say.daysFromNow(last);
+  if (days > RECENT_DAYS) return backup.old({ days });
+  return hasFailed ? backup.failed : undefined;
+}
+
+export function BackupNotice(props: Props) {
+  const { visit, last, overdueErasure } = props;
+  const { backup } = visit.words.today;
+  const problem = findProblem(props);
   return (
-    <section class="tip">
-      <h2>{last === undefined ? backup.none : backup.old({ days })}</h2>
-      <p>{backup.ask}</p>
-      <code>{backup.command}</code>
-    </section>
+    <>
+      {overdueErasure !== undefined && (
+        <section class="tip">
+          <h2>{backup.erasedName}</h2>
+          <p>{backup.deleteOlder({ when: visit.formatDayAndTime(overdueErasure) })}</p>
+        </section>
+      )}
+      {problem === undefined ? (
+        <p class="soft small">
+          {last === undefined ? backup.first : backup.recent({ when: visit.formatDayAndTime(last) })} {backup.sameDisk}
+        </p>
+      ) : (
+        <section class="tip">
+          <h2>{problem}</h2>
+          <p>{backup.ask}</p>
+          <p>{backup.sameDisk}</p>
+        </section>
+      )}
+    </>
   );
 }

@@ -1,4 +1,5 @@
 // A member's Today.
+import type { BackupStatus } from '#http';
 import type { ComponentChildren } from 'preact';
 import { renderAnnouncedRelinkings, renderOwnRelinking } from '#community/people/pages/announcement.page.tsx';
 import { ButtonLink } from '../kit/button-link.tsx';
@@ -7,7 +8,7 @@ import { Headline } from '../kit/headline.tsx';
 import { Phrase } from '../kit/phrase.tsx';
 import { ConfirmEmailPrompt } from '../kit/unconfirmed.tsx';
 import type { Visit } from '../visit.ts';
-import { LastBackup, type BackupShown } from './backup.page.tsx';
+import { BackupNotice } from './backup.page.tsx';
 import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
 import type { ForYouShown } from './for-you.ts';
@@ -26,7 +27,7 @@ interface Props {
   readonly noEmail: boolean;
   /** The reader's address, if it has yet to be confirmed. */
   readonly unconfirmed: string | undefined;
-  readonly backup: BackupShown | undefined;
+  readonly backup: BackupStatus | undefined;
 }
 
 export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup }: Props) {
@@ -76,7 +77,7 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
           renderEntries(visit, today.lately, lately),
           renderEntries(visit, today.comingUp, comingUp),
           noEmail && renderNoEmailHint(visit),
-          backup && <LastBackup visit={visit} {...backup} />,
+          backup && <BackupNotice visit={visit} {...backup} />,
         ]}
       />
     </>

@@ -103,7 +103,7 @@ export class TodayPages {
       live: await renderRunningLivePages(visit),
       noEmail: this.example === undefined && shouldWarnOfNoMail(this.post.means, viewer),
       unconfirmed: await this.unconfirmed(visit),
-      backup: this.backups && viewer.roles.includes('steward') ? { last: await this.backups.last() } : undefined,
+      backup: viewer.roles.includes('steward') ? await this.backups?.status() : undefined,
     });
   }
 

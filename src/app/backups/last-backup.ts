@@ -1,4 +1,4 @@
-// The time of the last full backup. The command line records it, and the service shows it to stewards.
+// The time of the last full backup. Whoever makes one records it, and the service shows it to stewards.
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INSTANT, type Instant } from '#kernel';

@@ -1,12 +1,15 @@
-// File handling for full backups: durable copies, and the manifest that lists each file's hash.
+// File handling for full backups: their names, durable copies, and the manifest that lists each file's hash.
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
-import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { Failure, EXIT } from '#cli/failure.ts';
 import { toDiskError } from '#event-log';
-import { INSTANT, type Instant } from '#kernel';
-import { syncDirectory } from '#runtime';
-import { Failure, EXIT } from './failure.ts';
+import { INSTANT, VERSION, type Instant } from '#kernel';
+import { removalMarkerPathOf, syncDirectory } from '#runtime';
+
+/** The directories that a full backup holds besides the log. */
+export const STORES = ['secrets', 'evidence'] as const;
 
 const MANIFEST = 'manifest.txt';
 const FORMAT = 'biolithic backup 1';
@@ -20,10 +23,39 @@ export interface Manifest {
 
 export const backupNameOf = (at: Instant): string => `biolithic-${at.replaceAll(':', '-')}`;
 
+const NAME = /^biolithic-(.{10}T\d\d)-(\d\d)-(.*?Z)/;
+
+export const isWithdrawn = (file: string): boolean => existsSync(removalMarkerPathOf(file));
+
+/** Undefined unless the directory has a manifest that can be read. */
+async function readManifestTime(backup: string): Promise<Instant | undefined> {
+  const [format, at = ''] = (await readFile(join(backup, MANIFEST), 'utf8').catch(() => '')).split('\n', 2);
+  return format === FORMAT && INSTANT.test(at) ? at : undefined;
+}
+
 /** Whether a directory is a finished backup that still has the name it was given. */
 export async function hasOriginalName(backup: string): Promise<boolean> {
-  const [format, at = ''] = (await readFile(join(backup, MANIFEST), 'utf8').catch(() => '')).split('\n', 2);
-  return format === FORMAT && basename(backup) === backupNameOf(at);
+  const at = await readManifestTime(backup);
+  return at !== undefined && basename(backup) === backupNameOf(at);
+}
+
+interface FoundBackup {
+  readonly directory: string;
+  readonly at: Instant;
+  readonly isFinished: boolean;
+}
+
+/** Lists the full backups in a directory, oldest first. Renamed and unfinished ones are included. */
+export async function listBackups(target: string): Promise<FoundBackup[]> {
+  const found: FoundBackup[] = [];
+  for (const entry of existsSync(target) ? await readdir(target, { withFileTypes: true }) : []) {
+    if (!entry.isDirectory()) continue;
+    const directory = join(target, entry.name);
+    const named = NAME.exec(entry.name)?.slice(1).join(':') ?? '';
+    const at = INSTANT.test(named) ? named : await readManifestTime(directory);
+    if (at !== undefined) found.push({ directory, at, isFinished: !entry.name.endsWith('.part') });
+  }
+  return found.toSorted((a, b) => a.at.localeCompare(b.at));
 }
 
 export async function hashFile(file: string): Promise<string> {
@@ -54,6 +86,8 @@ export async function copyDurably(from: string, to: string): Promise<void> {
 
 export async function writeManifest(backup: string, { at, hashes }: Manifest): Promise<void> {
   const lines = [FORMAT, at, `${hashes.size} files`, ...[...hashes].map(([path, hash]) => `${hash}  ${path}`)];
+  // Not in the manifest, which earlier versions must still be able to read.
+  await writeFile(join(backup, 'version.txt'), `Biolithic ${VERSION}\n`, { mode: 0o600, flush: true });
   await writeFile(join(backup, MANIFEST), `${lines.join('\n')}\n`, { mode: 0o600, flush: true });
   await syncDirectory(backup);
 }

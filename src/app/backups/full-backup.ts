@@ -1,45 +1,47 @@
 // A full backup: log, keys, evidence and published media in one directory, laid out like a data directory.
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
-import { basename, join, relative, resolve, sep } from 'node:path';
-import type { Config } from '#app/config.ts';
+import { link, mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { mediaEvents } from '#chronicle/media';
+import { EXIT, Failure } from '#cli/failure.ts';
 import { evidenceEvents, type EvidenceEvent } from '#community';
 import {
   backupLog,
   logFileIn,
-  TargetExists,
+  openLogReader,
   toDiskError,
   type Verification,
   type VerificationProgress,
 } from '#event-log';
-import { instantOf, systemClock, type Instant } from '#kernel';
-import { recordBackup } from '#app/last-backup.ts';
-import { mediaEvents } from '#chronicle/media';
+import type { Instant } from '#kernel';
+import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, SealBroken, syncDirectory } from '#runtime';
+import type { Config } from '../config.ts';
 import {
-  KeyFileDamaged,
-  KeyMissing,
-  openSecretsDirectory,
-  PUBLISHED,
-  removalMarkerPathOf,
-  SealBroken,
-  syncDirectory,
-} from '#runtime';
-import { backupNameOf, readAndVerifyManifest, copyDurably, hashFile, writeManifest } from './backup-files.ts';
-import { differsByErasure, reapplyErasures } from './erasures.ts';
-import { EXIT, Failure } from './failure.ts';
-import { openConfiguredLog } from './log.ts';
-import { restoreConfiguredLog, type RestoredLog } from './restore-log.ts';
+  backupNameOf,
+  copyDurably,
+  hashFile,
+  isWithdrawn,
+  listBackups,
+  STORES,
+  writeManifest,
+} from './backup-files.ts';
 
-const STORES = ['secrets', 'evidence'] as const;
 const NAMED_BY_HASH = /^evidence\/(..|published)\/[0-9a-f]{64}$/;
 /** Skips temporary key files, unfinished uploads and the file system's own entries. */
 const LEFT_OUT = /^(\.|incoming$|lost\+found$)/;
+const MAX_PEOPLE_LISTED = 20;
 
-type OnProgress = (progress: VerificationProgress) => void;
+export type BackupSource = Pick<Config, 'data' | 'secrets' | 'evidence'>;
+
+interface BackupOptions {
+  readonly at: Instant;
+  readonly onProgress?: (progress: VerificationProgress) => void;
+  /** Called before a file is copied. If it throws, nothing of the backup is left. */
+  readonly beforeCopy?: (file: string) => void;
+}
 
 export interface FullBackup extends Verification {
   readonly directory: string;
-  readonly at: Instant;
   /** Evidence and published files that are missing or do not match their hash. The rest is backed up anyway. */
   readonly damaged: readonly string[];
   /** People whose key is missing although they were not erased, so that their names and texts cannot be read. */
@@ -50,35 +52,46 @@ export interface FullBackup extends Verification {
  * Writes a full backup into a new directory inside `target`. The directory's name ends in `.part` until the backup is
  * complete.
  */
-export async function backUpAll(config: Config, target: string, onProgress: OnProgress): Promise<FullBackup> {
+export async function backUpAll(
+  config: BackupSource,
+  target: string,
+  { at, onProgress, beforeCopy }: BackupOptions,
+): Promise<FullBackup> {
   assertCanBackUp(config, target);
-  const at = instantOf(systemClock.now());
   const directory = join(target, backupNameOf(at));
   const draft = `${directory}.part`;
   try {
     await mkdir(draft, { recursive: true, mode: 0o700 });
+    const previous = (await listBackups(target)).findLast(({ isFinished }) => isFinished)?.directory;
     // Copy the log first. Keys and evidence are stored before the events that need them, so copying them afterwards
     // misses nothing.
+    beforeCopy?.(logFileIn(config.data));
     const { file: log, ...verified } = await backupLog(logFileIn(config.data), logFileIn(draft), onProgress);
     const hashes = new Map([[basename(log), await hashFile(log)]]);
     const damaged: string[] = [];
     for (const store of STORES) {
       for await (const file of walkFiles(config[store])) {
         const path = join(store, relative(config[store], file));
-        if (!(await copyUnlessWithdrawn(file, join(draft, path)))) continue;
-        hashes.set(path, await hashFile(join(draft, path)));
-        if (NAMED_BY_HASH.test(path) && hashes.get(path) !== basename(path)) damaged.push(file);
+        const [copy, isNamedByHash] = [join(draft, path), NAMED_BY_HASH.test(path)];
+        if (isNamedByHash && previous && (await linkIfUnchanged(file, join(previous, path), copy))) {
+          hashes.set(path, basename(path));
+          continue;
+        }
+        beforeCopy?.(file);
+        if (!(await copyUnlessWithdrawn(file, copy))) continue;
+        hashes.set(path, await hashFile(copy));
+        if (isNamedByHash && hashes.get(path) !== basename(path)) damaged.push(file);
       }
     }
-    for (const path of listFilesInLog(config, log)) {
+    for (const path of listFilesInLog(log)) {
       const file = join(config.evidence, path);
       if (!hashes.has(join('evidence', path)) && !isWithdrawn(file)) damaged.push(file);
     }
-    const keyless = findPeopleWithoutKeys(config, log, join(draft, 'secrets'));
+    const keyless = findPeopleWithoutKeys(log, join(draft, 'secrets'));
     await writeManifest(draft, { at, hashes });
     await rename(draft, directory);
     await syncDirectory(target);
-    return { ...verified, directory, at, damaged, keyless };
+    return { ...verified, directory, damaged, keyless };
   } catch (error) {
     throw toDiskError(target, error);
   } finally {
@@ -86,7 +99,47 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
   }
 }
 
-const isWithdrawn = (file: string): boolean => existsSync(removalMarkerPathOf(file));
+/**
+ * Call this before deleting older backups, because they are the remedy for these faults.
+ * @throws Failure EvidenceDamaged, KeyMissing
+ */
+export function assertComplete({ damaged, keyless }: FullBackup, { secrets }: BackupSource): void {
+  const faults: string[] = [];
+  if (damaged.length > 0)
+    faults.push(
+      `these files are missing or damaged; check --evidence, or copy them from an older backup: ${damaged.join(', ')}`,
+    );
+  if (keyless.length > 0) {
+    const more = keyless.length > MAX_PEOPLE_LISTED ? [`… (${keyless.length})`] : [];
+    const named = [...keyless.slice(0, MAX_PEOPLE_LISTED), ...more].join(', ');
+    faults.push(
+      `the keys of these people are missing or wrong; copy them from an older backup into ${join(secrets, 'person')}: ${named}`,
+    );
+  }
+  if (faults.length > 0)
+    throw new Failure(
+      damaged.length > 0 ? 'EvidenceDamaged' : 'KeyMissing',
+      `the backup was made, but ${faults.join('\n  Also, ')}`,
+    );
+}
+
+/**
+ * Shares a file with the previous backup, if both that copy and the live file still have the hash that names them. The
+ * live file is never linked, so damage to it cannot reach a backup. @returns whether it was linked
+ */
+async function linkIfUnchanged(file: string, previous: string, copy: string): Promise<boolean> {
+  try {
+    for (const one of [previous, file]) if ((await hashFile(one)) !== basename(file)) return false;
+    if (isWithdrawn(file)) return false;
+    await mkdir(dirname(copy), { recursive: true, mode: 0o700 });
+    await link(previous, copy);
+  } catch {
+    // The file is new, or this file system has no hard links. Copying reports any other fault.
+    return false;
+  }
+  await syncDirectory(dirname(copy));
+  return true;
+}
 
 /**
  * Copies a file, unless it is a published file that is withdrawn before or during the copy. @returns whether the copy
@@ -105,8 +158,8 @@ async function copyUnlessWithdrawn(file: string, copy: string): Promise<boolean>
  * Lists the evidence and media files that should exist according to the log. The paths are relative to the evidence
  * directory.
  */
-function listFilesInLog(config: Config, file: string): string[] {
-  const log = openConfiguredLog(config, file);
+function listFilesInLog(file: string): string[] {
+  const log = openLogReader(file);
   const readEventData = <T>({ wire }: { readonly wire: string }): T[] =>
     log.readFacts([wire], 0, log.head().position).map(({ data }) => data as T);
   const readMediumIds = (event: { readonly wire: string }) =>
@@ -128,10 +181,10 @@ function listFilesInLog(config: Config, file: string): string[] {
 const ENCRYPTED_TEXT = /"((sealed\.[12]\.([\w-]+)(?:\.[\w-]+)?)\.[\w-]+)"/g;
 
 /** Finds missing keys by decrypting one text for each key that the log uses. */
-function findPeopleWithoutKeys(config: Config, file: string, keys: string): string[] {
+function findPeopleWithoutKeys(file: string, keys: string): string[] {
   const secrets = openSecretsDirectory(keys, { create: false });
   const [tried, keyless] = [new Set<string>(), new Set<string>()];
-  const log = openConfiguredLog(config, file);
+  const log = openLogReader(file);
   try {
     for (let batch = log.readAll(0); batch.length > 0; batch = log.readAll(batch.at(-1)?.position ?? 0)) {
       const texts = JSON.stringify(batch.map(({ data }) => data)).matchAll(ENCRYPTED_TEXT);
@@ -152,7 +205,7 @@ function findPeopleWithoutKeys(config: Config, file: string, keys: string): stri
   }
 }
 
-function assertCanBackUp(config: Config, target: string): void {
+function assertCanBackUp(config: BackupSource, target: string): void {
   openSecretsDirectory(config.secrets, { create: false });
   if (!existsSync(config.evidence)) {
     throw new Failure(
@@ -177,34 +230,4 @@ async function* walkFiles(directory: string): AsyncGenerator<string> {
     if (!isWithdrawn(path) && (await stat(path)).isDirectory()) yield* walkFiles(path);
     else yield path;
   }
-}
-
-/**
- * Checks everything before writing anything. Existing keys and evidence are kept. Media withdrawn since the backup stay
- * withdrawn, provided that the evidence directory still exists.
- */
-export async function restoreAll(config: Config, backup: string, erased: readonly string[]): Promise<RestoredLog> {
-  if (existsSync(logFileIn(config.data))) throw new TargetExists(logFileIn(config.data));
-  const { at, hashes } = await readAndVerifyManifest(backup);
-  openConfiguredLog(config, logFileIn(backup)).close();
-  const missing = new Map<string, string>();
-  for (const [path, hash] of hashes) {
-    const store = STORES.find((name) => path.startsWith(name + sep));
-    if (store === undefined) continue;
-    const file = join(config[store], relative(store, path));
-    if (isWithdrawn(file)) continue;
-    if (!existsSync(file)) missing.set(path, file);
-    else if ((await hashFile(file)) !== hash && !differsByErasure(file, join(backup, path))) {
-      throw new Failure(
-        'TargetExists',
-        `${file} differs from the backup; move it away, or restore into an empty directory`,
-        EXIT.unreachable,
-      );
-    }
-  }
-  return restoreConfiguredLog(config, logFileIn(backup), async () => {
-    for (const [path, file] of missing) await copyDurably(join(backup, path), file);
-    reapplyErasures(config, erased);
-    await recordBackup(config.data, at);
-  });
 }

@@ -1,0 +1,41 @@
+// Restores a full backup: log, keys, evidence and published media.
+import { existsSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
+import { copyDurably, hashFile, isWithdrawn, readAndVerifyManifest, STORES } from '#app/backups/backup-files.ts';
+import { recordBackup } from '#app/backups/last-backup.ts';
+import type { Config } from '#app/config.ts';
+import { logFileIn, TargetExists } from '#event-log';
+import { differsByErasure, reapplyErasures } from './erasures.ts';
+import { EXIT, Failure } from './failure.ts';
+import { openConfiguredLog } from './log.ts';
+import { restoreConfiguredLog, type RestoredLog } from './restore-log.ts';
+
+/**
+ * Checks everything before writing anything. Existing keys and evidence are kept. Media withdrawn since the backup stay
+ * withdrawn, provided that the evidence directory still exists.
+ */
+export async function restoreAll(config: Config, backup: string, erased: readonly string[]): Promise<RestoredLog> {
+  if (existsSync(logFileIn(config.data))) throw new TargetExists(logFileIn(config.data));
+  const { at, hashes } = await readAndVerifyManifest(backup);
+  openConfiguredLog(config, logFileIn(backup)).close();
+  const missing = new Map<string, string>();
+  for (const [path, hash] of hashes) {
+    const store = STORES.find((name) => path.startsWith(name + sep));
+    if (store === undefined) continue;
+    const file = join(config[store], relative(store, path));
+    if (isWithdrawn(file)) continue;
+    if (!existsSync(file)) missing.set(path, file);
+    else if ((await hashFile(file)) !== hash && !differsByErasure(file, join(backup, path))) {
+      throw new Failure(
+        'TargetExists',
+        `${file} differs from the backup; move it away, or restore into an empty directory`,
+        EXIT.unreachable,
+      );
+    }
+  }
+  return restoreConfiguredLog(config, logFileIn(backup), async () => {
+    for (const [path, file] of missing) await copyDurably(join(backup, path), file);
+    reapplyErasures(config, erased);
+    await recordBackup(config.data, at);
+  });
+}

@@ -1,0 +1,184 @@
+// The service backs itself up every night, keeps a stated number, spares the disk, and tells stewards what is wrong.
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { backupNameOf, readAndVerifyManifest } from '#app/backups/backup-files.ts';
+import { backUpForTheNight } from '#app/backups/nightly-backup.ts';
+import { instantOf, msOfDuration, VERSION, type Duration } from '#kernel';
+import { SteeredClock } from '../engine/runtime/service.ts';
+import { done } from '../support/requests.ts';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
+import { TestTown } from '../support/town.ts';
+import { until } from '../support/until.ts';
+
+/** In July, the town's clocks in Lisbon are an hour ahead of these times. */
+const FOUNDED = '2147-07-01T12:00:00.000Z';
+const SAME_DISK = 'A copy on the same disk does not survive the disk';
+
+let files: TemporaryDirectory;
+let clock: SteeredClock;
+let here: ServiceHere;
+let town: TestTown;
+let photo: string;
+
+const at = (...path: string[]): string => join(files.path, ...path);
+const kept = (): string[] => readdirSync(at('backups')).toSorted();
+const start = (keep = '3') =>
+  startTestService({ data: at('data'), clock, argv: ['--backups', at('backups'), '--keep-backups', keep] });
+
+async function passes(time: Duration): Promise<void> {
+  clock.pass(msOfDuration(time));
+  await here.service.backups?.backUpIfDue();
+}
+
+async function nights(count: number): Promise<void> {
+  for (let night = 0; night < count; night++) await passes({ days: 1 });
+}
+
+async function today(): Promise<string> {
+  const token = await here.service.issuer?.mint(town.zara.id, 'today', instantOf(clock.now() + 60_000));
+  return String(
+    (await done(here.url, 'GET', '/', { token: token?.token, headers: { accept: 'text/html' } })).body['text'],
+  );
+}
+
+async function erasesSomebody(): Promise<void> {
+  const { id } = await town.member('Mara');
+  await nights(1);
+  await done(here.url, 'POST', '/erasures', { token: await here.operatorToken(), body: { person: id } });
+  await until(() => existsSync(at('data/secrets/person/erased', id)), 'the erasure');
+}
+
+beforeEach(async () => {
+  files = temporaryDirectory();
+  clock = new SteeredClock(FOUNDED);
+  here = await start();
+  town = await TestTown.found(here);
+  const hash = String((await town.zara.brings('a cut fence', 'text/plain')).body.hash);
+  photo = join('evidence', hash.slice(0, 2), hash);
+});
+afterEach(async () => {
+  await here.close();
+  files.remove();
+});
+
+test('one checked backup is made at 3 in the town’s night, and says which version made it', async () => {
+  await passes({ hours: 13, minutes: 59 });
+  expect(kept()).toEqual([]);
+  expect(await today()).toContain(`The first full backup will be made tonight. ${SAME_DISK}`);
+  await passes({ minutes: 1 });
+  await passes({ hours: 12 });
+  expect(kept()).toEqual(['biolithic-2147-07-02T02-00-00.000Z']);
+  const backup = at('backups', kept()[0]!);
+  expect([...(await readAndVerifyManifest(backup)).hashes.keys()]).toContain(photo);
+  expect(readFileSync(join(backup, 'version.txt'), 'utf8')).toBe(`Biolithic ${VERSION}\n`);
+  expect(await today()).toMatch(new RegExp(`Last full backup: today, 0?3:00\\. ${SAME_DISK}`));
+});
+
+test('a night that the service missed is made up for, and a restart makes no second backup', async () => {
+  for (const hours of [24, 1]) {
+    await here.close();
+    clock.pass(msOfDuration({ hours }));
+    here = await start();
+    await passes({});
+    expect(kept()).toEqual(['biolithic-2147-07-02T12-00-00.000Z']);
+  }
+});
+
+test('the newest are kept and share unchanged evidence, but never with the live file', async () => {
+  await nights(4);
+  expect(kept().map((name) => name.slice(10, 20))).toEqual(['2147-07-03', '2147-07-04', '2147-07-05']);
+  expect(kept().map((name) => statSync(at('backups', name, photo)).nlink)).toEqual([3, 3, 3]);
+  expect(statSync(at('data', photo)).nlink).toBe(1);
+});
+
+test('evidence that has rotted in the previous backup is copied anew', async () => {
+  await nights(1);
+  writeFileSync(at('backups', kept()[0]!, photo), 'noise');
+  await nights(1);
+  expect(readFileSync(at('backups', kept()[1]!, photo), 'utf8')).toBe('a cut fence');
+});
+
+test('while live evidence is damaged, stewards are warned and no backup is deleted', async () => {
+  await nights(3);
+  writeFileSync(at('data', photo), 'noise');
+  await nights(1);
+  expect(kept()).toHaveLength(4);
+  expect(await today()).toContain('The nightly backup has a problem');
+  writeFileSync(at('data', photo), readFileSync(at('backups', kept()[0]!, photo)));
+  await nights(1);
+  expect(kept()).toHaveLength(3);
+  expect(await today()).toContain('Last full backup: ');
+});
+
+test('a backup that failed is tried again after an hour', async () => {
+  rmSync(at('backups'), { recursive: true });
+  writeFileSync(at('backups'), 'not a directory');
+  await nights(1);
+  expect(await today()).toContain('No full backup is on record');
+  rmSync(at('backups'));
+  await passes({ minutes: 59 });
+  expect(existsSync(at('backups'))).toBe(false);
+  await passes({ minutes: 1 });
+  expect(kept()).toHaveLength(1);
+});
+
+test('what an interrupted backup left is deleted, but not one that may be under way', async () => {
+  const [left, running] = [FOUNDED, '2147-07-02T11:59:00.000Z'].map((time) => `${backupNameOf(time)}.part`);
+  for (const name of [left!, running!]) mkdirSync(at('backups', name));
+  await nights(1);
+  expect(kept()).toEqual([running, 'biolithic-2147-07-02T12-00-00.000Z']);
+});
+
+/** Tomorrow's backup, on a disk where the room is told in sizes of the log. */
+function backUpWithRoomFor(logs: () => number): Promise<void> {
+  const size = statSync(at('data/log.sqlite')).size;
+  const job = { ...here.service.config, at: instantOf(clock.now() + msOfDuration({ days: 1 })) };
+  return backUpForTheNight(job, () => logs() * size);
+}
+
+test('a backup that would fill the disk is not made, and costs no older one', async () => {
+  await nights(2);
+  await here.service.close();
+  const before = kept();
+  await expect(backUpWithRoomFor(() => 0.9)).rejects.toThrow(/too little room on the disk/);
+  expect(kept()).toEqual(before);
+});
+
+test('on a tight disk fewer are kept, so that the next one fits', async () => {
+  await nights(3);
+  await here.service.close();
+  await backUpWithRoomFor(() => 1 + 0.6 * (4 - kept().length));
+  expect(kept().map((name) => name.slice(10, 20))).toEqual(['2147-07-04', '2147-07-05']);
+});
+
+test('an erased name leaves the backups with the last one from before, and nobody is warned meanwhile', async () => {
+  await erasesSomebody();
+  await passes({ minutes: 1 });
+  const holding = () => kept().filter((name) => !existsSync(at('backups', name, 'secrets/person/erased')));
+  for (const left of [1, 1, 0, 0, 0]) {
+    await nights(1);
+    expect(holding()).toHaveLength(left);
+    expect(await today()).not.toContain('erased name');
+  }
+});
+
+test('stewards are warned while a backup that was set aside holds an erased name for too long', async () => {
+  await erasesSomebody();
+  renameSync(at('backups', kept()[0]!), at('backups/before-the-upgrade'));
+  await nights(3);
+  expect(await today()).not.toContain('erased name');
+  await nights(2);
+  expect(await today()).toContain('An erased name is still in a backup');
+  rmSync(at('backups/before-the-upgrade'), { recursive: true });
+  expect(await today()).not.toContain('erased name');
+});
+
+test('with --keep-backups 0 none is made, and stewards are told so', async () => {
+  await here.close();
+  here = await start('0');
+  await nights(1);
+  expect(kept()).toEqual([]);
+  expect(await today()).toContain('No full backup is on record');
+});
