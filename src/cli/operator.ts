@@ -5,7 +5,7 @@ import { SigningIssuer } from '#engine/http/signing';
 import { instantOf, msOf, SIGN_IN_KEY, systemClock } from '#kernel';
 import { openSecretsDirectory, SecretsMissing, type Secrets } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
-import type { ServiceClient } from './service-client.ts';
+import { ignoreServiceNotReached, type ServiceClient } from './service-client.ts';
 
 /** How long an operator token is reused, in ms. It is meant to last for one command. */
 const TOKEN_LIFETIME = 300_000;
@@ -110,12 +110,8 @@ export class Operator {
   }
 
   private async now(): Promise<number> {
+    // If no service is running, there is no simulated clock to ask.
     const simulated = await this.service.simulatedNow().catch(ignoreServiceNotReached);
     return simulated === undefined ? systemClock.now() : msOf(simulated);
   }
-}
-
-/** If no service is running, there is no simulated clock to ask, so that error is ignored. */
-function ignoreServiceNotReached(error: unknown): undefined {
-  if (!(error instanceof Failure) || error.name !== 'ServiceNotReached') throw error;
 }

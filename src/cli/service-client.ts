@@ -14,6 +14,8 @@ export interface Request {
   /** Sent as JSON. */
   readonly body?: unknown;
   readonly file?: { readonly type: string; readonly content: string | Buffer<ArrayBuffer> } | undefined;
+  /** Take a 429 or a 503 as the answer, instead of trying again. */
+  readonly isOnce?: boolean;
 }
 
 export interface Reply {
@@ -59,7 +61,7 @@ export class ServiceClient {
         await this.pause(100 * 2 ** broken);
         continue;
       }
-      const wait = retryDelayOf(response);
+      const wait = request.isOnce ? undefined : retryDelayOf(response);
       if (wait !== undefined && systemClock.monotonic() + wait < giveUp) {
         await this.pause(wait);
         continue;
@@ -118,6 +120,10 @@ export class ServiceClient {
       EXIT.unreachable,
     );
   }
+}
+
+export function ignoreServiceNotReached(error: unknown): undefined {
+  if (!(error instanceof Failure) || error.name !== 'ServiceNotReached') throw error;
 }
 
 const interruptedFailure = (): Failure => new Failure('Interrupted', 'stopped', EXIT.interrupted);

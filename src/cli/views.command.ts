@@ -1,5 +1,6 @@
 // Commands that show the views' status, rebuild them, and verify them against the log.
 import type { Command } from 'commander';
+import { findLockHolder } from '#event-log';
 import { instantOf } from '#kernel';
 import type { BuildProgress, VerifiedView } from '#runtime';
 import { Failure } from './failure.ts';
@@ -10,6 +11,7 @@ import { formatNumber, Progress, printLine, formatTable } from './terminal.ts';
 import {
   parseViewArgument,
   readStatusFromFiles,
+  readStatusFromService,
   rebuildViewsLocally,
   rebuildThroughService,
   findRunningService,
@@ -49,9 +51,9 @@ export function addViewCommands(program: Command, verify: Command): void {
     const reader = openConfiguredLog(config);
     const { position, time, chain } = reader.head();
     reader.close();
-    const running = await findRunningService(config, service);
-    const views = running ? (await running.standing()).views : readStatusFromFiles(config);
-    printLine(`Service  ${running ? `runs at ${service.url}` : 'none runs on this data'}`);
+    const served = await readStatusFromService(config, service);
+    const views = served ?? readStatusFromFiles(config);
+    printLine(`Service  ${served ? `runs at ${service.url}` : describeSilence(config.data, service.url)}`);
     printLine(
       `Log      ${formatNumber(position)} events${position > 0 ? `, the last of ${instantOf(time)}` : ''}; chain ${chain.slice(0, 16)}…`,
     );
@@ -90,6 +92,13 @@ export function addViewCommands(program: Command, verify: Command): void {
     const verified = await verifyViewsLocally(config, views, reportBuildProgressTo(progress));
     reportVerifiedViews(verified);
   });
+}
+
+function describeSilence(data: string, url: string): string {
+  const pid = findLockHolder(data);
+  return pid === undefined
+    ? 'none runs on this data'
+    : `process ${pid} has this data, but is starting or does not answer at ${url}`;
 }
 
 /** Prints the verification result for each view. @throws Failure ViewsDiffer */

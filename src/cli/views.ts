@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Config } from '#app/config.ts';
+import { findServiceAddress } from '#app/service-address.ts';
 import { logFileIn } from '#event-log';
 import { catalogue, processes, views as declared } from '#registry.ts';
 import {
@@ -15,7 +16,7 @@ import {
 } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import { Operator } from './operator.ts';
-import { replyToFailure, type Reply, type ServiceClient } from './service-client.ts';
+import { ignoreServiceNotReached, replyToFailure, type Reply, type ServiceClient } from './service-client.ts';
 
 export interface ViewStatusRow {
   readonly name: string;
@@ -51,13 +52,8 @@ export async function findRunningService(config: Config, service: ServiceClient)
   const operator = new Operator(config, service);
   const sendAsOperator = async (method: string, path: string, body?: object): Promise<Reply> =>
     service.send({ method, path, body, token: await operator.operatorToken() });
-  try {
-    const reply = await sendAsOperator('GET', '/views');
-    if (reply.status === 401 || reply.status === 404) return undefined;
-  } catch (error) {
-    if (error instanceof Failure && error.name === 'ServiceNotReached') return undefined;
-    throw error;
-  }
+  const probe = await sendAsOperator('GET', '/views').catch(ignoreServiceNotReached);
+  if (!probe || probe.status === 401 || probe.status === 404) return undefined;
   const bodyOrThrow = (reply: Reply, request: string): unknown => {
     if (reply.status >= 300) throw replyToFailure(reply, request);
     return reply.body;
@@ -67,6 +63,23 @@ export async function findRunningService(config: Config, service: ServiceClient)
     rebuild: async (views) =>
       void bodyOrThrow(await sendAsOperator('POST', '/views/rebuild', views ? { views } : {}), 'POST /views/rebuild'),
   };
+}
+
+/**
+ * Reads the views' status from the service that runs on this data, or returns undefined if none answers. One with an
+ * external issuer takes no token from here, but it holds the data's lock, and its health report is public.
+ */
+export async function readStatusFromService(
+  config: Config,
+  service: ServiceClient,
+): Promise<readonly ViewStatusRow[] | undefined> {
+  const running = await findRunningService(config, service);
+  if (running) return (await running.standing()).views;
+  if (!findServiceAddress(config.data)) return undefined;
+  const reply = await service
+    .send({ method: 'GET', path: '/health/ready', isOnce: true })
+    .catch(ignoreServiceNotReached);
+  return (reply?.body as { readonly checks?: { readonly views?: ViewsReport } } | undefined)?.checks?.views?.views;
 }
 
 export const viewNames = (): string[] => viewsOf({ views: declared, processes }).map(({ name }) => name);

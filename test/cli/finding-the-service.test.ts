@@ -3,7 +3,10 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import { findServiceAddress } from '#app/service-address.ts';
+import { instantOf } from '#kernel';
 import { begin, biolithic, STORY } from './biolithic.ts';
+import { SteeredClock } from '../engine/runtime/service.ts';
+import { CLIENT, testIssuer } from '../support/openid-issuer.ts';
 import { spawnTestService, startTestService, type TestService } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 
@@ -45,6 +48,22 @@ describe('beside a service on a port of its own', () => {
     const { stdout } = await begin(['sign-in', 'zara', '--data', service.data], { env: { BIOLITHIC_PORT: '0' } }).ended;
     expect(stdout).toContain(`${service.url}/sign-in/`);
   });
+});
+
+test('status finds a service whose people sign in elsewhere, even while it is not ready', async () => {
+  const issuer = await testIssuer();
+  const clock = new SteeredClock(instantOf(Date.now()));
+  const service = await startTestService({ argv: issuer.argv, clock });
+  try {
+    const runs = { code: 0, stdout: expect.stringMatching(`runs at ${service.url}\n[^]*\ncommunity .* live`) };
+    const env = { BIOLITHIC_ISSUER: issuer.url, BIOLITHIC_CLIENT_ID: CLIENT };
+    expect(await begin(['status', '--data', service.data], { env }).ended).toMatchObject(runs);
+    clock.jump(60_000);
+    expect((await fetch(`${service.url}/health/ready`)).status).toBe(503);
+    expect(await biolithic('status', '--data', service.data)).toMatchObject(runs);
+  } finally {
+    await Promise.all([service.close(), issuer.close()]);
+  }
 });
 
 describe('the recorded address', () => {
