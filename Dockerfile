@@ -18,7 +18,7 @@ COPY --from=build /app/dist ./dist
 COPY bin ./bin
 COPY scripts/health-check.mjs ./scripts/
 COPY story ./story
-RUN mkdir -p /data /shared && chown node:node /data /shared
+RUN mkdir -p /data /backups /shared && chown node:node /data /backups /shared
 USER node
 VOLUME /data
 EXPOSE 2147

@@ -5,8 +5,9 @@
 # docker compose --profile cluster up balancer
 #   two replicas behind one port (http://127.0.0.1:2148) on a cluster of three nodes
 #
-# Every BIOLITHIC_ setting in .env reaches the service, except the three under x-container.
-# The last two are for trying things out on one machine: the nodes talk without TLS. docs/operations.md says what to change for production.
+# Every BIOLITHIC_ setting in .env reaches the service, except the three under x-container. An upgrade replaces this file, so put any other
+# change into docker-compose.override.yml.
+# The last two set-ups are for trying things out on one machine: the nodes talk without TLS. docs/operations.md says what to change for production.
 
 x-biolithic: &biolithic
   build: .
@@ -65,13 +66,14 @@ services:
       - data:/data
       - shared:/shared
 
-  # A town's own: everything it keeps is in the volume `town`.
+  # A town's own: everything it keeps is in the volume `town`, and its nightly backups are in `backups`.
   town:
     <<: *biolithic
     profiles: [online]
     environment:
       <<: *container
       BIOLITHIC_PUBLIC_URL: ${BIOLITHIC_PUBLIC_URL:-https://${DOMAIN:-localhost}}
+      BIOLITHIC_BACKUPS: ${BIOLITHIC_BACKUPS:-/backups}
       # Nobody but Caddy reaches it: no port is published.
       BIOLITHIC_TRUST_PROXY: ${BIOLITHIC_TRUST_PROXY:-172.30.22.0/24}
       # MAIL is the name in older .env files. Some shells set it too, and then override the file.
@@ -84,15 +86,15 @@ services:
     networks: [online]
     volumes:
       - town:/data
+      - backups:/backups
 
   # Gets and renews the certificate by itself, and sends those who come by HTTP to HTTPS.
   caddy:
     image: caddy:2-alpine
     profiles: [online]
     restart: unless-stopped
-    depends_on:
-      town:
-        condition: service_healthy
+    # It does not wait for the service, so that visitors see "Back shortly" meanwhile.
+    depends_on: [town]
     configs:
       - source: caddy
         target: /etc/caddy/Caddyfile
@@ -103,6 +105,7 @@ services:
     networks: [online]
     volumes:
       - caddy:/data
+      - ./deploy/site.caddy:/etc/caddy/site.caddy:ro
 
   eventstoredb:
     <<: *eventstoredb
@@ -202,7 +205,7 @@ configs:
   caddy:
     content: |
       ${DOMAIN:-localhost} {
-        respond /metrics* 404
+        import /etc/caddy/site.caddy
         reverse_proxy town:2147
       }
   balancer:
@@ -242,6 +245,7 @@ networks:
 
 volumes:
   town:
+  backups:
   caddy:
   data:
   shared:

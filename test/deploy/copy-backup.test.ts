@@ -1,0 +1,83 @@
+// The manual's encrypted copy: restic takes the newest backup, and a town comes back from that alone.
+import { execFile, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { msOfDuration } from '#kernel';
+import { biolithic } from '../cli/biolithic.ts';
+import { SteeredClock } from '../engine/runtime/service.ts';
+import { done } from '../support/requests.ts';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
+import { TestTown } from '../support/town.ts';
+
+const SCRIPT = fileURLToPath(new URL('../../deploy/copy-backup', import.meta.url));
+const resticTest = spawnSync('restic', ['version']).status === 0 ? test : test.skip;
+
+let files: TemporaryDirectory;
+let here: ServiceHere | undefined;
+
+const at = (...path: string[]): string => join(files.path, ...path);
+
+function run(program: string, ...args: string[]) {
+  const restic = { RESTIC_REPOSITORY: at('elsewhere'), RESTIC_PASSWORD: 'mycelium' };
+  return promisify(execFile)(program, args, { env: { PATH: process.env['PATH'], HOME: files.path, ...restic } });
+}
+
+beforeEach(() => {
+  files = temporaryDirectory();
+});
+afterEach(async () => {
+  await here?.close();
+  files.remove();
+});
+
+resticTest('a town that has lost its disk comes back from the copy, with its history, names and evidence', async () => {
+  const clock = new SteeredClock('2147-07-01T12:00:00.000Z');
+  here = await startTestService({ data: at('data'), clock });
+  const { zara } = await TestTown.found(here);
+  const passNight = async () => {
+    clock.pass(msOfDuration({ hours: 20 }));
+    await here?.service.backups?.backUpIfDue();
+  };
+  await passNight();
+  const { hash } = (await zara.brings('a cut fence', 'text/plain')).body;
+  const { position, chain } = here.service.stores.log.head();
+  await passNight();
+  await run('restic', 'init');
+  // A copy from long ago, made on another machine, whose keys must not outlive an erasure.
+  await run('restic', 'backup', '--host', 'old', '--time', '2020-01-01 06:00:00', at('data/secrets'));
+  await run(SCRIPT, at('data/backups'));
+  expect(JSON.parse((await run('restic', 'snapshots', '--json')).stdout)).toHaveLength(1);
+
+  await here.close();
+  rmSync(at('data'), { recursive: true });
+  await run('restic', 'restore', 'latest', '--target', at('copy'));
+  expect(await biolithic('restore', at('copy'), '--data', at('data'))).toMatchObject({ code: 0 });
+
+  here = await startTestService({ data: at('data'), clock });
+  expect(here.service.stores.log.chainAt(position)).toBe(chain);
+  expect(readFileSync(at('data/evidence', hash.slice(0, 2), hash), 'utf8')).toBe('a cut fence');
+  const { body } = await done(here.url, 'GET', `/members?waitFor=${position}`, {
+    token: await tokenFor(here, zara.id),
+  });
+  expect(JSON.stringify(body)).toContain('Zara');
+});
+
+async function tokenFor(service: ServiceHere, person: string): Promise<string> {
+  const { body } = await done(service.url, 'POST', '/tokens', {
+    token: await service.operatorToken(),
+    body: { person },
+  });
+  return String(body['token']);
+}
+
+test('without a finished backup, nothing is copied and nothing forgotten', async () => {
+  mkdirSync(at('backups/biolithic-2147-07-02T02-00-00.000Z.part'), { recursive: true });
+  await expect(run(SCRIPT, at('backups'))).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('has no full backup yet'),
+  });
+});
