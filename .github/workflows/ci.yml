@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -26,3 +27,21 @@ jobs:
         env:
           # Ubuntu's AppArmor profile lets Chrome use its sandbox, but not the runner's Chromium.
           BIOLITHIC_CHROMIUM: /usr/bin/google-chrome
+
+  # The other tests use a stand-in. This one runs the contract suite against the image in docker-compose.yml.
+  eventstoredb:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - run: docker compose run --detach --name eventstoredb --publish 127.0.0.1:2113:2113 eventstoredb
+      - run: curl --fail --silent --show-error --retry 60 --retry-delay 2 --retry-all-errors http://127.0.0.1:2113/health/live
+      - run: npm test -- contract/eventstoredb
+        env:
+          BIOLITHIC_TEST_EVENTSTOREDB: esdb://127.0.0.1:2113?tls=false
+      - if: failure()
+        run: docker logs eventstoredb
