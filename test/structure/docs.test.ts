@@ -13,7 +13,7 @@ const filesIn = (directory: string, ending: string): string[] =>
     .filter((file) => file.endsWith(ending))
     .map((file) => join(directory, file));
 
-const documents = ['README.md', 'CONTRIBUTING.md', ...filesIn('docs', '.md')];
+const documents = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', ...filesIn('docs', '.md')];
 const source = filesIn('src', '.ts').map(read).join('\n');
 /** The code spans of a text. */
 const codeIn = (text: string): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map(([, code]) => code ?? '');
