@@ -32,6 +32,7 @@ x-biolithic-environment: &biolithic-environment
   BIOLITHIC_SHARED: ${BIOLITHIC_SHARED:-true}
   BIOLITHIC_SECRETS: ${BIOLITHIC_SECRETS:-/shared/secrets}
   BIOLITHIC_EVIDENCE: ${BIOLITHIC_EVIDENCE:-/shared/evidence}
+  BIOLITHIC_BACKUPS: ${BIOLITHIC_BACKUPS:-/data/backups}
 
 x-eventstoredb: &eventstoredb
   image: eventstore/eventstore:23.10.8-bookworm-slim

@@ -1,5 +1,5 @@
 // Reads the service's configuration from flags and variables, and checks that the options fit together.
-import { join, resolve } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { errorMessageOf } from '#kernel';
@@ -35,7 +35,8 @@ type Values = { readonly [K in Exclude<keyof Table, Optional>]: ValueOf<K> } & {
 export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'backups' | 'audience' | 'mail'> {
   readonly secrets: string;
   readonly evidence: string;
-  readonly backups: string;
+  /** Undefined if none is named and the keys are kept outside the data directory, where a backup would bring them. */
+  readonly backups: string | undefined;
   readonly audience: string;
   readonly mail: URL;
 }
@@ -188,12 +189,14 @@ function finaliseConfig(values: Values, given: OptionSources): Config {
   if (values.clock === 'simulated' && !loopback) problems.push('--clock simulated listens on loopback only');
   if (problems.length > 0) throw new ConfigError(problems);
   const data = resolve(values.example && !given.has('data') ? EXAMPLE_DATA : values.data);
+  const secrets = values.secrets === undefined ? join(data, 'secrets') : resolve(values.secrets);
+  const defaultBackups = secrets.startsWith(data + sep) ? join(data, 'backups') : undefined;
   return {
     ...values,
     data,
-    secrets: values.secrets === undefined ? join(data, 'secrets') : resolve(values.secrets),
+    secrets,
     evidence: values.evidence === undefined ? join(data, 'evidence') : resolve(values.evidence),
-    backups: values.backups === undefined ? join(data, 'backups') : resolve(values.backups),
+    backups: values.backups === undefined ? defaultBackups : resolve(values.backups),
     mail: values.mail ?? pathToFileURL(join(data, 'mail')),
     audience: values.audience ?? values.clientId ?? `urn:biolithic:${values.namespace}`,
   };

@@ -107,7 +107,7 @@ export const OPTIONS = {
     flag: 'backups',
     takes: 'DIRECTORY',
     default: undefined,
-    help: 'Directory for nightly backups. Defaults to `backups` in the data directory.',
+    help: 'Directory for this service’s nightly backups. Defaults to `backups` in the data directory, if the keys are there too.',
     parse: parseNonEmpty,
   }),
   keepBackups: defineOption({

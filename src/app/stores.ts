@@ -81,7 +81,8 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   ensureWritableDirectory(config.evidence, '--evidence');
   if (existsSync(config.secrets)) ensureWritableDirectory(config.secrets, '--secrets');
   const clock = given ?? (simulated ? new SimulatedClock(SIMULATED_START) : systemClock);
-  if (clock.kind === 'system' && config.keepBackups > 0) ensureWritableDirectory(config.backups, '--backups');
+  if (clock.kind === 'system' && config.keepBackups > 0 && config.backups !== undefined)
+    ensureWritableDirectory(config.backups, '--backups');
   const blobs = await openBlobsDirectory(config.evidence);
   const log = await openLog(config, clock, observer);
   try {

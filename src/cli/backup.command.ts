@@ -1,7 +1,7 @@
 // The `backup` and `restore` commands, for all data or for the log alone.
 import { statSync } from 'node:fs';
 import { InvalidArgumentError, type Command } from 'commander';
-import { assertComplete, backUpAll } from '#app/backups/full-backup.ts';
+import { backUpAll } from '#app/backups/full-backup.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import { deleteBackup, findRedundantBackups } from '#app/backups/old-backups.ts';
 import type { Config } from '#app/config.ts';
@@ -67,15 +67,18 @@ const reportProgressTo =
 
 async function runFullBackup(config: Config, target: string, progress: Progress, keep?: number): Promise<void> {
   const at = instantOf(systemClock.now());
-  const backup = await backUpAll(config, target, { at, onProgress: reportProgressTo(progress) });
-  const { directory, position, chain } = backup;
+  const surplus = keep === undefined ? [] : (await findRedundantBackups(config, target, printNote)).slice(keep - 1);
+  const { directory, position, chain, fault } = await backUpAll(config, target, {
+    at,
+    onProgress: reportProgressTo(progress),
+  });
   printLine(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
   await recordBackup(config.data, at).catch(({ message }: Error) =>
     printNote(`The backup is good, but stewards will not see its date: ${config.data} cannot be written (${message})`),
   );
-  assertComplete(backup, config);
-  if (keep === undefined) return;
-  for (const old of (await findRedundantBackups(config, directory, printNote)).slice(keep - 1)) {
+  // Older backups are the remedy for a fault, so they stay.
+  if (fault) throw fault;
+  for (const old of surplus) {
     await deleteBackup(old);
     printNote(`Deleted ${old}`);
   }

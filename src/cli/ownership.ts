@@ -5,6 +5,8 @@ import type { Config } from '#app/config.ts';
 import { printNote } from './terminal.ts';
 
 const ROOT = 0;
+/** What a directory may hold and still be the restore's own: a new disk's entry, or what an interrupted restore left. */
+const LEFTOVER = /^(lost\+found|restoring|writer\.(lock|pid)|secrets|evidence|last-backup)$/;
 
 /** The directory if it exists. Otherwise the first one that has to be made on the way to it. */
 const topOf = (directory: string): string =>
@@ -18,7 +20,7 @@ function* walkRootsFiles(path: string): Generator<string> {
 
 /**
  * Runs a restore. As root, it then gives what it made to the owner of the place where the data goes or, if that is root
- * too, of the backup. What root owned before stays root's, except an empty directory, in case `--data` was mistyped.
+ * too, of the backup. What root owned before stays root's, in a directory with other things in it, in case `--data` was mistyped.
  */
 export async function restoreForOwner<T>(
   { data, secrets, evidence }: Config,
@@ -28,20 +30,17 @@ export async function restoreForOwner<T>(
   if (process.getuid?.() !== ROOT) return restore();
   const places = [data, dirname(topOf(data)), backup].filter((path) => existsSync(path));
   const owner = places.map((path) => statSync(path)).find(({ uid }) => uid !== ROOT);
-  if (!owner) {
-    const restored = await restore();
-    printNote(`The files belong to root. If the service runs as another user: chown -R USER: ${data}`);
-    return restored;
-  }
   const tops = [data, secrets, evidence].map((path) => (existsSync(path) ? realpathSync(path) : topOf(path)));
-  const listRootsFiles = (): Set<string> => new Set(tops.flatMap((top) => [...walkRootsFiles(top)]));
-  const before = listRootsFiles();
-  for (const top of tops) if (before.has(top) && readdirSync(top).length === 0) before.delete(top);
-  try {
-    const restored = await restore();
-    printNote(`The files belong to the user with id ${owner.uid}, as whom the service must run.`);
-    return restored;
-  } finally {
-    for (const path of listRootsFiles()) if (!before.has(path)) lchownSync(path, owner.uid, owner.gid);
-  }
+  const listRootsFiles = (directories: readonly string[]): string[] =>
+    directories.flatMap((top) => [...walkRootsFiles(top)]);
+  const isOwn = (top: string): boolean => !existsSync(top) || readdirSync(top).every((name) => LEFTOVER.test(name));
+  const before = new Set(listRootsFiles(tops));
+  for (const path of listRootsFiles(tops.filter(isOwn))) before.delete(path);
+  const restored = await restore().finally(() => {
+    if (owner) for (const path of listRootsFiles(tops)) if (!before.has(path)) lchownSync(path, owner.uid, owner.gid);
+  });
+  const roots = [data, secrets, evidence].find((path) => statSync(path, { throwIfNoEntry: false })?.uid === ROOT);
+  if (roots !== undefined)
+    printNote(`${roots} belongs to root. If the service runs as another user: chown -R USER: ${roots}`);
+  return restored;
 }

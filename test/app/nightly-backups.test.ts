@@ -24,6 +24,7 @@ let photo: string;
 
 const at = (...path: string[]): string => join(files.path, ...path);
 const kept = (): string[] => readdirSync(at('backups')).toSorted();
+const days = (): string[] => kept().map((name) => name.slice(15, 20));
 const start = (keep = '3') =>
   startTestService({ data: at('data'), clock, argv: ['--backups', at('backups'), '--keep-backups', keep] });
 
@@ -88,7 +89,7 @@ test('a night that the service missed is made up for, and a restart makes no sec
 
 test('the newest are kept and share unchanged evidence, but never with the live file', async () => {
   await nights(4);
-  expect(kept().map((name) => name.slice(10, 20))).toEqual(['2147-07-03', '2147-07-04', '2147-07-05']);
+  expect(days()).toEqual(['07-03', '07-04', '07-05']);
   expect(kept().map((name) => statSync(at('backups', name, photo)).nlink)).toEqual([3, 3, 3]);
   expect(statSync(at('data', photo)).nlink).toBe(1);
 });
@@ -100,16 +101,33 @@ test('evidence that has rotted in the previous backup is copied anew', async () 
   expect(readFileSync(at('backups', kept()[1]!, photo), 'utf8')).toBe('a cut fence');
 });
 
-test('while live evidence is damaged, stewards are warned and no backup is deleted', async () => {
-  await nights(3);
+test('while live evidence is damaged, stewards are warned, and the last backup that has it stays', async () => {
+  await nights(2);
   writeFileSync(at('data', photo), 'noise');
-  await nights(1);
-  expect(kept()).toHaveLength(4);
+  await nights(4);
+  expect(days()).toEqual(['07-03', '07-05', '07-06', '07-07']);
+  await here.close();
+  here = await start();
   expect(await today()).toContain('The nightly backup has a problem');
   writeFileSync(at('data', photo), readFileSync(at('backups', kept()[0]!, photo)));
   await nights(1);
-  expect(kept()).toHaveLength(3);
+  expect(days()).toEqual(['07-06', '07-07', '07-08']);
   expect(await today()).toContain('Last full backup: ');
+});
+
+test('somebody else’s backup in the directory neither stands in for ours nor is deleted', async () => {
+  const theirs = backupNameOf('2147-07-02T02:00:00.000Z');
+  mkdirSync(at('backups', theirs));
+  await nights(1);
+  expect(kept()).toEqual([theirs, 'biolithic-2147-07-02T12-00-00.000Z']);
+});
+
+test('a backup made under a clock that was a year ahead holds up no others, and goes in its turn', async () => {
+  await passes({ days: 365 });
+  clock.pass(-msOfDuration({ days: 365 }));
+  await town.party('external', 'Meridian');
+  await nights(3);
+  expect(days()).toEqual(['07-02', '07-03', '07-04']);
 });
 
 test('a backup that failed is tried again after an hour', async () => {
@@ -131,26 +149,27 @@ test('what an interrupted backup left is deleted, but not one that may be under 
   expect(kept()).toEqual([running, 'biolithic-2147-07-02T12-00-00.000Z']);
 });
 
-/** Tomorrow's backup, on a disk where the room is told in sizes of the log. */
-function backUpWithRoomFor(logs: () => number): Promise<void> {
-  const size = statSync(at('data/log.sqlite')).size;
-  const job = { ...here.service.config, at: instantOf(clock.now() + msOfDuration({ days: 1 })) };
-  return backUpForTheNight(job, () => logs() * size);
+/** The fifth of five backups, on a disk that holds so many logs. */
+async function backUpOnDiskFor(logs: number): Promise<string[]> {
+  await here.close();
+  here = await start('5');
+  await nights(4);
+  await here.service.close();
+  const { size } = statSync(at('data/log.sqlite'));
+  const used = () => kept().filter((name) => existsSync(at('backups', name, 'log.sqlite'))).length;
+  const tomorrow = instantOf(clock.now() + msOfDuration({ days: 1 }));
+  const job = { ...here.service.config, target: at('backups'), keep: 5, at: tomorrow };
+  return backUpForTheNight(job, () => (logs - used()) * size);
 }
 
-test('a backup that would fill the disk is not made, and costs no older one', async () => {
-  await nights(2);
-  await here.service.close();
-  const before = kept();
-  await expect(backUpWithRoomFor(() => 0.9)).rejects.toThrow(/too little room on the disk/);
-  expect(kept()).toEqual(before);
+test('on a tight disk the oldest backups make room, and that is reported', async () => {
+  expect(await backUpOnDiskFor(3.5)).toEqual([expect.stringContaining('only 3 of 5 backups fit')]);
+  expect(days()).toEqual(['07-04', '07-05', '07-06']);
 });
 
-test('on a tight disk fewer are kept, so that the next one fits', async () => {
-  await nights(3);
-  await here.service.close();
-  await backUpWithRoomFor(() => 1 + 0.6 * (4 - kept().length));
-  expect(kept().map((name) => name.slice(10, 20))).toEqual(['2147-07-04', '2147-07-05']);
+test('a backup that would fill the disk all the same is not made, and costs no older one', async () => {
+  await expect(backUpOnDiskFor(2.5)).rejects.toThrow(/too little room on the disk/);
+  expect(days()).toEqual(['07-02', '07-03', '07-04', '07-05']);
 });
 
 test('an erased name leaves the backups with the last one from before, and nobody is warned meanwhile', async () => {
@@ -180,5 +199,14 @@ test('with --keep-backups 0 none is made, and stewards are told so', async () =>
   here = await start('0');
   await nights(1);
   expect(kept()).toEqual([]);
+  expect(await today()).toContain('No full backup is on record');
+});
+
+test('keys that are kept apart from the data are not copied there unasked', async () => {
+  await here.close();
+  renameSync(at('data/secrets'), at('vault'));
+  here = await startTestService({ data: at('data'), clock, argv: ['--secrets', at('vault')] });
+  await nights(1);
+  expect(existsSync(at('data/backups'))).toBe(false);
   expect(await today()).toContain('No full backup is on record');
 });

@@ -8,6 +8,7 @@ import { formatTable, type Emitted } from './table.ts';
 const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
   ['append', () => import('./append.bench.ts')],
   ['asof', () => import('./asof.bench.ts')],
+  ['backup', () => import('./backup.bench.ts')],
   ['crawl', () => import('./crawl.bench.ts')],
   ['custody', () => import('./custody.bench.ts')],
   ['dashboard', () => import('./dashboard.bench.ts')],

@@ -226,16 +226,19 @@ rootTest('what root restores belongs to the owner of the data directory, or else
   chownSync(copyOfBackup('owned'), 4001, 4001);
   mkdirSync(at('prepared'));
   chownSync(at('prepared'), 4002, 4002);
-  mkdirSync(at('made-by-root'));
+  // A new disk, on which a restore was interrupted.
+  for (const left of ['lost+found', 'restoring', 'secrets/service'])
+    mkdirSync(at('made-by-root', left), { recursive: true });
+  writeFileSync(at('made-by-root/writer.pid'), '1');
   for (const data of ['prepared', 'made-by-root', 'not/there/yet'])
     expect(await biolithic('restore', at('owned'), '--data', at(data))).toMatchObject({ code: 0 });
   expect(['prepared', 'made-by-root', 'not'].map((one) => [...ownersIn(at(one))])).toEqual([[4002], [4001], [4001]]);
 });
 
-rootTest('a restore gives away nothing that root had before, and says so if it finds no other owner', async () => {
+rootTest('a restore gives away nothing that root had before, and says what is left to do', async () => {
   mkdirSync(at('system/other'), { recursive: true });
   chownSync(copyOfBackup('theirs'), 4001, 4001);
-  await biolithic('restore', at('theirs'), '--data', at('system'));
+  expect(await biolithic('restore', at('theirs'), '--data', at('system'))).toMatchObject(failure(0, 'chown -R USER:'));
   expect(['', 'other', 'log.sqlite'].map((one) => statSync(at('system', one)).uid)).toEqual([0, 0, 4001]);
   expect(await biolithic('restore', backup, '--data', at('roots'))).toMatchObject(failure(0, 'chown -R USER:'));
 });

@@ -52,12 +52,12 @@ withCaddy('behind Caddy', () => {
     test('a page says "Back shortly" and reloads itself, and programs are told to retry', async () => {
       const { status, headers, text } = await visitor().get('/proposals');
       expect([status, headers['retry-after'], headers['cache-control']]).toEqual([503, '5', 'no-store']);
-      expect(text).toMatch(/<h1>Back shortly.*http-equiv="refresh"/s);
+      expect(text).toMatch(/<h1>Back shortly.*location\.reload\(\).*http-equiv="refresh"/s);
     });
 
     test('somebody who sends a form is told to send it again, and is not led away', async () => {
       const { status, text } = await visitor().post('/proposals/new').type('form').send({ title: 'Copper' });
-      expect([status, text.includes('send it again'), text.includes('refresh')]).toEqual([503, true, false]);
+      expect([status, text.includes('send it again'), /reload|refresh/.test(text)]).toEqual([503, true, false]);
     });
   });
 });

@@ -1,7 +1,7 @@
 // The manual's encrypted copy: restic takes the newest backup, and a town comes back from that alone.
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -48,13 +48,18 @@ resticTest('a town that has lost its disk comes back from the copy, with its his
   await passNight();
   await run('restic', 'init');
   // A copy from long ago, made on another machine, whose keys must not outlive an erasure.
-  await run('restic', 'backup', '--host', 'old', '--time', '2020-01-01 06:00:00', at('data/secrets'));
+  const longAgo = ['--time', '2020-01-01 06:00:00', at('data/secrets')];
+  await run('restic', 'backup', '--host', 'old', '--tag', 'biolithic', ...longAgo);
+  await run('restic', 'backup', '--tag', 'somebody-else', ...longAgo);
   await run(SCRIPT, at('data/backups'));
-  expect(JSON.parse((await run('restic', 'snapshots', '--json')).stdout)).toHaveLength(1);
+  expect(JSON.parse((await run('restic', 'snapshots', '--json')).stdout)).toMatchObject([
+    { tags: ['somebody-else'] },
+    { tags: ['biolithic'] },
+  ]);
 
   await here.close();
   rmSync(at('data'), { recursive: true });
-  await run('restic', 'restore', 'latest', '--target', at('copy'));
+  await run('restic', 'restore', 'latest', '--tag', 'biolithic', '--target', at('copy'));
   expect(await biolithic('restore', at('copy'), '--data', at('data'))).toMatchObject({ code: 0 });
 
   here = await startTestService({ data: at('data'), clock });
@@ -74,10 +79,18 @@ async function tokenFor(service: ServiceHere, person: string): Promise<string> {
   return String(body['token']);
 }
 
-test('without a finished backup, nothing is copied and nothing forgotten', async () => {
-  mkdirSync(at('backups/biolithic-2147-07-02T02-00-00.000Z.part'), { recursive: true });
+test.each([
+  ['unfinished', '.part', 0],
+  ['old', '', -3],
+  ['from the future', '', 300],
+])('a backup that is %s is not copied', async (_, ending, days) => {
+  const manifest = at(`backups/biolithic-2147-07-02T02-00-00.000Z${ending}/manifest.txt`);
+  mkdirSync(dirname(manifest), { recursive: true });
+  writeFileSync(manifest, '');
+  const written = new Date(Date.now() + msOfDuration({ days }));
+  utimesSync(manifest, written, written);
   await expect(run(SCRIPT, at('backups'))).rejects.toMatchObject({
     code: 1,
-    stderr: expect.stringContaining('has no full backup yet'),
+    stderr: expect.stringContaining('has no full backup from the last two days'),
   });
 });

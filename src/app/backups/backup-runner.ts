@@ -1,14 +1,13 @@
 // Starts the nightly backup when it is due, and tells stewards how the backups stand.
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { CHARTER_STREAM } from '#community';
 import type { Backups, BackupStatus } from '#http';
 import { after, dayOf, errorMessageOf, instantOf, msOf, msOfDuration, type Instant } from '#kernel';
 import { erasuresView } from '#personal/erasure';
 import type { SendingParts } from '../mail-runner.ts';
 import { listBackups } from './backup-files.ts';
-import { readLastBackupTime } from './last-backup.ts';
+import { readLastBackupTime, readLastNightly, recordNightly, type NightlyRecord } from './last-backup.ts';
 import type { NightlyJob } from './nightly-backup.ts';
 
 const WORKER = fileURLToPath(
@@ -21,13 +20,24 @@ const MAX_REASON_LENGTH = 2_000;
 
 type Parts = Pick<SendingParts, 'config' | 'log' | 'views' | 'clock' | 'logger'>;
 
+/** Resolves with what is wrong although the backup was made, if anything. */
+const runWorker = (job: NightlyJob, signal: AbortSignal): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const args = [...process.execArgv, WORKER, JSON.stringify(job)];
+    execFile(process.execPath, args, { signal, maxBuffer: Infinity }, (error, problem, reason) =>
+      error ? reject(new Error(reason || `its process ended with ${error.signal ?? error.code}`)) : resolve(problem),
+    );
+  });
+
 export class BackupRunner implements Backups {
   private readonly parts: Parts;
   private readonly readTimeZone: () => string;
   private readonly stopping = new AbortController();
   private timer: NodeJS.Timeout | undefined;
   private running: Promise<void> | undefined;
-  /** When the latest attempt failed, in monotonic ms. Undefined if it went well. */
+  /** Also held here, so that a data directory that cannot be written does not cause one backup after another. */
+  private last: NightlyRecord | undefined;
+  /** When the latest attempt made no backup, in monotonic ms. */
   private failedAt: number | undefined;
 
   constructor(parts: Parts, readTimeZone: () => string) {
@@ -36,6 +46,9 @@ export class BackupRunner implements Backups {
   }
 
   start(): void {
+    const { config, logger } = this.parts;
+    if (config.keepBackups > 0 && config.backups === undefined)
+      logger.warn('no nightly backups are made: they hold the keys, so name a place for them with --backups');
     this.timer = setInterval(() => void this.backUpIfDue(), LOOK_EVERY_MS).unref();
   }
 
@@ -53,41 +66,47 @@ export class BackupRunner implements Backups {
   }
 
   async status(): Promise<BackupStatus> {
-    const { data, keepBackups } = this.parts.config;
-    const [last, overdueErasure] = await Promise.all([readLastBackupTime(data), this.findOverdueErasure()]);
-    return { last, isNightly: keepBackups > 0, hasFailed: this.failedAt !== undefined, overdueErasure };
+    const { data, backups, keepBackups } = this.parts.config;
+    const isNightly = backups !== undefined && keepBackups > 0;
+    return {
+      last: await readLastBackupTime(data),
+      isNightly,
+      hasFailed: isNightly && (this.failedAt !== undefined || (await this.readLast())?.hasProblem === true),
+      overdueErasure: await this.findOverdueErasure(),
+    };
+  }
+
+  private async readLast(): Promise<NightlyRecord | undefined> {
+    return this.last ?? readLastNightly(this.parts.config.data);
   }
 
   private async attempt(): Promise<void> {
     const { config, clock, logger } = this.parts;
-    const { data, secrets, evidence, backups, keepBackups } = config;
-    if (keepBackups === 0 || clock.monotonic() < (this.failedAt ?? -Infinity) + RETRY_AFTER_MS) return;
+    const { data, secrets, evidence, backups: target, keepBackups: keep } = config;
+    if (target === undefined || keep === 0 || clock.monotonic() < (this.failedAt ?? -Infinity) + RETRY_AFTER_MS) return;
     try {
       const at = instantOf(clock.now());
       if (!(await this.isDue(at))) return;
-      const job: NightlyJob = { data, secrets, evidence, backups, keepBackups, at };
-      const options = { signal: this.stopping.signal, maxBuffer: Infinity };
-      await promisify(execFile)(process.execPath, [...process.execArgv, WORKER, JSON.stringify(job)], options);
+      const problem = await runWorker({ data, secrets, evidence, target, keep, at }, this.stopping.signal);
       this.failedAt = undefined;
-      logger.info({ backups }, 'the nightly backup was made');
+      this.last = { at, hasProblem: problem !== '' };
+      await recordNightly(data, this.last);
+      if (problem === '') logger.info({ target }, 'the nightly backup was made');
+      else logger.error({ reason: problem.slice(0, MAX_REASON_LENGTH) }, 'the nightly backup has a problem');
     } catch (error) {
       if (this.stopping.signal.aborted) return;
       this.failedAt = clock.monotonic();
-      const { stderr, signal } = error as { readonly stderr?: string; readonly signal?: string };
-      const reason = signal ? `it was ended by ${signal}` : stderr || errorMessageOf(error);
-      logger.error({ reason: reason.slice(0, MAX_REASON_LENGTH) }, 'the nightly backup failed');
+      logger.error({ reason: errorMessageOf(error).slice(0, MAX_REASON_LENGTH) }, 'the nightly backup failed');
     }
   }
 
-  /** Whether 3 a.m. has passed since the last backup, or the founding. So a night without the service is made up for. */
+  /** Whether 3 a.m. lies between now and the last nightly backup, or the founding. So a missed night is made up for. */
   private async isDue(now: Instant): Promise<boolean> {
-    const { config, log } = this.parts;
-    const [founding] = log.readStream(CHARTER_STREAM, { limit: 1 });
+    const [founding] = this.parts.log.readStream(CHARTER_STREAM, { limit: 1 });
     if (!founding) return false;
-    // A backup from the future, made under a wrong clock, must not hold up the others.
-    const last = (await listBackups(config.backups)).findLast(({ at, isFinished }) => isFinished && at <= now);
+    const last = await this.readLast();
     const nightOf = (ms: number): string => dayOf(ms - AFTER_MIDNIGHT_MS, this.readTimeZone());
-    return nightOf(msOf(now)) > nightOf(last ? msOf(last.at) : founding.time);
+    return nightOf(msOf(now)) !== nightOf(last ? msOf(last.at) : founding.time);
   }
 
   /** The latest erasure that should have left the backups by now, if one of them is still older. */
@@ -96,7 +115,7 @@ export class BackupRunner implements Backups {
     const now = instantOf(clock.now());
     const isOverdue = (at: Instant): boolean => after(at, { days: config.keepBackups + 1 }) < now;
     // A directory that cannot be read makes the nightly backup fail, which stewards are told.
-    const [oldest] = await listBackups(config.backups).catch(() => []);
+    const [oldest] = config.backups === undefined ? [] : await listBackups(config.backups).catch(() => []);
     if (!oldest || !isOverdue(oldest.at)) return undefined;
     const { tables } = await views.read(erasuresView, {});
     const erasures = [...tables.erasure.scan({ state: 'erased' })].map(({ at }) => at);

@@ -5,7 +5,8 @@ import { backUpForTheNight, type NightlyJob } from './nightly-backup.ts';
 
 setPriority(constants.priority.PRIORITY_LOW);
 try {
-  await backUpForTheNight(JSON.parse(process.argv[2] ?? '') as NightlyJob);
+  const problems = await backUpForTheNight(JSON.parse(process.argv[2] ?? '') as NightlyJob);
+  process.stdout.write(problems.join('\n'));
 } catch (error) {
   process.stderr.write(errorMessageOf(error));
   process.exitCode = 1;

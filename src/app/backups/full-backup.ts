@@ -1,6 +1,6 @@
 // A full backup: log, keys, evidence and published media in one directory, laid out like a data directory.
 import { existsSync } from 'node:fs';
-import { link, mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
+import { link, mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { mediaEvents } from '#chronicle/media';
 import { EXIT, Failure } from '#cli/failure.ts';
@@ -30,6 +30,7 @@ const NAMED_BY_HASH = /^evidence\/(..|published)\/[0-9a-f]{64}$/;
 /** Skips temporary key files, unfinished uploads and the file system's own entries. */
 const LEFT_OUT = /^(\.|incoming$|lost\+found$)/;
 const MAX_PEOPLE_LISTED = 20;
+const FAULTS = 'faults.txt';
 
 export type BackupSource = Pick<Config, 'data' | 'secrets' | 'evidence'>;
 
@@ -37,15 +38,13 @@ interface BackupOptions {
   readonly at: Instant;
   readonly onProgress?: (progress: VerificationProgress) => void;
   /** Called before a file is copied. If it throws, nothing of the backup is left. */
-  readonly beforeCopy?: (file: string) => void;
+  readonly beforeCopy?: (file: string) => Promise<void>;
 }
 
 export interface FullBackup extends Verification {
   readonly directory: string;
-  /** Evidence and published files that are missing or do not match their hash. The rest is backed up anyway. */
-  readonly damaged: readonly string[];
-  /** People whose key is missing although they were not erased, so that their names and texts cannot be read. */
-  readonly keyless: readonly string[];
+  /** Which keys or files were missing or damaged. The rest is backed up anyway. */
+  readonly fault: Failure | undefined;
 }
 
 /**
@@ -62,10 +61,10 @@ export async function backUpAll(
   const draft = `${directory}.part`;
   try {
     await mkdir(draft, { recursive: true, mode: 0o700 });
-    const previous = (await listBackups(target)).findLast(({ isFinished }) => isFinished)?.directory;
+    const previous = (await listBackups(target)).findLast((one) => one.isFinished && one.at <= at)?.directory;
     // Copy the log first. Keys and evidence are stored before the events that need them, so copying them afterwards
     // misses nothing.
-    beforeCopy?.(logFileIn(config.data));
+    await beforeCopy?.(logFileIn(config.data));
     const { file: log, ...verified } = await backupLog(logFileIn(config.data), logFileIn(draft), onProgress);
     const hashes = new Map([[basename(log), await hashFile(log)]]);
     const damaged: string[] = [];
@@ -77,7 +76,7 @@ export async function backUpAll(
           hashes.set(path, basename(path));
           continue;
         }
-        beforeCopy?.(file);
+        await beforeCopy?.(file);
         if (!(await copyUnlessWithdrawn(file, copy))) continue;
         hashes.set(path, await hashFile(copy));
         if (isNamedByHash && hashes.get(path) !== basename(path)) damaged.push(file);
@@ -87,11 +86,12 @@ export async function backUpAll(
       const file = join(config.evidence, path);
       if (!hashes.has(join('evidence', path)) && !isWithdrawn(file)) damaged.push(file);
     }
-    const keyless = findPeopleWithoutKeys(log, join(draft, 'secrets'));
+    const fault = toFault(damaged, findPeopleWithoutKeys(log, join(draft, 'secrets')), config.secrets);
+    if (fault) await writeFile(join(draft, FAULTS), `${fault.message}\n`, { mode: 0o600, flush: true });
     await writeManifest(draft, { at, hashes });
     await rename(draft, directory);
     await syncDirectory(target);
-    return { ...verified, directory, damaged, keyless };
+    return { ...verified, directory, fault };
   } catch (error) {
     throw toDiskError(target, error);
   } finally {
@@ -99,11 +99,14 @@ export async function backUpAll(
   }
 }
 
+/** Whether nothing was missing or damaged when a backup was made. */
+export const isComplete = (backup: string): boolean => !existsSync(join(backup, FAULTS));
+
 /**
- * Call this before deleting older backups, because they are the remedy for these faults.
- * @throws Failure EvidenceDamaged, KeyMissing
+ * @param damaged evidence and published files that are missing or do not match their hash
+ * @param keyless people whose key is missing although they were not erased
  */
-export function assertComplete({ damaged, keyless }: FullBackup, { secrets }: BackupSource): void {
+function toFault(damaged: readonly string[], keyless: readonly string[], secrets: string): Failure | undefined {
   const faults: string[] = [];
   if (damaged.length > 0)
     faults.push(
@@ -116,11 +119,11 @@ export function assertComplete({ damaged, keyless }: FullBackup, { secrets }: Ba
       `the keys of these people are missing or wrong; copy them from an older backup into ${join(secrets, 'person')}: ${named}`,
     );
   }
-  if (faults.length > 0)
-    throw new Failure(
-      damaged.length > 0 ? 'EvidenceDamaged' : 'KeyMissing',
-      `the backup was made, but ${faults.join('\n  Also, ')}`,
-    );
+  if (faults.length === 0) return undefined;
+  return new Failure(
+    damaged.length > 0 ? 'EvidenceDamaged' : 'KeyMissing',
+    `the backup was made, but ${faults.join('\n  Also, ')}`,
+  );
 }
 
 /**

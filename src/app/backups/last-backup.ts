@@ -1,22 +1,38 @@
-// The time of the last full backup. Whoever makes one records it, and the service shows it to stewards.
+// What a data directory remembers of its backups: the last full one, whoever made it, and the last nightly one.
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INSTANT, type Instant } from '#kernel';
 
-const lastBackupFileIn = (data: string): string => join(data, 'last-backup');
+export interface NightlyRecord {
+  readonly at: Instant;
+  readonly hasProblem: boolean;
+}
 
-export async function recordBackup(data: string, at: Instant): Promise<void> {
-  const draft = `${lastBackupFileIn(data)}.${process.pid}`;
+async function writeLines(file: string, lines: readonly string[]): Promise<void> {
+  const draft = `${file}.${process.pid}`;
   try {
-    await writeFile(draft, `${at}\n`);
-    await rename(draft, lastBackupFileIn(data));
+    await writeFile(draft, `${lines.join('\n')}\n`);
+    await rename(draft, file);
   } finally {
     await rm(draft, { force: true });
   }
 }
 
-/** An unreadable file is treated as "no backup yet", so that stewards see a warning. */
+/** An unreadable file is treated as "no backup yet". */
+const readLines = async (file: string): Promise<string[]> =>
+  (await readFile(file, 'utf8').catch(() => '')).trim().split('\n');
+
+export const recordBackup = (data: string, at: Instant): Promise<void> => writeLines(join(data, 'last-backup'), [at]);
+
 export async function readLastBackupTime(data: string): Promise<Instant | undefined> {
-  const text = (await readFile(lastBackupFileIn(data), 'utf8').catch(() => '')).trim();
-  return INSTANT.test(text) ? text : undefined;
+  const [at = ''] = await readLines(join(data, 'last-backup'));
+  return INSTANT.test(at) ? at : undefined;
+}
+
+export const recordNightly = (data: string, { at, hasProblem }: NightlyRecord): Promise<void> =>
+  writeLines(join(data, 'last-nightly-backup'), [at, hasProblem ? 'problem' : 'ok']);
+
+export async function readLastNightly(data: string): Promise<NightlyRecord | undefined> {
+  const [at = '', outcome] = await readLines(join(data, 'last-nightly-backup'));
+  return INSTANT.test(at) ? { at, hasProblem: outcome !== 'ok' } : undefined;
 }

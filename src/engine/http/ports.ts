@@ -115,7 +115,7 @@ export interface BackupStatus {
   readonly last: Instant | undefined;
   /** Whether the service makes one every night. */
   readonly isNightly: boolean;
-  /** Whether its latest attempt failed, or found damage. */
+  /** Whether its latest attempt failed, found damage, or had to keep fewer. */
   readonly hasFailed: boolean;
   /** When somebody was erased whose name should have left the backups by now, and has not. */
   readonly overdueErasure: Instant | undefined;
