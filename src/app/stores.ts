@@ -2,6 +2,7 @@
 // framework.
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { listBackups } from './backups/backup-files.ts';
 import { ConfigError, type Config } from './config.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
 import { errorCodeOf, SimulatedClock, systemClock, type Clock } from '#kernel';
@@ -50,10 +51,11 @@ const SIMULATED_START = '2000-01-01T00:00:00.000Z';
 class DirectoryUnwritable extends Error {
   constructor(directory: string, flag: string, cause: unknown) {
     const why = errorCodeOf(cause) ?? String(cause);
-    super(
-      `${directory} cannot be written (${why}): let the user that runs the service write it, or name another with ${flag}`,
-      { cause },
-    );
+    const remedy =
+      why === 'EROFS'
+        ? 'under systemd, add it to the unit’s ReadWritePaths'
+        : 'let the user that runs the service write it';
+    super(`${directory} cannot be written (${why}): ${remedy}, or name another with ${flag}`, { cause });
     this.name = 'DirectoryUnwritable';
   }
 }
@@ -67,8 +69,19 @@ function ensureWritableDirectory(directory: string, flag: string): void {
   }
 }
 
+/** Starting afresh would look healthy, and make new keys that stand in the way of the restore. */
+async function assertLogIsNotLost({ eventLog, data, backups }: Config): Promise<void> {
+  if (eventLog !== 'sqlite' || backups === undefined || existsSync(logFileIn(data))) return;
+  const newest = (await listBackups(backups).catch(() => [])).findLast(({ isFinished }) => isFinished);
+  if (newest)
+    throw new ConfigError([
+      `${data} has no log, but there are backups. To bring the community back, run: biolithic restore ${newest.directory} --data ${data}`,
+      `To start a new one instead, move ${backups} away, or name another directory with --backups`,
+    ]);
+}
+
 /**
- * @throws ConfigError for a simulated clock on an existing log
+ * @throws ConfigError for a simulated clock on an existing log, or for backups without a log
  * @throws DirectoryUnwritable, LogLocked, LogFileRejected, LogTooNew, LogUnavailable, LogDiverged, SecretsMissing,
  * ViewsLocked
  */
@@ -77,6 +90,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   if (simulated && existsSync(logFileIn(config.data))) {
     throw new ConfigError([`--clock simulated needs a new log; ${config.data} has one. Give another --data`]);
   }
+  await assertLogIsNotLost(config);
   ensureWritableDirectory(config.data, '--data');
   ensureWritableDirectory(config.evidence, '--evidence');
   if (existsSync(config.secrets)) ensureWritableDirectory(config.secrets, '--secrets');

@@ -92,7 +92,7 @@ async function runLogBackup(config: Config, target: string, progress: Progress):
 }
 
 async function runRestore(config: Config, backup: string, erased: readonly string[]): Promise<void> {
-  const isFull = statSync(backup, { throwIfNoEntry: false })?.isDirectory();
+  const isFull = statSync(backup).isDirectory();
   const { summary, chain } = await restoreForOwner(config, backup, () =>
     isFull
       ? restoreAll(config, backup, erased)

@@ -4,18 +4,22 @@ import { join, relative, sep } from 'node:path';
 import { copyDurably, hashFile, isWithdrawn, readAndVerifyManifest, STORES } from '#app/backups/backup-files.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import type { Config } from '#app/config.ts';
-import { logFileIn, TargetExists } from '#event-log';
+import { logFileIn } from '#event-log';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
 import { EXIT, Failure } from './failure.ts';
 import { openConfiguredLog } from './log.ts';
 import { restoreConfiguredLog, type RestoredLog } from './restore-log.ts';
+import { printNote } from './terminal.ts';
 
 /**
  * Checks everything before writing anything. Existing keys and evidence are kept. Media withdrawn since the backup stay
  * withdrawn, provided that the evidence directory still exists.
  */
 export async function restoreAll(config: Config, backup: string, erased: readonly string[]): Promise<RestoredLog> {
-  if (existsSync(logFileIn(config.data))) throw new TargetExists(logFileIn(config.data));
+  if (existsSync(logFileIn(config.data))) {
+    const advice = 'stop the service, and move log.sqlite* out of the data directory';
+    throw new Failure('TargetExists', `${logFileIn(config.data)} exists already; ${advice}`, EXIT.unreachable);
+  }
   const { at, hashes } = await readAndVerifyManifest(backup);
   openConfiguredLog(config, logFileIn(backup)).close();
   const missing = new Map<string, string>();
@@ -37,5 +41,6 @@ export async function restoreAll(config: Config, backup: string, erased: readonl
     for (const [path, file] of missing) await copyDurably(join(backup, path), file);
     reapplyErasures(config, erased);
     await recordBackup(config.data, at);
+    printNote(`The backup is from ${at}.`);
   });
 }

@@ -6,7 +6,7 @@ import { backupNameOf, readAndVerifyManifest } from '#app/backups/backup-files.t
 import { backUpForTheNight } from '#app/backups/nightly-backup.ts';
 import { instantOf, msOfDuration, VERSION, type Duration } from '#kernel';
 import { SteeredClock } from '../engine/runtime/service.ts';
-import { done } from '../support/requests.ts';
+import { call, done } from '../support/requests.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { TestTown } from '../support/town.ts';
@@ -37,11 +37,12 @@ async function nights(count: number): Promise<void> {
   for (let night = 0; night < count; night++) await passes({ days: 1 });
 }
 
+const zarasToken = async () =>
+  (await here.service.issuer!.mint(town.zara.id, 'today', instantOf(clock.now() + 60_000))).token;
+
 async function today(): Promise<string> {
-  const token = await here.service.issuer?.mint(town.zara.id, 'today', instantOf(clock.now() + 60_000));
-  return String(
-    (await done(here.url, 'GET', '/', { token: token?.token, headers: { accept: 'text/html' } })).body['text'],
-  );
+  const { body } = await done(here.url, 'GET', '/', { token: await zarasToken(), headers: { accept: 'text/html' } });
+  return String(body['text']);
 }
 
 async function erasesSomebody(): Promise<void> {
@@ -209,4 +210,18 @@ test('keys that are kept apart from the data are not copied there unasked', asyn
   await nights(1);
   expect(existsSync(at('data/backups'))).toBe(false);
   expect(await today()).toContain('No full backup is on record');
+});
+
+test('a service whose data is deleted takes no more commands, and does not start afresh beside its backups', async () => {
+  await nights(1);
+  rmSync(at('data/log.sqlite'));
+  expect(await call(here.url, 'GET', '/health/ready')).toMatchObject({ status: 503 });
+  await town.refuses('LogUnavailable', { id: town.zara.id, token: await zarasToken() }, 'POST /parties', {
+    kind: 'external',
+    name: 'Meridian',
+  });
+  await here.close();
+  rmSync(at('data'), { recursive: true });
+  await expect(start()).rejects.toThrow(`biolithic restore ${at('backups', kept()[0]!)} --data ${at('data')}`);
+  expect(existsSync(at('data'))).toBe(false);
 });

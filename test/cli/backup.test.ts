@@ -198,6 +198,7 @@ test('nothing is restored from a backup with a damaged key, from a directory of 
   writeFileSync(join(copyOfBackup('damaged'), KEY), 'noise');
   expect(await biolithic('restore', at('damaged'), '--data', at('never'))).toMatchObject(failure(1, KEY));
   expect(await biolithic('restore', at('nightly'), '--data', at('never'))).toMatchObject(failure(3, 'NoBackup'));
+  expect(await biolithic('restore', at('typo'), '--data', at('never'))).toMatchObject(failure(3, 'does not exist'));
   expect(await biolithic('restore', backup, '--data', service.data)).toMatchObject(failure(3, 'TargetExists'));
   expect(existsSync(at('never'))).toBe(false);
 });

@@ -57,7 +57,7 @@ withCaddy('behind Caddy', () => {
 
     test('somebody who sends a form is told to send it again, and is not led away', async () => {
       const { status, text } = await visitor().post('/proposals/new').type('form').send({ title: 'Copper' });
-      expect([status, text.includes('send it again'), /reload|refresh/.test(text)]).toEqual([503, true, false]);
+      expect([status, text.includes('send it again'), /<script|refresh/.test(text)]).toEqual([503, true, false]);
     });
   });
 });

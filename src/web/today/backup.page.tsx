@@ -15,29 +15,35 @@ function findProblem({ visit, last, isNightly, hasFailed }: Props): string | und
   return hasFailed ? backup.failed : undefined;
 }
 
-export function BackupNotice(props: Props) {
-  const { visit, last, overdueErasure } = props;
+export function renderBackupWarnings(props: Props) {
+  const { visit, overdueErasure } = props;
   const { backup } = visit.words.today;
   const problem = findProblem(props);
+  return [
+    problem !== undefined && (
+      <section class="tip">
+        <h2>{problem}</h2>
+        <p>{backup.ask}</p>
+        <p>{backup.sameDisk}</p>
+      </section>
+    ),
+    overdueErasure !== undefined && (
+      <section class="tip">
+        <h2>{backup.erasedName}</h2>
+        <p>{backup.deleteOlder({ when: visit.formatDayAndTime(overdueErasure) })}</p>
+      </section>
+    ),
+  ];
+}
+
+/** Nothing if there is a warning instead. */
+export function renderLastBackup(props: Props) {
+  const { visit, last } = props;
+  const { backup } = visit.words.today;
+  if (findProblem(props) !== undefined) return undefined;
   return (
-    <>
-      {overdueErasure !== undefined && (
-        <section class="tip">
-          <h2>{backup.erasedName}</h2>
-          <p>{backup.deleteOlder({ when: visit.formatDayAndTime(overdueErasure) })}</p>
-        </section>
-      )}
-      {problem === undefined ? (
-        <p class="soft small">
-          {last === undefined ? backup.first : backup.recent({ when: visit.formatDayAndTime(last) })} {backup.sameDisk}
-        </p>
-      ) : (
-        <section class="tip">
-          <h2>{problem}</h2>
-          <p>{backup.ask}</p>
-          <p>{backup.sameDisk}</p>
-        </section>
-      )}
-    </>
+    <p class="soft small">
+      {last === undefined ? backup.first : backup.recent({ when: visit.formatDayAndTime(last) })} {backup.sameDisk}
+    </p>
   );
 }

@@ -8,7 +8,7 @@ import { Headline } from '../kit/headline.tsx';
 import { Phrase } from '../kit/phrase.tsx';
 import { ConfirmEmailPrompt } from '../kit/unconfirmed.tsx';
 import type { Visit } from '../visit.ts';
-import { BackupNotice } from './backup.page.tsx';
+import { renderBackupWarnings, renderLastBackup } from './backup.page.tsx';
 import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
 import type { ForYouShown } from './for-you.ts';
@@ -67,6 +67,7 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
           ask && count > 0 && <p class="ask-the-group">{ask}</p>,
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
+          ...(backup ? renderBackupWarnings({ visit, ...backup }) : []),
           isNewsFirst && newsSection,
           renderWelcome(visit),
           checklist,
@@ -77,7 +78,7 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
           renderEntries(visit, today.lately, lately),
           renderEntries(visit, today.comingUp, comingUp),
           noEmail && renderNoEmailHint(visit),
-          backup && <BackupNotice visit={visit} {...backup} />,
+          backup && renderLastBackup({ visit, ...backup }),
         ]}
       />
     </>

@@ -100,6 +100,8 @@ export class LogFile {
   }
 
   status(): LogStatus {
+    // A deleted file can still be written, but in vain. The service asks for the status twice a second.
+    if (!existsSync(this.file)) this.damage ??= 'the log file is gone; stop the service, and restore a backup';
     if (this.damage !== undefined) return { state: 'unavailable', reason: this.damage, lag: 0 };
     return { ...this.writer.state, lag: 0 };
   }
