@@ -20,7 +20,8 @@ function* walkRootsFiles(path: string): Generator<string> {
 
 /**
  * Runs a restore. As root, it then gives what it made to the owner of the place where the data goes or, if that is root
- * too, of the backup. What root owned before stays root's, in a directory with other things in it, in case `--data` was mistyped.
+ * too, of the backup. If the directory holds other things, `--data` may be mistyped, so what root owned there stays
+ * root's.
  */
 export async function restoreForOwner<T>(
   { data, secrets, evidence }: Config,

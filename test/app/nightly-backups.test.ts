@@ -1,6 +1,7 @@
 // The service backs itself up every night, keeps a stated number, spares the disk, and tells stewards what is wrong.
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { backupNameOf, readAndVerifyManifest } from '#app/backups/backup-files.ts';
 import { backUpForTheNight } from '#app/backups/nightly-backup.ts';
@@ -85,6 +86,20 @@ test('a night that the service missed is made up for, and a restart makes no sec
     here = await start();
     await passes({});
     expect(kept()).toEqual(['biolithic-2147-07-02T12-00-00.000Z']);
+  }
+});
+
+test('the service looks once a minute whether a backup is due', async () => {
+  await here.close();
+  clock.pass(msOfDuration({ days: 1 }));
+  mock.timers.enable({ apis: ['setInterval'] });
+  try {
+    here = await start();
+    mock.timers.tick(60_000);
+    await until(() => kept().includes('biolithic-2147-07-02T12-00-00.000Z'), 'the backup');
+  } finally {
+    await here.close();
+    mock.timers.reset();
   }
 });
 
