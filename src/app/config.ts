@@ -41,6 +41,10 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'backups' 
   readonly mail: URL;
 }
 
+/** The directory that nightly backups go to, or undefined if none are made. */
+export const nightlyTargetOf = ({ backups, keepBackups }: Config): string | undefined =>
+  keepBackups > 0 ? backups : undefined;
+
 /** The example town has its own directory, so that it never mixes with a real community's data. */
 const EXAMPLE_DATA = './data-example';
 

@@ -290,13 +290,14 @@ async function shutDown(runtime: Runtime, { outbound, readers, feed }: EdgeParts
   outbound.close();
   runtime.erasureRunner.stop();
   // Let mail and alerts record their progress while the rest shuts down.
-  const posted = Promise.all([runtime.post.stop(), runtime.alerts.stop(), runtime.backups?.stop()]);
+  const posted = Promise.all([runtime.post.stop(), runtime.alerts.stop()]);
+  const backupStopped = runtime.backups?.stop();
   readers.close();
   feed.close();
   await runtime.inquiries.close();
   // Finish the accepted requests before closing the parts that they depend on.
   await Promise.race([edge.close(), sleep(GRACE, undefined, { ref: false }).then(() => edge.closeAllConnections())]);
-  await Promise.all([runtime.obligations.stop(), posted]);
+  await Promise.all([runtime.obligations.stop(), posted, backupStopped]);
   await runtime.executor.close();
   runtime.outages.stop();
 }

@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { listBackups } from './backups/backup-files.ts';
-import { ConfigError, type Config } from './config.ts';
+import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
 import { errorCodeOf, SimulatedClock, systemClock, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
@@ -95,8 +95,8 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   ensureWritableDirectory(config.evidence, '--evidence');
   if (existsSync(config.secrets)) ensureWritableDirectory(config.secrets, '--secrets');
   const clock = given ?? (simulated ? new SimulatedClock(SIMULATED_START) : systemClock);
-  if (clock.kind === 'system' && config.keepBackups > 0 && config.backups !== undefined)
-    ensureWritableDirectory(config.backups, '--backups');
+  const backups = nightlyTargetOf(config);
+  if (clock.kind === 'system' && backups !== undefined) ensureWritableDirectory(backups, '--backups');
   const blobs = await openBlobsDirectory(config.evidence);
   const log = await openLog(config, clock, observer);
   try {

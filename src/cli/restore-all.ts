@@ -4,7 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { copyDurably, hashFile, isWithdrawn, readAndVerifyManifest, STORES } from '#app/backups/backup-files.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import type { Config } from '#app/config.ts';
-import { logFileIn } from '#event-log';
+import { assertHasNoLog, logFileIn } from '#event-log';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
 import { EXIT, Failure } from './failure.ts';
 import { openConfiguredLog } from './log.ts';
@@ -16,10 +16,7 @@ import { printNote } from './terminal.ts';
  * withdrawn, provided that the evidence directory still exists.
  */
 export async function restoreAll(config: Config, backup: string, erased: readonly string[]): Promise<RestoredLog> {
-  if (existsSync(logFileIn(config.data))) {
-    const advice = 'stop the service, and move log.sqlite* out of the data directory';
-    throw new Failure('TargetExists', `${logFileIn(config.data)} exists already; ${advice}`, EXIT.unreachable);
-  }
+  assertHasNoLog(config.data);
   const { at, hashes } = await readAndVerifyManifest(backup);
   openConfiguredLog(config, logFileIn(backup)).close();
   const missing = new Map<string, string>();

@@ -39,6 +39,12 @@ export async function hasOriginalName(backup: string): Promise<boolean> {
   return at !== undefined && basename(backup) === backupNameOf(at);
 }
 
+/** The names of the directories in `target`, which need not exist yet. Links are left out. */
+export async function listDirectories(target: string): Promise<string[]> {
+  const entries = existsSync(target) ? await readdir(target, { withFileTypes: true }) : [];
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+}
+
 interface FoundBackup {
   readonly directory: string;
   readonly at: Instant;
@@ -48,12 +54,11 @@ interface FoundBackup {
 /** Lists the full backups in a directory, oldest first. Renamed and unfinished ones are included. */
 export async function listBackups(target: string): Promise<FoundBackup[]> {
   const found: FoundBackup[] = [];
-  for (const entry of existsSync(target) ? await readdir(target, { withFileTypes: true }) : []) {
-    if (!entry.isDirectory()) continue;
-    const directory = join(target, entry.name);
-    const named = NAME.exec(entry.name)?.slice(1).join(':') ?? '';
+  for (const name of await listDirectories(target)) {
+    const directory = join(target, name);
+    const named = NAME.exec(name)?.slice(1).join(':') ?? '';
     const at = INSTANT.test(named) ? named : await readManifestTime(directory);
-    if (at !== undefined) found.push({ directory, at, isFinished: !entry.name.endsWith('.part') });
+    if (at !== undefined) found.push({ directory, at, isFinished: !name.endsWith('.part') });
   }
   return found.toSorted((a, b) => a.at.localeCompare(b.at));
 }

@@ -1,10 +1,11 @@
-// Starts the nightly backup when it is due, and tells stewards how the backups stand.
+// Starts the nightly backup when it is due, and tells stewards the state of the backups.
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { CHARTER_STREAM } from '#community';
 import type { Backups, BackupStatus } from '#http';
 import { after, dayOf, errorMessageOf, instantOf, msOf, msOfDuration, type Instant } from '#kernel';
 import { erasuresView } from '#personal/erasure';
+import { nightlyTargetOf } from '../config.ts';
 import type { SendingParts } from '../mail-runner.ts';
 import { listBackups } from './backup-files.ts';
 import { readLastBackupTime, readLastNightly, recordNightly, type NightlyRecord } from './last-backup.ts';
@@ -66,10 +67,10 @@ export class BackupRunner implements Backups {
   }
 
   async status(): Promise<BackupStatus> {
-    const { data, backups, keepBackups } = this.parts.config;
-    const isNightly = backups !== undefined && keepBackups > 0;
+    const { config } = this.parts;
+    const isNightly = nightlyTargetOf(config) !== undefined;
     return {
-      last: await readLastBackupTime(data),
+      last: await readLastBackupTime(config.data),
       isNightly,
       hasFailed: isNightly && (this.failedAt !== undefined || (await this.readLast())?.hasProblem === true),
       overdueErasure: await this.findOverdueErasure(),
@@ -82,8 +83,9 @@ export class BackupRunner implements Backups {
 
   private async attempt(): Promise<void> {
     const { config, clock, logger } = this.parts;
-    const { data, secrets, evidence, backups: target, keepBackups: keep } = config;
-    if (target === undefined || keep === 0 || clock.monotonic() < (this.failedAt ?? -Infinity) + RETRY_AFTER_MS) return;
+    const { data, secrets, evidence, keepBackups: keep } = config;
+    const target = nightlyTargetOf(config);
+    if (target === undefined || clock.monotonic() < (this.failedAt ?? -Infinity) + RETRY_AFTER_MS) return;
     try {
       const at = instantOf(clock.now());
       if (!(await this.isDue(at))) return;

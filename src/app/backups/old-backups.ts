@@ -1,9 +1,9 @@
 // Finds the old full backups that a new one makes redundant, and deletes them.
 import { existsSync, realpathSync } from 'node:fs';
-import { readdir, rename, rm } from 'node:fs/promises';
+import { rename, rm } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { LogError, logFileIn, openLogReader, type LogReader } from '#event-log';
-import { hasOriginalName } from './backup-files.ts';
+import { hasOriginalName, listDirectories } from './backup-files.ts';
 import type { BackupSource } from './full-backup.ts';
 
 /**
@@ -16,9 +16,9 @@ export async function findRedundantBackups(
   target: string,
   onSpared: (note: string) => void = () => {},
 ): Promise<string[]> {
-  const backups = (existsSync(target) ? await readdir(target, { withFileTypes: true }) : [])
-    .filter((entry) => entry.isDirectory() && entry.name.startsWith('biolithic-'))
-    .map(({ name }) => join(target, name));
+  const backups = (await listDirectories(target))
+    .filter((name) => name.startsWith('biolithic-'))
+    .map((name) => join(target, name));
   const redundant: { readonly backup: string; readonly position: number }[] = [];
   const log = openLogReader(logFileIn(config.data));
   try {

@@ -4,7 +4,7 @@ export * from './errors.ts';
 export * from './event-log.ts';
 export { followWithRetry, type Following } from './follow-with-retry.ts';
 export { prepareArrays, type ArrayStatement } from './sqlite/array-statement.ts';
-export { backupLog, restoreLog, TargetExists, type RestoreOptions } from './sqlite/backup.ts';
+export { assertHasNoLog, backupLog, restoreLog, TargetExists, type RestoreOptions } from './sqlite/backup.ts';
 export { toDiskError } from './sqlite/failure.ts';
 export { findLockHolder, lockDirectory } from './sqlite/lock.ts';
 export { logFileIn, syncToDisk } from './sqlite/log-file.ts';

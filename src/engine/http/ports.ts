@@ -121,7 +121,7 @@ export interface BackupStatus {
   readonly overdueErasure: Instant | undefined;
 }
 
-/** Tells how the backups stand. It is not provided where none are expected, as in the example town. */
+/** Tells the state of the backups. It is not provided where none are expected, as in the example town. */
 export abstract class Backups {
   abstract status(): Promise<BackupStatus>;
 }

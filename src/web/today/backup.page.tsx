@@ -1,4 +1,4 @@
-// For stewards: how the backups stand.
+// For stewards: the state of the backups.
 import type { BackupStatus } from '#http';
 import type { Visit } from '../visit.ts';
 

@@ -15,8 +15,8 @@ import { verifyLog, type Verification, type VerificationProgress } from './verif
 export class TargetExists extends LogError {
   readonly target: string;
 
-  constructor(target: string) {
-    super(`${target} exists already and is not overwritten`);
+  constructor(target: string, advice?: string) {
+    super(`${target} exists already and is not overwritten${advice === undefined ? '' : `; ${advice}`}`);
     this.target = target;
   }
 }
@@ -106,6 +106,14 @@ export function restoreLog(from: string, directory: string, options: RestoreOpti
   });
 }
 
+/** A restore never replaces a log. @throws TargetExists */
+export function assertHasNoLog(directory: string): void {
+  const file = logFileIn(directory);
+  const taken = [file, `${file}-wal`].find((one) => existsSync(one));
+  if (taken !== undefined)
+    throw new TargetExists(taken, 'stop the service, and move log.sqlite* out of the data directory');
+}
+
 /** Turns a replica's copy into a standalone log, without changing its events. */
 function convertCopyToLog(file: string): void {
   const db = new DatabaseSync(file);
@@ -131,7 +139,7 @@ export async function restoreThroughDraft<T>(
   const lock = lockDirectory(directory);
   let isUnfinished = existsSync(draft);
   try {
-    for (const taken of [file, `${file}-wal`]) if (existsSync(taken)) throw new TargetExists(taken);
+    assertHasNoLog(directory);
     openCheckedReader(from, namespace === undefined ? {} : { namespace }).close();
     mkdirSync(draft, { recursive: true, mode: 0o700 });
     syncToDisk(directory);
