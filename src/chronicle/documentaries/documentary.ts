@@ -4,6 +4,7 @@ import {
   countSteps,
   decider,
   defined,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -24,8 +25,11 @@ interface Documentary {
 const documentaryFold: Fold<DocumentaryEvent, Documentary> = {
   name: 'documentary',
   initial: { isPublished: false },
-  evolve: (_, { type, data }) =>
-    type === 'DocumentaryWithdrawn' ? { isPublished: false } : { isPublished: true, period: data.period },
+  evolve(state, { type, data }) {
+    if (type === 'DocumentaryPublished' || type === 'DocumentaryChanged')
+      return { isPublished: true, period: data.period };
+    return type === 'DocumentaryWithdrawn' ? { isPublished: false } : ignoreUnknown(state, type);
+  },
 };
 
 interface WriterContext extends Act {

@@ -4,6 +4,7 @@ import {
   after,
   decider,
   defined,
+  ignoreUnknown,
   instantOf,
   refuse,
   type Act,
@@ -44,8 +45,10 @@ function evolve(state: LivePage, { type, data, time }: Recorded<LivePageEvent>):
       return { ...state, lines: [...state.lines, { line: data.line, at: instantOf(time), medium: data.medium }] };
     case 'LiveLineTakenDown':
       return { ...state, lines: state.lines.filter(({ line }) => line !== data.line) };
-    default:
+    case 'MediaPlaced':
       return state;
+    default:
+      return ignoreUnknown(state, type);
   }
 }
 

@@ -1,7 +1,7 @@
 // Deciders for a picture, sound or film: adding it, describing it and recording consent, and withdrawing it
 // permanently.
 import type { LoadNow } from '#community';
-import { accept, decider, refuse, type Decision, type Fold, type Rejection } from '#kernel';
+import { accept, decider, ignoreUnknown, refuse, type Decision, type Fold, type Rejection } from '#kernel';
 import { mediumStream, type MediumEvent } from './media.events.ts';
 import type { AddMedium, DescribeMedium, WithdrawMedium } from './medium.commands.ts';
 import { mediaRejections as rejections } from './rejections.ts';
@@ -14,7 +14,8 @@ const mediumFold: Fold<MediumEvent, Status> = {
   initial: 'absent',
   evolve(status, { type }) {
     if (type === 'MediumAdded') return status === 'absent' ? 'added' : status;
-    return type === 'MediumDescribed' ? 'described' : 'withdrawn';
+    if (type === 'MediumDescribed') return 'described';
+    return type === 'MediumWithdrawn' ? 'withdrawn' : ignoreUnknown(status, type);
   },
 };
 

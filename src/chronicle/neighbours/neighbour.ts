@@ -4,6 +4,7 @@ import { communityRejections } from '#community';
 import {
   accept,
   decider,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -48,7 +49,7 @@ function evolve(state: Neighbour, { type, data, time }: Recorded<NeighbourEvent>
     case 'NeighbourReachedAgain':
       return { ...state, trouble: undefined };
     default:
-      return state;
+      return ignoreUnknown(state, type);
   }
 }
 

@@ -5,6 +5,7 @@ import {
   contentHash,
   decider,
   defined,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -56,7 +57,7 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
   const { draft, ...rest } = { ...state, since: position };
   if (type === 'StoryDrafted') return { ...rest, draft: { ...toWording(data), quotes: [], media: [] } };
   const before = draft ?? state.published;
-  if (!before) throw new Error(`${type} comes before the story's first draft`);
+  if (!before) return state;
   const { quotes, media } = before;
   switch (type) {
     case 'StoryDraftSaved':
@@ -71,8 +72,11 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
       return { ...rest, draft: { ...before, ...withoutItem(before, data.number) } };
     case 'StoryDraftDiscarded':
       return rest;
-    default:
+    case 'StoryPublished':
+    case 'StoryCorrected':
       return { ...rest, published: before };
+    default:
+      return ignoreUnknown(state, type);
   }
 }
 

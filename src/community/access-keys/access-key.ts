@@ -6,6 +6,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type AccessKeyKind,
   type Act,
@@ -77,8 +78,10 @@ interface Context {
 export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, readonly AccessKey[]>()({
   name: 'access-keys',
   initial: [],
-  evolve: (keys, { type, data }) =>
-    type === 'AccessKeyCreated' ? [...keys, data] : keys.filter(({ accessKey }) => accessKey !== data.accessKey),
+  evolve(keys, { type, data }) {
+    if (type === 'AccessKeyRevoked') return keys.filter(({ accessKey }) => accessKey !== data.accessKey);
+    return type === 'AccessKeyCreated' ? [...keys, data] : ignoreUnknown(keys, type);
+  },
   decide: {
     CreateAccessKey({ kind, name }: CreateAccessKey, keys, { membership, newId, secretOf }: Context & Act) {
       if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
@@ -101,7 +104,7 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
 export const accessKeyUseDecider = decider<AccessKeyUsed, boolean>()({
   name: 'access-key-use',
   initial: false,
-  evolve: () => true,
+  evolve: (isUsed, { type }) => (type === 'AccessKeyUsed' ? true : ignoreUnknown(isUsed, type)),
   decide: {
     NoteAccessKeyUse: ({ accessKey, day }: NoteAccessKeyUse, isNoted) =>
       isNoted ? accept() : accept({ type: 'AccessKeyUsed', data: { accessKey, day } }),

@@ -1,6 +1,6 @@
 // Barriers: a vote can stop materials from leaving the community for a time. Raised barriers are stored in the charter,
 // because every movement is checked against it.
-import type { Event, Instant, Recorded } from '#kernel';
+import { ignoreUnknown, type Event, type Instant, type Recorded } from '#kernel';
 import type { Unratified } from './emergency.ts';
 
 /** Which materials a barrier covers, and which parties may not receive them. */
@@ -101,7 +101,9 @@ export function applyBarrierEvent(barriers: readonly Barrier[], event: Recorded<
     const lifted = { by: event.data.proposal, until: event.data.until };
     return updateBarrier((barrier) => ({ ...barrier, lifted }));
   }
-  if (event.type !== 'BarrierRestored') return barriers.filter((one) => one.barrier !== id);
+  if (event.type === 'BarrierLifted' || event.type === 'BarrierEnded')
+    return barriers.filter((one) => one.barrier !== id);
+  if (event.type !== 'BarrierRestored') return ignoreUnknown(barriers, event);
   return updateBarrier((barrier) => {
     const { lifted: _, ...restored } = barrier;
     return restored;

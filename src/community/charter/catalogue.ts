@@ -1,5 +1,5 @@
 // The catalogue of materials, with one stream per material code. Lots and clauses refer to these codes.
-import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold, type Recorded } from '#kernel';
 import type { ProposedName } from '../directory/renaming.ts';
 
 export type MaterialCode = string;
@@ -39,7 +39,9 @@ function evolve(state: Material, event: Recorded<MaterialEvent>): Material {
   if (state.status === 'absent') return state;
   if (event.type === 'MaterialRenameProposed')
     return { ...state, proposedName: { name: event.data.name, by: event.actor } };
-  return event.type === 'MaterialRenameDropped' ? { status: 'registered', name: state.name } : state;
+  return event.type === 'MaterialRenameDropped'
+    ? { status: 'registered', name: state.name }
+    : ignoreUnknown(state, event);
 }
 
 export const material: Fold<MaterialEvent, Material> = { name: 'material', initial: { status: 'absent' }, evolve };

@@ -1,6 +1,15 @@
 // Holds: a hold protects the lots at the place of an incident, so that they can only be relocated or counted. Holds are
 // stored in the charter's stream, because every command on material already checks that stream.
-import { after, defineRejections, instantOf, type Event, type Instant, type Recorded, type Rejection } from '#kernel';
+import {
+  after,
+  defineRejections,
+  ignoreUnknown,
+  instantOf,
+  type Event,
+  type Instant,
+  type Recorded,
+  type Rejection,
+} from '#kernel';
 import type { Rules } from './rules.ts';
 
 export const MAX_HOLD_HOURS = 72;
@@ -88,8 +97,9 @@ export function applyHoldEvent(holds: readonly Hold[], { type, data, time }: Rec
   if (type === 'HoldOrdered') return [...holds.filter((one) => !isSameSite(one, data)), { ...data, orderedAt: now }];
   return holds.map((one) => {
     if (one.hold !== data.hold) return one;
+    if (type === 'HoldLifted') return { ...one, lifted: true };
     const { by: _, ...unsigned } = one;
-    return type === 'HoldLifted' ? { ...one, lifted: true } : { ...unsigned, ...data, orderedAt: now, lifted: false };
+    return type === 'HoldRepeated' ? { ...unsigned, ...data, orderedAt: now, lifted: false } : ignoreUnknown(one, type);
   });
 }
 

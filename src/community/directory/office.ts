@@ -2,7 +2,16 @@
 // listed person counts only if their own membership confirms the role.
 // A command that removes a role loads the memberships of enough other holders to meet the charter's minimum. It is
 // written only if they are unchanged. That stops two replicas from removing the last two holders at once.
-import { accept, decider, describeEvents, type Act, type Decision, type Event, type Recorded } from '#kernel';
+import {
+  accept,
+  decider,
+  describeEvents,
+  ignoreUnknown,
+  type Act,
+  type Decision,
+  type Event,
+  type Recorded,
+} from '#kernel';
 import type { Load } from '#runtime';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, membership, memberStream, type Membership } from './membership.ts';
@@ -42,7 +51,8 @@ export const officeDecider = decider<OfficeEvent, OfficeRegister>()({
   },
   evolve(state: OfficeRegister, { type, data: { person } }: Recorded<OfficeEvent>): OfficeRegister {
     const others = state.filter((one) => one !== person);
-    return type === 'OfficeEntered' ? [...others, person] : others;
+    if (type === 'OfficeEntered') return [...others, person];
+    return type === 'OfficeVacated' ? others : ignoreUnknown(state, type);
   },
 });
 

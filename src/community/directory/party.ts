@@ -1,6 +1,6 @@
 // A party is an organisation or a facility that can hold material. The community itself and its members are not
 // registered as parties. A party's state includes its representatives.
-import { describeEvents, instantOf, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { describeEvents, ignoreUnknown, instantOf, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { PersonId } from './person.ts';
 
 export type PartyId = string;
@@ -182,7 +182,7 @@ function evolve(state: Party, event: Recorded<PartyEvent>): Party {
     case 'RepresentativeRemoved':
       return { ...state, representatives: state.representatives.filter((one) => one.person !== event.data.person) };
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -6,6 +6,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -85,5 +86,5 @@ export const evidenceDecider = decider<EvidenceEvent, Evidence>()({
       isMember(membership) ? decideFiling(command, state, actor) : refuse(evidenceRejections.MayNotFileEvidence()),
   },
   evolve: (state: Evidence, event: Recorded<EvidenceEvent>): Evidence =>
-    event.type === 'EvidenceFiled' ? { status: 'filed' } : state,
+    event.type === 'EvidenceFiled' ? { status: 'filed' } : ignoreUnknown(state, event.type),
 });

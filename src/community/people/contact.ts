@@ -7,6 +7,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   msOf,
   refuse,
@@ -171,7 +172,7 @@ function evolve(state: Contact, event: Recorded<ContactEvent>): Contact {
     case 'NoticesChosen':
       return { ...state, off: unwantedNoticesOf(event.data) };
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -1,6 +1,15 @@
 // A disclosure is a record that somebody has read confidential information, meaning anything that not every member may
 // see. There is one entry per reader, kind of information, person concerned and day, however often it is read.
-import { accept, decider, describeEvents, type Decision, type Event, type Instant, type Recorded } from '#kernel';
+import {
+  accept,
+  decider,
+  describeEvents,
+  ignoreUnknown,
+  type Decision,
+  type Event,
+  type Instant,
+  type Recorded,
+} from '#kernel';
 import type { RecordDisclosure } from './disclosure.commands.ts';
 import type { PersonId } from '../directory/person.ts';
 
@@ -46,9 +55,10 @@ export const disclosureDecider = decider<DisclosureEvent, Disclosed>()({
       return isOnRecord ? accept() : accept({ type: 'MatterDisclosed', data: { reader, matter, persons: unrecorded } });
     },
   },
-  evolve: (state: Disclosed, { data: { matter, persons } }: Recorded<DisclosureEvent>): Disclosed =>
-    new Set([
-      ...state,
-      ...(persons.length === 0 ? [disclosureKey(matter)] : persons.map((person) => disclosureKey(matter, person))),
-    ]),
+  evolve(state: Disclosed, { type, data: { matter, persons } }: Recorded<DisclosureEvent>): Disclosed {
+    if (type !== 'MatterDisclosed') return ignoreUnknown(state, type);
+    const keys =
+      persons.length === 0 ? [disclosureKey(matter)] : persons.map((person) => disclosureKey(matter, person));
+    return new Set([...state, ...keys]);
+  },
 });

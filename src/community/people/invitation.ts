@@ -1,7 +1,7 @@
 // An invitation can be accepted once, until it expires. The invited person proves that it is theirs with a secret code,
 // known only to them and the service.
 import { createHmac, hash } from 'node:crypto';
-import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
 import type { Scope } from '../directory/party.ts';
 import type { PersonId } from '../directory/person.ts';
@@ -94,7 +94,7 @@ function evolve(state: Invitation, event: Recorded<InvitationEvent>): Invitation
     case 'InvitationRevoked':
       return state.status === 'open' ? { ...state, status: 'revoked' } : state;
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

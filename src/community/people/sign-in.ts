@@ -7,6 +7,7 @@ import {
   defineRejections,
   derivedId,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   isSameCode,
   msOf,
@@ -129,7 +130,7 @@ function evolve(state: SignIns, event: Recorded<SignInEvent>): SignIns {
     const devices = state.devices.map((one) => (one.signIn === signIn ? { ...one, renewedAt, expiresAt } : one));
     return { ...state, devices };
   }
-  if (event.type !== 'SignedIn') return state;
+  if (event.type !== 'SignedIn') return ignoreUnknown(state, event);
   const { signIn, identity, expiresAt, device, link } = event.data;
   const since = instantOf(event.time);
   const one: Device = { signIn, identity, since, expiresAt, ...(device === undefined ? {} : { device }) };

@@ -8,6 +8,7 @@ import {
   defined,
   derivedId,
   describeEvents,
+  ignoreUnknown,
   keyedHash,
   refuse,
   type Act,
@@ -255,7 +256,7 @@ function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
         enteredAt: event.position,
       };
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -1,6 +1,6 @@
 // Decides on a material's CO₂e factors. Only stewards enter and remove them.
 import { communityRejections, holdsRole, type Material, type Membership } from '#community';
-import { accept, decider, defineRejections, quantity, refuse, type Act, type Decision } from '#kernel';
+import { accept, decider, defineRejections, ignoreUnknown, quantity, refuse, type Act, type Decision } from '#kernel';
 import type { FigureUnit } from '../ledger/figures.ts';
 import type { RemoveCo2eFactor, SetCo2eFactor } from './factor.commands.ts';
 import type { FactorEvent } from './factor.events.ts';
@@ -22,7 +22,8 @@ export const factorDecider = decider<FactorEvent, Units>()({
   initial: [],
   evolve(units, { type, data }) {
     const others = units.filter((unit) => unit !== data.unit);
-    return type === 'Co2eFactorSet' ? [...others, data.unit] : others;
+    if (type === 'Co2eFactorSet') return [...others, data.unit];
+    return type === 'Co2eFactorRemoved' ? others : ignoreUnknown(units, type);
   },
   decide: {
     SetCo2eFactor(command: SetCo2eFactor, _: Units, context: FactorContext): Decision<FactorEvent> {

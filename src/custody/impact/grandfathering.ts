@@ -19,6 +19,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   massOf,
   refuse,
   SYSTEM_ACTOR,
@@ -28,7 +29,6 @@ import {
   type Fold,
   type Instant,
   type Quantity,
-  type Recorded,
 } from '#kernel';
 import { collectQuotaTakings } from '../limits/account.ts';
 import type { ReviewEnactment } from './grandfathering.commands.ts';
@@ -125,8 +125,10 @@ type ReviewProgress = { readonly whole: boolean; readonly upTo?: LotId };
 const reviewFold: Fold<GrandfatheringEvent, ReviewProgress> = {
   name: 'review',
   initial: { whole: false },
-  evolve: (_: ReviewProgress, { data: { next } }: Recorded<GrandfatheringEvent>): ReviewProgress =>
-    next === undefined ? { whole: true } : { whole: false, upTo: next },
+  evolve(state, { type, data: { next } }) {
+    if (type !== 'Grandfathered') return ignoreUnknown(state, type);
+    return next === undefined ? { whole: true } : { whole: false, upTo: next };
+  },
 };
 
 export const enactmentReviewDecider = decider<GrandfatheringEvent, ReviewProgress>()({

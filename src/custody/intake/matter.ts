@@ -1,7 +1,7 @@
 // An open matter records that material moved although its entry was refused. It changes no quantity, and stays open
 // until somebody records what was done about it.
 import { communityRejections } from '#community';
-import { accept, decider, defined, quantity, refuse, type Act } from '#kernel';
+import { accept, decider, defined, ignoreUnknown, quantity, refuse, type Act } from '#kernel';
 import type { Material } from '../lots/material.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import type { OpenMatter, ResolveMatter } from './intake.commands.ts';
@@ -15,7 +15,10 @@ type Matter = 'absent' | 'open' | 'resolved';
 export const openMatterDecider = decider<MatterEvent, Matter>()({
   name: 'open-matter',
   initial: 'absent',
-  evolve: (_, { type }) => (type === 'MatterOpened' ? 'open' : 'resolved'),
+  evolve(state, { type }) {
+    if (type === 'MatterOpened') return 'open';
+    return type === 'MatterResolved' ? 'resolved' : ignoreUnknown(state, type);
+  },
   decide: {
     /** The lot and the party are not validated, because a wrong one may be the reason why the entry was refused. */
     OpenMatter(command: OpenMatter, _, act: Act & { readonly material: Material }) {

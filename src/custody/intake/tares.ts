@@ -1,6 +1,6 @@
 // The list of tares (empty weights of vehicles and containers). Each load stores its own tare, so editing the list
 // changes no load.
-import { accept, decider, massOf, refuse, type Act } from '#kernel';
+import { accept, decider, ignoreUnknown, massOf, refuse, type Act } from '#kernel';
 import { requireValidQuantity } from '../movements/movement.ts';
 import type { RecordTare, RemoveTare } from './intake.commands.ts';
 import type { TareEvent } from './intake.events.ts';
@@ -15,8 +15,10 @@ const tareRemovedEvent = ({ tare }: RemoveTare): TareEvent => ({ type: 'TareRemo
 export const tareDecider = decider<TareEvent, Tares>()({
   name: 'tares',
   initial: [],
-  evolve: (listed, { type, data }) =>
-    type === 'TareRecorded' ? [...listed, data] : listed.filter(({ tare }) => tare !== data.tare),
+  evolve(listed, { type, data }) {
+    if (type === 'TareRecorded') return [...listed, data];
+    return type === 'TareRemoved' ? listed.filter(({ tare }) => tare !== data.tare) : ignoreUnknown(listed, type);
+  },
   decide: {
     RecordTare(command: RecordTare, listed: Tares, act: Act) {
       const [name, mass] = [command.name.trim(), massOf(requireValidQuantity(command.mass))];

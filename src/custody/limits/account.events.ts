@@ -5,6 +5,7 @@ import {
   add,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   isNegative,
   msOf,
   msOfDuration,
@@ -179,6 +180,8 @@ function evolve(state: Account, event: Recorded<AccountEvent>): Account {
     }
     case 'OverdueNoted':
       return { ...state, overdue: applyOverdueNote(state.overdue, event.data) };
+    default:
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -18,6 +18,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   refuse,
   SYSTEM_ACTOR,
@@ -108,7 +109,7 @@ function evolve(state: ReportBook, event: Recorded<ReportEvent>): ReportBook {
     case 'ReportMissed':
       return owed ? { ...others, [key]: { ...owed, missed: true } } : state;
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

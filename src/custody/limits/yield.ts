@@ -6,6 +6,7 @@ import {
   add,
   decider,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   msOf,
   refuse,
@@ -67,7 +68,8 @@ export const dayOf = (at: Instant): string => at.slice(0, 10);
 const isWithinLastDays = (day: string, days: number, at: Instant): boolean =>
   day > dayOf(instantOf(msOf(at) - days * 86_400_000));
 
-function evolve(state: Yields, { data: { mass, day, since } }: Recorded<YieldEvent>): Yields {
+function evolve(state: Yields, { type, data: { mass, day, since } }: Recorded<YieldEvent>): Yields {
+  if (type !== 'YieldEntered') return ignoreUnknown(state, type);
   if (since < state.since) return state;
   const kept =
     since > state.since

@@ -1,6 +1,15 @@
 // The events and state of a party's request for a lot or an amount of a material.
 import type { PartyId } from '#community';
-import { defined, describeEvents, type Audience, type Event, type Fold, type Quantity, type Recorded } from '#kernel';
+import {
+  defined,
+  describeEvents,
+  ignoreUnknown,
+  type Audience,
+  type Event,
+  type Fold,
+  type Quantity,
+  type Recorded,
+} from '#kernel';
 import type { LotId, RequestId, LapseReason } from './lot.events.ts';
 
 export const requestStream = (request: RequestId): string => `request-${request}`;
@@ -90,6 +99,6 @@ function evolveRequest(state: Request, event: Recorded<RequestEvent>): Request {
     case 'RequestLapsed':
       return state.status === 'open' ? { ...state, status: 'lapsed' } : state;
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }

@@ -1,6 +1,6 @@
 // A place is where material is kept. Events refer to a place by id, and copy its name into `location`.
 import type { PartyId } from '#community';
-import { describeEvents, type Event, type Fold } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold } from '#kernel';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { movementRejections } from './rejections.ts';
 
@@ -32,7 +32,10 @@ export type Place = { readonly status: 'absent' } | (PlaceFields & { readonly st
 export const placeFold: Fold<PlaceEvent, Place> = {
   name: 'place',
   initial: { status: 'absent' },
-  evolve: (_, { data: { place, name, party } }) => ({ status: 'registered', place, name, party }),
+  evolve(state, { type, data: { place, name, party } }) {
+    if (type === 'PlaceRegistered' || type === 'PlaceRenamed') return { status: 'registered', place, name, party };
+    return ignoreUnknown(state, type);
+  },
 };
 
 /** The `place` and `location` fields for an event. @throws Rejection NoSuchPlace */

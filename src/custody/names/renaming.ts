@@ -10,7 +10,17 @@ import {
   type Membership,
   type RenamingContext,
 } from '#community';
-import { accept, add, decider, refuse, Rejection, type Act, type Decision, type Quantity } from '#kernel';
+import {
+  accept,
+  add,
+  decider,
+  ignoreUnknown,
+  refuse,
+  Rejection,
+  type Act,
+  type Decision,
+  type Quantity,
+} from '#kernel';
 import { quantityInUnit } from '../ledger/entries.ts';
 import type { LedgerEntryRow, LedgerTables } from '../ledger/ledger.view.ts';
 import { actsFor, type Holder } from '../lot-state/holder.ts';
@@ -101,7 +111,7 @@ export function findLoadInLedger({ entry, amendment }: LedgerTables, lot: string
 export const sourceCorrectionDecider = decider<SourceCorrected, string | null>()({
   name: 'source',
   initial: null,
-  evolve: (_, { data }) => data.provenance,
+  evolve: (source, { type, data }) => (type === 'SourceCorrected' ? data.provenance : ignoreUnknown(source, type)),
   decide: {
     CorrectSource(
       command: CorrectSource,

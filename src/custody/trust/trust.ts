@@ -6,6 +6,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   SYSTEM_ACTOR,
   type Act,
@@ -76,7 +77,8 @@ type ListingProgress = { readonly changedAt: number; readonly upTo?: LotId };
 const holdingsFold: Fold<HoldingsEvent, ListingProgress> = {
   name: 'holdings',
   initial: { changedAt: 0 },
-  evolve(state: ListingProgress, { data: { changedAt, next } }: Recorded<HoldingsEvent>): ListingProgress {
+  evolve(state: ListingProgress, { type, data: { changedAt, next } }: Recorded<HoldingsEvent>): ListingProgress {
+    if (type !== 'HoldingsListed') return ignoreUnknown(state, type);
     if (changedAt < state.changedAt) return state;
     return next === undefined ? { changedAt } : { changedAt, upTo: next };
   },

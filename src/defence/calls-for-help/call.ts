@@ -1,5 +1,5 @@
 // The state of a call for help, folded from its events, and how much of each need is covered.
-import type { Fold, Instant, Recorded } from '#kernel';
+import { ignoreUnknown, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CallEvent, Need, Occasion } from './call.events.ts';
 
 export const PLEDGE_STATES = ['on-its-way', 'late', 'here', 'withdrawn', 'removed'] as const;
@@ -57,7 +57,7 @@ function evolve(state: Call, { type, data }: Recorded<CallEvent>): Call {
       return { ...state, pledges };
     }
     default:
-      return state;
+      return ignoreUnknown(state, type);
   }
 }
 

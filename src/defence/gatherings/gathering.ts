@@ -4,6 +4,7 @@ import {
   after,
   decider,
   defined,
+  ignoreUnknown,
   instantOf,
   msOf,
   refuse,
@@ -48,7 +49,7 @@ function evolve(state: Gathering, { type, data, actor }: Recorded<GatheringEvent
     case 'AnnouncementTakenDown':
       return { ...state, announcements: state.announcements.filter((id) => id !== data.announcement) };
     default:
-      return state;
+      return ignoreUnknown(state, type);
   }
 }
 

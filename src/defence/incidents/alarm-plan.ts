@@ -1,5 +1,5 @@
 // Events for alarm plans, one per place or facility, and for the public emergency number.
-import { describeEvents, type Event, type Fold } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold } from '#kernel';
 import type { Encrypted } from '#runtime';
 
 /** The stream of a site's alarm plan. `site` is the id of a place or a facility. */
@@ -36,5 +36,8 @@ export const isEmptyPlan = ({ contacts, firstStep, call, phone }: AlarmPlan): bo
 export const planFold: Fold<PlanEvent, AlarmPlan | null> = {
   name: 'plan',
   initial: null,
-  evolve: (_, { type, data }) => (type === 'AlarmPlanSaved' && !isEmptyPlan(data) ? data : null),
+  evolve(plan, { type, data }) {
+    if (type === 'AlarmPlanSaved') return isEmptyPlan(data) ? null : data;
+    return type === 'EmergencyNumberSet' ? plan : ignoreUnknown(plan, type);
+  },
 };

@@ -1,6 +1,6 @@
 // The state of an incident, folded from its events, and who is alerted by its alarms.
 import type { CommunityTables, Correctable } from '#community';
-import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
+import { defined, ignoreUnknown, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import { INCIDENT_ENDINGS, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
 
 export const INCIDENT_STATES = ['open', ...INCIDENT_ENDINGS] as const;
@@ -77,8 +77,10 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
       const { closing } = state;
       return closing ? { ...state, closing: { ...closing, corrections: closing.corrections + 1 } } : state;
     }
-    default:
+    case 'IncidentNoteAdded':
       return state;
+    default:
+      return ignoreUnknown(state, type);
   }
 }
 
@@ -89,9 +91,12 @@ export const sceneFold: Fold<IncidentEvent, string | null> = {
   name: 'scene',
   initial: null,
   evolve(open, { type, data }) {
-    // Any further event about the open incident closes it or moves it away.
-    if (open !== null) return open === data.incident ? null : open;
-    return type === 'IncidentClosed' ? null : data.incident;
+    if (type === 'IncidentOpened') return open ?? data.incident;
+    if (type === 'IncidentClosed') return open === data.incident ? null : open;
+    // Locating an incident touches the scene that it leaves, and the one that it moves to.
+    if (type === 'IncidentLocated') return open === data.incident ? null : (open ?? data.incident);
+    if (type === 'AlarmJoined' || type === 'IncidentNoteAdded' || type === 'ClosingNoteCorrected') return open;
+    return ignoreUnknown(open, type);
   },
 };
 

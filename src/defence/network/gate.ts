@@ -2,7 +2,7 @@
 // no rule depends on it.
 import { holdsRole, isExternal, type Membership, type Party } from '#community';
 import { movementRejections, type Place } from '#custody';
-import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event } from '#kernel';
+import { accept, decider, describeEvents, ignoreUnknown, refuse, type Act, type Decision, type Event } from '#kernel';
 import type { MarkGate } from './gate.commands.ts';
 import { networkRejections } from './rejections.ts';
 
@@ -24,7 +24,7 @@ interface Context extends Act {
 export const gateDecider = decider<GateEvent, boolean>()({
   name: 'gate',
   initial: false,
-  evolve: (_, { data }) => data.gate,
+  evolve: (isGate, { type, data }) => (type === 'GateMarked' ? data.gate : ignoreUnknown(isGate, type)),
   decide: {
     MarkGate({ gate }: MarkGate, _, { standing, place, host }: Context): Decision<GateEvent> {
       // Stewards may do this too, because a new community has no keepers yet.

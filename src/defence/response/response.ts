@@ -6,6 +6,7 @@ import {
   after,
   decider,
   defined,
+  ignoreUnknown,
   instantOf,
   msOf,
   refuse,
@@ -35,10 +36,10 @@ export const TASK_STATES = ['open', 'taken', 'done'] as const;
 
 const MAX_UNFINISHED = 100;
 
-type Task = Correctable & { readonly title: string } & (
-    | { readonly state: 'open' | 'done' }
-    | { readonly state: 'taken'; readonly by: string; readonly reportBy: Instant }
-  );
+type Progress =
+  | { readonly state: 'open' | 'done' }
+  | { readonly state: 'taken'; readonly by: string; readonly reportBy: Instant };
+type Task = Correctable & Progress & { readonly title: string };
 
 interface Response {
   readonly coming: readonly string[];
@@ -46,26 +47,37 @@ interface Response {
   readonly tasks: Readonly<Record<string, Task>>;
 }
 
-function taskStateAfterEvent({ type, data }: TaskEvent, corrections = 0): Task {
-  const { title, by } = data;
-  if (type === 'IncidentTaskTaken' || type === 'IncidentTaskReported')
-    return { title, corrections, state: 'taken', by, reportBy: data.reportBy };
-  return { title, corrections, state: type === 'IncidentTaskFinished' ? 'done' : 'open' };
-}
+const withTask = (response: Response, { task, title }: OfTask, progress: Progress): Response => ({
+  ...response,
+  tasks: { ...response.tasks, [task]: { title, corrections: response.tasks[task]?.corrections ?? 0, ...progress } },
+});
 
-function evolve(state: Response, event: ResponseEvent): Response {
-  if (event.type === 'ResponderSetOut') return { ...state, coming: [...state.coming, event.data.by] };
-  if (event.type === 'ResponderTurnedBack')
-    return { ...state, coming: state.coming.filter((person) => person !== event.data.by) };
-  if (event.type === 'CountdownSet' || event.type === 'CountdownStopped')
-    return { ...state, isCounting: event.type === 'CountdownSet' };
-  const { task: id, title } = event.data;
-  const before = state.tasks[id];
-  const task =
-    event.type === 'IncidentTaskCorrected'
-      ? before && { ...before, title, corrections: before.corrections + 1 }
-      : taskStateAfterEvent(event, before?.corrections);
-  return task ? { ...state, tasks: { ...state.tasks, [id]: task } } : state;
+function evolve(state: Response, { type, data }: ResponseEvent): Response {
+  switch (type) {
+    case 'ResponderSetOut':
+      return { ...state, coming: [...state.coming, data.by] };
+    case 'ResponderTurnedBack':
+      return { ...state, coming: state.coming.filter((person) => person !== data.by) };
+    case 'CountdownSet':
+    case 'CountdownStopped':
+      return { ...state, isCounting: type === 'CountdownSet' };
+    case 'IncidentTaskAdded':
+    case 'IncidentTaskGivenBack':
+    case 'IncidentTaskOverdue':
+      return withTask(state, data, { state: 'open' });
+    case 'IncidentTaskTaken':
+    case 'IncidentTaskReported':
+      return withTask(state, data, { state: 'taken', by: data.by, reportBy: data.reportBy });
+    case 'IncidentTaskFinished':
+      return withTask(state, data, { state: 'done' });
+    case 'IncidentTaskCorrected': {
+      const before = state.tasks[data.task];
+      const task = before && { ...before, title: data.title, corrections: before.corrections + 1 };
+      return task ? { ...state, tasks: { ...state.tasks, [data.task]: task } } : state;
+    }
+    default:
+      return ignoreUnknown(state, type);
+  }
 }
 
 const responseFold: Fold<ResponseEvent, Response> = {

@@ -6,6 +6,7 @@ import {
   defined,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Audience,
@@ -160,7 +161,7 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
     case 'SabotageConfirmed':
       return { ...state, status: 'confirmed' };
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -8,6 +8,7 @@ import {
   defined,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   msOf,
   refuse,
@@ -73,7 +74,10 @@ export interface AttemptReportContext extends Act {
 const reporterFold: Fold<AttemptReportEvent, string | null> = {
   name: 'reported-attempt',
   initial: null,
-  evolve: (_, { type, data }) => (type === 'AttemptReported' ? data.reporter : null),
+  evolve(reporter, { type, data }) {
+    if (type === 'AttemptReported') return data.reporter;
+    return type === 'AttemptReportWithdrawn' ? null : ignoreUnknown(reporter, type);
+  },
 };
 
 export const reportAttemptDecider = decider<AttemptReportEvent, string | null>()({

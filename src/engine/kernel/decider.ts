@@ -74,11 +74,17 @@ export interface Decider<E extends Event, S, D extends Record<string, Decide<nev
   readonly initial: S;
   /** Decisions by the name of the command class. */
   readonly decide: D;
-  /** Applies one event to the state. Must be pure, handle every event of the stream, and ignore other event types. */
+  /** Applies one event to the state. Must be pure, and ignore other event types: end it with `ignoreUnknown`. */
   readonly evolve: Evolve<E, S>;
 }
 
 export type Evolve<E extends Event, S> = (state: S, event: Recorded<E>) => S;
+
+/**
+ * A fold's last case. Pass the event, or its `type`: the call compiles only if the cases before it cover every event of
+ * the fold. At run time, it skips the events that other features write to the same stream.
+ */
+export const ignoreUnknown = <S>(state: S, _event: 'This fold needs a case for that event'): S => state;
 
 /** A decider's fold without its decisions. Commands on other streams load it as context. */
 export interface Fold<E extends Event, S> {

@@ -4,6 +4,7 @@ import {
   accept,
   decider,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   msOf,
   msOfDuration,
@@ -70,7 +71,10 @@ export interface Availability {
 /** The most gaps to remember. This is more than enough, since votes last a year at most and outages are rare. */
 const MAX_GAPS = 1_000;
 
-function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent>): Availability {
+function evolve(state: Availability, event: Recorded<AvailabilityEvent>): Availability {
+  if (event.type !== 'AvailabilityWatched' && event.type !== 'AvailabilityConfirmed')
+    return ignoreUnknown(state, event);
+  const { watch, gaps } = state;
   const { time, position } = event;
   const { next } = event.data;
   const watched = event.type === 'AvailabilityWatched' ? event.data : undefined;

@@ -5,6 +5,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -134,6 +135,6 @@ export const delegationDecider = decider<DelegationEvent, Delegations>()({
   evolve(state: Delegations, { type, data: { scope, to, named } }: Recorded<DelegationEvent>): Delegations {
     if (type === 'DelegationGiven') return { ...state, [scope]: { to, named } };
     const { [scope]: _, ...left } = state;
-    return left;
+    return type === 'DelegationRevoked' ? left : ignoreUnknown(state, type);
   },
 });

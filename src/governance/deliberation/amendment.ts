@@ -6,6 +6,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -74,7 +75,8 @@ function evolve(state: Amendment, event: Recorded<AmendmentEvent>): Amendment {
     return { status: 'open', amendment, proposal, author, against, text };
   }
   if (state.status === 'absent') return state;
-  return { ...state, status: event.type === 'AmendmentWithdrawn' ? 'withdrawn' : 'rejected' };
+  if (event.type === 'AmendmentWithdrawn') return { ...state, status: 'withdrawn' };
+  return event.type === 'AmendmentRejected' ? { ...state, status: 'rejected' } : ignoreUnknown(state, event);
 }
 
 export const amendment: Fold<AmendmentEvent, Amendment> = { name: 'amendment', initial: { status: 'absent' }, evolve };

@@ -1,7 +1,16 @@
 // Attaches files to a proposal, and removes them. Each change is a revision of the text.
 // A revision may be public, so it lists only ids. What each id stands for is in an event that only members can read.
 import { evidenceRejections, type EvidenceEvent } from '#community';
-import { accept, contentHash, decider, defineRejections, refuse, type Decision, type Fold } from '#kernel';
+import {
+  accept,
+  contentHash,
+  decider,
+  defineRejections,
+  ignoreUnknown,
+  refuse,
+  type Decision,
+  type Fold,
+} from '#kernel';
 import { withAttachments } from '../proposal-state/measure.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
@@ -25,7 +34,7 @@ type Filing = Pick<EvidenceEvent['data'], 'size' | 'mediaType'>;
 export const filingFold: Fold<EvidenceEvent, Filing | null> = {
   name: 'evidence-filing',
   initial: null,
-  evolve: (_, { data }) => data,
+  evolve: (filing, { type, data }) => (type === 'EvidenceFiled' ? data : ignoreUnknown(filing, type)),
 };
 
 function revisionWith(present: ExistingProposal, attachments: readonly string[]): ProposalEvent {

@@ -5,6 +5,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -106,14 +107,6 @@ export type Comment =
 
 type PresentComment = Exclude<Comment, { status: 'absent' }>;
 
-const NEXT: Readonly<Record<Exclude<CommentEvent['type'], 'CommentMade' | 'CommentHidden'>, CommentState>> = {
-  CommentEdited: 'shown',
-  CommentWithdrawn: 'withdrawn',
-  HidingAppealed: 'appealed',
-  HidingUpheld: 'upheld',
-  CommentRestored: 'restored',
-};
-
 function evolve(state: Comment, event: Recorded<CommentEvent>): Comment {
   if (event.type === 'CommentMade') {
     const { comment, proposal, author, shown } = event.data;
@@ -121,7 +114,12 @@ function evolve(state: Comment, event: Recorded<CommentEvent>): Comment {
   }
   if (state.status === 'absent') return state;
   if (event.type === 'CommentHidden') return { ...state, status: 'hidden', hiddenBy: event.data.by };
-  return { ...state, status: NEXT[event.type] };
+  if (event.type === 'CommentEdited') return { ...state, status: 'shown' };
+  if (event.type === 'CommentWithdrawn') return { ...state, status: 'withdrawn' };
+  if (event.type === 'HidingAppealed') return { ...state, status: 'appealed' };
+  if (event.type === 'HidingUpheld') return { ...state, status: 'upheld' };
+  if (event.type === 'CommentRestored') return { ...state, status: 'restored' };
+  return ignoreUnknown(state, event);
 }
 
 export const comment: Fold<CommentEvent, Comment> = { name: 'comment', initial: { status: 'absent' }, evolve };

@@ -7,6 +7,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   SYSTEM_ACTOR,
   type Act,
@@ -63,10 +64,14 @@ const MAX_AMENDMENTS = 10;
  */
 export type Contributions = readonly Contribution[];
 
-const evolve = (state: Contributions, { data: { kind, id, against } }: Recorded<ContributionEvent>): Contributions => [
-  ...state.filter((one) => one.against === undefined || against === undefined || one.against === against),
-  { kind, id, ...(against === undefined ? {} : { against }) },
-];
+function evolve(
+  state: Contributions,
+  { type, data: { kind, id, against } }: Recorded<ContributionEvent>,
+): Contributions {
+  if (type !== 'ContributionEntered') return ignoreUnknown(state, type);
+  const kept = state.filter((one) => one.against === undefined || against === undefined || one.against === against);
+  return [...kept, { kind, id, ...(against === undefined ? {} : { against }) }];
+}
 
 export const contributions: Fold<ContributionEvent, Contributions> = { name: 'contributions', initial: [], evolve };
 

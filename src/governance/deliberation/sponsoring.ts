@@ -5,6 +5,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -64,7 +65,7 @@ function evolve(state: Sponsors, event: Recorded<SponsorEvent>): Sponsors {
     case 'SponsorsReached':
       return { textRevision, persons, reached: event.data.sponsors };
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -1,18 +1,29 @@
 // Decides on taking a vote back to correct its text. The proposal is withdrawn and a copy is drafted, in one append.
 // That is allowed only while nobody else has a ballot in it, because it would otherwise be a veto.
 import { isMember, type Membership } from '#community';
-import { accept, decider, defineRejections, refuse, type Act, type Decision, type Fold, type Rejection } from '#kernel';
+import {
+  accept,
+  decider,
+  defineRejections,
+  ignoreUnknown,
+  refuse,
+  type Act,
+  type Decision,
+  type Fold,
+  type Rejection,
+} from '#kernel';
 import type { Load } from '#runtime';
 import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
 import { pollingStream } from '../paper-votes/paper-votes.events.ts';
 import { pollingView } from '../paper-votes/paper-votes.view.ts';
-import { firstClaimStream, hasClaimFold } from '../paper-votes/provisional.ts';
+import { firstClaimStream, hasClaimFold, type ProvisionalEvent } from '../paper-votes/provisional.ts';
 import { isElection, withAttachments } from '../proposal-state/measure.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { TakeBackVote } from '../proposals/proposal.commands.ts';
-import { ballotStream, type BallotEvent } from '../voting/ballot.ts';
+import { ballotStream } from '../voting/ballot.ts';
+import type { EntryEvent, OfVoter } from '../voting/paper-mark.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { loadVoters } from '../voting/voting.context.ts';
 import { attachmentIdOf } from './attachment.ts';
@@ -58,10 +69,14 @@ export const originFold: Fold<ProposalEvent, Origin> = {
 };
 
 /** Anything in a voter's stream counts as their ballot, however it got there, until it is withdrawn. */
-const hasBallotFold: Fold<BallotEvent, boolean> = {
+const hasBallotFold: Fold<OfVoter | EntryEvent | ProvisionalEvent, boolean> = {
   name: 'has-ballot',
   initial: false,
-  evolve: (_, { type }) => type !== 'BallotWithdrawn',
+  evolve(hasBallot, { type }) {
+    if (type === 'BallotCast' || type === 'BallotEntered' || type === 'ProvisionalBallotCast') return true;
+    if (type === 'MarkStated' || type === 'VoterMarked' || type === 'VoterMarkStruck') return true;
+    return type === 'BallotWithdrawn' ? false : ignoreUnknown(hasBallot, type);
+  },
 };
 
 const isOrdinarySmallVote = ({ frozen, round, roll, text: { measure } }: ExistingProposal): boolean =>

@@ -4,6 +4,7 @@ import {
   accept,
   after,
   decider,
+  ignoreUnknown,
   refuse,
   emptyBuckets,
   bucketOf,
@@ -172,8 +173,10 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
       return updateDispute(() => ({ status: 'settled' }));
     case 'VoteRecounted':
       return updateDispute(() => ({ status: event.data.annuls ? 'upheld' : 'settled', recounted: true }));
-    default:
+    case 'DisputeCorrected':
       return state;
+    default:
+      return ignoreUnknown(state, event);
   }
 }
 

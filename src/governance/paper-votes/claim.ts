@@ -4,6 +4,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   emptyBuckets,
   bucketOf,
@@ -90,6 +91,7 @@ export function claimOutcomeOf(state: Claims, currentRound: number, voter: strin
 const NONE: Claims = { round: 0, settled: 0, judges: [], findings: emptyBuckets({}) };
 
 function evolve(before: Claims, event: Recorded<ClaimEvent>): Claims {
+  if (event.type !== 'ClaimJudged' && event.type !== 'ClaimSettled') return ignoreUnknown(before, event);
   const { round, voter } = event.data;
   const state = round === before.round ? before : { ...NONE, round };
   const isSettled = event.type === 'ClaimSettled';

@@ -6,6 +6,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   msOf,
   refuse,
   type Act,
@@ -169,6 +170,7 @@ function evolve(state: Objections, event: Recorded<ObjectionEvent>): Objections 
     const { objection, by, person, says } = event.data;
     return { ...state, made: [...state.made, { objection, by, person, says, findings: {} }] };
   }
+  if (event.type !== 'ObjectionJudged' && event.type !== 'ObjectionSettled') return ignoreUnknown(state, event);
   const applyFinding = (one: Objection): Objection =>
     event.type === 'ObjectionJudged'
       ? { ...one, findings: { ...one.findings, [event.data.steward]: event.data.finding } }

@@ -4,6 +4,7 @@ import {
   accept,
   contentHash,
   decider,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -115,13 +116,16 @@ function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
   if (!at) return state;
   const { data } = event;
   const before = getOwn(at.batches, data.batch);
-  const figures = hashFigures(data);
+
   const withBatch = (batch: BatchOnRecord, more: Partial<Station> = {}) => ({
     ...stations,
     [station]: { ...at, ...more, batches: { ...at.batches, [data.batch]: batch } },
   });
   if (event.type === 'BatchEntered' || event.type === 'CorrectionEntered') {
-    const entered = { figures, ...(event.type === 'CorrectionEntered' ? { reason: event.data.reason } : {}) };
+    const entered = {
+      figures: hashFigures(data),
+      ...(event.type === 'CorrectionEntered' ? { reason: event.data.reason } : {}),
+    };
     return {
       round,
       scans,
@@ -129,8 +133,9 @@ function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
       stations: withBatch({ ...before, entered: { ...before?.entered, [event.data.officer]: entered } }),
     };
   }
+  if (event.type !== 'BatchAgreed' && event.type !== 'BatchCorrected') return ignoreUnknown(state, event);
   const { papers = 0, drawn = 0, scan } = before?.agreed ?? {};
-  const agreed = { figures, papers: totalPapersIn(data), drawn: data.drawn, scan: data.scan };
+  const agreed = { figures: hashFigures(data), papers: totalPapersIn(data), drawn: data.drawn, scan: data.scan };
   // If a batch is corrected to zero papers, its scan can be used for another batch.
   const filed = agreed.papers + agreed.drawn > 0 ? [agreed.scan] : [];
   return {

@@ -5,6 +5,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -43,7 +44,11 @@ export type ProvisionalEvent = Event<
  */
 export const firstClaimStream = (proposal: string): string => `firstclaim-${proposal}`;
 
-export const hasClaimFold: Fold<ProvisionalEvent, boolean> = { name: 'has-claim', initial: false, evolve: () => true };
+export const hasClaimFold: Fold<ProvisionalEvent, boolean> = {
+  name: 'has-claim',
+  initial: false,
+  evolve: (hasClaim, { type }) => (type === 'ProvisionalBallotCast' ? true : ignoreUnknown(hasClaim, type)),
+};
 
 export const provisionalEvents = describeEvents<ProvisionalEvent>({
   ProvisionalBallotCast: {
@@ -76,7 +81,7 @@ export const provisionalBallotFold: Fold<ProvisionalEvent, Provisional> = {
     // Ignore the paper marks and ordinary ballots that share this stream.
     event.type === 'ProvisionalBallotCast'
       ? { round: event.data.round, choice: event.data.choice, position: event.position }
-      : state,
+      : ignoreUnknown(state, event.type),
 };
 
 interface Context {

@@ -5,6 +5,7 @@ import {
   after,
   decider,
   defineRejections,
+  ignoreUnknown,
   instantOf,
   msOf,
   refuse,
@@ -47,7 +48,8 @@ export const pollFold: Fold<PollEvent, Poll> = {
   evolve(poll, { type, data }) {
     if (type === 'PollOpened')
       return { state: 'open', by: data.by, answerCount: data.answers.length, closesAt: data.closesAt };
-    return poll.state === 'absent' ? poll : { ...poll, state: 'closed' };
+    if (type === 'PollEnded') return poll.state === 'absent' ? poll : { ...poll, state: 'closed' };
+    return ignoreUnknown(poll, type);
   },
 };
 
@@ -104,7 +106,7 @@ export const pollExpiryDecider = decider<PollEvent, Poll>()({
 export const pollReplyDecider = decider<PollReplied, readonly number[] | null>()({
   name: 'poll-reply',
   initial: null,
-  evolve: (_, { data }) => data.ticked,
+  evolve: (ticked, { type, data }) => (type === 'PollReplied' ? data.ticked : ignoreUnknown(ticked, type)),
   decide: {
     ReplyToPoll(command: ReplyToPoll, before, context: Context & { readonly poll: Poll }): Decision<PollReplied> {
       const { membership, poll, actor, now, onBehalfOf } = context;

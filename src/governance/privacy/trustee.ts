@@ -5,6 +5,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -122,6 +123,7 @@ export const trusteeKeyDecider = decider<TrusteeEvent, TrusteeKey>()({
   },
   evolve(state: TrusteeKey, event: Recorded<TrusteeEvent>): TrusteeKey {
     if (event.type === 'TrusteeKeyBrought') return { status: 'brought', ...event.data };
+    if (event.type !== 'TrusteeKeyReleased') return ignoreUnknown(state, event);
     return state.status === 'absent' ? state : { ...state, status: 'released', privateKey: event.data.privateKey };
   },
 });

@@ -1,6 +1,6 @@
 // The events of council sessions, and the fold that tracks upcoming and open sessions. All sessions share one stream,
 // because they are few and each emergency session must be checked against the previous one.
-import { defined, describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { defined, describeEvents, ignoreUnknown, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Series } from './series.ts';
 
 export const SESSIONS_STREAM = 'sessions-self';
@@ -183,7 +183,7 @@ function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
       return end(state, event);
     // Earlier versions wrote notes to this stream too.
     default:
-      return state;
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -4,6 +4,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -246,7 +247,7 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
   },
   evolve(state: Ballot, event: Recorded<BallotEvent>): Ballot {
     // This stream also holds the marks that record a vote on paper, and entries that wait for a second steward.
-    if (event.type !== 'BallotCast' && event.type !== 'BallotWithdrawn') return state;
+    if (event.type !== 'BallotCast' && event.type !== 'BallotWithdrawn') return ignoreUnknown(state, event);
     const { round, choice } = event.data;
     const casts = countCastsInRound(state, round);
     return event.type === 'BallotCast'

@@ -1,6 +1,6 @@
 // What officials record on a voter's ballot stream: the mark that says they voted on paper, and so cannot also vote
 // online, and a ballot that a steward has entered for them.
-import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold, type Recorded } from '#kernel';
 import type { BallotEvent } from './ballot.ts';
 
 interface OfMark {
@@ -64,8 +64,11 @@ function evolve(state: Mark, event: Recorded<OfVoter>): Mark {
       return { marked: { round: event.data.round, station: event.data.station } };
     case 'VoterMarkStruck':
       return {};
-    default:
+    case 'BallotCast':
+    case 'BallotWithdrawn':
       return state;
+    default:
+      return ignoreUnknown(state, event);
   }
 }
 

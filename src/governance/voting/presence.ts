@@ -1,6 +1,6 @@
 // Presence at a session, from check-in until check-out or the session's end. Each person has their own stream per
 // session, so check-ins do not contend.
-import { describeEvents, type Event, type Fold } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold } from '#kernel';
 import type { WholeLog } from '#runtime';
 import type { LogReader } from '#event-log';
 
@@ -35,14 +35,20 @@ export const wasPresentAt = (turns: Presence, position: number): boolean =>
 export const presence: Fold<PresenceEvent, Presence> = {
   name: 'presence',
   initial: [],
-  evolve: (state, { position }) => [...state, position],
+  evolve: (turns, { type, position }) =>
+    type === 'CheckedIn' || type === 'CheckedOut' || type === 'MarkedPresent' || type === 'MarkedAbsent'
+      ? [...turns, position]
+      : ignoreUnknown(turns, type),
 };
 
 /** Whether a person is present by their own check-in, rather than by a steward's mark. */
 export const ownCheckIn: Fold<PresenceEvent, boolean> = {
   name: 'own-check-in',
   initial: false,
-  evolve: (_, { type }) => type === 'CheckedIn',
+  evolve(isCheckedIn, { type }) {
+    if (type === 'CheckedOut' || type === 'MarkedPresent' || type === 'MarkedAbsent') return false;
+    return type === 'CheckedIn' ? true : ignoreUnknown(isCheckedIn, type);
+  },
 };
 
 /** Reads whether a person was present by their own check-in just after the event at `upTo`. */

@@ -7,6 +7,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   refuse,
   type Act,
@@ -75,5 +76,5 @@ export const reminderDecider = decider<ReminderEvent, Instant | null>()({
       return accept({ type: 'VotersReminded', data: { proposal: proposal.proposal, by: actor } });
     },
   },
-  evolve: (_, { time }) => instantOf(time),
+  evolve: (last, { type, time }) => (type === 'VotersReminded' ? instantOf(time) : ignoreUnknown(last, type)),
 });

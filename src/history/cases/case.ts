@@ -1,7 +1,7 @@
 // The state of a case, folded from its events, and the verdict that follows from the judges' opinions.
 import type { Correctable } from '#community';
 import { answerDeadline, type Finding, type DrawPool } from '#governance';
-import { defined, type Fold, type Instant, type Recorded } from '#kernel';
+import { defined, ignoreUnknown, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
 
 export const CASE_STATES = ['open', 'upheld', 'rejected', 'withdrawn', 'lapsed'] as const;
@@ -97,7 +97,7 @@ function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>
     case 'CaseLapsed':
       return { ...state, status: 'lapsed' };
     default:
-      return state;
+      return ignoreUnknown(state, type);
   }
 }
 
@@ -112,9 +112,13 @@ export type Docket = { readonly case: string; readonly ruledAt?: number } | null
 export const docketFold: Fold<CaseEvent, Docket> = {
   name: 'docket',
   initial: null,
-  evolve(_, { type, data, position }) {
+  evolve(docket, { type, data, position }) {
+    if (type === 'CaseOpened') return { case: data.case };
     if (type === 'CaseRuled') return { case: data.case, ruledAt: position };
-    return type === 'CaseOpened' ? { case: data.case } : null;
+    if (type === 'CaseWithdrawn' || type === 'CaseLapsed') return null;
+    if (type === 'CaseStatementAdded' || type === 'CaseStatementCorrected' || type === 'CaseOpinionGiven')
+      return docket;
+    return type === 'CaseJudgesDrawn' || type === 'CaseJudgeReplaced' ? docket : ignoreUnknown(docket, type);
   },
 };
 

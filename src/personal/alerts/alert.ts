@@ -6,6 +6,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   instantOf,
   msOf,
   refuse,
@@ -115,6 +116,7 @@ export const alertDecider = decider<AlertEvent, number>()({
   },
   evolve(taken, { type, data }) {
     if (type === 'AlertRoundTaken') return data.owed.round;
-    return data.isLast ? FINISHED : taken;
+    if (type === 'AlertSent') return data.isLast ? FINISHED : taken;
+    return ignoreUnknown(taken, type);
   },
 });

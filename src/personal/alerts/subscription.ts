@@ -7,6 +7,7 @@ import {
   defined,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -107,6 +108,7 @@ export const subscriptionDecider = decider<SubscriptionEvent, Subscriptions>()({
       const others = held.filter((one) => signIn === undefined || one.signIn !== signIn);
       return [...others, { subscription, ...defined({ signIn, language }) }];
     }
+    if (type !== 'PushSwitchedOff') return ignoreUnknown(held, type);
     return held.flatMap((one) => {
       if (one.subscription !== data.subscription) return one;
       return data.isGone && one.signIn !== undefined ? { ...one, isGone: data.isGone } : [];

@@ -6,6 +6,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Event,
@@ -90,6 +91,7 @@ export const calendarAddressDecider = decider<CalendarAddressEvent, Addresses>()
     },
   },
   evolve(state: Addresses, { type, data: { address } }: Recorded<CalendarAddressEvent>): Addresses {
-    return type === 'CalendarAddressGiven' ? [...state, address] : state.filter((one) => one !== address);
+    if (type === 'CalendarAddressGiven') return [...state, address];
+    return type === 'CalendarAddressRevoked' ? state.filter((one) => one !== address) : ignoreUnknown(state, type);
   },
 });

@@ -7,6 +7,7 @@ import {
   decider,
   defineRejections,
   describeEvents,
+  ignoreUnknown,
   refuse,
   type Act,
   type Decision,
@@ -238,7 +239,7 @@ export const mailLeaseDecider = decider<PostEvent, MailLease>()({
       return accept({ type: 'PostHeld', data: { by, until } });
     },
   },
-  evolve: (_, { data: { by, until } }) => ({ by, until }),
+  evolve: (lease, { type, data: { by, until } }) => (type === 'PostHeld' ? { by, until } : ignoreUnknown(lease, type)),
 });
 
 /** Encodes a contact id as the last part of an email's id. */
