@@ -147,14 +147,12 @@ const FOR_BROWSERS = {
   logLevel: 'warning',
 };
 
-const YARD = 'yard.island.ts';
-
 /** The yard works offline, so its script carries its texts. They are parsed here, which saves the phone the parser. */
 function bundleYard(out, language) {
   const texts = packTexts('custody.intake', intake, language);
   return build({
     ...FOR_BROWSERS,
-    entryPoints: [join(src, 'web/browser', YARD)],
+    entryPoints: [join(src, 'custody/intake/pages/browser/yard.island.ts')],
     outfile: join(out, `yard-${language}.island.js`),
     define: { YARD_TEXTS: JSON.stringify(texts), YARD_LOCALE: JSON.stringify(LOCALES[language]) },
     alias: { '@formatjs/icu-messageformat-parser': '@formatjs/icu-messageformat-parser/no-parser.js' },
@@ -167,9 +165,9 @@ async function bundleAssets(out) {
     /^[a-z\d-]+\.(island|worker)\.tsx?$/.test(name),
   );
   const entries = [
-    'web/assets/style.css',
-    'web/reference/api-reference.css',
-    ...scripts.filter((name) => name !== YARD).map((name) => `web/browser/${name}`),
+    'site/assets/style.css',
+    'site/reference/api-reference.css',
+    ...scripts.map((name) => `web/browser/${name}`),
   ];
   await build({
     ...FOR_BROWSERS,
@@ -189,8 +187,8 @@ async function bundleAssets(out) {
   copyFileSync(join(font, 'LICENSE'), join(out, 'font-licence.txt'));
   copyFileSync(join(dirname(require.resolve('qr')), 'LICENSE'), join(out, 'qr-reader-licence.txt'));
   copyFileSync(join(root, 'node_modules/@hpke/dhkem-x25519/LICENSE'), join(out, 'x25519-licence.txt'));
-  for (const name of globSync('*.{svg,webmanifest}', { cwd: join(src, 'web/assets') }))
-    copyFileSync(join(src, 'web/assets', name), join(out, name));
+  for (const name of globSync('*.{svg,webmanifest}', { cwd: join(src, 'site/assets') }))
+    copyFileSync(join(src, 'site/assets', name), join(out, name));
 
   for (const name of readdirSync(out)) {
     if (/\.(css|js|svg)$/.test(name))

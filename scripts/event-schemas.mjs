@@ -2,6 +2,6 @@
 import { writeFileSync } from 'node:fs';
 import { generateEventSchemas } from './event-schemas/generate.ts';
 
-const FILE = 'src/web/meanings/event-schemas.json';
+const FILE = 'src/site/meanings/event-schemas.json';
 writeFileSync(new URL(`../${FILE}`, import.meta.url), generateEventSchemas());
 console.error(`Wrote ${FILE}.`);

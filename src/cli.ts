@@ -1,6 +1,6 @@
 // The command line: `biolithic COMMAND`.
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
-import { EXIT, toFailure } from '#cli/failure.ts';
+import { EXIT, toFailure } from '#app/failure.ts';
 import { addBackupCommands } from '#cli/backup.command.ts';
 import { addBallotCommand, addTrusteeCommands } from '#cli/ballot.command.ts';
 import { addCustodyCommand } from '#cli/custody.command.ts';

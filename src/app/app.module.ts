@@ -66,7 +66,7 @@ import { AlertsModule } from '#personal/alerts/alerts.module.ts';
 import { ErasureModule } from '#personal/erasure/erasure.module.ts';
 import { MyPageModule } from '#personal/my-page/my-page.module.ts';
 import { NoticesModule } from '#personal/notices/notices.module.ts';
-import { PagesModule } from '#web/pages.module.ts';
+import { SiteModule } from '#site/site.module.ts';
 
 /**
  * Tasks that are equally urgent are shown in the order of their modules.
@@ -143,6 +143,6 @@ export const FEATURE_MODULES: readonly Type[] = [
 @Module({})
 export class AppModule {
   static of(parts: EdgeParts): DynamicModule {
-    return { module: AppModule, imports: [HttpModule.of(parts), PagesModule.of(FEATURE_MODULES), ...FEATURE_MODULES] };
+    return { module: AppModule, imports: [HttpModule.of(parts), SiteModule.of(FEATURE_MODULES), ...FEATURE_MODULES] };
   }
 }

@@ -29,8 +29,8 @@ import { after, instantOf, personIdOf, SIGN_IN_KEY, SimulatedClock, type Clock }
 import { BackupRunner } from './backups/backup-runner.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
-import { describeEventsForApi } from '#web/meanings';
-import { API_GROUPS, createDocsPages } from '#web/reference';
+import { describeEventsForApi } from '#site/meanings';
+import { API_GROUPS, createDocsPages } from '#site/reference';
 import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type ObligationsObserver } from '#runtime';

@@ -14,7 +14,7 @@ import {
   type Sealing,
 } from '#governance';
 import { isUuid } from '#kernel';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { createServiceClient, addServiceOptions } from './service.command.ts';
 import type { ServiceClient } from './service-client.ts';
 import { printNote, printLine } from './terminal.ts';

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { checkCustody, LEDGER_EVENTS, lotFold, lotStream } from '#custody';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';
-import { Failure } from './failure.ts';
+import { Failure } from '#app/failure.ts';
 import { resolveLogFile, openConfiguredLog } from './log.ts';
 import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
 import { formatNumber, printLine } from './terminal.ts';

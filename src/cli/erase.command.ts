@@ -1,7 +1,7 @@
 // The `erase` command: removes a person's name and personal texts, or lists who was erased.
 import type { Command } from 'commander';
 import { openSecretsDirectory, listErasedPeople } from '#runtime';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { readPersonNames, findPerson } from './names.ts';
 import { Operator } from './operator.ts';
 import { createServiceClient, addServiceOptions } from './service.command.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Config } from '#app/config.ts';
 import { errorMessageOf, isUuid } from '#kernel';
 import { isPackAfterErasures, isTombstone, openSecretsDirectory, listErasedPeople } from '#runtime';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { printNote } from './terminal.ts';
 
 /** Reads the person ids from a file written by `biolithic erase --list`. @throws Failure FileNotRead */

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { Config } from '#app/config.ts';
 import { verifyLog } from '#event-log';
-import { Failure } from './failure.ts';
+import { Failure } from '#app/failure.ts';
 import { getInterruptSignal } from './interruption.ts';
 import { readMatchingEvents, formatEventLine, resolveLogFile, openConfiguredLog } from './log.ts';
 import { readCommandConfig, LOG_OPTIONS, parsePositionArgument, addConfigOptions } from './options.ts';

@@ -5,7 +5,7 @@ import { logFileIn, openLogReader, type LogReader, type StoredEvent } from '#eve
 import { instantOf } from '#kernel';
 import type { Config } from '#app/config.ts';
 import { catalogue } from '#registry.ts';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 
 /** How often `--follow` polls for new events, in ms. */
 const POLL_MS = 200;

@@ -3,7 +3,7 @@ import type { PersonEvent, RegisterEvent } from '#community';
 import type { Config } from '#app/config.ts';
 import { isUuid } from '#kernel';
 import { readLogAsOf, wordsOf } from '#runtime';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
 
 type Naming = Extract<PersonEvent | RegisterEvent, { type: 'PersonLinked' | 'NameCorrected' | 'MembersEntered' }>;

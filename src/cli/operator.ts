@@ -4,7 +4,7 @@ import type { Config } from '#app/config.ts';
 import { SigningIssuer } from '#engine/http/signing';
 import { instantOf, msOf, SIGN_IN_KEY, systemClock } from '#kernel';
 import { openSecretsDirectory, SecretsMissing, type Secrets } from '#runtime';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { ignoreServiceNotReached, type ServiceClient } from './service-client.ts';
 
 /** How long an operator token is reused, in ms. It is meant to last for one command. */

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
 import { MAX_APPEND_BYTES } from '#event-log';
 import { NotProven, verifyProof, type ProvenEntry, type VerifierKey } from '#history/proofs';
-import { Failure } from './failure.ts';
+import { Failure } from '#app/failure.ts';
 import { formatNumber, printLine } from './terminal.ts';
 import { KEY_HELP, parsePublicKeyArgument } from './witness.command.ts';
 

@@ -21,7 +21,7 @@ import {
 import { isUuid, Rejection } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { openSecretsDirectory, readLogAsOf, type WholeLog } from '#runtime';
-import { Failure } from './failure.ts';
+import { Failure } from '#app/failure.ts';
 import { resolveLogFile, openConfiguredLog } from './log.ts';
 import { readCommandConfig, LOG_OPTIONS, parsePositionArgument, addConfigOptions, type OptionName } from './options.ts';
 import { formatNumber, printLine, formatTable } from './terminal.ts';

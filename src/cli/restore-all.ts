@@ -6,7 +6,7 @@ import { recordBackup } from '#app/backups/last-backup.ts';
 import type { Config } from '#app/config.ts';
 import { assertHasNoLog, logFileIn } from '#event-log';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
 import { restoreConfiguredLog, type RestoredLog } from './restore-log.ts';
 import { printNote } from './terminal.ts';

@@ -1,7 +1,7 @@
 // The command line's HTTP client for a running service. It retries requests safely.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '#kernel';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 
 export interface Request {
   readonly method: string;

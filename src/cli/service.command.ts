@@ -5,7 +5,7 @@ import { InvalidArgumentError, type Command } from 'commander';
 import type { Config } from '#app/config.ts';
 import { findServiceAddress, type ServiceAddress } from '#app/service-address.ts';
 import { errorMessageOf, isUuid } from '#kernel';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { getInterruptSignal } from './interruption.ts';
 import { findPerson, readPersonNames } from './names.ts';
 import { Operator } from './operator.ts';

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { CHARTER_STREAM } from '#community';
 import type { Config } from '#app/config.ts';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
 import { readPersonNames, findPerson } from './names.ts';
 import { Operator } from './operator.ts';

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { checkBundle, filesInFolder, filesInZip, type Alteration } from '#chronicle/documentaries/bundle';
 import { NotProven, type VerifierKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
-import { Failure, toFailure } from './failure.ts';
+import { Failure, toFailure } from '#app/failure.ts';
 import { formatNumber, stripControlCharacters, printLine } from './terminal.ts';
 import { parsePublicKeyArgument } from './witness.command.ts';
 

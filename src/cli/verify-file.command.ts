@@ -14,7 +14,7 @@ import {
   type VerifierKey,
 } from '#history/proofs';
 import { catalogue } from '#registry.ts';
-import { Failure } from './failure.ts';
+import { Failure } from '#app/failure.ts';
 import { formatNumber, stripControlCharacters, printLine } from './terminal.ts';
 import { parsePublicKeyArgument } from './witness.command.ts';
 

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { findLockHolder } from '#event-log';
 import { instantOf } from '#kernel';
 import type { BuildProgress, VerifiedView } from '#runtime';
-import { Failure } from './failure.ts';
+import { Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
 import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
 import { createServiceClient, addServiceOptions } from './service.command.ts';

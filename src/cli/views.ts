@@ -14,7 +14,7 @@ import {
   type OfflineParts,
   type VerifiedView,
 } from '#runtime';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { Operator } from './operator.ts';
 import { ignoreServiceNotReached, replyToFailure, type Reply, type ServiceClient } from './service-client.ts';
 

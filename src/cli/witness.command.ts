@@ -16,7 +16,7 @@ import {
   type Verdict,
   type VerifierKey,
 } from '#history/proofs';
-import { EXIT, Failure } from './failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import { formatNumber, printLine } from './terminal.ts';
 
 const MAX_CHECKPOINT_BYTES = 128 * 1024;

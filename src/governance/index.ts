@@ -12,10 +12,8 @@ export {
   type DelegationTables,
   type LostDelegation,
 } from './delegation/delegation.queries.ts';
-export { proposalOfScope, topicOfScope } from './delegation/delegation.ts';
 export { delegationsView } from './delegation/delegation.view.ts';
 export { delegationRegistry } from './delegation/index.ts';
-export { computeInterimTally, snapshotDelegations, type InterimTally } from './delegation/interim-tally.ts';
 export { summariseDelegatedVotes } from './delegation/loads.ts';
 export { amendmentsAwaiting, type AmendmentTables, type AwaitedAmendment } from './deliberation/amendments.queries.ts';
 export { amendmentsView } from './deliberation/amendments.view.ts';
@@ -165,15 +163,12 @@ export type { DecidedVote } from './protocol-status/decided.queries.ts';
 export { withNamesInTitles } from './protocol-status/named-proposals.ts';
 export {
   assertMembersOnly,
-  currentVoteKey,
   findVisibleProposal,
-  isElectionVote,
   isOnProposalRoll,
   isVotingOpen,
   listProposals,
   type GovernanceTables,
   type ProposalRow,
-  type VoteOutlook,
 } from './protocol-status/protocol-status.queries.ts';
 export type { Milestone } from './protocol-status/protocol-status.tables.ts';
 export { protocolStatusView } from './protocol-status/protocol-status.view.ts';

@@ -16,7 +16,7 @@ import { ModuleRef, Reflector } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import { catchError, from, type Observable } from 'rxjs';
 import { AdmitsUpload, FormRoute, Html, PageRoute, Public, ReadsForm, rejectionOf } from '#http';
-import { OVERTAKEN_NOTE } from './frame/refused.tsx';
+import { OVERTAKEN_NOTE } from './refused.tsx';
 import type { Visit } from './visit.ts';
 import { Visits } from './visits.ts';
 

@@ -13,11 +13,12 @@ import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#g
 import { readCookie, submittedFieldsOf } from '#http';
 import { instantOf, maySee, msOf, type Instant, type Quantity, type Rejection, type Unit, type Viewer } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
-import type { Tab } from './frame/sections.ts';
 import { findRuleLink } from './kit/rules.ts';
 import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
 import { Formats } from './formats.ts';
-import { wordsIn, type Words } from './words/index.ts';
+import { wordsIn, type Words } from '#site/words.ts';
+
+export type { Words };
 
 const THOUSANDFOLD: Partial<Record<Unit, Unit>> = { GRM: 'KGM', KGM: 'TNE', LTR: 'MTQ' };
 
@@ -43,7 +44,6 @@ export interface VisitFacts {
   /** The id of the sign-in that the reader's cookie belongs to. */
   readonly signIn?: string | undefined;
   readonly evidenceLimit: number;
-  readonly listTabs?: () => Promise<readonly Tab[]>;
   readonly open: (sealed: string) => string | undefined;
   readonly names: NameIndex;
   /** Overrides the look-up of people's and parties' names. */
@@ -138,9 +138,9 @@ export class Visit {
     return submittedFieldsOf(this.facts.request).find(([field]) => field === name)?.[1];
   }
 
-  /** The tabs that the reader is offered. Finding them reads several views, so only a page that is shown asks. */
-  async listTabs(): Promise<readonly Tab[]> {
-    return this.facts.listTabs?.() ?? [];
+  /** The texts in the community's language, for what is stored or shared with all members. */
+  get communityWords(): Words {
+    return wordsIn(pickNoticeLanguage(this.community?.language ?? null));
   }
 
   /** The largest file that can be filed as evidence, in bytes. */

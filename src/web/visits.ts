@@ -17,7 +17,6 @@ import {
 import { msOf, type Instant, type Viewer, type Rejection } from '#kernel';
 import { noticesView } from '#personal/notices';
 import { PRESENT } from '#runtime';
-import { OfferedTabs } from './frame/offered-tabs.ts';
 import { NameIndex } from './name-index.ts';
 import { Overtaken } from './overtaken.ts';
 import { parseLocalTime } from './formats.ts';
@@ -36,7 +35,6 @@ function viewerOfRequest(request: FastifyRequest): { readonly viewer: Viewer; re
 @Injectable()
 export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   private readonly names = new NameIndex((sealed) => this.secrets.open(sealed));
-  private readonly tabs = new OfferedTabs(async (view) => (await this.views.read(view)).tables);
 
   constructor(
     private readonly views: Views,
@@ -83,7 +81,6 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       position,
       people,
       isPast,
-      listTabs: () => this.tabs.list(viewerOfRequest(request).viewer, request.url),
       now: isPast ? (chosen ?? createPositionTimeLookup(this.log)(position)) : this.clock.now(),
     };
     const visit = await this.createVisit({ ...facts, refused: undefined });

@@ -1,9 +1,9 @@
 // The shell examples that the manual and the API reference offer print what they say they print.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@jest/globals';
-import { readRecorded } from '#web/reference/start/recorded.ts';
-import { NEW_COMMUNITY } from '#web/reference/start/setup.ts';
-import { CHAPTERS } from '#web/reference/start/steps.ts';
+import { readRecorded } from '#site/reference/start/recorded.ts';
+import { NEW_COMMUNITY } from '#site/reference/start/setup.ts';
+import { CHAPTERS } from '#site/reference/start/steps.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { followStartHere, runInBash, shellTest } from '../support/shell.ts';
 
@@ -26,7 +26,7 @@ shellTest.each([
   }),
 );
 
-const RECORDED = 'src/web/reference/start/recorded.json';
+const RECORDED = 'src/site/reference/start/recorded.json';
 const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
 const [HASH, REQUEST, ENCRYPTED] = [/[0-9a-f]{64}/, /urn:biolithic:request:[\w-]+/, /sealed\.[\w.-]+/];
 const RANDOM = new RegExp([UUID, HASH, REQUEST, ENCRYPTED].map(({ source }) => source).join('|'), 'g');

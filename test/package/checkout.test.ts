@@ -104,12 +104,12 @@ describe('a build', () => {
   beforeEach(() => {
     symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'));
     for (const file of [
-      'web/assets/style.css',
-      'web/assets/icon.svg',
-      'web/assets/yard.webmanifest',
+      'site/assets/style.css',
+      'site/assets/icon.svg',
+      'site/assets/yard.webmanifest',
       'web/browser/a.island.ts',
-      'web/browser/yard.island.ts',
-      'web/reference/api-reference.css',
+      'custody/intake/pages/browser/yard.island.ts',
+      'site/reference/api-reference.css',
     ])
       write(`src/${file}`);
     // The build packs the yard's texts for each language.

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { EVENT_FORMAT } from '#engine/event-log/event-format.ts';
 import { catalogue } from '#registry.ts';
-import { readDataSchemas } from '#web/meanings/data-schemas.ts';
+import { readDataSchemas } from '#site/meanings/data-schemas.ts';
 import { generateEventSchemas } from '../../scripts/event-schemas/generate.ts';
 
 test('the committed schemas of events match their types', () => {
-  const committed = readFileSync(new URL('../../src/web/meanings/event-schemas.json', import.meta.url), 'utf8');
+  const committed = readFileSync(new URL('../../src/site/meanings/event-schemas.json', import.meta.url), 'utf8');
   if (committed !== generateEventSchemas())
     throw new Error('An event’s type or comment has changed. Run `npm run event-schemas`, and commit the result.');
 });

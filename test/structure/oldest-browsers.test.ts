@@ -17,7 +17,7 @@ describe('scripts', () => {
   afterAll(() => files.remove());
 
   test('use nothing that the oldest browsers lack, nor does the code that they bundle', async () => {
-    const uses = await tooNewInScripts(globSync('src/web/browser/*.{island,worker}.{ts,tsx}'));
+    const uses = await tooNewInScripts(globSync('src/**/browser/*.{island,worker}.{ts,tsx}'));
     expect(uses.filter((use) => !GUARDED.some((guarded) => guarded.test(use)))).toEqual([]);
   }, 300_000);
 

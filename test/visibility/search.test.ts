@@ -3,9 +3,9 @@
 import { mock } from 'node:test';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { NameIndex } from '#web/name-index.ts';
-import { GROUPS } from '#web/search/finder.ts';
-import { parseQuery } from '#web/search/query.ts';
-import { wordsIn } from '#web/words';
+import { GROUPS } from '#web/finder.ts';
+import { parseQuery } from '#site/search/query.ts';
+import { wordsIn } from '#site/words.ts';
 import { journey } from '../support/journey.ts';
 import { Browser, browserOf, type PageSeen } from '../support/plain-browser.ts';
 import { charterNow, positionOf } from '../support/requests.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { Failure, EXIT } from '#cli/failure.ts';
+import { Failure, EXIT } from '../failure.ts';
 import { toDiskError } from '#event-log';
 import { INSTANT, VERSION, type Instant } from '#kernel';
 import { removalMarkerPathOf, syncDirectory } from '#runtime';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { link, mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { mediaEvents } from '#chronicle/media';
-import { EXIT, Failure } from '#cli/failure.ts';
+import { EXIT, Failure } from '../failure.ts';
 import { evidenceEvents, type EvidenceEvent } from '#community';
 import {
   backupLog,

@@ -1,7 +1,7 @@
 // One night's backup: it takes the place of the oldest, and always leaves room on the disk.
 import { existsSync, statfsSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { Failure } from '#cli/failure.ts';
+import { Failure } from '../failure.ts';
 import { logFileIn } from '#event-log';
 import { after, errorMessageOf, type Instant } from '#kernel';
 import { listBackups } from './backup-files.ts';

@@ -1,6 +1,6 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { BulletinController } from './bulletin.controller.ts';
 import { neighboursRegistry } from './index.ts';
 import * as handlers from './neighbour.handlers.ts';

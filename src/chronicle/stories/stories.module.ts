@@ -1,6 +1,6 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideFinder } from '#web/search/finder.ts';
+import { provideFinder } from '#web/finder.ts';
 import { storiesRegistry } from './index.ts';
 import { StoriesController } from './stories.controller.ts';
 import { StoryResolver } from './story-resolver.service.ts';

@@ -1,7 +1,7 @@
 // Parses play files. Each line says who sends which request, what response to expect, and which parts of it to save.
 import { hash } from 'node:crypto';
 import { errorMessageOf } from '#kernel';
-import { EXIT, Failure } from '../failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 
 /**
  * One line of a play file. In its strings, `{name}` stands for a saved value, `{name+90d}` for a saved time plus 90

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isUuid, systemClock } from '#kernel';
 import { sealBallot, type Sealing } from '#governance';
-import { EXIT, Failure } from '../failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 import type { Operator } from '../operator.ts';
 import { formatProblem, type Reply, type ServiceClient } from '../service-client.ts';
 import { findFirstLineThatMovesClock, isObject, deriveIdempotencyKey, type PlacedLine } from './line.ts';

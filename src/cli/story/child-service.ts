@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readConfig, type Config } from '#app/config.ts';
-import { EXIT, Failure } from '../failure.ts';
+import { EXIT, Failure } from '#app/failure.ts';
 
 /** How long the service may take to start listening, in ms. */
 const START_WITHIN = 30_000;

@@ -1,6 +1,6 @@
 // Asks the service three questions about the past, once the story's year has been played.
 import { decideVoteOutcome, type DecisionRule } from '#community';
-import { Failure } from '../failure.ts';
+import { Failure } from '#app/failure.ts';
 import type { Player } from '../play/player.ts';
 import { printLine } from '../terminal.ts';
 

@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 import { openLogReader, logFileIn } from '#event-log';
 import { systemClock } from '#kernel';
 import type { VerifiedView } from '#runtime';
-import { Failure } from '../failure.ts';
+import { Failure } from '#app/failure.ts';
 import { getInterruptSignal } from '../interruption.ts';
 import { Operator } from '../operator.ts';
 import { parsePlay, type PlacedLine } from '../play/line.ts';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideFinder } from '#web/search/finder.ts';
+import { provideFinder } from '#web/finder.ts';
 import { membershipRegistry } from './index.ts';
 import { MemberController, PartyController } from './membership.controller.ts';
 import * as handlers from './membership.handlers.ts';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideFinder } from '#web/search/finder.ts';
+import { provideFinder } from '#web/finder.ts';
 import { PartyCorrectionController } from './correcting.controller.ts';
 import * as correctingHandlers from './correcting.handlers.ts';
 import { partiesRegistry } from './index.ts';

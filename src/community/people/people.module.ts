@@ -1,6 +1,6 @@
 import { Global, Module } from '@nestjs/common';
 import { CallerStanding, featureModule, LogDisclosures, Renewals } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { DisclosureController } from './disclosure.controller.ts';
 import { Disclosures } from './disclosures.service.ts';
 import { peopleRegistry } from './index.ts';

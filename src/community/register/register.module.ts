@@ -1,7 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule, Inquiries, Secrets } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { registerRegistry } from './index.ts';
 import { Namesakes } from './namesakes.ts';
 import { RegisterImports } from './register-imports.service.ts';

@@ -1,7 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
-import { provideFinder } from '#web/search/finder.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
+import { provideFinder } from '#web/finder.ts';
 import { FlowController } from './flow.controller.ts';
 import { lotsRegistry } from './index.ts';
 import { BalanceController, LotController } from './lot.controller.ts';

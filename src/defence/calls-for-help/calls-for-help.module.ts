@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import * as handlers from './call.handlers.ts';
 import { CallsController } from './calls.controller.ts';
 import { callsForHelpRegistry } from './index.ts';

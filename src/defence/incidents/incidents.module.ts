@@ -1,7 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
-import { provideFinder } from '#web/search/finder.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
+import { provideFinder } from '#web/finder.ts';
 import * as handlers from './incident.handlers.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { incidentsRegistry } from './index.ts';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { HoldsController } from './holds.controller.ts';
 import { responseRegistry } from './index.ts';
 import { ResponseController } from './response.controller.ts';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { sabotageRegistry } from './index.ts';
 import { SabotageController } from './sabotage.controller.ts';
 import * as handlers from './sabotage.handlers.ts';

@@ -1,6 +1,6 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { AdmissionController } from './admission.controller.ts';
 import { AmendmentController } from './amendment.controller.ts';
 import { AttachmentController } from './attachment.controller.ts';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { DisputeController } from './dispute.controller.ts';
 import * as disputeHandlers from './dispute.handlers.ts';
 import { disputesRegistry } from './index.ts';

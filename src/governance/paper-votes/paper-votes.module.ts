@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { ClaimController } from './claim.controller.ts';
 import { paperVotesRegistry } from './index.ts';
 import { ObjectionController } from './objection.controller.ts';

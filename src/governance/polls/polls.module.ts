@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { pollsRegistry } from './index.ts';
 import { PollPages } from './pages/polls.controller.ts';
 import { pollTasks } from './pages/tasks.ts';

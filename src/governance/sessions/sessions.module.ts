@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
-import { provideFinder } from '#web/search/finder.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
+import { provideFinder } from '#web/finder.ts';
 import { sessionsRegistry } from './index.ts';
 import { BarrierController, EmergencyController, RallyController } from './mandates.controller.ts';
 import { SessionDocuments } from './documents.service.ts';

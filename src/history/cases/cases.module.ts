@@ -1,7 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideFinder } from '#web/search/finder.ts';
-import { provideTasks } from '#web/tasks.ts';
+import { provideFinder } from '#web/finder.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
 import { casesRegistry } from './index.ts';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideTasks } from '#web/tasks.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { ErasureController } from './erasure.controller.ts';
 import * as handlers from './erasure.handlers.ts';
 import { erasureRegistry } from './index.ts';

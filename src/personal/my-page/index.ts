@@ -8,7 +8,6 @@ export * from './my-page.ts';
 export * from './receipt-check.ts';
 export * from './receipt.ts';
 export * from './task-source.service.ts';
-export * from './tasks.ts';
 export * from './upcoming-deadlines.ts';
 
 export const myPageRegistry: Registered = { events: [calendarAddressEvents], views: [calendarAddressesView] };

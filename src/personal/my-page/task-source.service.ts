@@ -3,7 +3,7 @@
 import type { FastifyRequest } from 'fastify';
 import type { Instant } from '#kernel';
 import type { Waiting } from './my-page.ts';
-import type { Task } from './tasks.ts';
+import type { Task } from '#web/task.ts';
 
 export abstract class TaskSource {
   abstract tasksFor(

@@ -1,6 +1,6 @@
 // Scans a label at a gate, and sends the form as if its code had been typed.
 import { sendForm } from './send-form.ts';
-import { toCameraFailure, scanQrCodes } from './yard/scanner.ts';
+import { toCameraFailure, scanQrCodes } from './scanner.ts';
 
 const LABEL = /\/(?:lots|containers)\/([0-9a-f-]{36})/;
 

@@ -16,8 +16,8 @@ import { Forms } from '../forms.ts';
 import type { Named } from '../kit/members.ts';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
-import type { Visit } from '../visit.ts';
-import { wordsIn, type Words } from '../words/index.ts';
+import type { Visit, Words } from '../visit.ts';
+import { wordsIn } from '#site/words.ts';
 import {
   deriveFormFields,
   SEARCH_BUTTON,

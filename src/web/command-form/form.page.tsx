@@ -1,7 +1,7 @@
 // The page of a form that is derived from a command.
 import type { ComponentChildren } from 'preact';
 import type { Rejection } from '#kernel';
-import { refusalText } from '../frame/refused.tsx';
+import { refusalText } from '../refused.tsx';
 import { ConcurrentEditGuard, SavedValue } from '../kit/editing.tsx';
 import { ErrorSummary, PostForm } from '../kit/form.tsx';
 import { Headline } from '../kit/headline.tsx';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
 import { CONSTRAINT, type PropertyProblem } from '#http';
 import type { PublicWhen } from '#validation';
-import { OvertakenNote, refusalText } from '../frame/refused.tsx';
+import { OvertakenNote, refusalText } from '../refused.tsx';
 import type { Visit } from '../visit.ts';
 import { publicNoteFor } from './public-note.tsx';
 

@@ -1,3 +1,4 @@
+import type { Page } from '#runtime';
 import type { Visit } from '../visit.ts';
 import { buttonClass } from './button-link.tsx';
 
@@ -43,4 +44,10 @@ export function Pager(props: Props) {
     </a>
   );
   return inline ? link : <p class={props.class}>{link}</p>;
+}
+
+/** Returns the page of an in-memory list that the request's `cursor` points to. */
+export function paginate<R>({ query }: Pick<Visit, 'query'>, rows: readonly R[], size: number): Page<R> {
+  const start = Math.max(0, Math.trunc(Number(query['cursor'])) || 0);
+  return { rows: rows.slice(start, start + size), ...(start + size < rows.length && { next: String(start + size) }) };
 }

@@ -1,6 +1,6 @@
 // Renders QR codes on the server, so that a phone can open a link from a screen or from paper.
 import qrcode from 'qrcode-generator';
-import { Remembered } from '../today/remembered.ts';
+import { Remembered } from '../remembered.ts';
 
 /** The white margin, in QR modules. Cameras need this much to detect the code. */
 const QUIET_ZONE = 4;

@@ -1,5 +1,5 @@
 // Collects what the features' texts say about their events. Any group of texts can have these two lists.
-import type { Words } from './index.ts';
+import type { Words } from '../visit.ts';
 
 type ByEventType = Readonly<Record<string, string>>;
 

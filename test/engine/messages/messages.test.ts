@@ -5,7 +5,7 @@ import { unpackTexts } from '#engine/messages/unpack.ts';
 import { intake } from '#custody/intake/texts.ts';
 import { LANGUAGES, message, packTexts, pair, sentence, type Link } from '#messages';
 import { linkTo } from '#web/kit/phrase.tsx';
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 
 describe('a message', () => {
   test('prints what people typed as it is, never as a pattern', () => {

@@ -1,5 +1,5 @@
 // Reads the whole record as somebody sees it, and finds the sentences that were not filled in.
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import { Browser } from '../../support/plain-browser.ts';
 
 /** A placeholder, an id or its first eight digits, or a value that was printed by mistake. */

@@ -2,7 +2,7 @@
 import { expect, test } from '@jest/globals';
 import { isBookkeepingEvent } from '#history/record';
 import { catalogue } from '#registry.ts';
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import { eventTextsOf } from '#web/words/event-texts.ts';
 
 const shown = catalogue.types().filter((type) => !isBookkeepingEvent(type));

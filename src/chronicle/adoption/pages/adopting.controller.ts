@@ -20,8 +20,7 @@ import {
 import { derivedId } from '#kernel';
 import { Outbound } from '#outbound';
 import { Forms } from '#web/forms.ts';
-import type { Shown } from '#web/frame/frame.tsx';
-import { Pages } from '#web/pages.ts';
+import { Pages, type Shown } from '#web/pages.ts';
 import type { Entry, Sheet } from '#governance/proposals/pages/proposing/fields/sheet.ts';
 import { openSheet, Sheets } from '#governance/proposals/pages/proposing/sheets.ts';
 import { proposalTextForm } from '#governance/proposals/pages/proposing/text.fields.tsx';

@@ -1,5 +1,6 @@
 // The dashboard's page, for any period and as of any moment.
 import { Controller } from '@nestjs/common';
+import { NoCommunity } from '#community/founding/pages/no-community.tsx';
 import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
 import { parsePeriod, SeeOther, notFound, type Html } from '#http';
@@ -7,9 +8,8 @@ import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day } 
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
-import { Lookups } from '#web/today/lookups.ts';
-import { marksOf } from '#web/today/marks.ts';
-import { NoCommunity } from '#web/today/visitors.page.tsx';
+import { Lookups } from '#governance/voting/pages/lookups.ts';
+import { marksOf } from './marks.ts';
 import type { Visit } from '#web/visit.ts';
 import { COMPARISONS, readComparedDashboard, type Dashboard } from '../index.ts';
 import { DashboardPage } from './dashboard.page.tsx';

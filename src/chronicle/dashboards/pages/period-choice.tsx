@@ -1,6 +1,6 @@
 // The row of periods to choose from, and the form for any other.
 import { stepAround, type Period, type Rejection } from '#kernel';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { Field } from '#web/kit/form.tsx';
 import type { ChartProps } from './chart-parts.tsx';
 import { dashboardPath } from './links.ts';

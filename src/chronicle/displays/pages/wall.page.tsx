@@ -2,9 +2,9 @@
 import { assetPath, Html } from '#http';
 import { dayOf, msOf } from '#kernel';
 import type { Sentence } from '#messages';
-import { Patterns } from '#web/frame/core.tsx';
+import { Patterns } from '#web/kit/patterns.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
-import type { Lookups } from '#web/today/lookups.ts';
+import type { Lookups } from '#governance/voting/pages/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '../../dashboards/index.ts';
 import { summariseIntake } from '../../dashboards/pages/headline.ts';

@@ -14,9 +14,9 @@ import {
 } from '#governance';
 import { type Instant, type Viewer } from '#kernel';
 import { listUpcomingDeadlines, type UpcomingDeadline } from '#personal/my-page';
-import { decidedSince, type Decided } from '#web/today/decided.ts';
-import type { Lookups } from '#web/today/lookups.ts';
-import { openVotes, type VoteShown } from '#web/today/votes.ts';
+import { decidedSince, type Decided } from '#governance/proposals/pages/decided.ts';
+import type { Lookups } from '#governance/voting/pages/lookups.ts';
+import { openVotes, type VoteShown } from '#governance/voting/pages/open-votes.ts';
 import type { Visit } from '#web/visit.ts';
 import { clearanceOf, type Dashboard, type MaterialShown, type ProtocolShown } from '../../dashboards/index.ts';
 import { loadDashboard } from '../../dashboards/pages/load.ts';

@@ -1,8 +1,9 @@
 // Describes how much of a downloaded documentary is proven. The download's own page and the command line share this
 // text.
+import type { Words } from '#web/visit.ts';
 import type { CheckedBundle } from '../bundle/index.ts';
 import { Formats } from '#web/formats.ts';
-import { wordsIn, type Words } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import { describeVoteResult } from './report.ts';
 
 type Lists = readonly (readonly [heading: string, lines: readonly string[]])[];

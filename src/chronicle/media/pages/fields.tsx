@@ -1,7 +1,7 @@
 // The form fields for attaching a picture, a sound or a film. The `MediumForms` service reads what they submit.
 import { publicityOf } from '#community';
 import { CONSENTS, mediumSizeLimit, mediaRejections } from '../index.ts';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, Radios } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -1,5 +1,5 @@
 // Tasks that warn stewards when a neighbour has recently rewritten or shortened its log.
-import type { Task } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
 import { allNeighbours, mayChooseNeighbours, neighboursView } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 import { findRecentHistoryConflict } from './parts.tsx';

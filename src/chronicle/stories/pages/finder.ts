@@ -1,5 +1,5 @@
 // Finds published stories, and drafts for those who may read them.
-import type { Finder } from '#web/search/finder.ts';
+import type { Finder } from '#web/finder.ts';
 import { listStoryDrafts, storiesView } from '../index.ts';
 import { parsePassages, passageToPlainText } from './markdown.tsx';
 

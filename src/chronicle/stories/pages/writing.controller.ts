@@ -22,7 +22,7 @@ import {
 } from '../index.ts';
 import { StoryResolver, type ResolvedQuote } from '../story-resolver.service.ts';
 import { Forms } from '#web/forms.ts';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import { MediumForms } from '../../media/pages/medium-forms.ts';
 import { Pages } from '#web/pages.ts';

@@ -6,8 +6,7 @@ import { formatPercentOrFraction } from '#web/kit/clause.ts';
 import { slugify } from '#web/kit/slugify.ts';
 import { Checkbox, Field, FieldGroup, Select } from '#web/kit/form.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
-import type { Visit } from '#web/visit.ts';
-import type { Words } from '#web/words';
+import type { Visit, Words } from '#web/visit.ts';
 
 /**
  * An error in a value that the user entered. `code` selects the error message. `limit` is the bound for the codes `min`

@@ -15,8 +15,7 @@ import {
   type RulesChange,
 } from '#community';
 import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } from '#http';
-import type { Visit } from '#web/visit.ts';
-import type { Words } from '#web/words';
+import type { Visit, Words } from '#web/visit.ts';
 import * as input from './inputs.tsx';
 
 const [SECOND, MINUTE, HOUR, QUARTER, YEAR] = [

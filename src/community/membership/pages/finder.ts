@@ -2,8 +2,7 @@
 import { listAppointments } from '#community';
 import { toSearchable, type Searchable } from '#engine/kernel/search';
 import { describeRoles } from '#web/kit/roles.ts';
-import { oncePerSearch, type Candidate, type Finder } from '#web/search/finder.ts';
-import { contains } from '#web/search/query.ts';
+import { contains, oncePerSearch, type Candidate, type Finder } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** The people whose names the reader may see: a list of those that contain all the words, then one for each word. */

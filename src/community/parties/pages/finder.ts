@@ -1,5 +1,5 @@
 // Finds parties by their present and former names, which are public.
-import type { Finder } from '#web/search/finder.ts';
+import type { Finder } from '#web/finder.ts';
 
 export const finder: Finder = {
   parties: ({ people, say, words: { search } }, wanted) =>

@@ -1,6 +1,7 @@
 // Serves the pages for parties (outside organisations and the community's own facilities) and their representatives.
 import { Controller } from '@nestjs/common';
 import { registrablePartyKinds, readParty, type InvitationEvent, type PartyEvent, type PartyShown } from '#community';
+import { paginate } from '#web/kit/pager.tsx';
 import { InviteRepresentative } from '../../people/invitation.commands.ts';
 import { RegisterParty, RemoveRepresentative, RetireParty, StrikeOffAffiliate } from '../party.commands.ts';
 import { materialCustodyView, listRequests, sumBalances } from '#custody';
@@ -13,7 +14,6 @@ import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { Forms } from '#web/forms.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import { sortByName } from '#web/kit/order.ts';
-import { paginate } from '#custody/ledger/pages/links.tsx';
 import { renderPartyReports } from '#custody/limits/pages/reports.page.tsx';
 import { summariseStock } from '#custody/lots/pages/stock.ts';
 import { Pages } from '#web/pages.ts';

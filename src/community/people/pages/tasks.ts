@@ -1,7 +1,8 @@
 // Builds the reader's to-do items for the founding, for memberships and for parties.
 import { listLostDeviceRelinkings } from '#community';
-import type { Task, Waiting } from '#personal/my-page';
-import { createTaskListMapper } from '#web/tasks.ts';
+import type { Waiting } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
+import { createTaskListMapper } from '#web/provide-tasks.ts';
 import { Visit } from '#web/visit.ts';
 
 /** Builds a task for each new party name that another steward has proposed and this steward can confirm. */

@@ -10,7 +10,7 @@ import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
 import { Formats } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import type { LetterMade, Letters } from './letters.ts';
 
 const hasPaperVotes = ({ community }: Visit): boolean => msOfDuration(community?.rules.canvass ?? {}) > 0;

@@ -9,7 +9,7 @@ import { unlessLagging, type ColumnReport, type HiddenRows } from '../../sheets/
 import { HiddenRowsPage } from '../../sheets/pages/hidden-rows.page.tsx';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
 import { Rejection } from '#kernel';
-import { ColumnsPage, SheetChoicePage } from '#web/kit/columns.tsx';
+import { ColumnsPage, SheetChoicePage } from '../../sheets/pages/columns.page.tsx';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Form, Page, Visiting } from '#web/routing.ts';

@@ -4,7 +4,7 @@ import { REGISTER_UPLOAD } from '../register-file.ts';
 import type { ColumnReport } from '../../sheets/index.ts';
 import { defined } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { CarriedColumns, ColumnMappingSummary, TABLE_TYPES } from '#web/kit/columns.tsx';
+import { CarriedColumns, ColumnMappingSummary, TABLE_TYPES } from '../../sheets/pages/columns.page.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';

@@ -1,6 +1,6 @@
 // The reader's tasks that come from importing a register, or from adding a member by name.
-import type { JoinableTask } from '#personal/my-page';
-import type { ReadTasks } from '#web/tasks.ts';
+import type { JoinableTask } from '#web/task.ts';
+import type { ReadTasks } from '#web/provide-tasks.ts';
 import { nameBeingAdded } from './by-name.page.tsx';
 
 export const registerTasks: ReadTasks = (visit, { imports }) =>

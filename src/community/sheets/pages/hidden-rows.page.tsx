@@ -1,6 +1,6 @@
 // Asks whether the hidden rows of a workbook count. No answer is preselected.
 import type { ComponentProps } from 'preact';
-import type { SheetChoicePage } from '#web/kit/columns.tsx';
+import type { SheetChoicePage } from './columns.page.tsx';
 import { PostForm, Radios } from '#web/kit/form.tsx';
 import { HIDDEN_ANSWERS, type HiddenRows } from '../workbook.ts';
 import { formatRanges } from './line-ranges.ts';

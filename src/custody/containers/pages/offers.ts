@@ -1,8 +1,8 @@
 // Groups the offers for a container's lots into one task, since a container is accepted or declined as a whole.
+import type { Task } from '#web/task.ts';
 import { containerById } from '../containers.queries.ts';
 import { containersView } from '../index.ts';
 import { materialCustodyView, listOpenOffersTo, type CustodyTables, type TransferRow } from '#custody';
-import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';

@@ -4,10 +4,10 @@ import { materialCustodyView } from '#custody';
 import { assertMembersOnly } from '#governance';
 import type { Html } from '#http';
 import { sortByName } from '#web/kit/order.ts';
+import { paginate } from '#web/kit/pager.tsx';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { paginate } from '../../ledger/pages/links.tsx';
 import { FactorsPage } from './factors.page.tsx';
 import { loadFactorsOf, unitsOf } from './factors.ts';
 

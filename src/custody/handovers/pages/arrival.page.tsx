@@ -3,7 +3,7 @@ import { checkArrivalAmounts } from '../../lots/arrival.ts';
 import { tolerancePercent } from '../../lot-state/tolerance.ts';
 import { loanOfLot, type CustodyTables, type LoanTables, type TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { AmountField, formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';

@@ -10,9 +10,9 @@ import {
   type TransferState,
 } from '#custody';
 import type { Page } from '#runtime';
+import { paginate } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { containerOfferTasks, offersOfUnpackedLots } from '../../containers/pages/offers.ts';
-import { paginate } from '../../ledger/pages/links.tsx';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { describeRequestedMaterial } from '../../lots/pages/requests.ts';

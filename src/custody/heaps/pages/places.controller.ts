@@ -1,5 +1,6 @@
 // Routes for listing, adding and viewing places.
 import { Controller } from '@nestjs/common';
+import { paginate } from '#web/kit/pager.tsx';
 import { RegisterPlace } from '../../movements/place.commands.ts';
 import { lotsAt } from '../../counts/index.ts';
 import { maySeePlace } from '../index.ts';
@@ -10,7 +11,6 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { paginate } from '../../ledger/pages/links.tsx';
 import { parseLotFilters, buildStockList, LOTS_PER_PAGE } from '../../lots/pages/stock.ts';
 import { PlacePage, PlacesPage } from './places.page.tsx';
 

@@ -10,14 +10,13 @@ import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { sortByName } from '#web/kit/order.ts';
-import { Pager } from '#web/kit/pager.tsx';
+import { Pager, paginate } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
 import { partyRelativeToReader } from '../../lots/pages/naming.ts';
 import { StockAndLots, type StockPageProps } from '../../lots/pages/stock.page.tsx';
 import { visiblePlaces } from './possible-changes.ts';
-import { paginate } from '../../ledger/pages/links.tsx';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 
 /** The parties that the reader can add a place for. */

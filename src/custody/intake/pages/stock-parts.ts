@@ -1,6 +1,6 @@
 // What the yard adds to the reader's tasks and to a lot's page.
+import type { Task } from '#web/task.ts';
 import { yardView } from '../yard.view.ts';
-import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { WaitingList } from '../../lots/pages/waiting.tsx';

@@ -1,4 +1,5 @@
 // The page that checks the books: both sides of each account, for all owners together or one by one.
+import { paginate } from '#web/kit/pager.tsx';
 import { ACCOUNTED, INCOMING, sumAccountTerms, type Term } from '../index.ts';
 import { maySeeBooksOf, type AccountFilter, type CheckedAccount } from '../ledger.queries.ts';
 import { add } from '#kernel';
@@ -10,7 +11,7 @@ import { sortByName } from '#web/kit/order.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { buildHref, materialName, LedgerPager, paginate, type LedgerProps } from './links.tsx';
+import { buildHref, materialName, LedgerPager, type LedgerProps } from './links.tsx';
 import { inLargeUnits } from '../../lots/pages/stock.ts';
 
 const PAGE_SIZE = 20;

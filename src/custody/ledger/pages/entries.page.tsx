@@ -9,7 +9,7 @@ import type { Quantity } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
+import { HappenedAndRecordedDates } from './timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';

@@ -6,7 +6,7 @@ import { ledgerView, type LedgerEntryRow } from '../index.ts';
 import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
-import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
+import { HappenedAndRecordedDates } from './timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatSignedAmount } from './entries.page.tsx';
 import { formatLotName, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';

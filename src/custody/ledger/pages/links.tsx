@@ -18,12 +18,6 @@ export function buildHref(visit: Visit, path: string, query: Readonly<Record<str
 
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 
-/** Returns the page of an in-memory list that the request's `cursor` points to. */
-export function paginate<R>({ query }: Pick<Visit, 'query'>, rows: readonly R[], size: number): Page<R> {
-  const start = Math.max(0, Math.trunc(Number(query['cursor'])) || 0);
-  return { rows: rows.slice(start, start + size), ...(start + size < rows.length && { next: String(start + size) }) };
-}
-
 /** A pager whose link keeps all of the current URL's filters. */
 export const LedgerPager = ({ visit, page }: { readonly visit: Visit; readonly page: Page<unknown> }) => (
   <Pager

@@ -1,5 +1,6 @@
 // Shows where a lot came from and where it went: totals first, then the steps. `?steps=up` and `?ends=up` show the full
 // lists.
+import { paginate } from '#web/kit/pager.tsx';
 import { maySeeBooksOf } from '../ledger.queries.ts';
 import type { Trace, TraceEnd, TraceStep } from '../trace.ts';
 import type { Quantity } from '#kernel';
@@ -8,7 +9,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotName, formatNonBreakingLotNumber, materialInSentence } from '../../lots/pages/naming.ts';
-import { buildHref, LedgerPager, paginate, type LedgerProps } from './links.tsx';
+import { buildHref, LedgerPager, type LedgerProps } from './links.tsx';
 import {
   farEndOfStep,
   sortLargestFirst,

@@ -1,6 +1,5 @@
 // A loan on its lot's page, with the one step that the reader can take: accept it, give it back, or record its return.
 import type { ComponentChildren } from 'preact';
-import { pickNoticeLanguage } from '#community';
 import {
   isLoanOverdue,
   viewerActsFor,
@@ -15,7 +14,6 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Badge } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { wordsIn } from '#web/words';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { ActionPanel, offersPathOf } from '../../lots/pages/answers.page.tsx';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
@@ -125,7 +123,7 @@ export function AcceptLoanForm(seen: LoanOnLot & { readonly offer: TransferRow }
     offer: { sentAt },
   } = seen;
   const { accept: words } = visit.words.custody.loans;
-  const { location } = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).custody.loans;
+  const { location } = visit.communityWords.custody.loans;
   return (
     <ActionPanel title={words.title}>
       <p>

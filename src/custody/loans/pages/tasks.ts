@@ -9,7 +9,7 @@ import {
   type LotRow,
 } from '#custody';
 import { after } from '#kernel';
-import type { Task } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';

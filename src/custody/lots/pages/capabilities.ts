@@ -1,8 +1,8 @@
 // Combines the pages of custody's sub-features, with the most used first.
 import type { CustodyTables, LotRow } from '#custody';
-import type { Task } from '#personal/my-page';
 import { casesOnLots } from '#history/cases/pages/on-subject.tsx';
-import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
+import { buildLotHoldNotice } from '../../holds/pages/on-lot.tsx';
+import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import type { LotParts } from './custody-pages.ts';
 import { salesParts } from '../../sales/pages/stock-parts.tsx';

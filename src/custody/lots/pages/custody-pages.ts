@@ -1,7 +1,7 @@
 // What a custody sub-feature contributes to the reader's tasks and to a lot's page.
 import type { VNode } from 'preact';
 import type { CustodyTables, LotRow } from '#custody';
-import type { Task } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface Link {

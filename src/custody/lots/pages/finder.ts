@@ -12,7 +12,7 @@ import {
   type LotRow,
 } from '#custody';
 import { maySee } from '#kernel';
-import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import type { Candidate, Finder, Wanted } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeLoan } from '../../loans/pages/describe-loan.ts';
 import { withoutOutsiders } from './community-stock.ts';

@@ -2,7 +2,6 @@
 import { applyDecorators, Injectable } from '@nestjs/common';
 import { IsUUID, ValidateIf } from 'class-validator';
 import { RegisterParty } from '#community/parties/party.commands.ts';
-import { pickNoticeLanguage } from '#community';
 import { RegisterPlace } from '../../movements/place.commands.ts';
 import { materialCustodyView } from '#custody';
 import { Commands, edgeRejections, toValidatedCommand, type Acting } from '#http';
@@ -13,7 +12,6 @@ import { listActiveParties, type Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { wordsIn } from '#web/words';
 import { partyCommandId } from './refused-buyers.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
@@ -117,7 +115,7 @@ export class InlineRegistration {
    */
   async resolveRecipient(visit: Visit, acting: Acting, { to, newParty }: ChosenRecipient): Promise<string> {
     if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) {
-      const name = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).custody.sales.privateBuyers;
+      const name = visit.communityWords.custody.sales.privateBuyers;
       const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
       return this.runInOwnName(shared, acting, privateBuyersCommandId(visit));
     }

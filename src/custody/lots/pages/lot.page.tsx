@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { DatedBinding, StandingBarrier } from '#governance';
 import { describeStart } from '#governance/proposals/pages/start.ts';
-import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { describeClauseForLot } from '#web/kit/clause.ts';

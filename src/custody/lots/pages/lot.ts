@@ -3,7 +3,7 @@ import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol } from '#governance';
 import type { Instant } from '#kernel';
 import type { Sentence } from '#messages';
-import type { Mark } from '#web/frame/core.tsx';
+import type { Mark } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Method } from '../../lot-state/lot.events.ts';
 import {

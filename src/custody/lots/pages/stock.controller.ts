@@ -4,6 +4,7 @@ import { findEmptyLotByNumber, materialCustodyView, sumBalances, type CustodyTab
 import { protocolStatusView } from '#governance';
 import { runInSteps, notFound, SeeOther, Views, type Html } from '#http';
 import { sortByName } from '#web/kit/order.ts';
+import { paginate } from '#web/kit/pager.tsx';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -11,7 +12,6 @@ import { CataloguePage, MaterialPage, type CatalogueData } from './catalogue.pag
 import { withoutOutsiders } from './community-stock.ts';
 import { loadFactorsOf } from '../../factors/pages/factors.ts';
 import { withLaterEntries } from '../../ledger/pages/later.page.tsx';
-import { paginate } from '../../ledger/pages/links.tsx';
 import { parseLotFilters, loadStockList } from './stock.ts';
 import { StockPage } from './stock.page.tsx';
 import { renderLockedNotice } from '#governance/sessions/pages/mandates/locked-notice.tsx';

@@ -1,7 +1,8 @@
 // Tasks that come from offers, requests and the yard.
 import { loansView, materialCustodyView, listOpenOffersTo, type CustodyTables } from '#custody';
-import type { Task, Waiting } from '#personal/my-page';
-import { createTaskListMapper } from '#web/tasks.ts';
+import type { Waiting } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
+import { createTaskListMapper } from '#web/provide-tasks.ts';
 import { Visit } from '#web/visit.ts';
 import { custodyTasks } from './capabilities.ts';
 import { offersOfUnpackedLots } from '../../containers/pages/offers.ts';

@@ -1,7 +1,7 @@
 // Components and formatting shared by the pages of facilities, runs and yields.
 import type { CustodyTables } from '#custody';
 import type { Quantity, Rejection } from '#kernel';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';

@@ -10,7 +10,7 @@ import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { areManyMembers, type Named } from '#web/kit/members.ts';
 import { Pages } from '#web/pages.ts';
-import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
+import { buildLotHoldNotice } from '../../holds/pages/on-lot.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { withRationsLeft } from '../../limits/pages/rations.ts';

@@ -2,7 +2,7 @@
 import type { ColumnReport, HiddenRows } from '#community';
 import { HiddenRowsPage } from '#community/sheets/pages/hidden-rows.page.tsx';
 import { defined } from '#kernel';
-import { ColumnsPage, SheetChoicePage } from '#web/kit/columns.tsx';
+import { ColumnsPage, SheetChoicePage } from '#community/sheets/pages/columns.page.tsx';
 import { CarriedFields, type Step } from './step.tsx';
 
 const withoutUnnamedAnswers = (answers: readonly string[] = []): string[] =>

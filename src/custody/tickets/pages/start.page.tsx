@@ -3,7 +3,7 @@ import { MAX_LISTED } from '../reading/findings.ts';
 import { TICKET_UPLOAD } from '../rejections.ts';
 import type { TicketTables } from '../ticket-files.view.ts';
 import type { TicketFileOptions } from '../ticket-file.commands.ts';
-import { TABLE_TYPES } from '#web/kit/columns.tsx';
+import { TABLE_TYPES } from '#community/sheets/pages/columns.page.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { listActiveParties } from '#web/kit/members.ts';

@@ -9,7 +9,7 @@ import type { CheckedUpload } from '../ticket-uploads.service.ts';
 import type { TicketFileOptions } from '../ticket-file.commands.ts';
 import type { Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { CarriedColumns, ColumnMappingSummary } from '#web/kit/columns.tsx';
+import { CarriedColumns, ColumnMappingSummary } from '#community/sheets/pages/columns.page.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';

@@ -17,9 +17,8 @@ import {
   SentFile,
   type Html,
 } from '#http';
-import type { Shown } from '#web/frame/frame.tsx';
 import { encodeCarriedFile } from '#web/kit/kept-file.ts';
-import { Pages } from '#web/pages.ts';
+import { Pages, type Shown } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';

@@ -1,7 +1,7 @@
 // Tasks on the Today page for calls that still need something. A task disappears once the reader has pledged.
+import type { JoinableTask } from '#web/task.ts';
 import { callsView, listPledges, listRunningCalls, type CallDetails } from '../index.ts';
 import { after } from '#kernel';
-import type { JoinableTask } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge } from './pledge.form.tsx';

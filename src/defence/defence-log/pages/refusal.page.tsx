@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { DeniedOfferRow, RefusedRequest } from '../index.ts';
-import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';

@@ -1,5 +1,5 @@
 // Finds incidents by kind, place and outcome. Their notes are encrypted, so they are not searched.
-import type { Finder } from '#web/search/finder.ts';
+import type { Finder } from '#web/finder.ts';
 import { maySeeIncidents } from '../incidents.queries.ts';
 import { incidentsView } from '../index.ts';
 import { incidentTitle } from './subject.ts';

@@ -1,6 +1,6 @@
 // One urgent task for each open incident that the reader may see.
 import { incidentsView, listWholeIncidents } from '../index.ts';
-import type { ReadTasks } from '#web/tasks.ts';
+import type { ReadTasks } from '#web/provide-tasks.ts';
 import { incidentTitle } from './subject.ts';
 
 export const incidentsTasks: ReadTasks = async (visit) =>

@@ -4,7 +4,7 @@ import type { GovernanceTables, mandatesView } from '#governance';
 import { Rejection } from '#kernel';
 import type { GateCheck } from '../index.ts';
 import type { ReaderOf } from '#runtime';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { Field, Select } from '#web/kit/form.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';

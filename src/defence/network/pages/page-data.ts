@@ -2,6 +2,7 @@
 // URL.
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { mandatesView } from '#governance';
+import { paginate } from '#web/kit/pager.tsx';
 import {
   networkView,
   toNetworkPlace,
@@ -13,7 +14,7 @@ import {
 import type { Page } from '#runtime';
 import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
 import { sortByName } from '#web/kit/order.ts';
-import { buildHref, paginate } from '#custody/ledger/pages/links.tsx';
+import { buildHref } from '#custody/ledger/pages/links.tsx';
 import type { Visit } from '#web/visit.ts';
 
 const MAX_DRAWN = 24;

@@ -1,6 +1,6 @@
 // The reader's tasks that come from sabotage reports. Today shows each in its incident's row.
-import type { JoinableTask } from '#personal/my-page';
-import type { ReadTasks } from '#web/tasks.ts';
+import type { JoinableTask } from '#web/task.ts';
+import type { ReadTasks } from '#web/provide-tasks.ts';
 import { reportSectionPath, sabotageSiteName } from './report.ts';
 
 export const sabotageTasks: ReadTasks = (visit, waiting) => {

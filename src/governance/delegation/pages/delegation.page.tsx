@@ -2,7 +2,7 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Named } from '#web/kit/members.ts';
-import { describeDelegationScope } from '#web/kit/scope.ts';
+import { describeDelegationScope } from './scope.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { DelegationShown } from '../delegation.queries.ts';

@@ -1,6 +1,6 @@
 // Asks members to support the proposals that wait to be admitted, or that a steward has declined.
 import { after } from '#kernel';
-import type { Task } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { sponsorKey, sponsorsView } from '../sponsors.view.ts';
 import { proposalsAwaitingAdmission, proposalsDeclinedSince } from '../../protocol-status/awaiting.queries.ts';

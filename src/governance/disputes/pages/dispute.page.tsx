@@ -1,6 +1,6 @@
 // The page of a disputed vote: the complaint, the count, the judges and their ruling.
 import type { Page } from '#runtime';
-import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';

@@ -7,8 +7,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { Badge, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
-import type { Visit } from '#web/visit.ts';
-import type { Words } from '#web/words';
+import type { Visit, Words } from '#web/visit.ts';
 import type { Finding, JudgeRole } from '../dispute.events.ts';
 
 /** A dispute in a line: for lists, and for the top of its page. */

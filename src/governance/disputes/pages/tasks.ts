@@ -1,7 +1,7 @@
 // Asks the people named in a dispute for their side, and tells those who disputed a vote how it ended.
 import { after } from '#kernel';
-import type { Task } from '#personal/my-page';
 import { OUTCOME_SHOWN_FOR } from '#history/cases/pages/tasks.ts';
+import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { disputesView, listUnheardIn, type DisputeTables } from '../dispute.view.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';

@@ -1,6 +1,7 @@
 // Tasks of polling officers, trustees and the stewards who oversee a vote.
-import type { JoinableTask, Task, Waiting } from '#personal/my-page';
-import { createTaskListMapper } from '#web/tasks.ts';
+import type { Waiting } from '#personal/my-page';
+import type { JoinableTask, Task } from '#web/task.ts';
+import { createTaskListMapper } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { pollingView } from '../paper-votes.view.ts';
 import { VOTING_STATES } from '../../proposal-state/proposal.ts';

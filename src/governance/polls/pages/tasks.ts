@@ -1,5 +1,5 @@
 // Asks members to answer the open polls, until they have.
-import type { Task } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { isPollOpen } from '../poll.ts';
 import { pollsView, replyKey } from '../polls.view.ts';

@@ -1,6 +1,6 @@
 // The steward's choice on a submitted proposal: open its vote at once, admit it for discussion, or decline it.
 import { after } from '#kernel';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { willBeSealed } from '../../privacy/pages/keys.ts';
 import { IS_URGENT, OPENS_VOTE } from './admit.form.ts';

@@ -1,6 +1,7 @@
 // The tasks that proposals and votes put on the reader's to-do list.
-import type { Task, Waiting } from '#personal/my-page';
-import { createTaskListMapper } from '#web/tasks.ts';
+import type { Waiting } from '#personal/my-page';
+import type { Task } from '#web/task.ts';
+import { createTaskListMapper } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';

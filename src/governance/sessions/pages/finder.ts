@@ -1,6 +1,6 @@
 // Finds meetings by their title, agenda and minutes, their agreements, and barriers.
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import type { Candidate, Finder, Wanted } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import { mandatesView } from '../mandates.view.ts';
 import type { SessionRow } from '../sessions.queries.ts';

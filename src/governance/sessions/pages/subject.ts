@@ -1,6 +1,6 @@
 // The session that a page is about, and its marks on the timeline.
 import { notFound, type LogReader } from '#http';
-import type { Mark } from '#web/frame/core.tsx';
+import type { Mark } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import { sessionsView } from '../sessions.view.ts';

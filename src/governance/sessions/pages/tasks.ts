@@ -1,8 +1,9 @@
 // The reader's tasks that come from sessions.
 import { addDays, after, instantOf, msOfLocalTime } from '#kernel';
-import type { JoinableTask, Task, Waiting } from '#personal/my-page';
+import type { Waiting } from '#personal/my-page';
+import type { JoinableTask, Task } from '#web/task.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import type { ReadTasks } from '#web/tasks.ts';
+import type { ReadTasks } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { earlyCloseTasks } from './early-close.page.tsx';
 import { handsTasks } from '../../show-of-hands/pages/hands.ts';

@@ -1,8 +1,8 @@
 // Tells a dispute to somebody who has nothing but its case file: the complaint, the answer, the opinions and the end.
+import type { Words } from '#web/visit.ts';
 import type { HandoverFound, Hearing, OwnClaim, RulingFound, StatementFound, Summary } from '../index.ts';
 import type { Quantity } from '#kernel';
 import type { Formats } from '#web/formats.ts';
-import type { Words } from '#web/words';
 import { capitalise, type CaseFileNames } from './names.ts';
 
 /** A sentence of the service's, or something that a person wrote. */

@@ -1,6 +1,6 @@
 // What a case file calls people: by name if it includes names, and otherwise by their part in the dispute or a letter.
+import type { Words } from '#web/visit.ts';
 import { listHandoversFound, listPeopleHeard, type Cover, type Findings, type Label } from '../index.ts';
-import type { Words } from '#web/words';
 
 type Labels = Readonly<Record<string, Label>>;
 

@@ -1,6 +1,6 @@
 // Works out each person's role in a case file's entries, such as proposer, complainant or judge.
 import { isUuid, type Recorded } from '#kernel';
-import type { Words } from '#web/words';
+import type { Words } from '#web/visit.ts';
 
 type Part = keyof Words['caseFiles']['file']['parts'];
 

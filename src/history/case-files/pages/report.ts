@@ -1,6 +1,7 @@
 // Tells what a case file says, and how much of it is proven. The file, the verify page and the command line all use
 // this report.
 import type { Language } from '#messages';
+import type { Words } from '#web/visit.ts';
 import {
   listHandoversFound,
   type HandoverFound,
@@ -14,7 +15,7 @@ import {
 import { formatNonBreakingLotNumber } from '#custody/lots/pages/naming.ts';
 import { isPositive, subtract, type Quantity } from '#kernel';
 import { Formats } from '#web/formats.ts';
-import { wordsIn, type Words } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import { tellAccount, type Chapter } from './account.ts';
 import { capitalise, CaseFileNames } from './names.ts';
 

@@ -3,7 +3,7 @@ import { listYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '../i
 import { answerDeadline } from '#governance';
 import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from '#governance/disputes/pages/layout.tsx';
 import { msOf } from '#kernel';
-import { CaseFileLink } from '../../case-files/pages/link.tsx';
+import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { PostForm } from '#web/kit/form.tsx';

@@ -4,7 +4,7 @@ import { disputesView } from '#governance';
 import { listVisibleDisputes, summariseVoteDispute } from '#governance/disputes/pages/dispute.ts';
 import { describeOpening, type DisputeSummary } from '#governance/disputes/pages/layout.tsx';
 import { findProposals } from '#governance/proposals/pages/finder.ts';
-import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import type { Candidate, Finder, Wanted } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, summariseCase } from './subject.ts';
 

@@ -3,7 +3,7 @@ import type { NamedSubject } from '../index.ts';
 import type { CaseOutlook } from '../outlook.service.ts';
 import { NamingField } from '#governance/disputes/pages/naming.tsx';
 import { defined, type Rejection } from '#kernel';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';

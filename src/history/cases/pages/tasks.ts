@@ -1,6 +1,7 @@
 // Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
 import { listWordings } from '#community';
 import { answerDeadline } from '#governance';
+import type { Task } from '#web/task.ts';
 import {
   casesView,
   listCases,
@@ -12,7 +13,6 @@ import {
 } from '../index.ts';
 import { listTransfers } from '#custody';
 import { after, msOf } from '#kernel';
-import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
 

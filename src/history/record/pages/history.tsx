@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { instantOf } from '#kernel';
 import { Phrase } from '#web/kit/phrase.tsx';
-import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
+import { HappenedAndRecordedDates } from '#custody/ledger/pages/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Line } from './histories.ts';
 

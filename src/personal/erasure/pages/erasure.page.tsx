@@ -1,7 +1,7 @@
 // The erasure page: what is removed, what is kept, the current status and the reader's next step.
 import type { VNode } from 'preact';
 import { isUuid, type Instant, type Rejection } from '#kernel';
-import { refusalText } from '#web/frame/refused.tsx';
+import { refusalText } from '#web/refused.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';

@@ -1,6 +1,6 @@
 // The reader's tasks that come from requests for erasure.
+import type { Task } from '#web/task.ts';
 import { erasuresView } from '../index.ts';
-import type { Task } from '../../my-page/index.ts';
 import type { Visit } from '#web/visit.ts';
 
 export async function erasureTasks(visit: Visit): Promise<Task[]> {

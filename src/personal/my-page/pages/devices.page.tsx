@@ -1,10 +1,10 @@
 // The browsers that the reader is signed in on, and how to sign in on another.
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { Fold } from '#web/kit/fold.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { Fold } from '#web/today/entries.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ListedDevice } from './my-page-data.ts';
 

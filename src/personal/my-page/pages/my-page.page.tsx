@@ -11,7 +11,7 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
-import { describeDelegationScope } from '#web/kit/scope.ts';
+import { describeDelegationScope } from '#governance/delegation/pages/scope.ts';
 import { Section } from '#web/kit/section.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';

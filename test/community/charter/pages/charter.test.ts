@@ -8,7 +8,7 @@ import { InputError, type Input } from '#community/charter/pages/inputs.tsx';
 import { describeCharterRule } from '#community/charter/pages/sentences.ts';
 import { SETTINGS } from '#community/charter/pages/settings.tsx';
 import { USUAL_EMERGENCY, withSuggestedRules } from '#community/charter/pages/suggested-rules.ts';
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';

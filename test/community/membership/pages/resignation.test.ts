@@ -1,6 +1,6 @@
 // Leaving the community from My page.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';

@@ -1,7 +1,7 @@
 // Which answers settle an entry in the keeper's phone, and which make it try again.
 import { mock } from 'node:test';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { sendEntry } from '#web/browser/yard/api-client.ts';
+import { sendEntry } from '#custody/intake/pages/browser/api-client.ts';
 import type { Entry } from '#custody/intake/pages/screens';
 import { intake } from '#custody/intake/texts.ts';
 

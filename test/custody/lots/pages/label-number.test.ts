@@ -1,6 +1,6 @@
 // Every search for a lot accepts its number as printed on the label.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { personIdForNumber, REGISTER_KEY } from '#community';
-import { wordsIn } from '#web/words';
+import { wordsIn } from '#site/words.ts';
 import { biolithic } from '../../../cli/biolithic.ts';
 import { roundsChecked } from '../../../support/case-file.ts';
 import { journey } from '../../../support/journey.ts';

@@ -1,0 +1,58 @@
+// The yard app's HTTP requests. Each throws unless the server gives a definite answer.
+import { YARD_DATA, type Entry, type EntryResult, type Yard, type YardWords } from '#custody/intake/pages/screens';
+import { timeLimit } from '#web/browser/time-limit.ts';
+
+const TIMEOUT_MS = 20_000;
+const PHOTO_TIMEOUT_MS = 180_000;
+
+/** HTTP statuses that mean the request's body is at fault. */
+const BAD_CONTENT = [400, 413, 415, 422];
+const FINAL = [...BAD_CONTENT, 403, 404, 409];
+
+/** `yard` is undefined if no member is signed in. */
+export async function fetchYard(): Promise<{
+  readonly yard: Yard | undefined;
+  readonly html: string;
+  readonly headers: Headers;
+}> {
+  const answer = await fetch('/yard', { headers: { accept: 'text/html' }, signal: timeLimit(TIMEOUT_MS) });
+  const html = await answer.text();
+  // Check that the page is ours, and not a Wi-Fi hotspot's sign-in page.
+  if (!answer.ok || !html.includes('data-position=')) throw new Error(`the yard did not answer: ${answer.status}`);
+  const json = new RegExp(`id="${YARD_DATA}">([^<]+)`).exec(html)?.[1];
+  return { yard: json === undefined ? undefined : (JSON.parse(json) as Yard), html, headers: answer.headers };
+}
+
+/** Returns the JSON response, or the HTTP status if the request is permanently refused. */
+async function postOrStatus<T>(
+  path: string,
+  headers: Record<string, string>,
+  body: Blob | string,
+  timeoutMs: number,
+): Promise<T | number> {
+  const answer = await fetch(path, { method: 'POST', headers, body, signal: timeLimit(timeoutMs) });
+  if (FINAL.includes(answer.status)) return answer.status;
+  if (!answer.ok) throw new Error(`${path} answered ${answer.status}`);
+  return (await answer.json()) as T;
+}
+
+export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words: YardWords): Promise<EntryResult> {
+  const toRefusedResult = (status: number, badContent: string): EntryResult => ({
+    state: 'refused',
+    why: BAD_CONTENT.includes(status) ? badContent : `${words.entries.turnedAway} (HTTP ${status})`,
+  });
+  const filed =
+    photo &&
+    (await postOrStatus<{ hash: string }>('/evidence', { 'idempotency-key': `${key}-photo` }, photo, PHOTO_TIMEOUT_MS));
+  if (typeof filed === 'number') return toRefusedResult(filed, words.entries.badPhoto);
+  const entry = {
+    ...draft,
+    keeper,
+    occurredAt: new Date(at).toISOString(),
+    body: { ...draft.body, evidence: filed && [filed.hash] },
+  };
+  // This is a page route, not an API route, so the router only finds it if `accept` includes HTML.
+  const headers = { accept: 'application/json, text/html', 'content-type': 'application/json', 'idempotency-key': key };
+  const outcome = await postOrStatus<EntryResult>('/yard/entries', headers, JSON.stringify(entry), TIMEOUT_MS);
+  return typeof outcome === 'number' ? toRefusedResult(outcome, words.entries.unreadable) : outcome;
+}

@@ -1,0 +1,210 @@
+// Lists the entries stored on this phone, each with its status.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { MaterialSwatch } from '#web/kit/material.tsx';
+import {
+  isChangeable,
+  isPending,
+  isAboveZero,
+  type CountQuestion,
+  type Entry,
+  type Screen,
+} from '#custody/intake/pages/screens';
+import { resolveLotId, isHeldUp } from './expected.ts';
+import type { Outbox } from './outbox.ts';
+
+interface Props extends Screen {
+  readonly outbox: Outbox;
+  /** Saves a change to the outbox, and returns to the yard's home screen. */
+  readonly commit: (change: () => Promise<boolean | void>) => void;
+}
+
+type EntryProps = Props & { readonly entry: Entry };
+
+function describeEntry({ say, entry: { draft, at, status } }: EntryProps): string {
+  const went = status.state === 'recorded' ? status.went : undefined;
+  const party = say.name(went?.to ?? draft.party, draft.newParty);
+  return `${say.words.did[draft.kind]({ party })}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
+}
+
+function describeStatus({
+  yard,
+  say: {
+    words: { entries: words },
+  },
+  outbox,
+  entry,
+}: EntryProps): string | undefined {
+  const { status } = entry;
+  if (isHeldUp(entry, outbox.entries)) return words.heldUp;
+  if (status.state === 'sent') return words.sent;
+  if (status.state === 'needs-second') return words.needsSecond;
+  if (status.state === 'open-matter') return [status.why, ...(status.rules ?? []).map(({ name }) => name)].join(' ');
+  const offer = status.state === 'recorded' ? yard.offers.find(({ transfer }) => transfer === status.id) : undefined;
+  return offer && (offer.needsSecond ? words.needsSecond : words.notAccepted);
+}
+
+/** The URL of the lot or open matter that an entry created. Undefined while offline. */
+function recordHrefOf({ outbox, entry: { status, draft } }: EntryProps): string | undefined {
+  if (outbox.connection !== 'online') return undefined;
+  if (status.state !== 'recorded') return status.state === 'open-matter' ? '/open-matters' : undefined;
+  if (draft.kind === 'intake') return `/lots/${status.id}`;
+  return `/lots/${status.went?.lot ?? resolveLotId(draft.lot ?? '', outbox.entries)}`;
+}
+
+/** Summarises an entry. If the load was corrected later, shows the corrected amount. */
+function EntrySummary(props: EntryProps) {
+  const {
+    yard,
+    say,
+    entry: { draft, status },
+  } = props;
+  const { entries: words } = say.words;
+  const quantity = status.state === 'recorded' ? yard.corrected[status.id] : undefined;
+  if (!quantity)
+    return (
+      <>
+        <b>{say.what(draft)}</b> {describeEntry(props)} <em>{describeStatus(props)}</em>
+      </>
+    );
+  if (!isAboveZero(quantity))
+    return (
+      <>
+        <b>
+          <s>{say.what(draft)}</s>
+        </b>{' '}
+        {describeEntry(props)} <em>{words.struckOut}</em>
+      </>
+    );
+  return (
+    <>
+      <b>{say.what({ ...draft, quantity })}</b> {describeEntry(props)}{' '}
+      <em>{words.corrected({ amount: say.amount(draft.quantity) })}</em>
+    </>
+  );
+}
+
+function EntryRow(props: EntryProps) {
+  const { say, entry } = props;
+  const href = recordHrefOf(props);
+  const text = <EntrySummary {...props} />;
+  return (
+    <li>
+      <MaterialSwatch code={entry.draft.material} />
+      {href ? <a href={href}>{text}</a> : <span>{text}</span>}
+      {isChangeable(entry) && <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>}
+    </li>
+  );
+}
+
+export function DiscardButton({ say, outbox, commit, entry }: Omit<EntryProps, 'yard'>) {
+  const { drop, reallyDrop } = say.words.entries;
+  const confirmAndDiscard = () =>
+    confirm(reallyDrop({ goods: say.what(entry.draft) })) && commit(() => outbox.change(entry, null));
+  return (
+    <button class="as-link" onClick={confirmAndDiscard}>
+      {drop}
+    </button>
+  );
+}
+
+/** Asks whether a stock count already included the entry's load. The entry waits until the keeper answers. */
+function StockCountQuestion({
+  question,
+  why,
+  ...props
+}: EntryProps & { readonly question: CountQuestion; readonly why: string }) {
+  const { say, outbox, commit, entry } = props;
+  const { draft, fields } = entry;
+  const renderAnswerButton = (inCount: 'yes' | 'no') => {
+    const answered = { draft: { ...draft, body: { ...draft.body, inCount } }, fields };
+    return (
+      <button class="btn line" onClick={() => commit(() => outbox.change(entry, answered))}>
+        {question[inCount]}
+      </button>
+    );
+  };
+  return (
+    <div class="yours yard-refused" role="alert">
+      <h2>{question.text}</h2>
+      <p>
+        <b>{say.what(draft)}</b> {describeEntry(props)}
+      </p>
+      <p>{why}</p>
+      <div class="acts">
+        {renderAnswerButton('yes')}
+        {renderAnswerButton('no')}
+        <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>
+      </div>
+    </div>
+  );
+}
+
+function RefusedEntryAlert(props: EntryProps) {
+  const { say, outbox, commit, entry } = props;
+  const { entries: words } = say.words;
+  if (entry.status.state !== 'refused') return null;
+  const { why, question, rules = [] } = entry.status;
+  if (question) return <StockCountQuestion {...props} question={question} why={why} />;
+  return (
+    <div class="yours yard-refused" role="alert">
+      <svg aria-hidden="true">
+        <rect width="100%" height="100%" fill="url(#p-no)" />
+      </svg>
+      <h2>{words.refused({ goods: say.what(entry.draft) })}</h2>
+      <p>{describeEntry(props)}</p>
+      <p>{why}</p>
+      {rules.map(({ name, decided, link }) => (
+        <p>
+          <b>{name}</b>
+          <br />
+          {decided} <a href={link.href}>{link.text}</a>
+        </p>
+      ))}
+      <div class="acts">
+        <ButtonLink href={`/yard?entry=${entry.order}`}>{words.change}</ButtonLink>
+        {!entry.draft.hasMoved && (
+          <button class="btn line" onClick={() => commit(() => outbox.resendAsMoved(entry))}>
+            {words.hasMoved}
+          </button>
+        )}
+        <DiscardButton {...props} />
+      </div>
+    </div>
+  );
+}
+
+export function OutboxEntries(props: Props) {
+  const {
+    outbox: { entries, ofOthers, opensOffline, isPersistent, hasUnrecorded },
+    say: {
+      words: { entries: words },
+    },
+  } = props;
+  const renderEntryList = (title: string, belongs: (entry: Entry) => boolean) =>
+    entries.some(belongs) && (
+      <>
+        <h2>{title}</h2>
+        <ul class="yard-rows" aria-label={title} aria-live="polite">
+          {entries
+            .filter(belongs)
+            .reverse()
+            .map((entry) => (
+              <EntryRow key={entry.order} {...props} entry={entry} />
+            ))}
+        </ul>
+      </>
+    );
+  return (
+    <>
+      {entries.map((entry) => (
+        <RefusedEntryAlert key={entry.order} {...props} entry={entry} />
+      ))}
+      {renderEntryList(words.waiting, isPending)}
+      {renderEntryList(words.openMatters, ({ status }) => status.state === 'open-matter')}
+      {renderEntryList(words.recorded, ({ status }) => status.state === 'recorded')}
+      {ofOthers > 0 && <p class="yard-note">{words.ofOthers({ count: ofOthers })}</p>}
+      {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
+      {!isPersistent && <p class={hasUnrecorded ? 'yard-note' : 'yard-note soft small'}>{words.mayBeCleared}</p>}
+    </>
+  );
+}

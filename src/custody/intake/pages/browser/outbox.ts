@@ -1,0 +1,192 @@
+// The yard app's outbox. Each entry is stored first, then retried unchanged with the same idempotency key until the
+// server answers.
+import {
+  isChangeable,
+  isPending,
+  type Entry,
+  type FilledForm,
+  type Yard,
+  type YardWords,
+} from '#custody/intake/pages/screens';
+import { forgetCopiesExcept } from '#web/browser/copy.ts';
+import { newIdempotencyKey } from '#web/browser/new-key.ts';
+import { cacheYardPage } from './copy.ts';
+import { isHeldUp } from './expected.ts';
+import { fetchYard, sendEntry } from './api-client.ts';
+import type { EntryStore } from './store.ts';
+
+/** How long the phone keeps showing entries that the server has recorded. */
+const KEEP_RECORDED_MS = 86_400_000;
+/** The localStorage key that holds how far the phone's clock is behind the server's. */
+const CLOCK_OFFSET_KEY = 'yard-clock';
+
+const isOnRecord = ({ status }: Entry): boolean => status.state === 'recorded' || status.state === 'open-matter';
+
+/**
+ * Asks the browser to make storage persistent, or whether it already is. Returns false where `navigator.storage` is
+ * missing: over plain HTTP, and in some builds of WebKit.
+ */
+async function askStorage(question: 'persist' | 'persisted'): Promise<boolean> {
+  const { storage }: { readonly storage?: Partial<StorageManager> } = navigator;
+  return (await storage?.[question]?.().catch(() => false)) ?? false;
+}
+
+export class Outbox {
+  entries: readonly Entry[] = [];
+  /** The number of unrecorded entries that belong to other users of this phone. */
+  ofOthers = 0;
+  connection: 'online' | 'offline' | 'signed-out' = 'online';
+  opensOffline = true;
+  /** If false, the browser may delete the entries, as Safari does after seven days without a visit. */
+  isPersistent = true;
+  /** The `order` of the entry being edited. Neither it nor any later entry is sent meanwhile. */
+  held: number | undefined;
+  onChange: () => void = () => {};
+  private isSyncing = false;
+  private isDue = false;
+
+  constructor(
+    private readonly store: EntryStore,
+    public yard: Yard,
+    readonly words: YardWords,
+  ) {}
+
+  get hasPending(): boolean {
+    return this.entries.some(isPending);
+  }
+
+  get hasUnrecorded(): boolean {
+    return !this.entries.every(isOnRecord);
+  }
+
+  async load(): Promise<void> {
+    this.isPersistent = await askStorage('persisted');
+    const all = await this.store.all();
+    this.entries = all.filter(({ keeper }) => keeper === this.yard.keeper.id);
+    this.ofOthers = all.filter((entry) => entry.keeper !== this.yard.keeper.id && !isOnRecord(entry)).length;
+    this.onChange();
+  }
+
+  async add(filled: FilledForm): Promise<void> {
+    const at = Math.max(this.yard.now, Date.now() + Number(localStorage.getItem(CLOCK_OFFSET_KEY)));
+    await this.store.add({
+      ...filled,
+      key: newIdempotencyKey(),
+      keeper: this.yard.keeper.id,
+      at,
+      status: { state: 'waiting' },
+    });
+    // Not awaited, because Firefox prompts the user for permission.
+    if (this.connection !== 'online') void askStorage('persist');
+    await this.load();
+  }
+
+  /**
+   * Replaces an entry, or discards it if `filled` is null.
+   * @returns false if the entry was sent in the meantime
+   */
+  async change({ order }: Entry, filled: FilledForm | null): Promise<boolean> {
+    // A handover that was already sent needs a new idempotency key, because the server may have recorded its refusal or
+    // its photo under the old one. An intake keeps its key, because later entries identify its lot by that key.
+    const keyForResend = ({ key, draft, status }: Entry) =>
+      draft.kind === 'intake' || status.state === 'waiting' ? key : newIdempotencyKey();
+    return this.requeue(
+      order,
+      (stored) => filled && { ...stored, ...filled, key: keyForResend(stored), status: { state: 'waiting' } },
+    );
+  }
+
+  /**
+   * Resends a refused entry, marked as material that has already moved. If the server refuses it again, it records an
+   * open matter instead of dropping it.
+   */
+  resendAsMoved({ order }: Entry): Promise<boolean> {
+    return this.requeue(order, (stored) => ({
+      ...stored,
+      draft: { ...stored.draft, hasMoved: true },
+      status: { state: 'waiting' },
+    }));
+  }
+
+  /** Runs one sync at a time. A call made during a sync schedules one more. */
+  async sync(): Promise<void> {
+    this.isDue = true;
+    if (this.isSyncing) return;
+    this.isSyncing = true;
+    while (this.isDue) {
+      this.isDue = false;
+      await this.syncOnce().catch((error: unknown) => {
+        console.info('The yard will try again.', error);
+        if (this.connection === 'online') this.connection = 'offline';
+      });
+      this.onChange();
+    }
+    this.isSyncing = false;
+  }
+
+  private async requeue(order: number, by: (stored: Entry) => Entry | null): Promise<boolean> {
+    const replacement = await this.store.replace(order, isChangeable, by);
+    await this.load();
+    return replacement !== undefined;
+  }
+
+  /** Fetches the yard first to test the connection. Offline, no entry is marked as sent, so all stay editable. */
+  private async syncOnce(): Promise<void> {
+    await this.load();
+    await this.refreshYard();
+    if (this.connection !== 'online') return;
+    if (!this.hasPending) return this.removeOldRecordedEntries();
+    for (const entry of this.entries.filter(isPending)) {
+      if (entry.order === this.held) break;
+      if (!isHeldUp(entry, this.entries)) await this.deliverEntry(entry.order);
+    }
+    await this.refreshYard();
+  }
+
+  private async deliverEntry(order: number): Promise<void> {
+    const isSent = ({ status }: Entry) => status.state === 'sent';
+    // A phone whose clock has jumped must not date an entry in the future.
+    const markAsSent = (entry: Entry): Entry => ({
+      ...entry,
+      at: Math.min(entry.at, this.yard.now),
+      status: { state: 'sent' },
+    });
+    const entry = await this.store.replace(order, isPending, (stored) =>
+      isSent(stored) ? stored : markAsSent(stored),
+    );
+    if (!entry) return;
+    try {
+      const status = await sendEntry(entry, this.words);
+      await this.store.replace(
+        order,
+        (stored) => stored.key === entry.key && isSent(stored),
+        (stored) => ({ ...stored, status }),
+      );
+    } finally {
+      await this.load();
+    }
+  }
+
+  private async refreshYard(): Promise<void> {
+    const { yard, html, headers } = await fetchYard();
+    await forgetCopiesExcept(yard?.keeper.id);
+    if (yard?.keeper.id !== this.yard.keeper.id) {
+      this.connection = 'signed-out';
+      return;
+    }
+    this.connection = 'online';
+    this.yard = yard;
+    localStorage.setItem(CLOCK_OFFSET_KEY, String(yard.now - Date.now()));
+    this.opensOffline = await cacheYardPage(yard.keeper.id, html, headers).then(
+      () => 'serviceWorker' in navigator,
+      () => false,
+    );
+  }
+
+  private async removeOldRecordedEntries(): Promise<void> {
+    const old = (await this.store.all()).filter(
+      (entry) => isOnRecord(entry) && entry.at < this.yard.now - KEEP_RECORDED_MS,
+    );
+    await Promise.all(old.map(({ order }) => this.store.replace(order, isOnRecord, () => null)));
+  }
+}

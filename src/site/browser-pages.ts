@@ -1,0 +1,62 @@
+// Renders responses that have no page of their own: rejections, plain data and spreadsheet downloads.
+import { Injectable } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import {
+  AccessGuard,
+  BrowserPages,
+  type Answer,
+  type Html,
+  type SheetFile,
+  type SheetFormat,
+  type WholeList,
+  type Row,
+} from '#http';
+import type { Rejection } from '#kernel';
+import { Readable, titleOf } from './frame/readable.tsx';
+import { Refused } from '#web/refused.tsx';
+import { Pages } from '#web/pages.ts';
+import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets/download.ts';
+import { Visits } from '#web/visits.ts';
+
+/** Refusals that can come before the guard has noted who is asking. */
+const BEFORE_IDENTIFYING = new Set(['NoSuchRoute', 'MethodNotAllowed', 'NoSpreadsheet', 'RoleRequired']);
+
+@Injectable()
+export class PlainPages extends BrowserPages {
+  constructor(
+    private readonly visits: Visits,
+    private readonly pages: Pages,
+    private readonly guard: AccessGuard,
+  ) {
+    super();
+  }
+
+  async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
+    if (BEFORE_IDENTIFYING.has(rejection.name)) await this.guard.identifyForErrorPage(request);
+    // Drop the query string before rendering the error page, because an invalid `asOf` in it may be what caused the
+    // rejection.
+    const visit = await this.visits.begin(
+      Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
+      rejection,
+    );
+    return this.pages.show(visit, {
+      title: visit.words.refused.title({ status: rejection.status, isOurFault: rejection.status >= 500 }),
+      main: Refused({ visit, request, rejection }),
+      status: rejection.status,
+    });
+  }
+
+  async readable(request: FastifyRequest, { body }: Answer): Promise<Html> {
+    const visit = await this.visits.begin(request);
+    return this.pages.show(visit, { title: titleOf(visit.path), main: Readable({ visit, body }) });
+  }
+
+  rowsIn(route: string, body: unknown): readonly Row[] | undefined {
+    return findSheetSettings(route).rowsIn?.(body);
+  }
+
+  async sheet(request: FastifyRequest, format: SheetFormat, list: WholeList): Promise<SheetFile> {
+    const visit = await this.visits.begin(request);
+    return format === 'xlsx' ? exportAsWorkbook(visit, list) : exportAsCsv(visit, list);
+  }
+}

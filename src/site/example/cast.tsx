@@ -1,0 +1,46 @@
+// The bar above every page of the example community, where a visitor picks a person to sign in as.
+import type { ExamplePart } from '#http';
+import type { Visit } from '#web/visit.ts';
+
+/** The choice for browsing without signing in. */
+export const VISITOR = 'visitor';
+
+export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {
+  const {
+    words: { example },
+    viewer,
+  } = visit;
+  const present = cast.find(({ person }) => person === viewer.person);
+  const key = viewer.person === undefined ? VISITOR : present?.key;
+  const who = viewer.person === undefined ? example.parts.visitor : visit.name(viewer.person);
+  return (
+    <form class="cast" method="post" action="/example" aria-label={example.youAre}>
+      {example.youAre}
+      <details>
+        <summary>{who}</summary>
+        <div>
+          <p>{example.choose}</p>
+          {cast.map((part) => (
+            <button name="as" value={part.key} aria-pressed={part.key === key}>
+              {part.name} <small>{example.parts[part.key]}</small>
+            </button>
+          ))}
+          <button name="as" value={VISITOR} aria-pressed={key === VISITOR}>
+            {example.parts.visitor}
+          </button>
+        </div>
+      </details>
+      {!visit.isPast && (
+        <button
+          class="later"
+          formaction="/example/skip"
+          name="about"
+          value={visit.params['proposal']}
+          title={example.skipHint}
+        >
+          {example.skip}
+        </button>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,180 @@
+// The sediment core: the log drawn as layers, newest on top, and the way back in time. Marks lead to the moments of what the page is about.
+import type { Mark } from '#web/pages.ts';
+import type { Visit } from '#web/visit.ts';
+import { keptQuery, pathAt } from './past-bar.tsx';
+import { KINDS, type Strata } from './strata.ts';
+
+const HEIGHT = 540;
+const WIDTH = 64;
+/** For `23 Dec`. */
+const LEFT = 54;
+/** A mark's two lines, and air. */
+const ROOM = 46;
+const MAX_LENGTH = 19;
+
+/** Where each position lies, px from the top: spans grow with the root of their entries, so that a quiet month stays visible beside a loud one. */
+function depths({ spans, head }: Strata): (position: number) => number {
+  const weights = spans.map(({ from, to }) => Math.sqrt(to - from) + 1);
+  const unit = HEIGHT / weights.reduce((sum, one) => sum + one, 0);
+  let depth = HEIGHT;
+  const layers = weights.map((weight) => ({ weight, top: (depth -= weight * unit) }));
+  return (position) => {
+    const i = Math.max(
+      0,
+      spans.findIndex(({ to }) => position <= to),
+    );
+    const span = spans[position > head ? spans.length - 1 : i];
+    const layer = layers[i];
+    if (!span || !layer) return HEIGHT;
+    const part = (position - span.from) / (span.to - span.from);
+    return layer.top + (1 - part) * layer.weight * unit;
+  };
+}
+
+const shorter = (title: string): string =>
+  title.length > MAX_LENGTH ? `${title.slice(0, MAX_LENGTH - 1).trimEnd()}…` : title;
+const round = (n: number): number => Math.round(n * 10) / 10;
+
+/** Keeps labels from lying on each other: of what is too close, the newer one stays above. */
+function placed(
+  marks: readonly Mark[],
+  depthOf: (position: number) => number,
+): (Mark & { readonly y: number; readonly label: number })[] {
+  let free = 8;
+  return marks
+    .toSorted((a, b) => b.at - a.at)
+    .flatMap((mark) => {
+      const y = depthOf(mark.at);
+      const label = Math.max(y, free);
+      if (label > HEIGHT + 10) return [];
+      free = label + ROOM;
+      return [{ ...mark, y, label }];
+    });
+}
+
+const labelOf = (visit: Visit, by: Strata['by'], ms: number): string =>
+  by === 'year' ? visit.say.year(ms) : by === 'month' ? visit.say.month(ms) : visit.say.short(ms);
+
+function Drill({
+  visit,
+  strata,
+  marks,
+}: {
+  readonly visit: Visit;
+  readonly strata: Strata;
+  readonly marks: readonly Mark[];
+}) {
+  const depthOf = depths(strata);
+  const { say, isPast, position } = visit;
+  const labels: { readonly y: number; readonly text: string }[] = [];
+  for (const { begins, from, to, ends } of strata.spans.toReversed()) {
+    const y = (depthOf(to) + depthOf(from + 1)) / 2 + 4;
+    if (y - (labels.at(-1)?.y ?? -100) > 17) labels.push({ y, text: labelOf(visit, strata.by, (begins + ends) / 2) });
+  }
+  return (
+    <svg
+      class="drill"
+      preserveAspectRatio="xMinYMin"
+      viewBox={`${-LEFT} -8 ${LEFT + 220} ${HEIGHT + 34}`}
+      width={LEFT + 220}
+      height={HEIGHT + 34}
+    >
+      <g aria-hidden="true">
+        {strata.spans
+          .flatMap(({ layers }) => layers)
+          .map(({ kind, from, to }) => {
+            const [top, bottom] = [round(depthOf(to)), round(depthOf(from + 0.001))];
+            const box = { x: 0, y: top, width: WIDTH, height: Math.max(0.5, round(bottom - top)) };
+            return (
+              <g class={isPast && from >= position ? 'later' : ''}>
+                <rect {...box} class={`k-${kind}`} />
+                <rect {...box} fill={`url(#c-${kind})`} />
+              </g>
+            );
+          })}
+        {strata.spans.map(({ to }) => (
+          <line x2={WIDTH} y1={round(depthOf(to))} y2={round(depthOf(to))} class="seam" />
+        ))}
+        {labels.map(({ y, text }) => (
+          <text x="-9" y={round(y)} class="tick">
+            {text}
+          </text>
+        ))}
+      </g>
+      {placed(marks, depthOf).map(({ at, title, time, y, label }) => (
+        <a href={pathAt(visit, at)} class={isPast && at === position ? 'here' : ''}>
+          <path d={`M${WIDTH} ${round(y)}h4L${WIDTH + 9} ${round(label)}h3`} />
+          <rect x={WIDTH + 9} y={round(label - 14)} width="146" height="42" class="spot" />
+          <text x={WIDTH + 14} y={round(label + 4)} class="title">
+            {shorter(title)}
+          </text>{' '}
+          <text x={WIDTH + 14} y={round(label + 22)} class="day">
+            {say.day(time)}
+          </text>
+        </a>
+      ))}
+    </svg>
+  );
+}
+
+const Swatch = ({ kind }: { readonly kind: (typeof KINDS)[number] }) => (
+  <>
+    <rect width="16" height="16" class={`k-${kind}`} />
+    <rect width="16" height="16" fill={`url(#c-${kind})`} />
+  </>
+);
+
+function MomentPicker({ visit }: { readonly visit: Visit }) {
+  const { frame } = visit.words;
+  return (
+    <form class="pick" action={visit.path}>
+      {keptQuery(visit).map(([name, value]) => (
+        <input type="hidden" name={name} value={value} />
+      ))}
+      <label for="at">{frame.moment}</label>
+      <input id="at" name="at" type="datetime-local" value={visit.say.local(visit.say.now)} />
+      <button class="btn line">{frame.show}</button>
+    </form>
+  );
+}
+
+interface CoreProps {
+  readonly visit: Visit;
+  readonly strata: Strata;
+  readonly marks: readonly Mark[];
+}
+
+export function CoreAside({ visit, strata, marks }: CoreProps) {
+  const { frame } = visit.words;
+  return (
+    <aside class="core" id="core" aria-label={frame.earlier}>
+      <div>
+        <p class="place">{frame.earlier}</p>
+        <a class="close" href="#">
+          {frame.close}
+        </a>
+        <MomentPicker visit={visit} />
+        <ul class="layers" aria-label={frame.layers}>
+          {KINDS.map((kind) => (
+            <li>
+              <svg width="16" height="16" aria-hidden="true">
+                <Swatch kind={kind} />
+              </svg>
+              {frame.layer[kind]}
+            </li>
+          ))}
+        </ul>
+        {strata.spans.length > 0 && <Drill visit={visit} strata={strata} marks={marks} />}
+      </div>
+    </aside>
+  );
+}
+
+/** The core in small, beside the link that opens it. */
+export const Plug = () => (
+  <svg width="48" height="16" aria-hidden="true">
+    {KINDS.map((kind, i) => (
+      <rect x={i * 12} width="11" height="16" class={`k-${kind}`} />
+    ))}
+  </svg>
+);

@@ -1,0 +1,125 @@
+// What is around every page: the document, with its header, tabs and, in the past, the core.
+import type { VNode } from 'preact';
+import { isolate } from '#messages';
+import { Patterns } from '#web/kit/patterns.tsx';
+import type { LinkPreview, Shown, Tab } from '#web/pages.ts';
+import type { Visit } from '#web/visit.ts';
+import { CoreAside } from './core.tsx';
+import { Header, Tabs } from './navigation.tsx';
+import { PastBar } from './past-bar.tsx';
+import { TAB_NAMES, tabOfPath } from './sections.ts';
+import type { Strata } from './strata.ts';
+
+export interface Around {
+  /** The core is folded away, except on pages of the past. */
+  readonly strata: Strata | undefined;
+  /** The tabs that the reader is offered. */
+  readonly tabs: readonly Tab[];
+  readonly asset: (name: string) => string;
+  /** Above everything: who one can be in the example. */
+  readonly top?: VNode | undefined;
+}
+
+function OpenGraph({ visit, title, preview }: { visit: Visit; title: string; preview: LinkPreview }) {
+  const { url, description, picture } = preview;
+  const properties = {
+    type: 'article',
+    site_name: visit.community?.name,
+    title,
+    description,
+    url,
+    image: picture?.url,
+    'image:alt': picture?.alt,
+  };
+  return (
+    <>
+      <meta name="description" content={description} />
+      <meta name="twitter:card" content={picture ? 'summary_large_image' : 'summary'} />
+      {Object.entries(properties).map(
+        ([name, content]) => content && <meta property={`og:${name}`} content={content} />,
+      )}
+    </>
+  );
+}
+
+function Head({
+  visit,
+  shown,
+  asset,
+}: {
+  readonly visit: Visit;
+  readonly shown: Shown;
+  readonly asset: Around['asset'];
+}) {
+  const { community } = visit;
+  const scripts = [...(shown.refreshesItself ? [] : ['live']), ...(shown.scripts ?? [])];
+  const titles = [shown.title, community?.name ?? 'Biolithic'].filter((one) => one !== '');
+  return (
+    <head>
+      <meta charset="utf-8" />
+      <meta name="viewport" content="width=device-width, initial-scale=1" />
+      <meta name="color-scheme" content="light" />
+      <meta name="theme-color" content="#17302b" />
+      <title>{titles.map(isolate).join(' – ')}</title>
+      {shown.preview && <OpenGraph visit={visit} title={shown.title} preview={shown.preview} />}
+      {shown.feed && <link rel="alternate" type="application/atom+xml" href={shown.feed} />}
+      <link rel="icon" href={asset('icon.svg')} />
+      {shown.manifest && <link rel="manifest" href={asset(`${shown.manifest}.webmanifest`)} />}
+      {/* The font is not preloaded: on a slow line it would hold up the style sheet, and so the first text. */}
+      <link rel="stylesheet" href={asset('style.css')} />
+      {scripts.map((name) => (
+        <script type="module" src={asset(`${name}.island.js`)} />
+      ))}
+    </head>
+  );
+}
+
+export function Document({
+  visit,
+  shown,
+  around,
+}: {
+  readonly visit: Visit;
+  readonly shown: Shown;
+  readonly around: Around;
+}) {
+  const {
+    words: { frame },
+    say,
+    isPast,
+    community,
+  } = visit;
+  const { marks = [], alone = false, replay, main } = shown;
+  const { strata, asset, top } = around;
+  const current = shown.tab ?? tabOfPath(visit.path);
+  const tabs = { current, offered: TAB_NAMES.filter((tab) => tab === shown.tab || around.tabs.includes(tab)) };
+  const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
+  return (
+    <html lang={say.language} class={[isPast && 'then', alone && 'alone'].filter(Boolean).join(' ') || undefined}>
+      <Head visit={visit} shown={shown} asset={asset} />
+      <body data-position={visit.position} data-reader={reader} data-news={frame.showNews}>
+        <a class="skip" href="#main">
+          {frame.skip}
+        </a>
+        <Patterns />
+        {top}
+        <Header visit={visit} {...tabs} />
+        {community && <Tabs visit={visit} {...tabs} replay={replay} />}
+        <div class={strata ? 'frame with-core' : 'frame'}>
+          {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
+          <div class="page">
+            {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
+            <main id="main" tabindex={-1}>
+              {main}
+            </main>
+            {replay && (
+              <a class="on-phone to-history" href={replay.path}>
+                {frame.showHistory}
+              </a>
+            )}
+          </div>
+        </div>
+      </body>
+    </html>
+  );
+}

@@ -1,0 +1,35 @@
+// Renders a page's content inside the site's frame.
+import { Inject, Injectable, Optional } from '@nestjs/common';
+import { renderToString } from 'preact-render-to-string';
+import { assetPath, ExampleCast, Html, Views } from '#http';
+import { ExampleSignInBar } from '../example/cast.tsx';
+import type { Pages, Shown } from '#web/pages.ts';
+import { Document } from './frame.tsx';
+import { OfferedTabs } from './offered-tabs.ts';
+import { Core } from './strata.ts';
+import { isolateRenderedTexts } from '#web/kit/isolation.ts';
+import type { Visit } from '#web/visit.ts';
+
+isolateRenderedTexts();
+
+@Injectable()
+export class FramedPages implements Pages {
+  private readonly tabs = new OfferedTabs(async (view) => (await this.views.read(view)).tables);
+
+  constructor(
+    private readonly core: Core,
+    private readonly views: Views,
+    @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
+  ) {}
+
+  async show(visit: Visit, shown: Shown): Promise<Html> {
+    const status = shown.status ?? visit.refused?.rejection.status ?? 200;
+    const around = {
+      strata: visit.isPast ? this.core.strata() : undefined,
+      tabs: await this.tabs.list(visit.viewer, visit.path),
+      asset: assetPath,
+      top: this.example && ExampleSignInBar({ visit, cast: this.example.cast }),
+    };
+    return new Html(`<!doctype html>${renderToString(Document({ visit, shown, around }))}`, status);
+  }
+}

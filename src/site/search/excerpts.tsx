@@ -1,0 +1,34 @@
+// Shows where a result matches: the words in bold, and the passage around them.
+import { toSearchable } from '#engine/kernel/search';
+import { contains, type Candidate, type Word } from '#web/finder.ts';
+
+/** In scripts that are written without spaces, each letter counts as a word. */
+const WORD = /([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|[\p{L}\p{N}\p{M}]+)/gu;
+/** An excerpt's length in characters, before and after the start of the match. */
+const [BEFORE, AFTER] = [40, 80];
+
+function matchesAny(text: string, words: readonly Word[]): boolean {
+  const terms = toSearchable(text);
+  return words.some((word) => contains(terms, word));
+}
+
+export const WithMatchesInBold = ({ text, words }: { readonly text: string; readonly words: readonly Word[] }) => (
+  <span dir="auto">
+    {text.split(WORD).map((part, n) => (n % 2 === 1 && matchesAny(part, words) ? <b>{part}</b> : part))}
+  </span>
+);
+
+/** The passage around the first word that is found in the texts but not in the title. */
+export function excerptOf({ title, texts = [] }: Candidate, words: readonly Word[]): string | undefined {
+  const missing = words.filter((word) => !matchesAny(title, [word]));
+  const text = texts.find((one) => one !== null && matchesAny(one, missing))?.replaceAll(/\s+/g, ' ');
+  if (text === undefined) return undefined;
+  const at = [...text.matchAll(WORD)].find(([word]) => matchesAny(word, missing))?.index ?? 0;
+  const [before, after] = [text.slice(0, at), text.slice(at)];
+  return [
+    before.length > BEFORE ? `… ${before.slice(-BEFORE).replace(/^\S* /, '')}` : before,
+    after.length > AFTER ? `${after.slice(0, AFTER).replace(/ \S*$/, '')} …` : after,
+  ]
+    .join('')
+    .toWellFormed();
+}

@@ -1,0 +1,80 @@
+// Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
+import { heapsView, loansView, materialCustodyView } from '#custody';
+import { protocolStatusView } from '#governance';
+import { compressFile, type SheetFile, type WholeList } from '#http';
+import { isMaterialRow, withMaterialNamed } from './material-rows.ts';
+import type { Visit, Words } from '#web/visit.ts';
+import { wordsIn } from '../words.ts';
+import { Columns, type Row } from './columns.ts';
+import { COMMUNITY_LISTS } from './community.lists.ts';
+import { writeCsv, type CsvParts } from './csv.ts';
+import { CUSTODY_LISTS } from './custody.lists.ts';
+import { FIGURE_LISTS } from './figures/lists.ts';
+import {
+  blankValueFor,
+  chooseWorkbookColumns,
+  quantityAndNestedColumns,
+  type ListSheet,
+  type ListSheets,
+} from './list.ts';
+import { sampleRows } from './survey.ts';
+import { buildWorkbook, type Workbook } from './workbook.ts';
+
+const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...FIGURE_LISTS };
+
+export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
+
+async function sampleList(visit: Visit, { pages, schema }: WholeList): Promise<Row[]> {
+  const samples = await sampleRows(visit, pages);
+  return samples.length === 0 && schema ? [blankValueFor(schema) as Row] : samples;
+}
+
+async function createColumnBuilder(visit: Visit, samples: readonly Row[], headings: Words): Promise<Columns> {
+  const [custody, heaps, loans, governance] = await Promise.all([
+    visit.read(materialCustodyView),
+    visit.read(heapsView),
+    visit.read(loansView),
+    visit.read(protocolStatusView),
+  ]);
+  return new Columns(visit, { custody, heaps, loans, governance }, samples, headings);
+}
+
+function layOutList(make: Columns, { route, pages }: WholeList): Workbook {
+  const { words, say, now } = make.visit;
+  const sheet = findSheetSettings(route);
+  const title = words.spreadsheets.titles[sheet.title ?? 'list'];
+  return {
+    name: `${title} ${say.local(now).slice(0, 10)}`,
+    tables: [
+      { title, columns: [...(sheet.leading?.(make) ?? []), ...chooseWorkbookColumns(make, sheet)], rows: pages },
+    ],
+  };
+}
+
+export async function exportAsWorkbook(visit: Visit, list: WholeList): Promise<SheetFile> {
+  const { workbook: layOut = layOutList, columns } = findSheetSettings(list.route);
+  const samples = columns ? [] : await sampleList(visit, list);
+  const { name, tables } = layOut(await createColumnBuilder(visit, samples, visit.words), list);
+  return { name, content: await buildWorkbook(visit, tables) };
+}
+
+async function choosePlainColumns(make: Columns, { pages }: WholeList): Promise<Required<CsvParts>['plain']> {
+  if (!make.samples.every(isMaterialRow)) return { reshape: (row) => row, samples: make.samples };
+  const reshape = (row: Row): Row => withMaterialNamed(make, row);
+  // Reshaping empties a heap's ticket, so the list's own samples could lack the only rows that still have one.
+  const samples = await sampleRows(make.visit, pages, reshape);
+  return { reshape, samples: samples.length > 0 ? samples : make.samples.map(reshape) };
+}
+
+/** Exports the list as CSV. The headings are always in English. */
+export async function exportAsCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
+  const sheet = findSheetSettings(list.route);
+  const make = await createColumnBuilder(visit, await sampleList(visit, list), wordsIn('en'));
+  const parts =
+    (sheet.rowsIn ?? sheet.workbook)
+      ? { columns: chooseWorkbookColumns(make, sheet) }
+      : { plain: await choosePlainColumns(make, list), columns: quantityAndNestedColumns(make, sheet) };
+  return {
+    content: await compressFile(writeCsv(visit, list.pages, { ...parts, leading: sheet.leading?.(make) ?? [] })),
+  };
+}

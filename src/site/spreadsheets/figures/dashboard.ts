@@ -1,0 +1,241 @@
+// A period's dashboard as a workbook for a funder. It has only what is in the route's own response.
+import {
+  listTerms,
+  showsLosses,
+  type Comparison,
+  type Counted,
+  type CustodyShown,
+  type Dashboard,
+  type Kept,
+  type MaterialCo2e,
+  type ProtocolShown,
+  type ShownAmounts,
+} from '#chronicle/dashboards';
+import { describeMissingFactors } from '#chronicle/dashboards/pages/co2e.tsx';
+import { explainEarlierRecords } from '#chronicle/dashboards/pages/comparison.tsx';
+import { listInForce } from '#governance';
+import type { WholeList } from '#http';
+import { convert, dayOf, msOf, type Instant, type Unit } from '#kernel';
+import { formatReportDay, formatReportPeriod } from '#chronicle/documentaries/pages/period.ts';
+import { unitName } from '#web/kit/amount.tsx';
+import type { Visit, Words } from '#web/visit.ts';
+import type { Column, Columns } from '../columns.ts';
+import type { Table, Workbook } from '../workbook.ts';
+import { columnOf, describeFigures, nameFile, type Figure } from './about.ts';
+
+const COUNTS = ['siphonAttempts', 'blockedOffers', 'keptFromOutsiders', 'reportedAttempts', 'sabotageReports'] as const;
+/** Shows tonnes to the kilogram. The cell keeps every digit. */
+const TONNES = '#,##0.000';
+
+interface MaterialLine extends ShownAmounts {
+  readonly name: string;
+  readonly unit: Unit;
+  readonly co2e: Partial<MaterialCo2e> | null;
+}
+
+/** The equation that the reader may see and, for members, the two parts of what was disposed of. */
+const listMeasures = (custody: CustodyShown) =>
+  [
+    'stockAtStart',
+    ...listTerms(custody),
+    'inStock',
+    ...(showsLosses(custody) ? (['recovered', 'destroyed'] as const) : []),
+  ] as const;
+
+export const co2eColumns = ({ spreadsheets: { figures } }: Words): Column[] => [
+  columnOf<MaterialLine>(figures.names.co2e, 'number', ({ co2e }) => co2e?.avoided),
+  columnOf<MaterialLine>(figures.factor, 'number', ({ co2e }) => co2e?.factor),
+  columnOf<MaterialLine>(figures.source, 'text', ({ co2e }) => co2e?.source),
+];
+
+const inTonnes = (amount: string | null | undefined): string | undefined =>
+  amount ? convert({ amount, unit: 'KGM' }, 'TNE').amount : undefined;
+
+function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyShown): Table {
+  const { titles, headings, figures } = visit.words.spreadsheets;
+  const { co2e } = custody;
+  const missing = co2e?.avoided && describeMissingFactors(visit, co2e);
+  const isWeighed = ({ unit }: MaterialLine): boolean => unit === 'KGM';
+  const total: MaterialLine = { ...custody, name: figures.totalByWeight, co2e: null };
+  const totals = custody.unit === 'KGM' ? [total] : [];
+  return {
+    title: titles.materials,
+    columns: [
+      columnOf<MaterialLine>(headings.material, 'text', ({ name }) => name),
+      columnOf<MaterialLine>(headings.unit, 'text', (line) => unitName(visit, isWeighed(line) ? 'TNE' : line.unit)),
+      ...listMeasures(custody).map((term) =>
+        columnOf<MaterialLine>(figures.names[term], 'number', (line) =>
+          isWeighed(line) ? inTonnes(line[term]) : line[term],
+        ),
+      ),
+      ...(co2e?.avoided ? co2eColumns(visit.words) : []),
+    ],
+    // Litres and pieces come below the total, so that nobody takes them for a part of it.
+    rows: [...custody.materials.filter(isWeighed), ...totals, ...custody.materials.filter((one) => !isWeighed(one))],
+    styleOf: (line) => ({ isBold: line === total, ...(isWeighed(line as MaterialLine) && { format: TONNES }) }),
+    notes: [
+      figures.caption({ community: visit.community?.name ?? '', period: formatReportPeriod(visit, dashboard) }),
+      showsLosses(custody) ? figures.equation : figures.partial,
+      ...(co2e?.avoided
+        ? [`${figures.names.co2e}: ${visit.say.decimal(co2e.avoided)}. ${figures.definitions.co2e}`]
+        : []),
+      ...(missing ? [visit.words.dashboards.co2e.missing({ what: missing })] : []),
+    ],
+  };
+}
+
+/** A row of the steps' sheet. The last row has no index, and stands for the whole period. */
+interface StepLine {
+  readonly index?: number;
+}
+
+/** The figures that the reader may see, each with its column on the steps' sheet. */
+function listStepColumns(visit: Visit, dashboard: Dashboard): (readonly [Figure, Column])[] {
+  const { words } = visit;
+  const { custody, votes } = dashboard;
+  const { names } = words.spreadsheets.figures;
+  const massesOf = ({ index }: StepLine) => (index === undefined ? custody : custody?.bySteps[index]);
+  const countOf = (counted: Counted | null, { index }: StepLine) =>
+    index === undefined ? counted?.count : counted?.bySteps[index];
+  const turnoutOf = ({ index }: StepLine) => (index === undefined ? votes?.turnout : votes?.turnoutBySteps[index]);
+  const amountColumn = (term: keyof ShownAmounts, unit: Unit): Column =>
+    unit === 'KGM'
+      ? {
+          ...columnOf<StepLine>(`${names[term]} (${words.shortTonnes({ amount: '' }).trim()})`, 'number', (line) =>
+            inTonnes(massesOf(line)?.[term]),
+          ),
+          format: TONNES,
+        }
+      : columnOf<StepLine>(`${names[term]} (${unitName(visit, unit)})`, 'number', (line) => massesOf(line)?.[term]);
+  const columns: (readonly [Figure, Column] | null)[] = [
+    ...(custody ? listMeasures(custody).map((term) => [term, amountColumn(term, custody.unit)] as const) : []),
+    ...(custody && showsLosses(custody) ? (['keptHere', 'diverted'] as const) : []).map((share): [Figure, Column] => [
+      share,
+      columnOf<StepLine>(names[share], 'share', (line) => massesOf(line)?.[share]),
+    ]),
+    ...COUNTS.filter((count) => dashboard[count]).map((count): [Figure, Column] => [
+      count,
+      columnOf<StepLine>(names[count], 'number', (line) => countOf(dashboard[count], line)),
+    ]),
+    votes && ['turnout', columnOf(names.turnout, 'share', turnoutOf)],
+  ];
+  return columns.filter((one) => one !== null);
+}
+
+function tabulateSteps({ words }: Visit, dashboard: Dashboard, columns: readonly Column[]): Table {
+  const { figures } = words.spreadsheets;
+  const { step, steps, votes } = dashboard;
+  const periodOf = ({ index }: StepLine) => (index === undefined ? dashboard : steps[index]);
+  const whole: StepLine = {};
+  return {
+    title: figures.steps[step],
+    columns: [
+      columnOf<StepLine>(figures.firstDay, 'day', (line) => periodOf(line)?.from),
+      columnOf<StepLine>(figures.lastDay, 'day', (line) => periodOf(line)?.to),
+      ...columns,
+    ],
+    rows: [...steps.map((_, index) => ({ index })), whole],
+    styleOf: (line) => ({ isBold: line === whole }),
+    notes: [figures.lastRow, ...(votes ? [figures.turnoutOf({ count: votes.votes })] : [])],
+  };
+}
+
+function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, timeZone, today }: Dashboard): Table {
+  const { titles, headings, figures } = visit.words.spreadsheets;
+  const column = columnOf<ProtocolShown>;
+  const toDay = (at: Instant | null | undefined) => at && dayOf(msOf(at), timeZone);
+  const refusals = [
+    column(figures.names.siphonAttempts, 'number', (one) => one.refusals),
+    column(figures.names.blockedOffers, 'number', (one) => one.blockedOffers),
+    column(figures.names.keptFromOutsiders, 'number', (one) => one.keptFromOutsiders?.count),
+  ];
+  return {
+    title: titles.protocols,
+    columns: [
+      column(headings.title, 'text', ({ title }) => title),
+      column(headings.kind, 'text', ({ kind }) => figures.kinds[kind]),
+      column(headings.state, 'text', ({ state }) => visit.words.dashboards.protocols.states[state]),
+      column(figures.inForceFrom, 'day', (one) => toDay(listInForce(one)[0]?.start)),
+      column(figures.endedOn, 'day', (one) => toDay(listInForce(one).at(-1)?.end)),
+      ...(siphonAttempts ? refusals : []),
+    ],
+    rows: protocols,
+    notes: [
+      ...(custody ? [] : [visit.words.documentaries.report.withheld]),
+      figures.statusOn({ day: formatReportDay(visit, today) }),
+      ...(siphonAttempts ? [figures.underSeveral] : []),
+    ],
+  };
+}
+
+function tabulateParties({ words }: Visit, { keptFromOutsiders: kept }: Dashboard): Table | undefined {
+  if (!kept?.parties) return undefined;
+  const { headings, figures } = words.spreadsheets;
+  const column = columnOf<Kept & { readonly name: string }>;
+  const total = { ...kept, name: figures.total };
+  return {
+    title: figures.names.keptFromOutsiders,
+    columns: [
+      column(headings.party, 'text', ({ name }) => name),
+      column(figures.names.siphonAttempts, 'number', ({ siphonAttempts }) => siphonAttempts),
+      column(figures.names.blockedOffers, 'number', ({ blockedOffers }) => blockedOffers),
+      column(figures.total, 'number', ({ count }) => count),
+    ],
+    rows: [...kept.parties, total],
+    styleOf: (line) => ({ isBold: line === total }),
+  };
+}
+
+/** The main figures beside those of the earlier period, if the reader asked for one. */
+function tabulateComparison(visit: Visit, dashboard: Dashboard): Table | undefined {
+  const { comparison, custody, keptFromOutsiders, votes } = dashboard;
+  if (!comparison || visit.query['compare'] === undefined) return undefined;
+  const { names, firstDay, lastDay, compared } = visit.words.spreadsheets.figures;
+  const column = columnOf<Comparison>;
+  const ofMembers = [
+    column(names.keptHere, 'share', (one) => one.custody?.keptHere),
+    column(names.diverted, 'share', (one) => one.custody?.diverted),
+    column(names.co2e, 'number', (one) => one.custody?.co2e?.avoided),
+  ];
+  return {
+    title: compared,
+    columns: [
+      column(firstDay, 'day', ({ from }) => from),
+      column(lastDay, 'day', ({ to }) => to),
+      column(`${names.takenIn} (${unitName(visit, custody?.unit ?? 'KGM')})`, 'number', (one) => one.custody?.takenIn),
+      ...(custody && showsLosses(custody) ? ofMembers : []),
+      column(names.keptFromOutsiders, 'number', (one) => one.keptFromOutsiders?.count),
+      column(names.turnout, 'share', (one) => one.turnout),
+    ],
+    rows: [
+      { ...comparison, from: dashboard.from, to: dashboard.to, custody, keptFromOutsiders, turnout: votes?.turnout },
+      comparison,
+    ],
+    notes: explainEarlierRecords(visit, dashboard),
+  };
+}
+
+export function layOutDashboard({ visit }: Columns, { answer: { body, position } }: WholeList): Workbook {
+  const dashboard = body as Dashboard;
+  const bySteps = listStepColumns(visit, dashboard);
+  const { material } = dashboard;
+  const { dimensions } = visit.words.spreadsheets.figures;
+  const filters = material === null ? [] : [[dimensions.material, visit.materialName(material) ?? material] as const];
+  const tables = [
+    dashboard.custody && tabulateMaterials(visit, dashboard, dashboard.custody),
+    bySteps.length > 0 &&
+      tabulateSteps(
+        visit,
+        dashboard,
+        bySteps.map(([, column]) => column),
+      ),
+    tabulateComparison(visit, dashboard),
+    tabulateProtocols(visit, dashboard),
+    tabulateParties(visit, dashboard),
+    describeFigures(visit, { period: dashboard, position, figures: bySteps.map(([figure]) => figure), filters }),
+  ];
+  return {
+    name: nameFile(visit, visit.community?.name ?? '', dashboard).trim(),
+    tables: tables.flatMap((table) => table || []),
+  };
+}

@@ -1,0 +1,74 @@
+// What a party from outside finds: its offers, its requests, and why something was refused.
+import { listRequests, type CustodyTables, type RequestState } from '#custody';
+import { listRefusedRequests, type DefenceTables } from '#defence/defence-log';
+import type { Instant, Quantity } from '#kernel';
+import { hasLoads } from '#custody/lots/pages/requests.ts';
+import type { Visit } from '#web/visit.ts';
+
+interface Asked {
+  readonly request: string;
+  readonly material: string;
+  readonly holder: string;
+  /** `ended`: declined after loads were sent. */
+  readonly state: RequestState | 'ended';
+  readonly at: Instant;
+}
+
+interface RefusedShown {
+  readonly attempt: string;
+  readonly material: string;
+  readonly quantity: Quantity;
+  readonly at: Instant;
+  /** Title of the rule that refused it. */
+  readonly because: string | undefined;
+}
+
+export interface OutsideShown {
+  /** Whom the reader acts for. */
+  readonly parties: readonly string[];
+  readonly asked: readonly Asked[];
+  readonly refused: readonly RefusedShown[];
+}
+
+const MAX_ROWS = 3;
+
+const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[] =>
+  rows.toSorted((a, b) => (a.at < b.at ? 1 : -1)).slice(0, MAX_ROWS);
+
+type Row = ReturnType<typeof listRefusedRequests>['rows'][number];
+
+/** `materials`: a material's name by its code; `rules`: a rule's title. */
+const refusedShown =
+  (materials: (code: string) => string, rules: (by: string) => string | undefined) =>
+  ({ key, material, amount, unit, at, clauses, barriers }: Row): RefusedShown => ({
+    attempt: key,
+    at,
+    material: materials(material),
+    quantity: { amount, unit },
+    because: rules([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)][0] ?? ''),
+  });
+
+export function outsidePage(
+  { viewer }: Pick<Visit, 'viewer'>,
+  custody: CustodyTables,
+  defence: DefenceTables,
+  materials: (code: string) => string,
+  rules: (by: string) => string | undefined,
+): OutsideShown {
+  const { parties } = viewer;
+  const asked = parties.flatMap((party) => listRequests(custody, viewer, { party, limit: MAX_ROWS }).rows);
+  const refused = parties.flatMap((party) => listRefusedRequests(defence, viewer, { party, limit: MAX_ROWS }).rows);
+  return {
+    parties,
+    asked: newestFirst(
+      asked.map((row): Asked => ({
+        request: row.key,
+        material: materials(row.material),
+        holder: row.holder,
+        at: row.requestedAt,
+        state: row.state === 'declined' && hasLoads(row) ? 'ended' : row.state,
+      })),
+    ),
+    refused: newestFirst(refused.map(refusedShown(materials, rules))),
+  };
+}

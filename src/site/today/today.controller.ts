@@ -1,0 +1,143 @@
+// The first page: what waits for the reader, or with `?wall` the display for the hall.
+import { Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import type { VNode } from 'preact';
+import { NoCommunity } from '#community/founding/pages/no-community.tsx';
+import { maySee } from '#kernel';
+import { DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
+import { protocolStatusView } from '#governance';
+import {
+  Acting,
+  Backups,
+  Command,
+  ExampleCast,
+  ForAccessKeys,
+  ForLinkedPersons,
+  Post,
+  SeeOther,
+  type Html,
+} from '#http';
+import { listAwaitingAttention } from '#personal/my-page';
+import { readOwnContact, noticesView, shouldWarnOfNoMail } from '#personal/notices';
+import { showWall } from '#chronicle/displays/pages/wall.page.tsx';
+import { renderRunningLivePages } from '#chronicle/live/pages/section.tsx';
+import { renderLatestStoriesSection } from '#chronicle/stories/pages/list.page.tsx';
+import { FeatureTasks } from '../feature-tasks.ts';
+import { Forms } from '#web/forms.ts';
+import { findRuleLink } from '#web/kit/rules.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { listComingUp } from './coming-up.ts';
+import { ForYou } from './for-you.page.tsx';
+import { loadForYou, readOwnTables } from './for-you.ts';
+import { nextSteps } from './guide.ts';
+import { HideHint, hidingCookie } from './hints.ts';
+import { Lookups } from '#governance/voting/pages/lookups.ts';
+import { marksOf } from '#chronicle/dashboards/pages/marks.ts';
+import { Outside } from './outside.page.tsx';
+import { outsidePage } from './outside.ts';
+import { joinTasks } from './to-do.ts';
+import { Visitors } from './visitors.page.tsx';
+
+const isInside = ({ viewer }: Visit): boolean => maySee(viewer, ['community']);
+
+/** Keeps a moment that was given as a time, which can lie well after the last event before it. */
+const dashboardAt = (visit: Visit): string =>
+  visit.query['at'] === undefined || visit.query['asOf'] !== undefined
+    ? visit.to('/dashboard')
+    : `/dashboard?at=${encodeURIComponent(visit.query['at'])}`;
+
+@Controller()
+export class TodayPages {
+  constructor(
+    private readonly pages: Pages,
+    private readonly forms: Forms,
+    private readonly lookups: Lookups,
+    private readonly tasks: FeatureTasks,
+    private readonly post: Post,
+    @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
+    @Optional() @Inject(Backups) private readonly backups?: Backups,
+  ) {}
+
+  @Page('')
+  @ForAccessKeys('screen')
+  async today(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
+    if (visit.query['wall'] !== undefined) return showWall(visit, this.lookups);
+    // Nothing waits for a member in the past, so they see how things stood then.
+    if (visit.isPast && isInside(visit)) return new SeeOther(dashboardAt(visit));
+    const { title } = visit.words.today;
+    if (isInside(visit)) return this.show(visit, title, await this.forMember(visit));
+    if (visit.viewer.parties.length > 0) return this.show(visit, title, await this.forOutsider(visit));
+    return this.show(visit, '', await this.forVisitor(visit));
+  }
+
+  @Form('today/sabotage/:sabotage/saw-nothing', 'today')
+  @ForLinkedPersons()
+  sawNothing(
+    @Command(DeclineToCorroborate) command: DeclineToCorroborate,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/');
+  }
+
+  @Form('today/hints/:hint/end', 'today')
+  @ForLinkedPersons()
+  hide(@Command(HideHint) { hint }: HideHint, @Req() request: FastifyRequest): SeeOther {
+    return new SeeOther('/', hidingCookie(request, hint));
+  }
+
+  private async show(visit: Visit, title: string, main: VNode): Promise<Html> {
+    // The core, which has the marks, is shown only in the past.
+    const marks = visit.isPast ? marksOf(visit, await visit.read(protocolStatusView)) : [];
+    return this.pages.show(visit, { title, marks, main });
+  }
+
+  private async forMember(visit: Visit): Promise<VNode> {
+    const { viewer } = visit;
+    const tables = await readOwnTables(visit);
+    return ForYou({
+      visit,
+      shown: await loadForYou(visit, tables, this.tasks.read, (moment) => this.lookups.peopleAt(moment)),
+      steps: nextSteps(visit, tables.governance, tables.custody),
+      live: await renderRunningLivePages(visit),
+      noEmail: this.example === undefined && shouldWarnOfNoMail(this.post.means, viewer),
+      unconfirmed: await this.unconfirmed(visit),
+      backup: viewer.roles.includes('steward') ? await this.backups?.status() : undefined,
+    });
+  }
+
+  /** The reader's unconfirmed address, if the service can send a code to it. */
+  private async unconfirmed(visit: Visit): Promise<string | undefined> {
+    const { person } = visit.viewer;
+    if (person === undefined || this.post.means === 'file') return undefined;
+    return readOwnContact(await visit.read(noticesView), visit, person).awaiting?.address;
+  }
+
+  private async forOutsider(visit: Visit): Promise<VNode> {
+    const { viewer } = visit;
+    const tables = await readOwnTables(visit);
+    const { custody, defence, governance } = tables;
+    const materials = (code: string): string => custody.material.get(code)?.name ?? code;
+    const tasks =
+      visit.isPast || viewer.person === undefined
+        ? []
+        : await this.tasks.read(visit, listAwaitingAttention(tables, { ...viewer, person: viewer.person }, visit.now));
+    return Outside({
+      visit,
+      toDos: joinTasks(tasks, []),
+      own: outsidePage(visit, custody, defence, materials, (by) => findRuleLink(governance, by)?.title),
+    });
+  }
+
+  private async forVisitor(visit: Visit): Promise<VNode> {
+    return Visitors({
+      visit,
+      governance: await visit.read(protocolStatusView),
+      comingUp: await listComingUp(visit, [], []),
+      live: await renderRunningLivePages(visit),
+      stories: await renderLatestStoriesSection(visit),
+    });
+  }
+}

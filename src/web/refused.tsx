@@ -1,0 +1,135 @@
+// A refusal as a page: what happened, why, and the way on. What was typed is never lost.
+import type { FastifyRequest } from 'fastify';
+import { submittedFieldsOf } from '#http';
+import type { Rejection } from '#kernel';
+import { describeShortfall } from '#custody/movements/pages/shortfall.ts';
+import { describeHoldRefusal } from '#custody/holds/pages/hold-words.ts';
+import type { Visit } from './visit.ts';
+
+/** Fields that a reader did not type. */
+const isHidden = (name: string): boolean => ['idempotency-key', 'on-behalf-of', 'kept'].includes(name);
+
+/** A form that met an ended sign-in or an outage: it can be sent again as it is, under its old key. */
+function Kept({
+  visit,
+  url,
+  typed,
+}: {
+  readonly visit: Visit;
+  readonly url: string;
+  readonly typed: readonly (readonly [string, string])[];
+}) {
+  const { refused } = visit.words;
+  return (
+    <form method="post" action={url} class="kept">
+      {typed.map(([name, value]) =>
+        isHidden(name) || value.length < 40 ? (
+          <input type="hidden" name={name} value={value} />
+        ) : (
+          <label class="field">
+            {refused.typed}
+            <textarea class="f" name={name} rows={6}>
+              {value}
+            </textarea>
+          </label>
+        ),
+      )}
+      <div class="acts">
+        <button class="btn">{refused.again}</button>
+      </div>
+    </form>
+  );
+}
+
+export const OVERTAKEN_NOTE = 'overtaken';
+
+/** For the slower of two people. Nothing went wrong, so it does not look like an error. */
+export const OvertakenNote = ({ visit: { words, refused } }: { readonly visit: Visit }) => (
+  <p class="meanwhile" role="alert" id={OVERTAKEN_NOTE} tabindex={-1} autofocus>
+    <b>{words.refused.overtaken}</b> {refused?.overtakenBy}
+  </p>
+);
+
+export function Refused({
+  visit,
+  request,
+  rejection,
+}: {
+  readonly visit: Visit;
+  readonly request: FastifyRequest;
+  readonly rejection: Rejection;
+}) {
+  const {
+    words: { refused },
+    viewer,
+  } = visit;
+  const { status } = rejection;
+  const typed = submittedFieldsOf(request);
+  // What another site has sent is never offered to be sent again.
+  const asksToSignIn =
+    !['ForeignOrigin', 'InvalidAccessKey', 'AccessKeyNotAllowed'].includes(rejection.name) &&
+    (status === 401 || (status === 403 && viewer.person === undefined));
+  if (asksToSignIn) {
+    return (
+      <>
+        <h1>
+          <b>{typed.length > 0 ? refused.ended : refused.signInFirst}</b>
+        </h1>
+        {typed.length > 0 ? (
+          <>
+            <p class="big">{refused.kept}</p>
+            <Kept visit={visit} url={request.url} typed={typed} />
+          </>
+        ) : (
+          <p class="big">{refused.members}.</p>
+        )}
+        <p class="acts">
+          <a
+            class="btn line"
+            href={typed.length > 0 ? '/sign-in' : visit.signInPath}
+            target={typed.length > 0 ? '_blank' : undefined}
+          >
+            {visit.words.frame.signIn}
+          </a>
+        </p>
+      </>
+    );
+  }
+  // `Unavailable` can come before the form's origin is checked.
+  const mayRetry = status === 503 && rejection.name !== 'Unavailable' && typed.length > 0;
+  // Only for downloads: the original address of a wall would repeat its screen link's secret.
+  const mayReload = rejection.name === 'TooManyDownloads';
+  const overtakenBy = visit.refused?.overtakenBy;
+  return (
+    <>
+      <h1>
+        <b>{overtakenBy === undefined ? refused.title({ status, isOurFault: status >= 500 }) : refused.overtaken}</b>
+      </h1>
+      <p class="big">{overtakenBy ?? refusalText(visit, rejection)}</p>
+      {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}
+      {mayRetry && <Kept visit={visit} url={request.url} typed={typed} />}
+      <p class={mayRetry || mayReload ? 'acts' : undefined}>
+        {mayReload && (
+          <a class="btn" href={request.originalUrl.replace(/^[/\\]+/, '/')}>
+            {refused.tryAgain}
+          </a>
+        )}
+        <a class={mayRetry || mayReload ? 'btn line' : 'btn'} href="/">
+          {refused.toToday}
+        </a>
+      </p>
+    </>
+  );
+}
+
+/** A refusal in the reader's language. Only a fault of the service has no text of its own. */
+export function refusalText(visit: Visit, { name, details }: Rejection): string {
+  const { words } = visit;
+  if (name === 'LotOnHold') return describeHoldRefusal(visit, details);
+  if (name === 'NotInLotThen') return describeShortfall(visit, details);
+  // With `until`, the end has simply passed, and no vote was being called.
+  if (name === 'SunsetTooEarly' && typeof details['earliest'] === 'string' && !('until' in details))
+    return `${words.refusals(name)} ${words.refused.earliestLastDay({ day: visit.say.date(details['earliest']) })}`;
+  // Someone who mistyped an address has no use for a pointer to the API's routes.
+  return name === 'NoSuchRoute' ? words.refused.nothingHere : (words.refusals(name) ?? words.refused.failed);
+}

@@ -1,0 +1,55 @@
+// A tab is offered once it has content, or the reader can start something there.
+import { expect, test } from '@jest/globals';
+import type { Viewer } from '#kernel';
+import { OfferedTabs } from '#site/frame/offered-tabs.ts';
+import { TABS, type ReadView } from '#site/frame/sections.ts';
+import { VISITOR } from '../support/visitor.ts';
+
+const member: Viewer = { ...VISITOR, person: 'rosa', linked: true, member: true, roles: ['member'] };
+const steward: Viewer = { ...member, roles: ['member', 'steward'] };
+
+/** Views in which only the named tables have a row. */
+const viewsWith =
+  (filled: readonly string[]): ReadView =>
+  async (view) => {
+    const tables = Object.keys(view.tables).map((name) => [
+      name,
+      { list: () => ({ rows: filled.includes(name) ? [{}] : [] }) },
+    ]);
+    return Object.fromEntries(tables);
+  };
+
+const tabsOf = async (tabs: OfferedTabs, viewer: Viewer, section: string, path: string) =>
+  (await tabs.list(viewer, path)).filter((tab) => TABS[tab].section === section);
+
+test('in a new community, only a steward is offered meetings, and nobody decided proposals', async () => {
+  const tabs = new OfferedTabs(viewsWith([]));
+  expect(await tabsOf(tabs, member, 'decisions', '/proposals')).toEqual(['open', 'rules', 'polls', 'charter']);
+  expect(await tabsOf(tabs, steward, 'decisions', '/proposals')).toEqual([
+    'open',
+    'rules',
+    'meetings',
+    'polls',
+    'charter',
+  ]);
+});
+
+test('the first lot brings handovers and the books', async () => {
+  const filled: string[] = [];
+  const tabs = new OfferedTabs(viewsWith(filled));
+  expect(await tabsOf(tabs, member, 'materials', '/lots')).toEqual(['stock']);
+  filled.push('lot');
+  expect(await tabsOf(tabs, member, 'materials', '/lots')).toEqual(['stock', 'handovers', 'books']);
+});
+
+test('a visitor is offered no tab that would refuse them', async () => {
+  const tabs = new OfferedTabs(viewsWith(['lot', 'session', 'protocol', 'milestone']));
+  const shutOut = { ...VISITOR, decisionsArePublic: false };
+  expect(await tabsOf(tabs, shutOut, 'decisions', '/charter')).toEqual(['rules', 'charter']);
+  expect(await tabsOf(tabs, shutOut, 'materials', '/lots')).toEqual([]);
+});
+
+test('a view that does not answer holds up no page, and its tab is offered', async () => {
+  const tabs = new OfferedTabs(() => new Promise(() => undefined));
+  expect(await tabsOf(tabs, member, 'materials', '/lots')).toContain('books');
+});
