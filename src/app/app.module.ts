@@ -50,6 +50,7 @@ import { DeliberationModule } from '#governance/deliberation/deliberation.module
 import { DepartureModule } from '#governance/departure/departure.module.ts';
 import { DisputesModule } from '#governance/disputes/disputes.module.ts';
 import { EnactmentModule } from '#governance/enactment/enactment.module.ts';
+import { MandatesModule } from '#governance/mandates/mandates.module.ts';
 import { PaperVotesModule } from '#governance/paper-votes/paper-votes.module.ts';
 import { PollsModule } from '#governance/polls/polls.module.ts';
 import { PrivacyModule } from '#governance/privacy/privacy.module.ts';
@@ -86,6 +87,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   DepartureModule,
   PaperVotesModule,
   PrivacyModule,
+  MandatesModule,
   SessionsModule,
   ShowOfHandsModule,
   LotsModule,

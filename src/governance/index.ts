@@ -1,4 +1,5 @@
 // Governance: proposals, ballots, and the enactment of proposals that pass. Lists only what other areas use.
+export { toCalendarEntries, type Deadline } from './calendar/deadline.words.ts';
 export { decryptBallotBox, readBallotBox, tallyBallotBox, type BallotBox } from './counting/counting.ts';
 export { drawSecretOf } from './counting/draw-secrets.ts';
 export { closeResultContestPeriodOf } from './counting/enactment-delays.ts';
@@ -78,6 +79,10 @@ export {
 } from './disputes/panel.ts';
 export { disputeRejections } from './disputes/rejections.ts';
 export { enactmentRegistry } from './enactment/index.ts';
+export { mandatesRegistry } from './mandates/index.ts';
+export { mandateDeadlines } from './mandates/mandate.deadlines.ts';
+export { activeBarriers, type BarrierRow } from './mandates/mandates.queries.ts';
+export { mandatesView } from './mandates/mandates.view.ts';
 export { paperVotesRegistry } from './paper-votes/index.ts';
 export type { ObjectionEvent } from './paper-votes/objections.ts';
 export {
@@ -127,6 +132,7 @@ export {
 } from './proposals/clocks.ts';
 export { proposalsRegistry } from './proposals/index.ts';
 export { MAX_REFERENCES } from './proposals/text-checks.ts';
+export { ballotDeadlines, listVisibleDeadlines } from './proposals/proposal.deadlines.ts';
 export {
   awaitsBallot,
   isInvolvedInProposal,
@@ -173,13 +179,10 @@ export {
 export type { Milestone } from './protocol-status/protocol-status.tables.ts';
 export { protocolStatusView } from './protocol-status/protocol-status.view.ts';
 export { countVotes, type VoteCount } from './protocol-status/votes.queries.ts';
-export { toCalendarEntries, type Deadline } from './sessions/deadline.words.ts';
 export { sessionsRegistry } from './sessions/index.ts';
-export { mandatesView } from './sessions/mandates.view.ts';
 export { sessionKindsCallableBy } from './sessions/possible.ts';
-export { ballotDeadlines, listVisibleDeadlines } from './sessions/proposal.deadlines.ts';
 export { describeVoteResult } from './sessions/record.ts';
-export { councilDeadlines } from './sessions/session.deadlines.ts';
+export { sessionDeadlines } from './sessions/session.deadlines.ts';
 export { SESSION_KINDS, SESSIONS_STREAM, type AgendaItem, type SessionEvent } from './sessions/session.events.ts';
 export { sessionsToAttend, type AwaitedSession, type SessionTables } from './sessions/sessions.queries.ts';
 export { sessionsView } from './sessions/sessions.view.ts';

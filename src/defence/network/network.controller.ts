@@ -3,7 +3,7 @@ import { Controller, Get, Put } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
 import { mapPage, toPageOptions } from '#community';
 import { containersView, materialCustodyView } from '#custody';
-import { mandatesView, assertMembersOnly } from '#governance';
+import { activeBarriers, mandatesView, assertMembersOnly } from '#governance';
 import {
   Acting,
   Answers,
@@ -27,7 +27,7 @@ import type { Viewer } from '#kernel';
 import { Doc, IsText, Optional } from '#validation';
 import { checkAtGate } from './gate-check.ts';
 import { MarkGate } from './gate.commands.ts';
-import { toNetworkPlace, activeBarriers } from './network.queries.ts';
+import { toNetworkPlace } from './network.queries.ts';
 import { gateCheck, networkPlace } from './network.schemas.ts';
 import { networkView } from './network.view.ts';
 

@@ -1,13 +1,11 @@
 // Queries on the network: a place's routes, the materials stored there, and how many lots the barriers protect.
 import { barrierCoversMaterial } from '#community';
-import type { mandatesView } from '#governance';
-import type { Instant } from '#kernel';
+import type { BarrierRow } from '#governance';
 import type { Read, ReaderOf } from '#runtime';
 import type { networkView } from './network.view.ts';
 
 export type NetworkTables = ReaderOf<typeof networkView.tables>;
 export type NetworkPlaceRow = Read<typeof networkView.tables.place.columns>;
-export type BarrierRow = Read<typeof mandatesView.tables.barrier.columns>;
 
 export interface Route {
   readonly other: string;
@@ -25,9 +23,6 @@ export interface NetworkPlace extends NetworkPlaceRow {
   readonly routes: readonly Route[];
   readonly stored: readonly StoredMaterial[];
 }
-
-export const activeBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>, now: Instant): BarrierRow[] =>
-  [...barrier.scan({ state: 'raised' })].filter(({ until }) => now < until);
 
 /**
  * The materials stored at a place, sorted by number of lots, largest first. A lot counts as covered if a barrier names

@@ -8,7 +8,7 @@ import {
 } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
-import type { mandatesView } from '../sessions/mandates.view.ts';
+import type { mandatesView } from '../mandates/mandates.view.ts';
 import { findTimeInForce, listProtocolPhases } from './courses.queries.ts';
 import type { Phase } from './courses.rows.ts';
 import type { GovernanceTables } from './protocol-status.queries.ts';

@@ -1,6 +1,4 @@
 import type { Registered } from '#runtime';
-import { barrierEndProcess } from './barrier.ts';
-import { mandatesView } from './mandates.view.ts';
 import { minutesEvents } from './minutes/minutes.events.ts';
 import { minutesInquiry } from './minutes/minutes.inquiry.ts';
 import { presenceEvents } from '../voting/presence.ts';
@@ -11,7 +9,7 @@ import { sessionsView } from './sessions.view.ts';
 
 export const sessionsRegistry: Registered = {
   events: [sessionEvents, minutesEvents, presenceEvents],
-  views: [mandatesView, sessionsView],
-  processes: [barrierEndProcess, sessionEndProcess, followingSessionProcess],
+  views: [sessionsView],
+  processes: [sessionEndProcess, followingSessionProcess],
   inquiries: [minutesInquiry],
 };

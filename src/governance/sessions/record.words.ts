@@ -1,6 +1,6 @@
 // The wording of agendas and minutes.
-import type { Outcome } from '#community';
 import { message, translatable } from '#messages';
+import { outcomeWordsIn } from '../proposal-state/outcome.words.ts';
 import type { MinutedEvent } from './minutes/minutes.inquiry.ts';
 
 export const paperWordsIn = translatable('papers', {
@@ -39,13 +39,7 @@ export const paperWordsIn = translatable('papers', {
   emptyAgenda: 'Nothing is on the agenda yet.',
   emptyMinutes: 'Nothing was on the agenda.',
   nothing: 'Nothing was decided.',
-  outcome: {
-    passed: 'passed',
-    NoQuorum: 'failed, as too few took part',
-    NotApproved: 'not approved',
-    Tied: 'tied, so nothing changes',
-    Unopened: 'void, as its ballots were not opened in time',
-  } satisfies Record<Outcome, string>,
+  outcome: outcomeWordsIn('en'),
   counts: {
     election: message<{ ballots: number; abstain: number; elected?: string | undefined }>(
       '{ballots} ballots, {abstain} abstentions; elected: {hasElected, select, true {{elected}} other {nothing}}',

@@ -31,7 +31,7 @@ import {
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { toCalendarEntries } from './deadline.words.ts';
+import { toCalendarEntries } from '../calendar/deadline.words.ts';
 import { SessionDocuments } from './documents.service.ts';
 import { MARKDOWN } from './markdown.ts';
 import { NoteItem } from './minutes/minutes.commands.ts';

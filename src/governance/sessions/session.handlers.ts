@@ -1,27 +1,14 @@
-// Handlers for commands on sessions and barriers.
+// Handlers for commands on sessions.
 import { CommandHandler } from '@nestjs/cqrs';
-import {
-  CHARTER_STREAM,
-  holdsRole,
-  loadRepresentedParties,
-  membership,
-  memberStream,
-  REGISTER_STREAM,
-  registerFold,
-  charter,
-} from '#community';
+import { CHARTER_STREAM, membership, memberStream, REGISTER_STREAM, registerFold, charter } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load, type StreamsOf } from '#runtime';
-import { loadTextReferences, NO_TEXT_REFERENCES } from '../proposals/proposal.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { loadDirectRequirements } from '../enactment/requirements.ts';
 import { agendaItemDecider } from './agenda-item.ts';
 import { attendanceDecider, checkInDecider } from './attendance.ts';
-import { barrierOrderDecider } from './barrier-order.ts';
-import { barrierEndDecider } from './barrier.ts';
 import { emergencyVoteDecider } from './emergency-vote.ts';
-import { OrderBarrier, UpdateBarrier } from './mandate.commands.ts';
 import { ownCheckIn, presenceStream } from '../voting/presence.ts';
 import { followingSessionDecider, scheduleDecider } from './schedule.ts';
 import {
@@ -72,21 +59,6 @@ export class MarkPresentHandler extends DeciderHandler(attendanceDecider, MarkPr
 /** A steward removes somebody who was recorded as present by mistake. */
 @CommandHandler(MarkAbsent)
 export class MarkAbsentHandler extends DeciderHandler(attendanceDecider, MarkAbsent, attendanceBinding) {}
-
-@CommandHandler(OrderBarrier)
-export class OrderBarrierHandler extends DeciderHandler(barrierOrderDecider, OrderBarrier, {
-  stream: () => CHARTER_STREAM,
-  context: (command, load, { actor, now }) => {
-    const self = load(membership, memberStream(actor));
-    return {
-      membership: self,
-      represented: loadRepresentedParties(actor, load, now).map(({ party }) => party),
-      ...(holdsRole(self, 'guardian')
-        ? loadTextReferences({ measure: { ...command, kind: 'raise-barrier' } }, load)
-        : NO_TEXT_REFERENCES),
-    };
-  },
-}) {}
 
 const sessionStreams = {
   stream: () => SESSIONS_STREAM,
@@ -150,7 +122,6 @@ export class PutToVoteHandler extends DeciderHandler(emergencyVoteDecider, PutTo
 }) {}
 
 export const serviceCommands = [
-  handles(barrierEndDecider, [UpdateBarrier], { stream: () => CHARTER_STREAM }),
   handles(sessionDecider, [EndSession], sessionStreams),
   handles(followingSessionDecider, [ConveneFollowingSession], {
     stream: () => SESSIONS_STREAM,

@@ -3,7 +3,6 @@ import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
 import { sessionsRegistry } from './index.ts';
-import { BarrierController, EmergencyController, RallyController } from './mandates.controller.ts';
 import { SessionDocuments } from './documents.service.ts';
 import { MinutesController } from './minutes/minutes.controller.ts';
 import * as minutesHandlers from './minutes/minutes.handlers.ts';
@@ -14,8 +13,6 @@ import { AttendancePages } from './pages/attendance.controller.ts';
 import { CallingPages } from './pages/calling.controller.ts';
 import { closingForm } from './pages/closing.forms.tsx';
 import { earlyCloseForm } from './pages/early-close.page.tsx';
-import { barrierForm } from './pages/mandates/barrier.forms.ts';
-import { MandatePages } from './pages/mandates/mandates.controller.ts';
 import { agreementForms } from './pages/minutes/agreement.forms.tsx';
 import { MinutesPages } from './pages/minutes/minutes.controller.ts';
 import { moveForm, stopRepeatingForm } from './pages/schedule.forms.tsx';
@@ -26,10 +23,8 @@ import { sessionsTasks } from './pages/tasks.ts';
   featureModule({
     registry: sessionsRegistry,
     handlers: [handlers, minutesHandlers],
-    controllers: [BarrierController, EmergencyController, RallyController, SessionController, MinutesController],
+    controllers: [SessionController, MinutesController],
     pages: [
-      barrierForm,
-      MandatePages,
       CallingPages,
       SessionPages,
       AttendancePages,

@@ -3,10 +3,11 @@ import { Controller, Get } from '@nestjs/common';
 import { readCommunity, communityView, noticeLocaleOf } from '#community';
 import { gatheringsView, listGatheringEntries } from '#defence/gatherings';
 import {
-  councilDeadlines,
   listVisibleDeadlines,
+  mandateDeadlines,
   mandatesView,
   protocolStatusView,
+  sessionDeadlines,
   sessionsView,
   toCalendarEntries,
 } from '#governance';
@@ -56,7 +57,8 @@ export class CalendarController {
     const entries = toCalendarEntries(
       [
         ...listVisibleDeadlines(governance.tables, viewer),
-        ...councilDeadlines(sessions.tables, mandates.tables, viewer),
+        ...sessionDeadlines(sessions.tables, viewer),
+        ...mandateDeadlines(mandates.tables, viewer),
       ],
       community,
       this.site.url,

@@ -12,8 +12,9 @@ import {
 import { materialCustodyView } from '#custody';
 import { gatheringsView, listGatheringEntries } from '#defence/gatherings';
 import {
+  mandateDeadlines,
+  sessionDeadlines,
   toCalendarEntries,
-  councilDeadlines,
   mandatesView,
   protocolStatusView,
   sessionsView,
@@ -175,7 +176,8 @@ export class MyCalendarController {
     const named = withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, decrypt));
     const deadlines = [
       ...listPersonalDeadlines({ community, governance: named, custody: custody.tables }, viewer),
-      ...councilDeadlines(sessions.tables, mandates.tables, viewer),
+      ...sessionDeadlines(sessions.tables, viewer),
+      ...mandateDeadlines(mandates.tables, viewer),
     ];
     return answer(
       position,

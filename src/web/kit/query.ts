@@ -13,3 +13,6 @@ export function parseChoice<T extends string>(
   const problem = `${property} must be one of the following values: ${choices.join(', ')}`;
   throw edgeRejections.MalformedRequest({ problems: [{ property, problem }] });
 }
+
+/** Parses a comma-separated query value, as in `materials=glass,copper`. */
+export const parseQueryList = (text = ''): string[] => [...new Set(text.split(',').filter(Boolean))];

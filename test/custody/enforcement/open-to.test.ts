@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent } from '#community';
 import { listRequestableMaterials } from '#custody';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { mandatesView } from '#governance/sessions/mandates.view.ts';
+import { mandatesView } from '#governance/mandates/mandates.view.ts';
 import { after } from '#kernel';
 import { InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
 

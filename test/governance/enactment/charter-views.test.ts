@@ -11,8 +11,8 @@ import { proposalFold, type ExistingProposal } from '#governance/proposal-state/
 import { sunsetDecider } from '#governance/proposals/renewal.ts';
 import { isBasedOnOutdatedCharter } from '#governance/protocol-status/charter-changes.rows.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { barrierEndDecider } from '#governance/sessions/barrier.ts';
-import { mandatesView } from '#governance/sessions/mandates.view.ts';
+import { barrierEndDecider } from '#governance/mandates/barrier.ts';
+import { mandatesView } from '#governance/mandates/mandates.view.ts';
 import { suspensionDecider } from '#governance/suspensions/suspension.ts';
 import { after, SYSTEM_ACTOR, type Decision, type Recorded } from '#kernel';
 import { at, COMMAND, folded, NOON, recorded } from '../../support/given.ts';

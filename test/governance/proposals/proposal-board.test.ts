@@ -8,7 +8,7 @@ import type { ProposalEvent } from '#governance/proposal-state/proposal.events.t
 import { proposalsAwaitingRebase, ownProposalsAwaitingFreeze } from '#governance/protocol-status/awaiting.queries.ts';
 import { listProposals, type ProposalQuery } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { listVisibleDeadlines } from '#governance/sessions/proposal.deadlines.ts';
+import { listVisibleDeadlines } from '#governance/proposals/proposal.deadlines.ts';
 import { after, msOf, type Role, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { layoutOf } from '#engine/runtime/views/layout.ts';

@@ -32,8 +32,8 @@ import type { ProposalEvent } from '#governance/proposal-state/proposal.events.t
 import { proposalFold, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
 import { sunsetProcess } from '#governance/proposals/renewal.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { barrierEndDecider, barrierEndProcess } from '#governance/sessions/barrier.ts';
-import { mandatesView } from '#governance/sessions/mandates.view.ts';
+import { barrierEndDecider, barrierEndProcess } from '#governance/mandates/barrier.ts';
+import { mandatesView } from '#governance/mandates/mandates.view.ts';
 import { suspensionEndProcess } from '#governance/suspensions/suspension.ts';
 import { after } from '#kernel';
 import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';

@@ -9,7 +9,7 @@ import { proposalFold, type ExistingProposal } from '#governance/proposal-state/
 import { openVotingProcess } from '#governance/proposals/proposal.process.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { checkInDecider } from '#governance/sessions/attendance.ts';
-import { toCalendarEntries } from '#governance/sessions/deadline.words.ts';
+import { toCalendarEntries } from '#governance/calendar/deadline.words.ts';
 import { emergencyVoteDecider } from '#governance/sessions/emergency-vote.ts';
 import type { Entry } from '#governance/sessions/minutes/minutes.inquiry.ts';
 import { renderAgenda, renderMinutes, type SessionDocument } from '#governance/sessions/record.ts';

@@ -1,6 +1,6 @@
 // Times that readers mistake, as letters, calendars and pages give them.
 import { describe, expect, test } from '@jest/globals';
-import { toCalendarEntries, type Deadline } from '#governance/sessions/deadline.words.ts';
+import { toCalendarEntries, type Deadline } from '#governance/calendar/deadline.words.ts';
 import { renderCalendar } from '#http';
 import type { Instant } from '#kernel';
 import { composeNoticeEmail } from '#personal/notices/letters.ts';

@@ -14,7 +14,7 @@ import { loadFactorsOf } from '../../factors/pages/factors.ts';
 import { withLaterEntries } from '../../ledger/pages/later.page.tsx';
 import { parseLotFilters, loadStockList } from './stock.ts';
 import { StockPage } from './stock.page.tsx';
-import { renderLockedNotice } from '#governance/sessions/pages/mandates/locked-notice.tsx';
+import { renderLockedNotice } from '#governance/mandates/pages/locked-notice.tsx';
 
 const MATERIALS_PER_PAGE = 20;
 

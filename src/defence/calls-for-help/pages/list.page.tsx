@@ -1,6 +1,6 @@
 // The list of calls for help, with those that were decided by a vote and the occasions for a new one.
 import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
-import type { MandateRow } from '#governance/sessions/pages/mandates/ratification.tsx';
+import type { MandateRow } from '#governance/mandates/pages/ratification.tsx';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';

@@ -16,7 +16,7 @@ import { countRefusedRequests, defenceLogView, listSabotageReports } from '../in
 import { renderKeptLately } from './kept.tsx';
 import { listLatestAttempts } from './lately.ts';
 import { DefenceOverviewPage } from './overview.page.tsx';
-import { renderLockedNotice } from '#governance/sessions/pages/mandates/locked-notice.tsx';
+import { renderLockedNotice } from '#governance/mandates/pages/locked-notice.tsx';
 
 const MAX_SUMMARIES = 5;
 const MAX_REPORTS = 3;

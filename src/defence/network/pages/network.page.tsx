@@ -1,6 +1,6 @@
 // The network page: the map, the active barriers, and links for proposing a new one.
-import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
-import { describeBarrierScope } from '#governance/sessions/pages/mandates/barriers.page.tsx';
+import { WaysToRaiseBarrier } from '#governance/mandates/pages/barrier-ways.tsx';
+import { describeBarrierScope } from '#governance/mandates/pages/barriers.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';

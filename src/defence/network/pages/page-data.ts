@@ -1,18 +1,11 @@
 // Loads the data for the network page, including the places that the reader has selected. The selection is kept in the
 // URL.
 import { materialCustodyView, type CustodyTables } from '#custody';
-import { mandatesView } from '#governance';
+import { activeBarriers, mandatesView, type BarrierRow } from '#governance';
 import { paginate } from '#web/kit/pager.tsx';
-import {
-  networkView,
-  toNetworkPlace,
-  activeBarriers,
-  type BarrierRow,
-  type NetworkPlace,
-  type NetworkPlaceRow,
-} from '../index.ts';
+import { parseQueryList } from '#web/kit/query.ts';
+import { networkView, toNetworkPlace, type NetworkPlace, type NetworkPlaceRow } from '../index.ts';
 import type { Page } from '#runtime';
-import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
 import { sortByName } from '#web/kit/order.ts';
 import { buildHref } from '#custody/ledger/pages/links.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -1,9 +1,10 @@
 // The page of one outside party and its affiliates: figures per material, suspicious patterns, and possible responses.
 import type { VNode } from 'preact';
+import { draftAsQuery } from '#governance/mandates/pages/barrier-draft.ts';
 import type { Page } from '#runtime';
 import { PATTERN_KINDS, type Entry, type PatternWithEntries, type ReportedAttempt } from '../index.ts';
-import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
-import { draftAsQuery, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { WaysToRaiseBarrier } from '#governance/mandates/pages/barrier-ways.tsx';
+import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -8,7 +8,7 @@ import {
   type GovernanceTables,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
-import { mandatesView } from '../mandates.view.ts';
+import { mandatesView } from '../../mandates/mandates.view.ts';
 import { agreementsUnder, type AgreementRow } from '../minutes/minutes.queries.ts';
 import { wasDecidedAt } from '../possible.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';

@@ -1,8 +1,7 @@
-// Finds meetings by their title, agenda and minutes, their agreements, and barriers.
+// Finds meetings by their title, agenda and minutes, and their agreements.
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Candidate, Finder, Wanted } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
-import { mandatesView } from '../mandates.view.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { findProposals, mayReadEveryDecision } from '../../proposals/pages/finder.ts';
@@ -57,19 +56,4 @@ async function findAgreements(visit: Visit, wanted: Wanted): Promise<Candidate[]
   }));
 }
 
-async function findBarriers(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
-  const { raised, lifted, ended } = visit.words.search.barrier;
-  const { barrier } = await visit.read(mandatesView);
-  return barrier.find(wanted).rows.map(({ key, title, reasons, state, raisedAt, until }) => ({
-    href: `/barriers/${key}`,
-    title,
-    texts: [reasons],
-    at: raisedAt,
-    describe: () =>
-      state === 'raised' && visit.now < until
-        ? [raised({ until: visit.formatDeadline(until) })]
-        : [state === 'lifted' ? lifted : ended, visit.say.day(raisedAt)],
-  }));
-}
-
-export const finder: Finder = { decisions: findAgreements, meetings: findMeetings, defence: findBarriers };
+export const finder: Finder = { decisions: findAgreements, meetings: findMeetings };

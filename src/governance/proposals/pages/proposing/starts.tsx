@@ -1,6 +1,6 @@
 // The starting points for a proposal: the answers to "What do you want to decide?", and the fields that each one
 // prefills.
-import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
+import { parseQueryList } from '#web/kit/query.ts';
 import type { Visit } from '#web/visit.ts';
 import { MEASURE_KINDS, type Measure } from '../../../proposal-state/measure.ts';
 import { CLAUSE_KINDS } from './clauses.fields.tsx';

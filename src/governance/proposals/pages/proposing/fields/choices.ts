@@ -7,7 +7,7 @@ import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import type { GovernanceTables } from '../../../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../../../protocol-status/protocol-status.view.ts';
-import { mandatesView } from '../../../../sessions/mandates.view.ts';
+import { mandatesView } from '../../../../mandates/mandates.view.ts';
 
 /** The field that narrows a long list of members. */
 export const SEARCH = 'search';

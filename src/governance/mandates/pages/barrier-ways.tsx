@@ -1,17 +1,11 @@
 // Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency meeting.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import {
-  actsAsGuardian,
-  draftAsQuery,
-  mayPropose,
-  orderBarrierPath,
-  newProposalPath,
-  type BarrierDraft,
-} from '#governance/enactment/pages/guardian.ts';
-import { URGENT } from '../../../proposals/pages/proposing/urgent.ts';
-import { sessionKindsCallableBy } from '../../possible.ts';
-import { emergencyRuleOf } from '../../session.ts';
+import { actsAsGuardian, mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
+import { URGENT } from '../../proposals/pages/proposing/urgent.ts';
+import { sessionKindsCallableBy } from '../../sessions/possible.ts';
+import { emergencyRuleOf } from '../../sessions/session.ts';
+import { draftAsQuery, orderBarrierPath, type BarrierDraft } from './barrier-draft.ts';
 
 const MAX_GUARDIANS_NAMED = 8;
 

@@ -1,9 +1,9 @@
 // Says whether an emergency decision or a guardian's order has been ratified.
-import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
 import { seesAllDecisions } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Visit } from '#web/visit.ts';
-import type { mandatesView } from '../../mandates.view.ts';
+import type { mandatesView } from '../mandates.view.ts';
 
 export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
 export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;

@@ -1,7 +1,7 @@
 // Gates and barriers: all that is locked now, the way to the gate check and the map, and what was locked before.
 import type { CustodyTables, HoldRow } from '#custody';
 import { describeHold } from '#custody/holds/pages/hold-words.ts';
-import { actsAsGuardian, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { actsAsGuardian, mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
 import { maySee } from '#kernel';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';

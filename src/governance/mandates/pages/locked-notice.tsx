@@ -1,11 +1,11 @@
 // Tells members that material is locked, on the pages where they would otherwise miss it.
 import type { VNode } from 'preact';
 import { activeHolds, holdsView } from '#custody';
-import { activeBarriers } from '#defence/network';
 import { maySee } from '#kernel';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mandatesView } from '../../mandates.view.ts';
+import { activeBarriers } from '../mandates.queries.ts';
+import { mandatesView } from '../mandates.view.ts';
 
 export async function renderLockedNotice(visit: Visit): Promise<VNode | undefined> {
   const { viewer, now, words, say } = visit;

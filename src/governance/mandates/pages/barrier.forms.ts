@@ -7,10 +7,10 @@ import { IsInstant, IsText, Optional, PublicText } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { filterByName, listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
+import { parseQueryList } from '#web/kit/query.ts';
 import type { Visit } from '#web/visit.ts';
-import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
-import { OrderBarrier } from '../../mandate.commands.ts';
-import { proposalRejections } from '../../../proposal-state/rejections.ts';
+import { OrderBarrier } from '../mandate.commands.ts';
+import { proposalRejections } from '../../proposal-state/rejections.ts';
 
 /**
  * The fields of the barrier form. Unlike the command, it has materials, parties and exceptions at the top level, not

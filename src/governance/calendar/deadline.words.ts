@@ -2,7 +2,7 @@
 import { pickNoticeLanguage, type Outcome } from '#community';
 import type { Instant } from '#kernel';
 import { pair, translatable, isolate } from '#messages';
-import { paperWordsIn } from './record.words.ts';
+import { outcomeWordsIn } from '../proposal-state/outcome.words.ts';
 
 export interface Deadline {
   /** Unique in the community. It stays the same when the deadline is rescheduled. */
@@ -75,7 +75,7 @@ export function toCalendarEntries(
 ) {
   const written = pickNoticeLanguage(language);
   return deadlines.map(({ id, at, until, what, title, fact, path, since, isCalledOff = false }) => {
-    const outcome = what === 'closes' ? paperWordsIn(written).outcome[fact as Outcome] : undefined;
+    const outcome = what === 'closes' ? outcomeWordsIn(written)[fact as Outcome] : undefined;
     const details = { outcome, protocol: fact, place: fact, until: fact, lot: fact };
     const [summary, description] = wordsIn(written)[what](details);
     const isEnd = !BEGINNINGS.includes(what);

@@ -1,7 +1,7 @@
 // Deadlines of proposals and protocols, as calendars show them.
 import type { Admission } from '#community';
 import { instantOf, msOf, type Instant, type Viewer } from '#kernel';
-import type { Deadline } from './deadline.words.ts';
+import type { Deadline } from '../calendar/deadline.words.ts';
 import { VOTING_STATES } from '../proposal-state/proposal.ts';
 import {
   currentVoteKey,

@@ -9,9 +9,9 @@ import type { ProposalEvent } from '#governance/proposal-state/proposal.events.t
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
 import { deliberationDecider } from '#governance/proposals/deliberation.ts';
 import { concludeEnactmentProcess, enactMeasureProcess } from '#governance/proposals/proposal.process.ts';
-import { barrierOrderDecider } from '#governance/sessions/barrier-order.ts';
-import { barrierEndDecider, barrierEndProcess } from '#governance/sessions/barrier.ts';
-import { mandatesView } from '#governance/sessions/mandates.view.ts';
+import { barrierOrderDecider } from '#governance/mandates/barrier-order.ts';
+import { barrierEndDecider, barrierEndProcess } from '#governance/mandates/barrier.ts';
+import { mandatesView } from '#governance/mandates/mandates.view.ts';
 import { after, instantOf, msOf } from '#kernel';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
 import {

@@ -2,14 +2,14 @@
 import { Controller } from '@nestjs/common';
 import { toPageOptions } from '#community';
 import { activeHolds, holdsView, materialCustodyView } from '#custody';
-import { activeBarriers } from '#defence/network';
 import { notFound, SeeOther, type Html } from '#http';
 import { maySee, seesAllDecisions } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
-import { mandatesView } from '../../mandates.view.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { activeBarriers } from '../mandates.queries.ts';
+import { mandatesView } from '../mandates.view.ts';
 import { BarrierPage, isInForce } from './barriers.page.tsx';
 import { LockedPage, type EmergencyListItem } from './locked.page.tsx';
 import type { MandateRow } from './ratification.tsx';
