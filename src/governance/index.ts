@@ -57,7 +57,6 @@ export {
 } from './disputes/dispute.view.ts';
 export { disputesRegistry } from './disputes/index.ts';
 export {
-  activeRoleHolders,
   candidatesIn,
   createRoleCheck,
   loadCandidatesAt,
@@ -168,7 +167,6 @@ export type { Phase } from './protocol-status/courses.rows.ts';
 export type { DecidedVote } from './protocol-status/decided.queries.ts';
 export { withNamesInTitles } from './protocol-status/named-proposals.ts';
 export {
-  assertMembersOnly,
   findVisibleProposal,
   isOnProposalRoll,
   isVotingOpen,

@@ -11,7 +11,17 @@ import {
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
 import { readCookie, submittedFieldsOf } from '#http';
-import { instantOf, maySee, msOf, type Instant, type Quantity, type Rejection, type Unit, type Viewer } from '#kernel';
+import {
+  instantOf,
+  maySee,
+  msOf,
+  type Instant,
+  type Quantity,
+  type Rejection,
+  type Role,
+  type Unit,
+  type Viewer,
+} from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';
 import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
@@ -127,6 +137,11 @@ export class Visit {
   /** The id of the browser's sign-in. Undefined for a caller who uses a token. */
   get signedInBy(): string | undefined {
     return this.facts.signIn;
+  }
+
+  /** Whether the reader can act in one of these roles. Nobody can act on a page of the past. */
+  actsAs(...roles: readonly Role[]): boolean {
+    return !this.isPast && roles.some((role) => this.viewer.roles.includes(role));
   }
 
   cookie(name: string): string | undefined {

@@ -1,6 +1,5 @@
 // Queries on documentaries. They are public, but a withdrawn one is hidden even when reading at a past position.
-import { toPageOptions, type RequestedPage } from '#community';
-import type { Page } from '#runtime';
+import { toPageOptions, type Page, type RequestedPage } from '#runtime';
 import type { DocumentaryRow, DocumentaryTables } from './documentaries.view.ts';
 import { documentaryRejections } from './rejections.ts';
 

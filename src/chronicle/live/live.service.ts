@@ -2,22 +2,14 @@
 // earlier.
 import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import {
-  readCommunity,
-  communityView,
-  mapPage,
-  toPageOptions,
-  PUBLIC,
-  publicityOf,
-  type RequestedPage,
-} from '#community';
+import { readCommunity, communityView, PUBLIC, publicityOf } from '#community';
 import { gatheringsView } from '#defence/gatherings';
 import { LogReader, Views } from '#http';
 import { incidentsView } from '#defence/incidents';
 import { msOf, type Instant, type Viewer } from '#kernel';
 import type { ShownMedium } from '../media/index.ts';
 import { MediaLibrary } from '../media/library.service.ts';
-import { PRESENT, type Page } from '#runtime';
+import { mapPage, PRESENT, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import type { ReadView } from '../stories/index.ts';
 import { computeLiveFigures, type LiveFigures } from './figures.ts';
 import type { LiveOccasion } from './live.events.ts';

@@ -34,7 +34,7 @@ const withdrawalCode = (keys: Keys, medium: string): string =>
   );
 
 export const isWithdrawalCode = (keys: Keys, medium: string, code: string): boolean =>
-  /^[0-9a-f]+$/.test(code) && isSameCode(code, withdrawalCode(keys, medium));
+  isSameCode(code, withdrawalCode(keys, medium));
 
 export const withdrawalPath = (keys: Keys, medium: string): string =>
   `/media/${medium}/withdrawal/${withdrawalCode(keys, medium)}`;

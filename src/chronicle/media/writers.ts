@@ -3,6 +3,7 @@ import {
   charter,
   CHARTER_STREAM,
   holdsRole,
+  listActiveHolders,
   membership,
   memberStream,
   officeDecider,
@@ -10,7 +11,6 @@ import {
   publicityOf,
   type CommunityTables,
   type LoadNow,
-  type Office,
   type Publicity,
 } from '#community';
 import type { Act, Viewer } from '#kernel';
@@ -35,16 +35,13 @@ export function loadWritingRights(load: LoadNow, { actor }: Pick<Act, 'actor'>):
   };
 }
 
-const listActiveRoleHolders = (people: CommunityTables, role: Office): string[] =>
-  [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
-
 /** The ids of everybody who may write for the public. */
 export function listWriters(people: CommunityTables): string[] {
-  const chroniclers = listActiveRoleHolders(people, 'chronicler');
-  return chroniclers.length > 0 ? chroniclers : listActiveRoleHolders(people, 'steward');
+  const chroniclers = listActiveHolders(people, 'chronicler');
+  return chroniclers.length > 0 ? chroniclers : listActiveHolders(people, 'steward');
 }
 
 /** Whether the viewer may write for the public. This is the rule of `loadWritingRights`, for pages and queries. */
 export const mayWrite = ({ people, viewer }: { readonly people: CommunityTables; readonly viewer: Viewer }): boolean =>
   viewer.roles.includes('chronicler') ||
-  (viewer.roles.includes('steward') && listActiveRoleHolders(people, 'chronicler').length === 0);
+  (viewer.roles.includes('steward') && listActiveHolders(people, 'chronicler').length === 0);

@@ -1,6 +1,5 @@
-import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { mapPage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { MAX_ITEMS } from './bulletin.ts';
 import type { Conflict } from './neighbour.events.ts';
 import type { neighboursView } from './neighbours.view.ts';

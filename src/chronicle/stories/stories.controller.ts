@@ -1,6 +1,5 @@
 // Routes for stories, their drafts, and the totals that they quote.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { mapPage } from '#community';
 import {
   Acting,
   answer,
@@ -23,6 +22,7 @@ import {
   ForAccessKeys,
 } from '#http';
 import type { Viewer } from '#kernel';
+import { mapPage } from '#runtime';
 import {
   listPublishedStories,
   findPublishedStory,

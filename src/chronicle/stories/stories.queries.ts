@@ -1,7 +1,6 @@
 // Queries on stories. Published stories are public; drafts are for chroniclers, stewards and auditors.
-import { toPageOptions, type RequestedPage } from '#community';
 import { maySee, type Viewer } from '#kernel';
-import type { ReaderOf } from '#runtime';
+import { toPageOptions, type ReaderOf, type RequestedPage } from '#runtime';
 import type { storiesView } from './stories.view.ts';
 import { DRAFT_READERS } from './story.events.ts';
 

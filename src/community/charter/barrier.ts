@@ -1,6 +1,7 @@
 // Barriers: a vote can stop materials from leaving the community for a time. Raised barriers are stored in the charter,
 // because every movement is checked against it.
 import { ignoreUnknown, type Event, type Instant, type Recorded } from '#kernel';
+import { coversMaterial } from './clause.ts';
 import type { Unratified } from './emergency.ts';
 
 /** Which materials a barrier covers, and which parties may not receive them. */
@@ -129,14 +130,11 @@ export interface Crossing {
 export const describeBarrier = ({ scope: { materials, parties }, title, until }: Barrier): string =>
   `${materials === 'all' ? 'No material' : `Nothing of ${materials.join(', ')}`} leaves the community’s hands for ${parties === 'all-external' ? 'parties outside' : 'the parties it lists'} until ${until} (barrier “${title}”).`;
 
-export const barrierCoversMaterial = ({ scope: { materials } }: Pick<Barrier, 'scope'>, material: string): boolean =>
-  materials === 'all' || materials.includes(material);
-
 export const barrierBlocks = (
   { scope, transit, since }: Barrier,
   { material, party, inTransitSince = Infinity }: Crossing,
 ): boolean =>
-  (scope.materials === 'all' || scope.materials.includes(material)) &&
+  coversMaterial(scope, material) &&
   (scope.parties === 'all-external' || scope.parties.includes(party)) &&
   !scope.exceptions.includes(party) &&
   !(transit === 'finish' && inTransitSince < since);

@@ -165,6 +165,7 @@ export function partiesNamedIn(clause: Clause): readonly string[] {
   }
 }
 
+/** Whether a clause, or a barrier's scope, covers the material. */
 export const coversMaterial = ({ materials }: Pick<Clause, 'materials'>, material: string): boolean =>
   materials === 'all' || materials.includes(material);
 

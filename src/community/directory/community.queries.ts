@@ -1,6 +1,6 @@
 // Queries on the community's view. Those that take a viewer return only what the viewer may see.
 import { maySee, type Duration, type Instant, type Viewer } from '#kernel';
-import type { ListOptions, Page, Read, ReaderOf, Row } from '#runtime';
+import { mapPage, type ListOptions, type Page, type Read, type ReaderOf, type Row } from '#runtime';
 import type { actsView } from '../people/acts.view.ts';
 import type { communityTables } from './community.rows.ts';
 import { SELF } from './community.view.ts';
@@ -9,7 +9,6 @@ import type { Office } from '../charter/offices.ts';
 import type { FormerAffiliate, PartyKind, PartyStanding } from './party.ts';
 import type { Purpose } from './person.ts';
 import type { ProposedName } from './renaming.ts';
-import { mapPage } from './visible-page.ts';
 
 export type CommunityTables = ReaderOf<typeof communityTables>;
 export type ActsTables = ReaderOf<typeof actsView.tables>;

@@ -5,7 +5,6 @@ export * from './community.queries.ts';
 export * from './community.rows.ts';
 export * from './community.view.ts';
 export * from './erasure.events.ts';
-export * from './listing.ts';
 export * from './member-suspension.ts';
 export * from './membership.ts';
 export * from './office.ts';
@@ -17,6 +16,5 @@ export * from './renaming.ts';
 export * from './row-schema.ts';
 export * from './second-person.ts';
 export * from './viewer.ts';
-export * from './visible-page.ts';
 
 export const directoryRegistry: Registered = { views: [communityView] };

@@ -7,6 +7,11 @@ export const communityRejections = defineRejections({
     'this must be done by a person, in their own name',
     'Sign in as yourself, not as the operator or on behalf of a party.',
   ],
+  MembersOnly: [
+    403,
+    'only members in good standing can do this, and only in their own name',
+    'Ask a steward if you are unsure about your membership.',
+  ],
   CommunityAlreadyFounded: [409, 'there is a community here already', 'Ask one of its stewards for an invitation.'],
   CommunityNotFounded: [409, 'there is no community here yet', 'Set one up first.'],
   CommunityNotInForce: [

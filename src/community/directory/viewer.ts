@@ -1,5 +1,5 @@
 // Builds the viewer: a person's current membership, roles and parties, which decide what they may see.
-import type { Event, Fold, Instant, Viewer } from '#kernel';
+import { maySee, type Act, type Event, type Fold, type Instant, type Viewer } from '#kernel';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, isBarred, isMember, membership, memberStream } from './membership.ts';
 import { appointmentOf, isExternal, isKnownParty, party, partyStream, type KnownParty } from './party.ts';
@@ -11,12 +11,26 @@ export type Somebody = Viewer & { readonly person: string };
 
 export const PUBLIC: Viewer = { linked: false, member: false, roles: [], parties: [] };
 
+/** Checks that the viewer may read members-only data. @throws Rejection MembersOnly */
+export function assertMembersOnly(viewer: Viewer): void {
+  if (!maySee(viewer, ['community'])) throw communityRejections.MembersOnly();
+}
+
 export function assertSteward(viewer: Viewer): asserts viewer is Somebody {
   if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
 }
 
 /** Loads a stream's current state. */
 export type LoadNow = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
+
+/**
+ * Loads the charter and the actor's membership. Every movement of material must load the charter, so that its append
+ * fails if the protocols change in the meantime.
+ */
+export const loadCharterAndMembership = (load: LoadNow, { actor }: Act) => ({
+  charter: load(charter, CHARTER_STREAM),
+  membership: load(membership, memberStream(actor)),
+});
 
 /** The parties that a person currently represents. */
 export const loadRepresentedParties = (id: string, load: LoadNow, now: Instant): readonly KnownParty[] =>

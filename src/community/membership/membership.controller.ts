@@ -24,12 +24,12 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { toListOptions } from '#runtime';
 import { readMember, listMembers, listParties, readParty } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { InviteRepresentative } from '../people/invitation.commands.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
-import { toListOptions } from '../directory/listing.ts';
 import { withInvitationCode } from '../people/issued-invitation.ts';
 import { AdmitMember } from './membership.commands.ts';
 import { DEPARTURE_REASONS } from '../directory/member-suspension.ts';

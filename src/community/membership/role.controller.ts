@@ -18,9 +18,9 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { toListOptions } from '#runtime';
 import { listRoleHolders } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
-import { toListOptions } from '../directory/listing.ts';
 import { OFFICES, type Office } from '../charter/offices.ts';
 import { LayDownRole } from './office.commands.ts';
 import { responseSchemaFromRow } from '../directory/row-schema.ts';

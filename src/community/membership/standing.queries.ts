@@ -1,10 +1,10 @@
 // Queries on suspensions and on striking members off, and the lists of those and of imports that await the viewer.
 import { maySee, type Instant, type Viewer } from '#kernel';
+import { takeMatching } from '#runtime';
 import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
 import type { SuspensionMotionRow, SuspensionStage } from '../directory/community.rows.ts';
 import type { AppealFinding, DepartureReason, JudgesDraw, Misconduct } from '../directory/member-suspension.ts';
 import type { Somebody } from '../directory/viewer.ts';
-import { takeMatching } from '../directory/visible-page.ts';
 
 /** A suspension that one steward has proposed and another must confirm. */
 export type MotionShown = Omit<SuspensionMotionRow, 'reasons'> & { readonly reasons: string | null };

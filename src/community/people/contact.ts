@@ -1,6 +1,6 @@
 // A person's notice settings: their email address, their language and the notices that they want. The address is
 // encrypted with the person's key, and is used only after they confirm it.
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac } from 'node:crypto';
 import {
   accept,
   after,
@@ -9,6 +9,7 @@ import {
   describeEvents,
   ignoreUnknown,
   instantOf,
+  isSameCode,
   msOf,
   refuse,
   type Act,
@@ -190,9 +191,6 @@ export const CONTACT_KEY = 'contact';
 export const deriveContactCode = (key: Uint8Array, id: string): string =>
   createHmac('sha256', key).update(id).digest('hex').slice(0, 12);
 
-const isEqualInConstantTime = (a: string, b: string): boolean =>
-  a.length === b.length && timingSafeEqual(Buffer.from(a), Buffer.from(b));
-
 interface Context {
   readonly codeOf: (contact: string) => string;
 }
@@ -213,8 +211,7 @@ export const contactDecider = decider<ContactEvent, Contact>()({
 
     ConfirmContact({ code }: ConfirmContact, { awaiting }, { actor, now, codeOf }: Context & Act) {
       if (!awaiting || now >= awaiting.until) return refuse(contactRejections.NothingToConfirm());
-      if (!isEqualInConstantTime(code.toLowerCase(), codeOf(awaiting.contact)))
-        return refuse(contactRejections.WrongCode());
+      if (!isSameCode(code.toLowerCase(), codeOf(awaiting.contact))) return refuse(contactRejections.WrongCode());
       return accept({ type: 'ContactConfirmed', data: { person: actor, contact: awaiting.contact } });
     },
 

@@ -3,9 +3,9 @@
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import { answer, Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, rowOf, Viewing, Views } from '#http';
+import { toListOptions } from '#runtime';
 import { Disclosures } from './disclosures.service.ts';
 import { Doc, Optional } from '#validation';
-import { toListOptions } from '../directory/listing.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { MATTERS, type DisclosedMatter } from './disclosure.ts';
 import { listDisclosures, disclosuresView } from './disclosure.view.ts';

@@ -1,7 +1,15 @@
 // A view of who has read confidential information, with one row per person concerned.
 import { instantOf, maySee } from '#kernel';
-import { oneOf, temporal, view, type Page, type Read, type ReaderOf } from '#runtime';
-import { toPageOptions, type RequestedPage } from '../directory/visible-page.ts';
+import {
+  oneOf,
+  temporal,
+  toPageOptions,
+  view,
+  type Page,
+  type Read,
+  type ReaderOf,
+  type RequestedPage,
+} from '#runtime';
 import type { Somebody } from '../directory/viewer.ts';
 import { COMMON_MATTERS, type DisclosedMatter, type DisclosureEvent } from './disclosure.ts';
 import type { PersonId } from '../directory/person.ts';

@@ -29,6 +29,7 @@ import {
   Views,
 } from '#http';
 import { isSameCode, personIdOf, type Viewer } from '#kernel';
+import { toListOptions } from '#runtime';
 import { personLinkingProcess } from './joining.process.ts';
 import { readInvitationPreview, listOpenInvitations, type InvitationPreview } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
@@ -40,7 +41,6 @@ import {
   RevokeInvitation,
 } from './invitation.commands.ts';
 import { POSTER_ANSWERS_PER_HOUR, deriveInvitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
-import { toListOptions } from '../directory/listing.ts';
 import { withInvitationCode, type IssuedInvitation } from './issued-invitation.ts';
 import { PURPOSES } from '../directory/person.ts';
 import { communityRejections } from '../directory/rejections.ts';

@@ -22,12 +22,12 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { toListOptions } from '#runtime';
 import { Disclosures } from './disclosures.service.ts';
 import { personIdOf, type Viewer } from '#kernel';
 import { communityView } from '../directory/community.view.ts';
 import { InvitationAnswer } from './invitation.controller.ts';
 import { withInvitationCode } from './issued-invitation.ts';
-import { toListOptions } from '../directory/listing.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from './relinking.commands.ts';
 import type { RelinkingEvent } from '../directory/relinking.events.ts';
 import { responseSchemaFromRow } from '../directory/row-schema.ts';

@@ -1,6 +1,6 @@
 // Queries on relinkings: who may see one, and who can confirm or stop it. The deciders still check every command.
 import { maySee, type Instant, type Viewer } from '#kernel';
-import type { Page } from '#runtime';
+import { mapPage, takeMatching, type Page } from '#runtime';
 import {
   listActiveHolders,
   readCommunity,
@@ -9,7 +9,6 @@ import {
   type Paging,
 } from '../directory/community.queries.ts';
 import type { Somebody } from '../directory/viewer.ts';
-import { mapPage, takeMatching } from '../directory/visible-page.ts';
 import { confirmersOf, type Confirmers } from './relinking.ts';
 
 export const listActiveStewards = (tables: CommunityTables): string[] => listActiveHolders(tables, 'steward');
@@ -105,9 +104,6 @@ export function listAnnouncedRelinkings(tables: CommunityTables, viewer: Viewer,
 /** When the voter's new sign-in took over, if that fixed their earlier ballots. */
 export const ballotsFixedAtOf = ({ ballotsFixed }: CommunityTables, voter: string | undefined): Instant | undefined =>
   voter === undefined ? undefined : ballotsFixed.get(voter)?.at;
-
-export const isBallotFixed = (castAt: Instant | null | undefined, fixedAt: Instant | undefined): boolean =>
-  typeof castAt === 'string' && fixedAt !== undefined && castAt < fixedAt;
 
 type RelinkingRow = CommunityRow<'relinking'>;
 

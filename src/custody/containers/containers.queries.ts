@@ -1,7 +1,6 @@
 // Container queries. A container is visible to members, its holder and the party that it is offered to.
-import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { containersView } from './containers.view.ts';
 

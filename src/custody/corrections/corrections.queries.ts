@@ -1,13 +1,7 @@
 // Queries for entries and corrections. Members see them all. Others see those that concern a party they act for.
-import {
-  toPageOptions,
-  eligibleConfirmers,
-  readVisiblePage,
-  type CommunityTables,
-  type RequestedPage,
-} from '#community';
+import { eligibleConfirmers, listActiveHolders, type CommunityTables } from '#community';
 import { maySee, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
 
@@ -85,7 +79,4 @@ export const mayCorrect = (viewer: Viewer, { custodian }: EntryRow): boolean =>
 export const possibleConfirmersOf = (
   people: CommunityTables,
   { proposedBy }: Pick<CorrectionRow, 'proposedBy'>,
-): readonly string[] =>
-  eligibleConfirmers(proposedBy, (role) =>
-    [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person),
-  );
+): readonly string[] => eligibleConfirmers(proposedBy, (role) => listActiveHolders(people, role));

@@ -1,7 +1,6 @@
 // Queries for stock counts and the lots to count. A count is visible to members and to the person who counted.
-import { toPageOptions, type RequestedPage } from '#community';
 import { maySee, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import type { LastCount } from '../lot-state/late-entry.ts';
 import type { stockCountsView } from './counts.view.ts';

@@ -9,7 +9,6 @@ import {
   evaluateClauses,
   holdsRole,
   coversMaterial,
-  barrierCoversMaterial,
   materialAndInputs,
   barrierBlocks,
   describeBarrier,
@@ -183,7 +182,7 @@ function findViolations(
   const raised = activeBarriersOf(charter, at);
   for (const check of checks) {
     const keptIn = raised.some((barrier) =>
-      materialAndInputs(check).some((material) => barrierCoversMaterial(barrier, material)),
+      materialAndInputs(check).some((material) => coversMaterial(barrier.scope, material)),
     );
     const movement = toClauseInput(check, at, keptIn);
     const verdict = evaluateClauses(bindings, movement);

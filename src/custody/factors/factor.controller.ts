@@ -1,6 +1,5 @@
 // API routes for CO₂e factors.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { toPageOptions } from '#community';
 import {
   Acting,
   answer,
@@ -17,6 +16,7 @@ import {
   rowOf,
   Views,
 } from '#http';
+import { toPageOptions } from '#runtime';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
 import { RemoveCo2eFactor, SetCo2eFactor } from './factor.commands.ts';
 import { factorsView } from './factors.view.ts';

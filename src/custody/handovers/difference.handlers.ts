@@ -1,7 +1,8 @@
 // The command handler for explaining a difference found on arrival.
 import { CommandHandler } from '@nestjs/cqrs';
+import { loadCharterAndMembership } from '#community';
 import { DeciderHandler } from '#http';
-import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { loadHolder } from '../lot-state/holder.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { ExplainDifference } from './difference.commands.ts';
 import { differenceDecider } from './difference.ts';

@@ -1,8 +1,8 @@
 // The command handler for adding photos to an accepted load.
 import { CommandHandler } from '@nestjs/cqrs';
-import { evidenceDecider, evidenceStream } from '#community';
+import { evidenceDecider, evidenceStream, loadCharterAndMembership } from '#community';
 import { DeciderHandler } from '#http';
-import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { loadHolder } from '../lot-state/holder.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { AddArrivalPhotos } from './photos.commands.ts';
 import { arrivalPhotosDecider } from './photos.ts';

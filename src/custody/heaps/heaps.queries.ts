@@ -1,7 +1,6 @@
 // Queries for thefts, places and lots that could be merged.
-import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { dimensionOf, maySee, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import { theftKey, type heapsView } from './heaps.view.ts';

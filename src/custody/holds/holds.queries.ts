@@ -1,7 +1,7 @@
 // Queries for holds and the lots that they cover.
-import { isHoldActive, REPEAT_NEEDS_VOTE, toPageOptions } from '#community';
+import { isHoldActive, REPEAT_NEEDS_VOTE } from '#community';
 import { after, type Instant } from '#kernel';
-import type { ReaderOf } from '#runtime';
+import { toPageOptions, type ReaderOf } from '#runtime';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import type { holdsView } from './holds.view.ts';
 import { isAtHoldSite } from './on-hold.ts';

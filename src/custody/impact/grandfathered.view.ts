@@ -1,7 +1,17 @@
 // The view of grandfathered holdings: lots that a party already had when a protocol forbidding them came into force.
-import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import type { Viewer } from '#kernel';
-import { facts, json, oneOf, view, type Page, type Read, type ReaderOf } from '#runtime';
+import {
+  facts,
+  json,
+  oneOf,
+  readVisiblePage,
+  toPageOptions,
+  view,
+  type Page,
+  type Read,
+  type ReaderOf,
+  type RequestedPage,
+} from '#runtime';
 import type { GrandfatheringEvent, HELD_AS } from './grandfathering.ts';
 
 const tables = {

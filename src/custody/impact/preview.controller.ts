@@ -2,8 +2,8 @@
 import { Controller, Get } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Matches, Max, Min } from 'class-validator';
-import type { Conflict, Somebody } from '#community';
-import { findVisibleProposal, assertMembersOnly, protocolStatusView } from '#governance';
+import { assertMembersOnly, type Conflict, type Somebody } from '#community';
+import { findVisibleProposal, protocolStatusView } from '#governance';
 import {
   Answers,
   count,

@@ -1,7 +1,6 @@
 // API routes for taking in loads, and for tares and open matters.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { toPageOptions } from '#community';
 import {
   Acting,
   answer,
@@ -20,6 +19,7 @@ import {
   Views,
 } from '#http';
 import { UNITS } from '#kernel';
+import { toPageOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
 import { ENTRY_KINDS } from './intake.events.ts';

@@ -27,8 +27,8 @@ import {
   Viewing,
   Views,
 } from '#http';
-import type { RequestedPage } from '#community';
 import { Names } from '#community/directory/names.service.ts';
+import type { RequestedPage } from '#runtime';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 import { readTimeZone } from './calendar.rows.ts';

@@ -1,7 +1,6 @@
 // Queries for ledger entries and accounts. Members see them all. Others see those that name a party they act for.
-import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { defined, isInPeriod, maySee, type Audience, type Instant, type Period, type Unit, type Viewer } from '#kernel';
-import type { Page } from '#runtime';
+import { mapPage, readVisiblePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { toPartyAudiences } from '../material-custody/material-custody.queries.ts';
 import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
 import { matchesFilter, type FigureFilter } from './figures.queries.ts';

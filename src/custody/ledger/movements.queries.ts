@@ -1,7 +1,6 @@
 // Lists ledger entries by the day on which they count. The rows of a measure add up to exactly its figure.
-import type { RequestedPage } from '#community';
 import { ALL_TIME, FIRST_DAY, isInPeriod, LAST_DAY, type Day, type Period, type Quantity, type Viewer } from '#kernel';
-import { cursorRejections, type Page, type Seek } from '#runtime';
+import { cursorRejections, type Page, type RequestedPage, type Seek } from '#runtime';
 import { listDaysWithEntries } from './calendar.rows.ts';
 import { createDayCheck, sumByUnit, sumMeasure, sumTradeByParty } from './figures.queries.ts';
 import { amountOf, FIGURE_UNITS, formulaOf, isTrade, type MaterialMeasure, type StockChange } from './figures.ts';

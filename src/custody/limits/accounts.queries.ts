@@ -4,15 +4,12 @@ import {
   clauseKey,
   formerAffiliatesOf,
   rationBalanceOf,
-  toPageOptions,
   sumQuotaUsage,
-  readVisiblePage,
   type Binding,
   type CommunityTables,
   type Fraction,
   type Ration,
   type RationBalance,
-  type RequestedPage,
 } from '#community';
 import {
   compare,
@@ -26,7 +23,7 @@ import {
   type Quantity,
   type Viewer,
 } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import type { accountsView } from './accounts.view.ts';
 import { takenWhileAffiliated } from './account.ts';
 import type { Duty } from './report.ts';

@@ -1,11 +1,11 @@
 // Command handlers for quotas, stays, reports and yields.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, clauseKey } from '#community';
+import { charter, CHARTER_STREAM, clauseKey, loadCharterAndMembership } from '#community';
 import { DeciderHandler } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';
 import { handles, runInSteps, type Load, type StreamsOf } from '#runtime';
 import { checkTransferLimits, attemptLimitsInForce } from '../enforcement/check-transfer.ts';
-import { isTakenFromCommunity, loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { isTakenFromCommunity, loadHolder } from '../lot-state/holder.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { lotFold, type Lot } from '../lot-state/lot.ts';
 import { holdsOrReceivedSince } from '../material-custody/lots.queries.ts';

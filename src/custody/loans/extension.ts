@@ -1,16 +1,9 @@
 // Decides on changing the day on which a loan is due back. The day is only an agreement between lender and borrower, so
 // a protocol's time limit runs on, and a breach of it stays on record.
-import { holdsRole, type Charter, type Membership } from '#community';
+import { holdsRole, loadCharterAndMembership, type Charter, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
-import {
-  actsFor,
-  isInNameOf,
-  isUnrepresented,
-  loadCharterAndMembership,
-  speaksFor,
-  type Holder,
-} from '../lot-state/holder.ts';
+import { actsFor, isInNameOf, isUnrepresented, speaksFor, type Holder } from '../lot-state/holder.ts';
 import { isEmpty, lotFold, type AnyLotEvent, type Lot } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { loadHolderIfAny } from '../lots/transfer.context.ts';

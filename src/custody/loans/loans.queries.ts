@@ -1,7 +1,6 @@
 // Queries for loans. Members see them all, and others those that they lend, borrow or own.
-import { readVisiblePage, toPageOptions, type RequestedPage } from '#community';
 import { maySee, type Audience, type Instant, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { toPartyAudiences } from '../material-custody/material-custody.queries.ts';
 import type { loansView } from './loans.view.ts';
 

@@ -1,7 +1,5 @@
 // A holder is any party that can own or hold material. This file also decides who may act for one.
 import {
-  charter,
-  CHARTER_STREAM,
   holdsRole,
   isBarred,
   isExternal,
@@ -124,12 +122,3 @@ export const isUnrepresented = (holder: Holder, now: Instant): boolean =>
 /** If the command is sent on behalf of a party, that party must be one of the given holders. */
 export const isInNameOf = ({ onBehalfOf }: Act, ...holders: readonly Holder[]): boolean =>
   onBehalfOf === undefined || holders.some(({ id }) => id === onBehalfOf);
-
-/**
- * Loads the charter and the actor's membership. Every movement must load the charter, so that its append fails if the
- * protocols change in the meantime.
- */
-export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
-  charter: load(charter, CHARTER_STREAM),
-  membership: load(membership, memberStream(actor)),
-});

@@ -1,7 +1,6 @@
 // The API route that shows where the stock came from and who holds it.
 import { Controller, Get } from '@nestjs/common';
-import { readCommunity, communityView } from '#community';
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly, readCommunity, communityView } from '#community';
 import { answer, Answers, Describes, ForLinkedPersons, objectOf, Reading, Rejects, Viewing, Views } from '#http';
 import { Names, namesSchema } from '#community/directory/names.service.ts';
 import { UNITS, type Viewer } from '#kernel';

@@ -1,9 +1,9 @@
 // Checks whether lots may leave the community, with a dry run of a handover to an outsider. Nothing is recorded.
 import {
+  coversMaterial,
   coversMaterialOrInputs,
   activeBarriersOf,
   protocolBindingsAt,
-  barrierCoversMaterial,
   materialAndInputs,
   type Charter,
   type Clause,
@@ -117,7 +117,7 @@ function isForbiddenToSomeOutsiders(lot: HeldLot, charter: Charter, now: Instant
   const clauses = protocolBindingsAt(charter, now).flatMap((binding) => binding.clauses);
   return (
     activeBarriersOf(charter, now).some((barrier) =>
-      materialAndInputs(lot).some((one) => barrierCoversMaterial(barrier, one)),
+      materialAndInputs(lot).some((one) => coversMaterial(barrier.scope, one)),
     ) || clauses.some((clause) => dependsOnRecipient(clause) && coversMaterialOrInputs(clause, lot))
   );
 }

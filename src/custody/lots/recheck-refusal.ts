@@ -1,9 +1,10 @@
 // Checks a recorded refusal against the protocols again, to verify it.
+import { loadCharterAndMembership } from '#community';
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
 import { defined, instantOf, type Act, type Recorded } from '#kernel';
 import type { Load, WholeLog } from '#runtime';
 import { loadAccountSummary } from '../limits/account.ts';
-import { isOutside, isUnrepresented, loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { isOutside, isUnrepresented, loadHolder } from '../lot-state/holder.ts';
 import type { Lot } from '../lot-state/lot.ts';
 import { buildOnwardTransferChecks, buildRecipientCheck } from './receiving.ts';
 import { loadOfferContext } from './transfer.context.ts';

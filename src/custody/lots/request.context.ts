@@ -1,9 +1,9 @@
 // Loads the state needed to decide on a request.
-import { material, materialStream, type Charter, type Membership } from '#community';
+import { loadCharterAndMembership, material, materialStream, type Charter, type Membership } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadAccountSummary, EMPTY_ACCOUNT_SUMMARY, type AccountSummary } from '../limits/account.ts';
-import { loadCharterAndMembership, type Holder } from '../lot-state/holder.ts';
+import type { Holder } from '../lot-state/holder.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { lotFold, type Lot } from '../lot-state/lot.ts';
 import type { RequestMaterial } from './request.commands.ts';

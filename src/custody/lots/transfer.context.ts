@@ -1,12 +1,20 @@
 // Loads the state needed to decide on offers and their answers. Each loader takes the lot, so one command can load this
 // for many lots.
-import { evidenceDecider, evidenceStream, membership, memberStream, type Charter, type Membership } from '#community';
+import {
+  evidenceDecider,
+  evidenceStream,
+  loadCharterAndMembership,
+  membership,
+  memberStream,
+  type Charter,
+  type Membership,
+} from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
 import { loadDailyStocks, type DailyStocks } from '../movements/daily-stock.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
-import { loadCharterAndMembership, loadHolder, type Holder } from '../lot-state/holder.ts';
+import { loadHolder, type Holder } from '../lot-state/holder.ts';
 import type { AcceptOffer, OfferCustody } from './lot.commands.ts';
 import { lotStream, type LotId } from '../lot-state/lot.events.ts';
 import { lotFold, type Lot } from '../lot-state/lot.ts';

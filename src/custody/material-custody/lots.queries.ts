@@ -1,5 +1,5 @@
 // Queries for lots: lists, searches, totals and chains of custody.
-import { coversMaterial, toPageOptions, readVisiblePage, type Clause, type RequestedPage } from '#community';
+import { coversMaterial, type Clause } from '#community';
 import {
   add,
   dimensionOf,
@@ -12,7 +12,7 @@ import {
   type Quantity,
   type Viewer,
 } from '#kernel';
-import type { Page } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { withoutLabelWord } from '../lot-state/label-word.ts';
 import { toPartyAudiences, type CustodyTables, type LinkRow, type LotRow } from './material-custody.queries.ts';
 

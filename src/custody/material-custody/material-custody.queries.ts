@@ -1,8 +1,7 @@
 // Queries for the catalogue, transfers and requests. The tables are read as of one log position, and rows are filtered
 // by viewer.
-import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, defined, type Audience, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import type { materialCustodyView } from './material-custody.view.ts';
 import type { RequestState } from './request.rows.ts';
 import type { TransferState } from './transfer.rows.ts';

@@ -1,5 +1,4 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import { toPageOptions, readVisiblePage } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -18,6 +17,7 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { toPageOptions, readVisiblePage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { RegisterPlace } from './place.commands.ts';

@@ -1,9 +1,9 @@
 // Command handlers for correcting names and sources.
 import { CommandHandler } from '@nestjs/cqrs';
-import { loadRenamingContext, materialStream } from '#community';
+import { loadCharterAndMembership, loadRenamingContext, materialStream } from '#community';
 import { DeciderHandler } from '#http';
 import { ledgerView } from '../ledger/ledger.view.ts';
-import { loadCharterAndMembership, loadHolder } from '../lot-state/holder.ts';
+import { loadHolder } from '../lot-state/holder.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { placeStream } from '../movements/place.ts';
 import { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';

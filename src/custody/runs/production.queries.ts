@@ -1,7 +1,7 @@
 // Queries for facilities and runs. They are visible to members and to the parties involved.
-import { toPageOptions, readVisiblePage, type CommunityTables, type RequestedPage } from '#community';
+import type { CommunityTables } from '#community';
 import { maySee, type Instant, type Quantity, type Viewer } from '#kernel';
-import type { Page } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unexplainedMassOf, type Recipe } from './balance.ts';
 import { facilityFold, type Facility } from '../lot-state/facility.ts';

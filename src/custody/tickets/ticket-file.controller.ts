@@ -1,5 +1,4 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import { toPageOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -19,7 +18,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { readUploadBytes } from '#runtime';
+import { readUploadBytes, toPageOptions } from '#runtime';
 import { groupByReason, MAX_LISTED } from './reading/findings.ts';
 import { TICKET_MEANINGS } from './reading/guesses.ts';
 import { TICKET_UPLOAD, ticketRejections } from './rejections.ts';

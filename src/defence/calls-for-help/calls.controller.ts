@@ -1,7 +1,7 @@
 // Members' routes for calls for help.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly } from '#community';
 import {
   Acting,
   Answers,

@@ -1,8 +1,7 @@
 // Queries on calls for help. Members see everything. Somebody who only has the link sees the appeal, its needs and
 // their own pledge.
-import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { mapPage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { pledgeStateAt, tallyNeed, type Tally } from './call.ts';
 import type { callsView } from './calls.view.ts';
 import { isCallCode, pledgeIdFromReceipt, type Keys } from './links.ts';

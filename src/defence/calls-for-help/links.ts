@@ -13,7 +13,7 @@ const signHexCode = (keys: Keys, ...parts: readonly string[]): string =>
 export const callLinkCode = (keys: Keys, call: string): string => signHexCode(keys, 'call-for-help', call);
 
 export const isCallCode = (keys: Keys, call: string, code: string): boolean =>
-  /^[0-9a-f]+$/.test(code) && isSameCode(code, callLinkCode(keys, call));
+  isSameCode(code, callLinkCode(keys, call));
 
 export const callLinkPath = (keys: Keys, call: string): string => `/help/${call}/${callLinkCode(keys, call)}`;
 

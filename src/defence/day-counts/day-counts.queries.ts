@@ -1,7 +1,6 @@
 // Counts and lists a view's entries in periods. Both read the same rows, so a count is the length of its list.
-import type { RequestedPage } from '#community';
 import { addDays, ALL_TIME, divideIntoSteps, FIRST_DAY, stepAround, type Day, type Period } from '#kernel';
-import { cursorRejections, type Page, type ReaderOf } from '#runtime';
+import { cursorRejections, type Page, type ReaderOf, type RequestedPage } from '#runtime';
 import {
   spanKey,
   SPANS,

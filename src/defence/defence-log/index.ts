@@ -1,7 +1,6 @@
 import type { Registered } from '#runtime';
 import { defenceLogView } from './defence-log.view.ts';
 
-export * from './attempt-counts.ts';
 export * from './defence-log.queries.ts';
 export * from './defence-log.view.ts';
 export * from './figures.queries.ts';

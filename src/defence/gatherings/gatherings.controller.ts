@@ -1,6 +1,5 @@
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { readCommunity, communityView, noticeLocaleOf } from '#community';
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly, readCommunity, communityView, noticeLocaleOf } from '#community';
 import {
   Acting,
   answer,

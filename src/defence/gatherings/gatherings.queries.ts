@@ -1,8 +1,7 @@
 // Queries on gatherings. They also work out each gathering's state, and which programme items are running now or come
 // next.
-import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import { msOf, type Instant } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { mapPage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import type { ProgrammeItem } from './gathering.events.ts';
 import type { gatheringsView } from './gatherings.view.ts';
 

@@ -1,5 +1,5 @@
 // The state of an incident, folded from its events, and who is alerted by its alarms.
-import type { CommunityTables, Correctable } from '#community';
+import { listActiveHolders, type CommunityTables, type Correctable } from '#community';
 import { defined, ignoreUnknown, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import { INCIDENT_ENDINGS, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
 
@@ -106,6 +106,6 @@ export const sceneFold: Fold<IncidentEvent, string | null> = {
  */
 export function peopleToAlert({ contacts, by }: Pick<Alarm, 'contacts' | 'by'>, people: CommunityTables): string[] {
   if (contacts.length > 0) return [...contacts];
-  const officers = (['keeper', 'steward'] as const).flatMap((role) => [...people.role.scan({ role })]);
-  return [...new Set(officers.flatMap(({ person, resting }) => (resting || person === by ? [] : person)))];
+  const officers = (['keeper', 'steward'] as const).flatMap((role) => listActiveHolders(people, role));
+  return [...new Set(officers)].filter((person) => person !== by);
 }

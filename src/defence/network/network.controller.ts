@@ -1,9 +1,9 @@
 // Routes for the network of places and its gates.
 import { Controller, Get, Put } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
-import { mapPage, toPageOptions } from '#community';
+import { assertMembersOnly } from '#community';
 import { containersView, materialCustodyView } from '#custody';
-import { activeBarriers, mandatesView, assertMembersOnly } from '#governance';
+import { activeBarriers, mandatesView } from '#governance';
 import {
   Acting,
   Answers,
@@ -24,6 +24,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
+import { mapPage, toPageOptions } from '#runtime';
 import { Doc, IsText, Optional } from '#validation';
 import { checkAtGate } from './gate-check.ts';
 import { MarkGate } from './gate.commands.ts';

@@ -1,5 +1,5 @@
 // Queries on the network: a place's routes, the materials stored there, and how many lots the barriers protect.
-import { barrierCoversMaterial } from '#community';
+import { coversMaterial } from '#community';
 import type { BarrierRow } from '#governance';
 import type { Read, ReaderOf } from '#runtime';
 import type { networkView } from './network.view.ts';
@@ -33,7 +33,7 @@ function materialsStoredAt(
   place: NetworkPlaceRow,
   barriers: readonly BarrierRow[],
 ): StoredMaterial[] {
-  const isUnderBarrier = (material: string) => barriers.some((barrier) => barrierCoversMaterial(barrier, material));
+  const isUnderBarrier = (material: string) => barriers.some((barrier) => coversMaterial(barrier.scope, material));
   const sums = new Map<string, StoredMaterial>();
   for (const { material, madeOf, lots } of [place.key, place.name].flatMap((spot) => [...stored.scan({ spot })])) {
     const sum = sums.get(material) ?? { lots: 0, covered: 0 };

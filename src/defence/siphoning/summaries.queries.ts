@@ -1,9 +1,9 @@
 // Builds one summary for each outside party together with its affiliates. Members see every summary in full.
 // A party's representative sees only that party's requests and handovers: no affiliates, no patterns and no members'
 // reports.
-import { affiliatesOf, mapPage, toPageOptions, type CommunityTables, type RequestedPage } from '#community';
+import { affiliatesOf, type CommunityTables } from '#community';
 import { maySee, negated, type Instant, type Period, type Quantity, type Viewer } from '#kernel';
-import type { Page, Read, Secrets } from '#runtime';
+import { mapPage, toPageOptions, type Page, type Read, type RequestedPage, type Secrets } from '#runtime';
 import { countEntries, listEntries, type Selection } from '../day-counts/index.ts';
 import {
   toHandoverEntry,

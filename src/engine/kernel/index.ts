@@ -17,3 +17,4 @@ export * from './signed-code.ts';
 export * from './time-in-words.ts';
 export * from './version.ts';
 export * from './viewer.ts';
+export * from './xml.ts';

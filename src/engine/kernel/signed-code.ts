@@ -7,5 +7,8 @@ export const SIGN_IN_KEY = 'sign-in';
 export const computeSignedCode = (key: Uint8Array, ...parts: readonly string[]): string =>
   createHmac('sha256', key).update(parts.join(' ')).digest('base64url');
 
-export const isSameCode = (given: string, right: string): boolean =>
-  given.length === right.length && timingSafeEqual(Buffer.from(given), Buffer.from(right));
+/** Compares two secrets in constant time. */
+export function isSameCode(given: string, right: string): boolean {
+  const [a, b] = [Buffer.from(given), Buffer.from(right)];
+  return a.length === b.length && timingSafeEqual(a, b);
+}

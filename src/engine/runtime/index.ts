@@ -12,6 +12,7 @@ export { isPackAfterErasures } from './key-packs.ts';
 export * from './mail-transports.ts';
 export * from './mail.ts';
 export * from './obligations.ts';
+export * from './paging.ts';
 export * from './personal.ts';
 export * from './process.ts';
 export * from './published-files.ts';

@@ -1,6 +1,6 @@
 // Routes that show how delegated votes counted on a proposal.
 import { Controller, Get } from '@nestjs/common';
-import { communityView, toListOptions, type Somebody } from '#community';
+import { communityView, type Somebody } from '#community';
 import {
   answer,
   Answers,
@@ -22,6 +22,7 @@ import {
   Views,
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
+import { toListOptions } from '#runtime';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { recountRejections } from './recount.ts';

@@ -1,6 +1,6 @@
 // Routes for checking a vote: its outlook, a voter's own ballot and roll entry, and a recount.
 import { Controller, Get } from '@nestjs/common';
-import { admissionsOf, communityView, type Somebody } from '#community';
+import { admissionsOf, assertMembersOnly, communityView, type Somebody } from '#community';
 import {
   answer,
   Answers,
@@ -40,7 +40,6 @@ import { pollingView } from '../paper-votes/paper-votes.view.ts';
 import { ballotKey } from '../voting/vote-key.ts';
 import {
   assertCountsVisible,
-  assertMembersOnly,
   isElectionVote,
   isVotingOpen,
   outlookFor,

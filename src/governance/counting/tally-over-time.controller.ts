@@ -2,6 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
+import { assertMembersOnly } from '#community';
 import type { Viewer } from '#kernel';
 import {
   answer,
@@ -25,11 +26,7 @@ import {
 } from '#http';
 import { Doc, Optional } from '#validation';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import {
-  assertCountsVisible,
-  assertMembersOnly,
-  findVisibleProposal,
-} from '../protocol-status/protocol-status.queries.ts';
+import { assertCountsVisible, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { ballotRejections } from '../voting/ballot.ts';
 import { talliesAtPositionsInquiry } from './counting.ts';
 import { election, markedCounts, plainCounts } from '../voting/result.schemas.ts';

@@ -12,7 +12,14 @@ import {
   type Event,
   type Recorded,
 } from '#kernel';
-import { isInForce, isMember, type Charter, type DelegationRule, type Membership } from '#community';
+import {
+  communityRejections,
+  isInForce,
+  isMember,
+  type Charter,
+  type DelegationRule,
+  type Membership,
+} from '#community';
 import type { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -113,7 +120,7 @@ export const delegationDecider = decider<DelegationEvent, Delegations>()({
         proposal.status !== 'absent' &&
         proposal.frozen?.delegation !== undefined;
       if (!rule && !isFixed) return refuse(delegationRejections.DelegationOff());
-      if (onBehalfOf !== undefined || !isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (onBehalfOf !== undefined || !isMember(membership)) return refuse(communityRejections.MembersOnly());
       if (to === actor) return refuse(delegationRejections.OwnDelegate());
       if (!isMember(delegate)) return refuse(delegationRejections.DelegateNoMember({ delegate: to }));
       const topic = topicOfScope(scope);

@@ -1,6 +1,6 @@
 // Accepts an amendment, which becomes the proposal's next revision and is credited to its author.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
-import { isMember } from '#community';
+import { communityRejections, isMember } from '#community';
 import type { AcceptAmendment } from './amendment.commands.ts';
 import { requireOpenAmendment, type Amendment } from './amendment.ts';
 import type { DeliberationContext } from '../proposals/deliberation.ts';
@@ -22,7 +22,7 @@ export const acceptAmendmentDecider = decider<ProposalEvent, Proposal>()({
       const { present } = open;
       const { amendment, author, text } = open.found;
       if (present.proposer !== context.actor) return refuse(proposalRejections.NotTheProposer());
-      if (!isMember(context.membership)) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(context.membership)) return refuse(communityRejections.MembersOnly());
       // The charter may have changed since the amendment was proposed.
       const fault = checkRevision(present, text, context);
       if (fault) return refuse(fault);

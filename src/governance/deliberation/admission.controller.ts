@@ -1,6 +1,6 @@
 // Routes for ruling a proposal inadmissible, sponsoring it, taking it over, and taking its vote back.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { toListOptions } from '#community';
+import { assertMembersOnly } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -20,6 +20,7 @@ import {
   answer,
   rowOf,
 } from '#http';
+import { toListOptions } from '#runtime';
 import {
   FindInadmissible,
   SponsorProposal,
@@ -27,7 +28,6 @@ import {
   TakeOverProposal,
   WithdrawSponsorship,
 } from '../proposals/proposal.commands.ts';
-import { assertMembersOnly } from '../protocol-status/protocol-status.queries.ts';
 import { sponsorsView } from './sponsors.view.ts';
 
 const sponsorRow = rowOf(sponsorsView.tables.sponsor, {

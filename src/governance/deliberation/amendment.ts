@@ -14,7 +14,7 @@ import {
   type Recorded,
   type Fold,
 } from '#kernel';
-import { isMember, proposalReaders } from '#community';
+import { communityRejections, isMember, proposalReaders } from '#community';
 import type { Encrypted } from '#runtime';
 import { acceptWithinLimit, type Contributions } from './contributions.ts';
 import type { ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
@@ -120,7 +120,7 @@ export const amendmentDecider = decider<AmendmentEvent, Amendment>()({
     ProposeAmendment(command: ProposeAmendment, _, context: Context): Decision<AmendmentEvent> {
       const { proposal, membership, contributions = [], actor, newId } = context;
       if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
       if (proposal.proposer === actor) return refuse(proposalRejections.OwnProposal());
       if (proposal.status !== 'deliberation')
         return refuse(proposalRejections.WrongPhase({ phase: proposal.status, needed: 'deliberation' }));

@@ -1,6 +1,13 @@
 // Queries for amendments. Only admitted texts can be amended, so whoever may read the proposal may read them.
-import { mapPage, toPageOptions, type RequestedPage } from '#community';
-import type { Page, Read, ReaderOf, Secrets } from '#runtime';
+import {
+  mapPage,
+  toPageOptions,
+  type Page,
+  type Read,
+  type ReaderOf,
+  type RequestedPage,
+  type Secrets,
+} from '#runtime';
 import type { AmendmentState, amendmentsView } from './amendments.view.ts';
 import type { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { diffTexts, type Comparable, type Difference } from './text-diff.ts';

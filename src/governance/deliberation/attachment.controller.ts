@@ -1,6 +1,7 @@
 // Routes for attaching files to a proposal, and for reading them.
 import { Controller, Delete, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
+import { communityRejections } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import {
   Acting,
@@ -20,7 +21,6 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { proposalRejections } from '../proposal-state/rejections.ts';
 import { AttachFile, RemoveAttachment } from './attachment.commands.ts';
 import { findAttachment, listAttachments, maySeeAttachments } from './attachments.queries.ts';
 import { textsView } from './texts.view.ts';
@@ -83,7 +83,7 @@ export class AttachmentController {
   @Answers('Attachment', attachmentRow, 'page')
   @Rejects('MembersOnly')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    if (!maySeeAttachments(viewer)) throw proposalRejections.MembersOnly();
+    if (!maySeeAttachments(viewer)) throw communityRejections.MembersOnly();
     const { position, tables } = await this.views.read(textsView, at);
     if (!tables.present.get(proposal)) notFound('proposal', proposal);
     return answer(position, { rows: listAttachments(tables, this.readerOf(viewer), proposal) });

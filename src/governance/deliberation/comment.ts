@@ -175,7 +175,7 @@ export const commentDecider = decider<CommentEvent, Comment>()({
       { membership, proposal, answered, contributions = [], actor, newId }: Context,
     ): Decision<CommentEvent> {
       if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
       if (replyTo !== undefined && (answered.status === 'absent' || answered.proposal !== proposal.proposal))
         return refuse(commentRejections.NoSuchComment({ replyTo }));
       const shown = proposal.admitted ? 'public' : 'community';
@@ -200,7 +200,7 @@ export const commentDecider = decider<CommentEvent, Comment>()({
     EditComment({ proposal, text }: EditComment, state, { membership, actor }: Context): Decision<CommentEvent> {
       return withComment(state, proposal, (found) => {
         if (found.author !== actor) return refuse(commentRejections.NotTheAuthor());
-        if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+        if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
         if (HIDDEN_COMMENT_STATES.includes(found.status)) return refuse(commentRejections.CommentIsHidden());
         return accept({ type: 'CommentEdited', data: { ...commentRefOf(found), text } });
       });

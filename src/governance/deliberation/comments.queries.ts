@@ -1,8 +1,16 @@
 // Queries for comments. Access depends on a comment's current state, even when reading the past, so a historical query
 // cannot reveal a comment that was later hidden or withdrawn.
-import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Instant, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf, Secrets } from '#runtime';
+import {
+  mapPage,
+  readVisiblePage,
+  toPageOptions,
+  type Page,
+  type Read,
+  type ReaderOf,
+  type RequestedPage,
+  type Secrets,
+} from '#runtime';
 import { HIDDEN_COMMENT_STATES, type CommentState } from './comment.ts';
 import { commentsView } from './comments.view.ts';
 

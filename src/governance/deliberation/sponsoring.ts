@@ -92,7 +92,7 @@ function withSponsorableProposal(
   decide: (present: ExistingProposal) => Decision<SponsorEvent>,
 ): Decision<SponsorEvent> {
   if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
-  if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+  if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
   if (proposal.proposer === actor) return refuse(proposalRejections.OwnProposal());
   if (!SPONSORABLE.includes(proposal.status))
     return refuse(proposalRejections.WrongPhase({ phase: proposal.status, needed: SPONSORABLE.join(', ') }));

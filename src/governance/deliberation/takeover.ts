@@ -1,7 +1,7 @@
 // Lets a member take over an admitted proposal whose proposer has left. Only its sponsors may do so in the first week;
 // after that, any member may.
 import { accept, after, decider, defineRejections, instantOf, refuse, type Act, type Decision } from '#kernel';
-import { isMemberOrSuspended, isMember, type Membership } from '#community';
+import { communityRejections, isMemberOrSuspended, isMember, type Membership } from '#community';
 import { measureConcerns } from '../proposal-state/measure.ts';
 import type { TakeOverProposal } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
@@ -42,7 +42,7 @@ export const takeoverDecider = decider<ProposalEvent, Proposal>()({
       { membership, proposer, representatives, sponsors, isSponsored, actor, now }: Context & Act,
     ): Decision<ProposalEvent> {
       if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
       if (!TAKEOVER_STATES.includes(state.status))
         return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: TAKEOVER_STATES.join(', ') }));
       if (isMemberOrSuspended(proposer)) return refuse(takeoverRejections.ProposerIsMember());

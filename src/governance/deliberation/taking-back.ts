@@ -1,6 +1,6 @@
 // Decides on taking a vote back to correct its text. The proposal is withdrawn and a copy is drafted, in one append.
 // That is allowed only while nobody else has a ballot in it, because it would otherwise be a veto.
-import { isMember, type Membership } from '#community';
+import { communityRejections, isMember, type Membership } from '#community';
 import {
   accept,
   decider,
@@ -120,7 +120,7 @@ interface Context extends Act {
 function whyCannotTakeBack(vote: ExistingProposal, context: Context): Rejection | undefined {
   const { status: phase, frozen, roll } = vote;
   if (vote.proposer !== context.actor) return proposalRejections.NotTheProposer();
-  if (!isMember(context.membership)) return proposalRejections.MembersOnly();
+  if (!isMember(context.membership)) return communityRejections.MembersOnly();
   if ((phase !== 'frozen' && phase !== 'voting') || !frozen || !roll)
     return proposalRejections.WrongPhase({ phase, needed: 'voting' });
   if (context.now >= frozen.closesAt) return proposalRejections.WrongPhase({ phase: 'polls-closed', needed: 'voting' });

@@ -1,7 +1,6 @@
 // Queries for proposal revisions, protocol history, and diffs of both.
-import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { diffNumberedTexts, type Comparable, type TextDiff } from './text-diff.ts';
 import { protocolTextKey, textKey, textsView } from './texts.view.ts';
 

@@ -1,6 +1,6 @@
 // Routes for disputes about votes.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { toListOptions } from '#community';
+import { assertMembersOnly } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -21,6 +21,7 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { toListOptions } from '#runtime';
 import {
   AnswerDispute,
   CorrectDispute,
@@ -32,7 +33,7 @@ import {
 import { disputeRow } from './dispute.schemas.ts';
 import { findDispute, listDisputes, disputesView } from './dispute.view.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import { assertMembersOnly, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
+import { findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 
 @Controller('proposals/:proposal/disputes')
 export class DisputeController {

@@ -1,8 +1,9 @@
 // The view of disputes about votes: their claims, arbiters, opinions and outcomes.
-import { listPersonalWordings, mapPage, wordingColumns, wordingsTable } from '#community';
+import { listPersonalWordings, wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
 import {
   facts,
+  mapPage,
   temporal,
   view,
   json,

@@ -1,17 +1,21 @@
 // Loads the people whom judges are drawn from.
-import { communityView, holdsRole, membership, memberStream, type CommunityTables, type Office } from '#community';
+import {
+  communityView,
+  holdsRole,
+  listActiveHolders,
+  membership,
+  memberStream,
+  type CommunityTables,
+} from '#community';
 import type { Instant } from '#kernel';
 import type { Load } from '#runtime';
 import type { Candidates, Holds } from './panel.ts';
 
 export const NO_CANDIDATES: Candidates = { holders: { arbiter: [], steward: [] }, members: () => [] };
 
-export const activeRoleHolders = ({ role: held }: Pick<CommunityTables, 'role'>, role: Office): string[] =>
-  [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
-
 /** Members who have never signed in are left out, because they could not give an opinion. */
 export const candidatesIn = (people: CommunityTables): Candidates => ({
-  holders: { arbiter: activeRoleHolders(people, 'arbiter'), steward: activeRoleHolders(people, 'steward') },
+  holders: { arbiter: listActiveHolders(people, 'arbiter'), steward: listActiveHolders(people, 'steward') },
   members: () => [...people.member.scan({ status: 'member', onPaper: false })].map(({ key }) => key),
 });
 

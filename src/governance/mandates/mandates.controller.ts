@@ -1,7 +1,7 @@
 // Routes for barriers, rallies, emergency decisions and guardians' orders.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { toListOptions, TRANSITS } from '#community';
+import { TRANSITS } from '#community';
 import {
   Acting,
   Answers,
@@ -21,6 +21,7 @@ import {
   notFound,
   rowOf,
 } from '#http';
+import { toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { OrderBarrier } from './mandate.commands.ts';
 import { StatedScope } from '../proposals/mandate-measure.commands.ts';

@@ -1,6 +1,6 @@
 // Routes for provisional ballots, and for the claims to a place on the roll that go with them.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { communityRejections, mapPage, toListOptions, type Somebody } from '#community';
+import { communityRejections, type Somebody } from '#community';
 import {
   Acting,
   answer,
@@ -23,6 +23,7 @@ import {
   Views,
 } from '#http';
 import { Disclosures } from '#community/people/disclosures.service.ts';
+import { mapPage, toListOptions } from '#runtime';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { ballotKey } from '../voting/vote-key.ts';

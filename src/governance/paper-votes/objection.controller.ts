@@ -1,6 +1,6 @@
 // Routes for inspecting a roll before it is fixed, and for objections to it.
 import { Controller, Get, Post } from '@nestjs/common';
-import { readCommunity, communityView, mapPage, toListOptions, readPersonName } from '#community';
+import { assertMembersOnly, readCommunity, communityView, readPersonName } from '#community';
 import {
   Acting,
   answer,
@@ -24,8 +24,9 @@ import {
   Views,
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
+import { mapPage, toListOptions } from '#runtime';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import { assertMembersOnly, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
+import { findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { hasVote } from '../proposal-state/on-roll.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { OBJECTION_FINDINGS, objectionRejections, OBJECTIONS } from './objections.ts';

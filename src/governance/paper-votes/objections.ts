@@ -260,7 +260,7 @@ export const objectionDecider = decider<ObjectionEvent, Objections>()({
       { proposal, membership, isKnown, actor, now, newId }: Context & Act,
     ): Decision<ObjectionEvent> {
       return withProposalInDeliberation(proposal, ({ proposal: id }) => {
-        if (!isMember(membership) && actor !== person) return refuse(proposalRejections.MembersOnly());
+        if (!isMember(membership) && actor !== person) return refuse(communityRejections.MembersOnly());
         if (!laid || now >= laid.until) return refuse(objectionRejections.RollNotLaidOpen());
         if (!isKnown) return refuse(communityRejections.PersonNotLinked());
         // Someone else may repeat a rejected objection, so that a badly argued one cannot block a good one.

@@ -1,6 +1,6 @@
 // Routes for paper votes: polling stations, the voters marked there, and the papers counted. Also entered ballots.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { toListOptions } from '#community';
+import { assertMembersOnly } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -23,13 +23,9 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { toListOptions } from '#runtime';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import {
-  assertMembersOnly,
-  currentVoteKey,
-  findVisibleProposal,
-  type ProposalRow,
-} from '../protocol-status/protocol-status.queries.ts';
+import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import {
   CloseCanvass,
   CorrectBatch,

@@ -15,7 +15,7 @@ import {
 } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { isConcealed } from '../voting/secrecy.ts';
-import { ballotRejections, hasBallotIn, isFixed, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
+import { ballotRejections, hasBallotIn, isBallotFixed, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
 import { canonicalChoice, allowedChoicesFor } from '../proposal-state/choice.ts';
 import { currentElectionOf, VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
 import type { CastProvisionalBallot } from './claim.commands.ts';
@@ -119,7 +119,7 @@ export const provisionalBallotDecider = decider<ProvisionalEvent, Provisional>()
       if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
       if (isOnRoll || hasBallotIn(ballot, round)) return refuse(provisionalRejections.OnRollAlready());
       if (finding === 'rejected') return refuse(claimRejections.ClaimIsSettled());
-      if (before?.round === round && isFixed(before, context.ballotsFixedAt))
+      if (before?.round === round && isBallotFixed(before.position, context.ballotsFixedAt))
         return refuse(ballotRejections.BallotFixed());
       const election = currentElectionOf(proposal);
       const choice = canonicalChoice(election, command.choice);

@@ -1,5 +1,5 @@
 // A poll asks the members what suits them. It decides nothing, so it has no roll, quorum, certificate or secrecy.
-import { holdsRole, isMember, type Membership } from '#community';
+import { communityRejections, holdsRole, isMember, type Membership } from '#community';
 import {
   accept,
   after,
@@ -14,7 +14,6 @@ import {
   type Fold,
   type Instant,
 } from '#kernel';
-import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { EndPoll, ExpirePoll, OpenPoll, ReplyToPoll } from './poll.commands.ts';
 import type { PollEvent, PollReplied } from './poll.events.ts';
 
@@ -63,7 +62,7 @@ export const pollDecider = decider<PollEvent, Poll>()({
   ...pollFold,
   decide: {
     OpenPoll(command: OpenPoll, _, { membership, actor, now, newId, onBehalfOf }: Context): Decision<PollEvent> {
-      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(communityRejections.MembersOnly());
       const texts = (command.answers ?? []).map((answer) => answer.trim());
       const dates = (command.dates ?? []).map((date) => instantOf(msOf(date))).toSorted();
       const answers = [...texts, ...dates];
@@ -85,7 +84,7 @@ export const pollDecider = decider<PollEvent, Poll>()({
     },
 
     EndPoll(command: EndPoll, poll, { membership, actor, now, onBehalfOf }: Context): Decision<PollEvent> {
-      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(communityRejections.MembersOnly());
       if (poll.state === 'absent') return refuse(pollRejections.NoSuchPoll());
       if (actor !== poll.by && !holdsRole(membership, 'steward')) return refuse(pollRejections.MayNotClosePoll());
       if (!isPollOpen(poll, now)) return refuse(pollRejections.PollIsClosed());
@@ -110,7 +109,7 @@ export const pollReplyDecider = decider<PollReplied, readonly number[] | null>()
   decide: {
     ReplyToPoll(command: ReplyToPoll, before, context: Context & { readonly poll: Poll }): Decision<PollReplied> {
       const { membership, poll, actor, now, onBehalfOf } = context;
-      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(communityRejections.MembersOnly());
       if (poll.state === 'absent') return refuse(pollRejections.NoSuchPoll());
       if (!isPollOpen(poll, now)) return refuse(pollRejections.PollIsClosed());
       const ticked = [...new Set(command.ticked)].toSorted((a, b) => a - b);

@@ -1,6 +1,6 @@
 // Routes for polls.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { mapPage, toListOptions } from '#community';
+import { assertMembersOnly } from '#community';
 import {
   Acting,
   answer,
@@ -22,7 +22,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { assertMembersOnly } from '../protocol-status/protocol-status.queries.ts';
+import { mapPage, toListOptions } from '#runtime';
 import { EndPoll, OpenPoll, ReplyToPoll } from './poll.commands.ts';
 import { POLL_KINDS } from './poll.events.ts';
 import { POLL_STATES } from './poll.ts';

@@ -12,7 +12,7 @@ import {
   type Event,
   type Recorded,
 } from '#kernel';
-import { isMember, proposalReaders, type Membership } from '#community';
+import { communityRejections, isMember, proposalReaders, type Membership } from '#community';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import type { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
@@ -87,7 +87,7 @@ export const trusteeKeyDecider = decider<TrusteeEvent, TrusteeKey>()({
       state,
       { proposal, membership, actor }: Context & Act,
     ): Decision<TrusteeEvent> {
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
       if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
       if (proposal.status !== 'deliberation')
         return refuse(proposalRejections.WrongPhase({ phase: proposal.status, needed: 'deliberation' }));

@@ -86,12 +86,19 @@ export interface CertifiedVote {
 
 export type ExistingProposal = Exclude<Proposal, { status: 'absent' }>;
 
+/** The parts of a proposal that give people an interest in it. */
+interface Interests {
+  readonly proposer: string;
+  readonly text: Pick<ProposedText, 'measure'>;
+  readonly roll?: { readonly holders?: readonly string[] | null };
+}
+
 /**
  * Whether a person is too involved to judge a proposal: they proposed it, it is about them, or they represent a party
  * that it is about. From the freeze on, an election is also about the holders whom it would replace.
  */
 export const hasConflictOfInterest = (
-  { proposer, text, roll }: ExistingProposal,
+  { proposer, text, roll }: Interests,
   person: string,
   representatives: readonly string[],
 ): boolean =>

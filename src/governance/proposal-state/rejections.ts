@@ -10,11 +10,6 @@ export const proposalRejections = defineRejections({
     'only members can read this community’s proposals, votes and minutes',
     'If you are a member, sign in.',
   ],
-  MembersOnly: [
-    403,
-    'only members in good standing can do this, and only in their own name',
-    'Ask a steward if you are unsure about your membership.',
-  ],
   GuardianRequired: [403, 'only a guardian, acting in their own name, can do this', 'Take your concern to a guardian.'],
   NotTheProposer: [403, 'only the proposer can do this', 'Get in touch with them.'],
   OwnProposal: [

@@ -75,7 +75,7 @@ function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'opti
 function decideDraft(command: DraftProposal, state: Proposal, context: Context): Decision<ProposalEvent> {
   const { charter, membership, actor, newId } = context;
   if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-  if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+  if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
   if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
   const text = toProposedText(command);
   const { writtenAgainst } = command;
@@ -94,7 +94,7 @@ function decideRebase(command: RebaseProposal, state: Proposal, context: Context
   const { charter, membership, actor } = context;
   if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   if (state.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
-  if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+  if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
   if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
   const { status, proposal: id, text: before } = state;
   if (status !== 'needs-rebase' && status !== 'deliberation')
@@ -125,7 +125,7 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
     SubmitProposal(_: SubmitProposal, state, { membership, actor }: Context): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'draft', ({ proposal: id, proposer }) => {
         if (proposer !== actor) return refuse(proposalRejections.NotTheProposer());
-        if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+        if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
         return accept({ type: 'ProposalSubmitted', data: { proposal: id } });
       });
     },

@@ -1,5 +1,5 @@
 // Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
-import { isBallotFixed, type Admission } from '#community';
+import type { Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
 import { isBasedOnOutdatedCharter, rulesInForce } from '../protocol-status/charter-changes.rows.ts';
 import {
@@ -12,6 +12,7 @@ import {
 import { awaitsBallot, mustStandAside } from '../protocol-status/awaiting.queries.ts';
 import { mayVoteOnline } from '../proposal-state/on-roll.ts';
 import { proposerMayFreezeFrom } from '../proposal-state/proposal.ts';
+import { isBallotFixed } from '../voting/ballot.ts';
 import { REVISABLE } from './revising.ts';
 import { SPONSORABLE } from '../proposal-state/machine.ts';
 

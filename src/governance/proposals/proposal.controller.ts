@@ -1,6 +1,6 @@
 // Routes for taking a proposal from draft to freeze, and for reading proposals.
 import { Controller, Get, Post } from '@nestjs/common';
-import { admissionsOf, ballotsFixedAtOf, communityView, readCommunity, toListOptions } from '#community';
+import { admissionsOf, ballotsFixedAtOf, communityView, readCommunity } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -28,6 +28,7 @@ import {
   withTotal,
 } from '#http';
 import { Names } from '#community/directory/names.service.ts';
+import { toListOptions } from '#runtime';
 import {
   AdmitProposal,
   DraftProposal,

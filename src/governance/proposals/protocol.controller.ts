@@ -1,7 +1,7 @@
 // Routes for the results of votes: protocols and resolutions.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { mapPage, toListOptions, SUSPENSION_GROUNDS } from '#community';
+import { SUSPENSION_GROUNDS } from '#community';
 import {
   Acting,
   Answers,
@@ -25,6 +25,7 @@ import {
   rowOf,
 } from '#http';
 import type { Viewer } from '#kernel';
+import { mapPage, toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { CLAUSES } from '../proposal-state/clause.commands.ts';
 import { ENACTED_STATES } from '../protocol-status/courses.rows.ts';

@@ -105,7 +105,7 @@ export const renewalDecider = decider<ProposalEvent, Proposal>()({
     RenewProtocol({ protocol, until }: RenewProtocol, state, context: RenewalContext & Act): Decision<ProposalEvent> {
       const { charter: self, membership, before, actor, newId } = context;
       if (!isInForce(self)) return refuse(communityRejections.CommunityNotInForce());
-      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
       if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
       const inForce = findProtocolInForce(self, protocol);
       if (!inForce || before.status === 'absent') return refuse(proposalRejections.ProtocolNotInForce({ protocol }));

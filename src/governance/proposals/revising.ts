@@ -26,7 +26,7 @@ export function withOwnRevisable(
 ): Decision<ProposalEvent> {
   if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   if (state.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
-  if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+  if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
   if (!REVISABLE.includes(state.status))
     return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: REVISABLE.join(', ') }));
   return decide(state);

@@ -1,11 +1,5 @@
 // Queries for the protocols and barriers that currently apply to a material.
-import {
-  coversMaterialOrInputs,
-  barrierCoversMaterial,
-  coversMaterial,
-  type BarrierScope,
-  type Clause,
-} from '#community';
+import { coversMaterialOrInputs, coversMaterial, type BarrierScope, type Clause } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../mandates/mandates.view.ts';
@@ -86,8 +80,7 @@ export function barriersCovering(
   now: Instant,
   madeOf: readonly string[] = [],
 ): StandingBarrier[] {
-  const scopeCoversMaterial = (scope: BarrierScope) =>
-    [material, ...madeOf].some((one) => barrierCoversMaterial({ scope }, one));
+  const scopeCoversMaterial = (scope: BarrierScope) => [material, ...madeOf].some((one) => coversMaterial(scope, one));
   return [...barrier.scan({ state: 'raised' })].flatMap(({ key, title, scope, raisedAt, until, orderedBy }) =>
     now < until && scopeCoversMaterial(scope)
       ? [{ barrier: key, title, scope, raisedAt, until, isOrdered: orderedBy !== null }]

@@ -1,7 +1,6 @@
 // Lists the votes that were decided in a period, each with its proposal, as far as the viewer may see them.
 import { defined, maySee, type Period, type Viewer } from '#kernel';
-import { cursorRejections, type Page } from '#runtime';
-import { mapPage, type RequestedPage } from '#community';
+import { cursorRejections, mapPage, type Page, type RequestedPage } from '#runtime';
 import { voteKey } from '../voting/vote-key.ts';
 import {
   findVisibleProposal,

@@ -1,6 +1,6 @@
 // Wraps the governance tables for one reader, so that queries return generated titles with the names filled in.
-import { mapPage } from '#community';
 import type { Language } from '#messages';
+import { mapPage } from '#runtime';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
 import { regenerateTitles, type NameOf } from '../proposal-state/generated-titles.ts';
 

@@ -1,15 +1,16 @@
 // Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
+import type { Admission, DecisionRule, VoteClass } from '#community';
+import { hasVote } from '../proposal-state/on-roll.ts';
+import { contentHash, maySee, msOf, seesAllDecisions, defined, type Viewer } from '#kernel';
 import {
   mapPage,
   toPageOptions,
-  type Admission,
-  type DecisionRule,
+  type Page,
+  type Read,
+  type ReaderOf,
   type RequestedPage,
-  type VoteClass,
-} from '#community';
-import { hasVote } from '../proposal-state/on-roll.ts';
-import { contentHash, maySee, msOf, seesAllDecisions, defined, type Viewer } from '#kernel';
-import type { Page, Read, ReaderOf, TableReader } from '#runtime';
+  type TableReader,
+} from '#runtime';
 import { isElection, type ChooseOne, type Measure } from '../proposal-state/measure.ts';
 import { decideElection, type ElectionTerms } from '../voting/election.ts';
 import { outlookOf, countOutstandingVoters, type Outlook } from '../voting/outlook.ts';
@@ -19,7 +20,6 @@ import { wasAtSession } from '../voting/presence.rows.ts';
 import { VOTING_STATES } from '../proposal-state/proposal.ts';
 import type { ClaimState } from '../paper-votes/paper-votes.view.ts';
 import { privacyRejections } from '../proposal-state/privacy.ts';
-import { proposalRejections } from '../proposal-state/rejections.ts';
 import { overrideDecisionRule } from '../voting/rule-asked.ts';
 import type { Certificate, ElectionCounts, PlainCounts } from '../proposal-state/certificate.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
@@ -51,11 +51,6 @@ export type ProposalPage = ProposalRow & { readonly counts: BallotCounts | null 
 
 /** `certificateHash` is the certificate's content hash, which a recount should reproduce. */
 export type ProposalShown = ProposalPage & { readonly certificateHash: string | null };
-
-/** Checks that the viewer may read members-only data. @throws Rejection MembersOnly */
-export function assertMembersOnly(viewer: Viewer): void {
-  if (!maySee(viewer, ['community'])) throw proposalRejections.MembersOnly();
-}
 
 const mayRead = (viewer: Viewer, { key, shown }: ProposalRow): boolean =>
   maySee(viewer, [shown === 'public' ? { decision: key } : 'community']);

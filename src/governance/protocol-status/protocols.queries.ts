@@ -1,6 +1,5 @@
 // Protocols as the API returns them: those in force, and those that have ended, with their last text.
-import { mapPage, toPageOptions, type RequestedPage } from '#community';
-import type { Page } from '#runtime';
+import { mapPage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { ENACTED_STATES, type EnactedState } from './courses.rows.ts';
 import type { GovernanceTables } from './protocol-status.queries.ts';
 

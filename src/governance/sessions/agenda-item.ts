@@ -1,7 +1,6 @@
 // Rules for the items that members put on an ordinary session's agenda themselves.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
-import { isMember, type Membership } from '#community';
-import { proposalRejections } from '../proposal-state/rejections.ts';
+import { communityRejections, isMember, type Membership } from '#community';
 import { sessionRejections } from './rejections.ts';
 import { MAX_ITEMS, type AddAgendaItem, type WithdrawAgendaItem } from './session.commands.ts';
 import { findActiveSession, sessions, type SessionEvent, type Sessions } from './session.events.ts';
@@ -21,7 +20,7 @@ export const agendaItemDecider = decider<SessionEvent, Sessions>()({
     AddAgendaItem(command: AddAgendaItem, state, { membership, actor, onBehalfOf }: Context): Decision<SessionEvent> {
       const found = findActiveSession(state, command.session);
       const words = toOneLine(command.words);
-      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(proposalRejections.MembersOnly());
+      if (!isMember(membership) || onBehalfOf !== undefined) return refuse(communityRejections.MembersOnly());
       if (!found) return refuse(sessionRejections.NoSuchSession());
       const { session, kind, agenda } = found;
       if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());

@@ -9,7 +9,6 @@ import {
   type Charter,
   type Membership,
 } from '#community';
-import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { CheckIn, CheckOut, MarkAbsent, MarkPresent } from './session.commands.ts';
 import { isPresent, presence, type Presence, type PresenceEvent } from '../voting/presence.ts';
 import { findActiveSession, type Session, type Sessions } from './session.events.ts';
@@ -58,7 +57,7 @@ export const checkInDecider = decider<PresenceEvent, Presence>()({
       // Suspended members may check in too. Presence gives a vote, which they would need if their suspension were
       // overturned.
       if (!isEligibleForNewRolls(membership.admissions) || onBehalfOf !== undefined)
-        return refuse(proposalRejections.MembersOnly());
+        return refuse(communityRejections.MembersOnly());
       if (!session || now >= session.endsAt) return refuse(sessionRejections.NoSuchSession());
       if (now < session.beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }));
       if (isPresent(state)) return refuse(presenceRejections.PresentAlready());

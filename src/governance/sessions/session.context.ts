@@ -1,14 +1,5 @@
 // Loads the state that the decisions in session.handlers.ts need.
-import {
-  admissionsOf,
-  charter,
-  CHARTER_STREAM,
-  communityView,
-  membership,
-  memberStream,
-  type Admission,
-} from '#community';
-import type { Act } from '#kernel';
+import { admissionsOf, communityView, membership, memberStream, type Admission } from '#community';
 import type { Load } from '#runtime';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import {
@@ -20,11 +11,6 @@ import {
   ReviseAgenda,
 } from './session.commands.ts';
 import { findActiveSession, type Session, type Sessions } from './session.events.ts';
-
-export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
-  charter: load(charter, CHARTER_STREAM),
-  membership: load(membership, memberStream(actor)),
-});
 
 const agendaProposalIds = (state: Sessions, session: string): string[] =>
   (findActiveSession(state, session)?.agenda ?? []).flatMap((item) => ('proposal' in item ? item.proposal : []));

@@ -1,7 +1,7 @@
 // Routes for convening and running sessions, for attendance, and for agendas and minutes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { readCommunity, communityView, mapPage, toListOptions, noticeLocaleOf } from '#community';
+import { readCommunity, communityView, noticeLocaleOf } from '#community';
 import {
   Acting,
   answer,
@@ -30,6 +30,7 @@ import {
   Views,
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
+import { mapPage, toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { toCalendarEntries } from '../calendar/deadline.words.ts';
 import { SessionDocuments } from './documents.service.ts';

@@ -1,6 +1,14 @@
 // Handlers for commands on sessions.
 import { CommandHandler } from '@nestjs/cqrs';
-import { CHARTER_STREAM, membership, memberStream, REGISTER_STREAM, registerFold, charter } from '#community';
+import {
+  CHARTER_STREAM,
+  loadCharterAndMembership,
+  membership,
+  memberStream,
+  REGISTER_STREAM,
+  registerFold,
+  charter,
+} from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load, type StreamsOf } from '#runtime';
@@ -29,13 +37,7 @@ import {
   StopRepeating,
   WithdrawAgendaItem,
 } from './session.commands.ts';
-import {
-  droppedProposalIds,
-  loadAdmissions,
-  loadCharterAndMembership,
-  proposalIdsFor,
-  loadWasAttended,
-} from './session.context.ts';
+import { droppedProposalIds, loadAdmissions, proposalIdsFor, loadWasAttended } from './session.context.ts';
 import { findActiveSession, sessions, SESSIONS_STREAM, type Sessions } from './session.events.ts';
 import { sessionDecider } from './session.ts';
 

@@ -1,6 +1,6 @@
 // Routes for casting and withdrawing a ballot, reminding voters, closing a vote early, and listing ballots.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { toListOptions } from '#community';
+import { assertMembersOnly } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -21,8 +21,9 @@ import {
   rowOf,
   uuid,
 } from '#http';
+import { toListOptions } from '#runtime';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import { assertMembersOnly, currentVoteKey, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
+import { currentVoteKey, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { CastBallot, CloseEarly, WithdrawBallot } from './ballot.commands.ts';
 import { RemindVoters } from './reminder.commands.ts';
 

@@ -9,6 +9,7 @@ import {
   type Act,
   type Decision,
   type Event,
+  type Instant,
   type Recorded,
   type Rejection,
 } from '#kernel';
@@ -186,9 +187,12 @@ export const ballotInRound = (state: Ballot, round: number) =>
 
 const countCastsInRound = ({ round: last, casts = 0 }: Ballot, round: number): number => (last === round ? casts : 0);
 
-/** Whether a ballot is older than its voter's new sign-in. Whoever takes over an account must not undo its votes. */
-export const isFixed = (ballot: { readonly position: number } | undefined, ballotsFixedAt = 0): boolean =>
-  ballot !== undefined && ballot.position < ballotsFixedAt;
+/**
+ * Whether a ballot is older than its voter's new sign-in. Whoever takes over an account must not undo its votes.
+ * Deciders compare log positions, and views compare times.
+ */
+export const isBallotFixed = <At extends number | Instant>(castAt: At | null | undefined, fixedAt?: At): boolean =>
+  castAt !== null && castAt !== undefined && fixedAt !== undefined && castAt < fixedAt;
 
 /** Whether the voter has a ballot in this round. */
 export const hasBallotIn = (state: Ballot, round: number): boolean => ballotInRound(state, round) !== undefined;
@@ -212,7 +216,7 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
       const voted = context.proposal as ExistingProposal;
       const { round } = voted;
       const before = ballotInRound(state, round);
-      if (isFixed(before, context.ballotsFixedAt)) return refuse(ballotRejections.BallotFixed());
+      if (isBallotFixed(before?.position, context.ballotsFixedAt)) return refuse(ballotRejections.BallotFixed());
       if (countCastsInRound(state, round) >= MAX_CASTS)
         return refuse(ballotRejections.BallotCastTooOften({ most: MAX_CASTS }));
       const { sealing } = voted.frozen ?? {};
@@ -238,7 +242,7 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
       const { round } = context.proposal as ExistingProposal;
       const before = ballotInRound(state, round);
       if (!before) return refuse(ballotRejections.NoBallot());
-      if (isFixed(before, context.ballotsFixedAt)) return refuse(ballotRejections.BallotFixed());
+      if (isBallotFixed(before.position, context.ballotsFixedAt)) return refuse(ballotRejections.BallotFixed());
       return accept({
         type: 'BallotWithdrawn',
         data: { proposal, round, voter: context.actor, choice: before.choice },

@@ -11,6 +11,7 @@ import {
   hkdfSync,
 } from 'node:crypto';
 import { combine } from 'shamir-secret-sharing';
+import { keyShareAt } from '#engine/kernel/key-shares';
 
 /** The settings and keys with which one vote's ballots are sealed. */
 export interface Sealing {
@@ -77,16 +78,6 @@ export function isWellFormedSealedBallot(sealing: Sealing, text: string): boolea
 const deriveBytes = (contentKey: Uint8Array, purpose: string, bytes: number): Uint8Array<ArrayBuffer> =>
   new Uint8Array(hkdfSync('sha256', contentKey, '', `${DOMAIN_LABEL} ${purpose}`, bytes));
 
-/** Constant-time multiplication in GF(2⁸), modulo x⁸ + x⁴ + x³ + x + 1. */
-function gfMultiply(a: number, b: number): number {
-  let product = 0;
-  for (let bit = 0, factor = a; bit < 8; bit += 1) {
-    product ^= -((b >> bit) & 1) & factor;
-    factor = (factor << 1) ^ (-(factor >> 7) & 0x11b);
-  }
-  return product;
-}
-
 /**
  * Splits a key into shares at x = 1, 2, 3…, any `threshold` of which recover it (A. Shamir, 1979). The coefficients are
  * derived from the key, so anyone who has the key can check every trustee's share.
@@ -94,16 +85,7 @@ function gfMultiply(a: number, b: number): number {
 export function splitIntoShares(contentKey: Uint8Array, { threshold, trustees }: Sealing): Uint8Array[] {
   if (threshold === 1) return trustees.map(() => contentKey);
   const coefficients = deriveBytes(contentKey, 'coefficients', (threshold - 1) * KEY_BYTES);
-  return trustees.map((_, place) => {
-    const x = place + 1;
-    const values = contentKey.map((secret, byte) => {
-      let value = 0;
-      for (let power = threshold - 1; power > 0; power -= 1)
-        value = gfMultiply(value, x) ^ (coefficients[(power - 1) * KEY_BYTES + byte] as number);
-      return gfMultiply(value, x) ^ secret;
-    });
-    return Uint8Array.of(...values, x);
-  });
+  return trustees.map((_, place) => keyShareAt(place + 1, contentKey, coefficients));
 }
 
 /**

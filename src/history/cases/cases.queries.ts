@@ -1,8 +1,8 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
-import { listPersonalWordings, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
+import { listPersonalWordings } from '#community';
 import { membersAnd } from '#custody';
 import { maySee, type Viewer } from '#kernel';
-import type { Page, ReaderOf } from '#runtime';
+import { readVisiblePage, toPageOptions, type Page, type ReaderOf, type RequestedPage } from '#runtime';
 import type { CaseState } from './case.ts';
 import type { casesView } from './cases.view.ts';
 

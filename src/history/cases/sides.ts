@@ -3,6 +3,7 @@
 import {
   charter,
   CHARTER_STREAM,
+  listActiveHolders,
   readCommunity,
   isKnownParty,
   party,
@@ -11,7 +12,6 @@ import {
   type LoadNow,
   type PartyId,
 } from '#community';
-import { activeRoleHolders } from '#governance';
 import type { Instant, Viewer } from '#kernel';
 
 const OFFICERS = ['keeper', 'steward'] as const;
@@ -45,6 +45,6 @@ export function findPartySpokenFor(viewer: Viewer, parties: readonly PartyId[], 
 export function listSpeakersForParty(id: PartyId, people: CommunityTables, now: Instant): string[] {
   if (people.person.get(id)) return [id];
   const appointed = [...people.representative.scan({ party: id })].filter(({ until }) => until > now);
-  const officers = isOurPartyInView(people)(id) ? OFFICERS.flatMap((role) => activeRoleHolders(people, role)) : [];
+  const officers = isOurPartyInView(people)(id) ? OFFICERS.flatMap((role) => listActiveHolders(people, role)) : [];
   return [...appointed.map(({ person }) => person), ...officers];
 }

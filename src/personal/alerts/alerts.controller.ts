@@ -2,7 +2,7 @@
 import { Controller, Delete, Get, Post, Put, Req } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
-import { toListOptions, type Somebody } from '#community';
+import type { Somebody } from '#community';
 import {
   Acting,
   answer,
@@ -23,6 +23,7 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { pushDevicesOf, countAlertReach, listUndeliveredAlerts } from './alerts.queries.ts';
 import { myPush, reach, undeliveredAlert } from './alerts.schemas.ts';

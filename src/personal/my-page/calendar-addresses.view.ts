@@ -1,6 +1,7 @@
 // The calendar addresses in use, and whose calendar each one opens.
-import { hash, timingSafeEqual } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { PersonErased, PersonEvent } from '#community';
+import { isSameCode } from '#kernel';
 import { temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import type { CalendarAddressEvent } from './calendar-address.ts';
 
@@ -43,5 +44,5 @@ export function findCalendarOwner({ address, identity }: ReaderOf<typeof tables>
   const [, id = '', code = ''] = SECRET.exec(secret) ?? [];
   const row = id === '' ? undefined : address.get(id);
   if (!row || row.given < (identity.get(row.person)?.replaced ?? 0)) return undefined;
-  return timingSafeEqual(hash('sha256', code, 'buffer'), Buffer.from(row.codeHash, 'hex')) ? row.person : undefined;
+  return isSameCode(hash('sha256', code), row.codeHash) ? row.person : undefined;
 }

@@ -1,7 +1,7 @@
 // Routes for My page.
 import { Controller, Get, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { listActsOfPerson, actsView, communityView, readAnyName, toPageOptions, type Somebody } from '#community';
+import { listActsOfPerson, actsView, communityView, readAnyName, type Somebody } from '#community';
 import { accountsView, materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
 import {
@@ -32,6 +32,7 @@ import {
   timeDependentAnswer,
 } from '#http';
 import { instantOf } from '#kernel';
+import { toPageOptions } from '#runtime';
 import { readOwnContact, noticesView } from '../notices/index.ts';
 import { act, page } from './my-page.schemas.ts';
 import { buildMyPage } from './my-page.ts';

@@ -1,7 +1,7 @@
 // Routes for a person's own address and notice settings, and for stewards to see who was not reached.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { BINDING_NOTICES, toListOptions, OPTIONAL_NOTICES, type Somebody } from '#community';
+import { BINDING_NOTICES, OPTIONAL_NOTICES, type Somebody } from '#community';
 import type { Viewer } from '#kernel';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/people/contact.commands.ts';
 import {
@@ -30,7 +30,7 @@ import {
 } from '#http';
 import { Disclosures } from '#community/people/disclosures.service.ts';
 import { LANGUAGES } from '#messages';
-import { provesNoMailbox } from '#runtime';
+import { provesNoMailbox, toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { RecordReturn, ReturnLetter } from './notice.commands.ts';
 import { ENDINGS } from './notice.ts';

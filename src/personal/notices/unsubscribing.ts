@@ -1,6 +1,7 @@
 // Unsubscribing without signing in (RFC 8058). Every optional email has a link that turns off all optional notices,
 // from a mail app or a browser.
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac } from 'node:crypto';
+import { isSameCode } from '#kernel';
 import { translatable, type Language } from '#messages';
 import { parseLetterId } from './notice.ts';
 
@@ -17,8 +18,7 @@ export const unsubscribeTokenOf = (key: Uint8Array, letter: string): string =>
 /** The contact id in an unsubscribe token, or undefined if the token is not valid. */
 export function verifyUnsubscribeToken(key: Uint8Array, receipt: string): string | undefined {
   const { letter, contact } = parseLetterId(receipt);
-  const [given, own] = [Buffer.from(receipt), Buffer.from(unsubscribeTokenOf(key, letter))];
-  return letter !== '' && given.length === own.length && timingSafeEqual(given, own) ? contact : undefined;
+  return letter !== '' && isSameCode(receipt, unsubscribeTokenOf(key, letter)) ? contact : undefined;
 }
 
 const wordsIn = translatable('unsubscribing', {

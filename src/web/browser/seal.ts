@@ -1,6 +1,7 @@
 // Encrypts a ballot in the browser, in the format of the API documentation. The key is discarded at once, so not even
 // the voter can prove how they voted.
 import { Aes256Gcm, CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
+import { keyShareAt } from '#engine/kernel/key-shares';
 import { loadX25519Fallback } from './x25519-fallback.ts';
 
 export interface Sealing {
@@ -54,30 +55,11 @@ async function deriveBytes(contentKey: Bytes, purpose: string, bytes: number): P
   );
 }
 
-/** Multiplies in GF(2⁸), in constant time. */
-function gfMultiply(a: number, b: number): number {
-  let product = 0;
-  for (let bit = 0, factor = a; bit < 8; bit += 1) {
-    product ^= -((b >> bit) & 1) & factor;
-    factor = (factor << 1) ^ (-(factor >> 7) & 0x11b);
-  }
-  return product;
-}
-
 /** Splits the key with Shamir's secret sharing, one share for each trustee. */
 async function splitKey(contentKey: Bytes, { threshold, trustees }: Sealing): Promise<Bytes[]> {
   if (threshold === 1) return trustees.map(() => contentKey);
   const coefficients = await deriveBytes(contentKey, 'coefficients', (threshold - 1) * KEY_BYTES);
-  return trustees.map((_, place) => {
-    const x = place + 1;
-    const values = contentKey.map((secret, byte) => {
-      let value = 0;
-      for (let power = threshold - 1; power > 0; power -= 1)
-        value = gfMultiply(value, x) ^ (coefficients[(power - 1) * KEY_BYTES + byte] as number);
-      return gfMultiply(value, x) ^ secret;
-    });
-    return Uint8Array.of(...values, x);
-  });
+  return trustees.map((_, place) => keyShareAt(place + 1, contentKey, coefficients));
 }
 
 /**

@@ -14,6 +14,10 @@ export const formatExactNumber = ({ say }: Visit, amount: string): string => say
 export const formatExactQuantity = (visit: Visit, { amount, unit }: Quantity): string =>
   visit.words.units[unit]({ amount: formatExactNumber(visit, amount), isPlural: amount !== '1' });
 
+/** For example, `10,200.5 kg of glass cullet`. Pass the material's name as it stands in a sentence. */
+export const describeExactAmount = (visit: Visit, amount: Quantity, material: string): string =>
+  visit.words.materials.of({ amount: formatExactQuantity(visit, amount), material });
+
 export const unitName = ({ words }: Visit, unit: Unit): string =>
   words.units[unit]({ amount: '', isPlural: true }).trim();
 

@@ -1,10 +1,11 @@
 // Pages for adopting a protocol. Each step passes the file on to the next, and the last one saves an ordinary draft.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
+import { communityRejections } from '#community';
 import { MatchProtocol } from '../adoption.commands.ts';
 import { applyMatches, listModelProtocols, type ProtocolFile } from '../index.ts';
 import { DraftProposal } from '#governance/proposals/proposal.commands.ts';
-import { proposalRejections, type Measure } from '#governance';
+import type { Measure } from '#governance';
 import {
   Acting,
   Commands,
@@ -89,7 +90,7 @@ export class AdoptingPages {
     @SentFile() sent: FileContent | undefined,
     @Req() request: FastifyRequest,
   ): Promise<Html> {
-    if (!visit.viewer.member) throw proposalRejections.MembersOnly();
+    if (!visit.viewer.member) throw communityRejections.MembersOnly();
     const address = visit.submittedField('address');
     if (address === undefined) return this.showMatchingPage(visit, await readUploadedProtocol(sent));
     this.limits.take('protocol-fetch', request, FETCHES_AN_HOUR);

@@ -1,5 +1,4 @@
 // The estimate of CO₂e avoided: the figure, what it leaves out, and the factors that it rests on.
-import { mayEnterFactors } from '#custody/factors/pages/factors.ts';
 import { formatExactNumber, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { sumIncoming, type Co2e, type CustodyShown, type MaterialShown } from '../index.ts';
@@ -26,7 +25,7 @@ export function describeMissingFactors(visit: Visit, { withoutFactor, shareWitho
 export function Co2eFigure({ co2e, ...props }: ChartProps & { readonly co2e: Co2e }) {
   const { visit, dashboard } = props;
   const words = visit.words.dashboards.co2e;
-  const enter = mayEnterFactors(visit) && (
+  const enter = visit.actsAs('steward') && (
     <a class="no-print" href="/carbon-factors">
       {words.enter}
     </a>

@@ -1,5 +1,6 @@
 // Published stories as an Atom feed. It has only summaries, because feed readers keep copies and a picture may be
 // withdrawn later.
+import { escapeXml } from '#kernel';
 import { isolate } from '#messages';
 import type { Visit } from '#web/visit.ts';
 import { FEED_PATH, type StoryWithSummary } from './list.page.tsx';
@@ -10,8 +11,7 @@ export const ATOM = 'application/atom+xml; charset=utf-8';
 const toFeedText = (text: string): string => isolate(text.replaceAll(/[\p{Cc}\uFFFE\uFFFF]/gu, ' '));
 
 /** The feed library marks titles and summaries as HTML, so they must be escaped. */
-const escapeHtmlForFeed = (text: string): string =>
-  toFeedText(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const escapeHtmlForFeed = (text: string): string => escapeXml(toFeedText(text));
 
 const lastChangedAt = ({ corrections, publishedAt }: StoryWithSummary): string => corrections.at(-1)?.at ?? publishedAt;
 

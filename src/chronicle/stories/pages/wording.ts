@@ -2,7 +2,7 @@
 import type { Quantity } from '#kernel';
 import type { Quoted, QuotedProtocol, QuotedTotal, QuotedVote, Total } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -14,10 +14,7 @@ export const formatRoundedFigure = (visit: Visit, figure: Quantity | number): st
   typeof figure === 'number' ? visit.say.number(figure) : visit.formatQuantity(figure);
 
 export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materialName: string): string =>
-  visit.words.materials.of({
-    amount: formatExactQuantity(visit, quantity),
-    material: nameInSentence(visit.words, materialName),
-  });
+  describeExactAmount(visit, quantity, nameInSentence(visit.words, materialName));
 
 export function formatTotalLabel({ words }: Visit, total: Total, materialName: string | null): string {
   const name = words.stories.totals.names[total];

@@ -20,8 +20,6 @@ const JUST_NOW_MS = 120_000;
 
 const CHARTS = ['protocols', 'custody'] as const;
 
-const mayManage = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('steward') && !isPast;
-
 /** Gives no time of day, because the log knows only a day's first use. */
 function describeLastUse(visit: Visit, at: Instant | null): string {
   const { used } = visit.words.accessKeys;
@@ -48,7 +46,7 @@ function ScreenSection({ visit }: Pick<Props, 'visit'>) {
       <p>{screen.how}</p>
       {!visit.viewer.roles.includes('steward') && <p>{screen.askSteward}</p>}
       <div class="acts">
-        {mayManage(visit) && <CreateButton visit={visit} kind="screen" />}
+        {visit.actsAs('steward') && <CreateButton visit={visit} kind="screen" />}
         <ButtonLink variant="secondary" href={visit.to('/?wall')}>
           {screen.openHere}
         </ButtonLink>
@@ -101,7 +99,7 @@ function ToolSection({ visit }: Pick<Props, 'visit'>) {
           <Phrase of={read.ownToken({ link: linkTo('/my-page/tokens') })} />
         </p>
       )}
-      {mayManage(visit) && (
+      {visit.actsAs('steward') && (
         <div class="acts">
           <CreateButton visit={visit} kind="read" />
         </div>
@@ -117,7 +115,7 @@ function KeysSection({ visit, keys }: Omit<Props, 'origin'>) {
       <List>
         {keys.map((key) => (
           <ListItem title={key.name} detail={describeKey(visit, key)}>
-            {mayManage(visit) && (
+            {visit.actsAs('steward') && (
               <a href={`/access-keys/${key.accessKey}/revocation`} aria-label={words.revokeOne({ name: key.name })}>
                 {words.revoke}
               </a>

@@ -9,8 +9,8 @@ import {
   readStrikingOff,
   readMemberSuspension,
 } from '#community';
+import { assertMembersOnly } from '../../directory/viewer.ts';
 import { ConfirmStriking, StopStriking } from '../standing.commands.ts';
-import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '../../people/disclosures.service.ts';
 import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';

@@ -73,13 +73,11 @@ interface Props {
   readonly shown: Members;
 }
 
-const actsAsSteward = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('steward') && !isPast;
-
 function MembersHeadline({ visit, shown: { total, applicants, hasLeft } }: Props) {
   const { membership } = visit.words;
   const { members } = visit.words.joining;
   const [who, decide] = members.total({ formatted: visit.say.number(total), count: total });
-  const mayInvite = actsAsSteward(visit);
+  const mayInvite = visit.actsAs('steward');
   const detail = [
     applicants.length > 0 &&
       members.waiting({ formatted: members.few({ count: applicants.length }), count: applicants.length }),
@@ -111,7 +109,7 @@ function MembersHeadline({ visit, shown: { total, applicants, hasLeft } }: Props
 
 function Applicants({ visit, shown: { applicants } }: Props) {
   if (applicants.length === 0) return null;
-  if (actsAsSteward(visit)) return <ApplicationsSection visit={visit} applicants={applicants} />;
+  if (visit.actsAs('steward')) return <ApplicationsSection visit={visit} applicants={applicants} />;
   const { members } = visit.words.joining;
   return (
     <Section title={members.applied}>

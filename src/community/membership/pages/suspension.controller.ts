@@ -1,8 +1,8 @@
 // The page for a member's suspension, and its forms: propose a suspension, confirm it, lift it, and judge an appeal.
 import { Controller } from '@nestjs/common';
 import { readMember, availableMemberActions, availableSuspensionActions, readMemberSuspension } from '#community';
+import { assertMembersOnly } from '../../directory/viewer.ts';
 import { ConfirmSuspension, JudgeSuspension, LiftSuspension, MoveSuspension } from '../standing.commands.ts';
-import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '../../people/disclosures.service.ts';
 import { Forms } from '#web/forms.ts';

@@ -22,8 +22,8 @@ export const DEFAULT_TERM_INDEX = 1;
 
 export const appointmentEndOptions = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
 
-export const mayInviteRepresentative = ({ viewer, isPast }: Visit, party: PartyShown): boolean =>
-  viewer.roles.includes('steward') && !isPast && isActiveParty(party);
+export const mayInviteRepresentative = (visit: Visit, party: PartyShown): boolean =>
+  visit.actsAs('steward') && isActiveParty(party);
 
 /** Lists the outside parties that a steward could declare as affiliates of this party. */
 export const possibleAffiliates = (visit: Visit, { party, affiliates }: PartyShown): Named[] =>

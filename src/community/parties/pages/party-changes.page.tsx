@@ -15,17 +15,15 @@ interface Props {
   readonly party: PartyShown;
 }
 
-const actsAsSteward = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('steward') && !isPast;
-
 /** Shows a proposed new name for the party, with buttons for a steward to confirm or discard it. */
 export function ProposedNameSection({ visit, party: { party, name, proposedName } }: Props) {
   if (!proposedName) return null;
   const { proposed: words } = visit.words.parties;
-  const isAsked = actsAsSteward(visit) && proposedName.by !== visit.viewer.person;
+  const isAsked = visit.actsAs('steward') && proposedName.by !== visit.viewer.person;
   return (
     <Section class={isAsked ? 'yours' : undefined} title={words.title({ oldName: name, newName: proposedName.name })}>
       <p>{words.why({ steward: visit.name(proposedName.by) })}</p>
-      {actsAsSteward(visit) && (
+      {visit.actsAs('steward') && (
         <PostForm action={`/parties/${party}/name`}>
           <div class="acts">
             {isAsked && (
@@ -52,7 +50,7 @@ export function AffiliatesSection({ visit, party }: Props) {
       <List>
         {party.affiliates.map((affiliate) => (
           <ListItem title={visit.name(affiliate)} href={visit.to(`/parties/${affiliate}`)}>
-            {actsAsSteward(visit) && (
+            {visit.actsAs('steward') && (
               <ActionButton
                 action={`/parties/${party.party}/affiliates/${affiliate}/end`}
                 variant="link"
@@ -72,7 +70,7 @@ export function PartyActions({ visit, party, mayRetire }: Props & { readonly may
   const { party: id, kind, standing } = party;
   const { parties: words } = visit.words;
   const isOutsider = kind !== 'facility' && isActiveParty(party);
-  const mayDeclare = actsAsSteward(visit) && isOutsider && possibleAffiliates(visit, party).length > 0;
+  const mayDeclare = visit.actsAs('steward') && isOutsider && possibleAffiliates(visit, party).length > 0;
   return (
     <>
       {mayInviteRepresentative(visit, party) && (

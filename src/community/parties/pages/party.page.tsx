@@ -85,7 +85,7 @@ export function InviteRepresentativePage({ visit, party: { party, name } }: Pick
 
 function RepresentativesSection({ visit, party, invitations }: PartyPageProps) {
   const { parties: words, joining } = visit.words;
-  const mayAct = visit.viewer.roles.includes('steward') && !visit.isPast;
+  const mayAct = visit.actsAs('steward');
   const acting = currentRepresentativesOf(party, visit.now);
   if (acting.length + invitations.length === 0) return null;
   return (

@@ -87,7 +87,7 @@ export function InvitationsPage({ visit }: Pick<Props, 'visit'>) {
   const { invitations: words, members } = visit.words.joining;
   const invitations = listValidInvitations(visit);
   const applicants = visit.people.member.count({ status: 'applied' });
-  const mayInvite = visit.viewer.roles.includes('steward') && !visit.isPast;
+  const mayInvite = visit.actsAs('steward');
   const [some, areOpen] = words.headline({ count: invitations.length });
   return (
     <>

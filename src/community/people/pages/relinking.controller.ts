@@ -14,9 +14,9 @@ import {
   type RelinkingShown,
   type SignInEvent,
 } from '#community';
+import { assertMembersOnly } from '../../directory/viewer.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from '../relinking.commands.ts';
 import { SignIn } from '../sign-in.commands.ts';
-import { assertMembersOnly } from '#governance';
 import {
   Acting,
   BrowserSessions,

@@ -103,7 +103,7 @@ function ChooseFileForm({ visit }: { readonly visit: Visit }) {
 export function RegisterUploadPage({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   const [bring, it] = register.start;
-  const mayBring = visit.viewer.roles.includes('steward') && !visit.isPast;
+  const mayBring = visit.actsAs('steward');
   return (
     <div class="slim">
       <Headline detail={mayBring ? register.what : register.stewardsOnly}>

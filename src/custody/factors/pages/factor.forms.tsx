@@ -1,6 +1,6 @@
 // The forms that enter and remove a material's CO₂e factor.
+import { assertMembersOnly } from '#community';
 import { materialCustodyView } from '#custody';
-import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { decimalKind, lineKind } from '#web/command-form/fields.tsx';

@@ -1,7 +1,7 @@
 // The route of the list of CO₂e factors.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { materialCustodyView } from '#custody';
-import { assertMembersOnly } from '#governance';
 import type { Html } from '#http';
 import { sortByName } from '#web/kit/order.ts';
 import { paginate } from '#web/kit/pager.tsx';

@@ -7,7 +7,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { FigureUnit } from '../../ledger/figures.ts';
-import { describeFactor, mayEnterFactors, type Factor } from './factors.ts';
+import { describeFactor, type Factor } from './factors.ts';
 
 /** A material has a line for each unit that needs a factor, or has one. */
 interface Line {
@@ -27,7 +27,7 @@ function FactorLine({ visit, material, name, unit, factor }: Line & { readonly v
   const { none, change, enter } = visit.words.custody.factors;
   return (
     <ListItem title={name} detail={factor ? describeFactor(visit, factor) : none({ unit })}>
-      {mayEnterFactors(visit) && (
+      {visit.actsAs('steward') && (
         <ButtonLink variant="secondary" href={`/materials/${material}/carbon-factor?unit=${unit}`}>
           {factor ? change : enter}
           <span class="unseen"> {name}</span>

@@ -23,8 +23,6 @@ export function unitsOf({ stock }: CustodyTables, material: string, factors: rea
   return units.length > 0 ? units : ['KGM'];
 }
 
-export const mayEnterFactors = ({ isPast, viewer }: Visit): boolean => !isPast && viewer.roles.includes('steward');
-
 export const formatFactor = (visit: Visit, { amount, unit }: Factor): string =>
   `${formatExactNumber(visit, amount)} ${visit.words.custody.factors.form.fields.unit.options[unit]}`;
 

@@ -1,5 +1,6 @@
 // The Handovers tab, and forms for offering a load, accepting it, explaining a difference and requesting material.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { AddArrivalPhotos } from '../photos.commands.ts';
 import { ExplainDifference } from '../difference.commands.ts';
 import {
@@ -13,7 +14,7 @@ import {
   type TransferRow,
 } from '#custody';
 import { defenceLogView, findEvidence } from '#defence/defence-log';
-import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
+import { mandatesView, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { renderHandoverCases } from '#history/cases/pages/on-subject.tsx';
 import { CommandExecutor } from '#runtime';

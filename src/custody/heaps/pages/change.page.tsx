@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { findMergeableLots, type TheftRow } from '../index.ts';
 import { OPERATIONS } from '../operations.ts';
 import type { CustodyTables, LotRow } from '#custody';
-import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
+import { AmountField, describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -115,7 +115,6 @@ function AmountForm(seen: ChangePageProps) {
 
 export function ChangePage(seen: ChangePageProps) {
   const { visit, tables, lot, change, theft, refusal } = seen;
-  const { materials } = visit.words;
   const { heaps } = visit.words.custody;
   const possible = possibleChanges(visit, lot, theft, seen.isOnLoan);
   const group: readonly ChangeForm[] = GROUPS.find((forms) => forms.some((one) => one === change)) ?? [];
@@ -130,11 +129,7 @@ export function ChangePage(seen: ChangePageProps) {
         <b>{heaps.forms[change].title}</b>
       </h1>
       <p class="quote">
-        {materials.of({
-          amount: formatExactQuantity(visit, lot),
-          material: materialInSentence(visit, tables, lot.material),
-        })}{' '}
-        · {lot.location}
+        {describeExactAmount(visit, lot, materialInSentence(visit, tables, lot.material))} · {lot.location}
       </p>
       {related.length > 1 && (
         <p class="heap-forms">

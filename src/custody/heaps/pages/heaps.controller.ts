@@ -1,8 +1,9 @@
 // The pages that change a lot, and the list of thefts.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { heapsView, findTheftFromLot, listThefts } from '../index.ts';
 import { loansView, lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
-import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
+import { mandatesView, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

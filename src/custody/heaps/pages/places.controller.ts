@@ -1,11 +1,11 @@
 // Routes for listing, adding and viewing places.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { paginate } from '#web/kit/pager.tsx';
 import { RegisterPlace } from '../../movements/place.commands.ts';
 import { lotsAt } from '../../counts/index.ts';
 import { maySeePlace } from '../index.ts';
 import { filterAndSumLots, materialCustodyView } from '#custody';
-import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, runInSteps, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

@@ -237,5 +237,4 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
 }
 
 /** Whether the reader can change tares and resolve open matters. */
-export const mayManageYard = ({ isPast, viewer: { roles } }: Visit): boolean =>
-  !isPast && (roles.includes('keeper') || roles.includes('steward'));
+export const mayManageYard = (visit: Visit): boolean => visit.actsAs('keeper', 'steward');

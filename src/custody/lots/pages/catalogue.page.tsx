@@ -15,7 +15,7 @@ import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { WhatChanged } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeFactor, mayEnterFactors, type Factor } from '../../factors/pages/factors.ts';
+import { describeFactor, type Factor } from '../../factors/pages/factors.ts';
 import { MaterialNames } from '../../names/pages/material-names.page.tsx';
 import { mayEditCatalogue } from './inline-registration.ts';
 import { UNCLASSIFIED } from './intake.form.ts';
@@ -111,7 +111,7 @@ export function MaterialPage({ row, factors, ...seen }: MaterialData) {
         {!visit.isPast && mayRename && (
           <a href={`/materials/${key}/name`}>{visit.words.custody.names.material.title}</a>
         )}
-        {mayEnterFactors(visit) && (
+        {visit.actsAs('steward') && (
           <a href={`/materials/${key}/carbon-factor`}>{visit.words.custody.factors.form.title}</a>
         )}
       </More>

@@ -1,5 +1,6 @@
 // Routes for material requests: their outcomes, and the ones that await the reader's answer.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { DeclineRequest, WithdrawRequest } from '../request.commands.ts';
 import {
   lotById,
@@ -11,7 +12,7 @@ import {
   transferById,
 } from '#custody';
 import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
-import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
+import { mandatesView, protocolStatusView } from '#governance';
 import {
   Acting,
   Command,

@@ -15,7 +15,6 @@ import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
 import { mayManageYard } from '../../intake/pages/yard.queries.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
 import { ownFacilityLinks } from '../../runs/pages/facilities/own-facility-links.ts';
-import { mayUpload } from '../../tickets/pages/start.page.tsx';
 import { isOutsider } from './community-stock.ts';
 import type { Link } from './custody-pages.ts';
 import { LoanBadge } from '../../loans/pages/loan-badge.tsx';
@@ -140,7 +139,7 @@ function StockActions(seen: StockPageProps) {
       {member && tables.material.count() > 0 && <WhatChanged visit={visit} material={asked.material} />}
       <More visit={visit}>
         {!member && listPagesWithoutTab(visit).map(({ href, text }) => <a href={href}>{text}</a>)}
-        {mayUpload(visit) && <a href="/ticket-files">{custody.tickets.title}</a>}
+        {visit.actsAs('keeper') && <a href="/ticket-files">{custody.tickets.title}</a>}
         {(mayManageYard(visit) || tables.material.count() > 0) && (
           <a href={visit.to('/materials')}>{materials.stock.catalogue}</a>
         )}

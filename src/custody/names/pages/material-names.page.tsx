@@ -10,14 +10,14 @@ interface Props {
 }
 
 function ProposedName({ visit, tables, row }: Props) {
-  const { viewer, isPast, words } = visit;
+  const { viewer, words } = visit;
   const { names } = words.custody;
   const proposed = viewer.member ? tables.renaming.get(row.key) : undefined;
   if (!proposed) return null;
   return (
     <>
       <p class="wait">{names.proposed({ who: visit.name(proposed.by), oldName: row.name, newName: proposed.name })}</p>
-      {!isPast && viewer.roles.includes('steward') && (
+      {visit.actsAs('steward') && (
         <PostForm action={`/materials/${row.key}/name`} class="acts">
           {proposed.by !== viewer.person && (
             <button class="btn" name="name" value={proposed.name}>

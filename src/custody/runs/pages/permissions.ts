@@ -8,7 +8,7 @@ export const mayMoveMaterialFor = (visit: Visit, party: string): boolean =>
   !visit.isPast && viewerActsFor(visit, party, 'transfers');
 
 export const mayEditRecipes = (visit: Visit, facility: string): boolean =>
-  mayMoveMaterialFor(visit, facility) || (!visit.isPast && visit.viewer.roles.includes('steward'));
+  mayMoveMaterialFor(visit, facility) || visit.actsAs('steward');
 
 /** Keepers may operate a facility, but may not change its description. */
 export const mayManageFacility = (visit: Visit, facility: string): boolean =>

@@ -1,10 +1,11 @@
 // Routes for selling or giving away a lot, and for recording a return.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { OfferCustody } from '../../lots/lot.commands.ts';
 import { lotById, materialCustodyView, viewerActsFor, type LotEvent, type LotRow } from '#custody';
 import { RecordHandover } from '../sale.commands.ts';
 import { saleRejections } from '../index.ts';
-import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
+import { mandatesView, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';

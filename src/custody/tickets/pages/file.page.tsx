@@ -1,5 +1,5 @@
 // The page of an imported ticket file: the lots it created, and the lines that were skipped.
-import { toPageOptions } from '#community';
+import { toPageOptions } from '#runtime';
 import type { TicketTables } from '../ticket-files.view.ts';
 import { quantityOf } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';

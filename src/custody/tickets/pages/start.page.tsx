@@ -9,12 +9,9 @@ import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
-import type { Visit } from '#web/visit.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { TicketColumnSummary, materialName, StepForm, type TicketPageProps, type Step } from './step.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-
-export const mayUpload = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('keeper') && !isPast;
 
 function ChooseFileForm({
   visit,
@@ -59,12 +56,12 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
   const { line, material } = visit.refused?.rejection.details ?? {};
   return (
     <div class="slim">
-      <Headline detail={mayUpload(visit) ? words.intro : words.keepersOnly}>
+      <Headline detail={visit.actsAs('keeper') ? words.intro : words.keepersOnly}>
         <b>{words.title}</b>
       </Headline>
       <ErrorSummary visit={visit} labels={{ place: words.place, newPlace: words.place }} />
       {typeof line === 'number' && <p>{words.refusedAt({ line, material: materialName(seen, String(material)) })}</p>}
-      {mayUpload(visit) && (
+      {visit.actsAs('keeper') && (
         <section>
           <ChooseFileForm {...seen} options={latest[0] ?? {}} />
         </section>

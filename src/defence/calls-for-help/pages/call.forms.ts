@@ -1,8 +1,8 @@
 // The organisers' forms for a call for help.
 import { h } from 'preact';
+import { assertMembersOnly } from '#community';
 import { ChangeCallForHelp, EndCallForHelp, NeedAsked, OpenCallForHelp, RemovePledge } from '../call.commands.ts';
 import { callById, callsView, OCCASIONS, listPledges, type CallDetails } from '../index.ts';
-import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
 import { after, defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';

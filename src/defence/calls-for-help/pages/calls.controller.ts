@@ -1,6 +1,7 @@
 // Members' pages for calls for help.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
+import { toPageOptions } from '#runtime';
 import { MarkPledgeArrived } from '../call.commands.ts';
 import {
   callLinkCode,
@@ -11,7 +12,7 @@ import {
   listRunningCalls,
   createPledgeReceipt,
 } from '../index.ts';
-import { assertMembersOnly, mandatesView } from '#governance';
+import { mandatesView } from '#governance';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -23,8 +24,8 @@ import { CallPage } from './call.page.tsx';
 import { CallListPage } from './list.page.tsx';
 import { listAvailableOccasions, loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
-import { toPageOptions } from '#community';
-import { mayPropose } from '#governance/enactment/pages/guardian.ts';
+import { assertMembersOnly } from '#community';
+import { mayPropose } from '#governance/proposals/pages/proposing/links.ts';
 import { maySee, seesAllDecisions } from '#kernel';
 
 const ROWS = 12;

@@ -1,5 +1,5 @@
 // The list of calls for help, with those that were decided by a vote and the occasions for a new one.
-import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '#governance/proposals/pages/proposing/links.ts';
 import type { MandateRow } from '#governance/mandates/pages/ratification.tsx';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';

@@ -1,6 +1,6 @@
 // Defence's front page. Members see everything, and representatives see their own parties' records.
 import { Controller } from '@nestjs/common';
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly } from '#community';
 import { Secrets, SeeOther, type Html } from '#http';
 import { defined } from '#kernel';
 import { Pages } from '#web/pages.ts';

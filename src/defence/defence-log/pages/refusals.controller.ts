@@ -1,13 +1,14 @@
 // Pages of siphon attempts and blocked offers, with the rules behind them. Visibility is the same as in the API.
 import { Controller } from '@nestjs/common';
-import { mapPage } from '#community';
+import { assertMembersOnly } from '#community';
 import { heapsView, listRequestableMaterials, listThefts, materialCustodyView } from '#custody';
 import { describeMaterialAmount, materialInSentence } from '#custody/lots/pages/naming.ts';
-import { assertMembersOnly, mandatesView, protocolStatusView } from '#governance';
+import { mandatesView, protocolStatusView } from '#governance';
 import { renderRefusalCases } from '#history/cases/pages/on-subject.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
 import { notFound, type Html } from '#http';
 import { quantityOf } from '#kernel';
+import { mapPage } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';

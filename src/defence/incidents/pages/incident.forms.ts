@@ -1,5 +1,5 @@
 // Forms for closing an incident and correcting its note, and for editing alarm plans and the emergency number.
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly } from '#community';
 import { notFound } from '#http';
 import {
   CloseFalseAlarm,

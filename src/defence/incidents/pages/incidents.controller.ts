@@ -1,6 +1,6 @@
 // The pages for incidents, alarm labels and alarm plans.
 import { Controller } from '@nestjs/common';
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { defined } from '#kernel';
 import { Forms } from '#web/forms.ts';

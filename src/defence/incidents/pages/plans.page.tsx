@@ -18,8 +18,7 @@ interface Props {
   readonly number: string | null;
 }
 
-const mayEditPlans = ({ viewer, isPast }: Visit): boolean =>
-  !isPast && ALARM_PLAN_ROLES.some((role) => viewer.roles.includes(role));
+const mayEditPlans = (visit: Visit): boolean => visit.actsAs(...ALARM_PLAN_ROLES);
 
 function PrintableAlarmLabel({ visit, number, name, path }: Props & { readonly name: string; readonly path: string }) {
   const { label } = visit.words.incidents;

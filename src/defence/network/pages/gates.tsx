@@ -7,9 +7,9 @@ import type { NetworkPageData } from './page-data.ts';
 
 export function GatesSection({ seen: { visit, all } }: { readonly seen: NetworkPageData }) {
   const { gates: words, check } = visit.words.network;
-  const { viewer, isPast } = visit;
+  const { isPast } = visit;
   const { gates = [], others = [] } = Object.groupBy(all.values(), ({ gate }) => (gate ? 'gates' : 'others'));
-  const mayMark = !isPast && (viewer.roles.includes('keeper') || viewer.roles.includes('steward'));
+  const mayMark = visit.actsAs('keeper', 'steward');
   return (
     <Section id="gates" title={words.title}>
       {gates.length === 0 && <p class="soft">{words.none}</p>}

@@ -1,7 +1,8 @@
 // Pages for the network of places, and for the check at a gate.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { ANY_OUTSIDER, containersView, loansView, materialCustodyView } from '#custody';
-import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
+import { mandatesView, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, Inquiries, type Html, type SeeOther } from '#http';
 import { isUuid, Rejection } from '#kernel';
 import { MarkGate } from '../gate.commands.ts';

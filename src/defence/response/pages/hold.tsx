@@ -4,7 +4,7 @@ import { isHoldActive, isSameSite, repeatNeedsVoteUntil } from '#community';
 import { holdsView, lotsOnHold, materialCustodyView, recentHolds, type HoldRow, type LotRow } from '#custody';
 import type { IncidentRow } from '../../incidents/index.ts';
 import { quantityOf } from '#kernel';
-import { newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { newProposalPath } from '#governance/proposals/pages/proposing/links.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Section } from '#web/kit/section.tsx';

@@ -1,6 +1,6 @@
 // The page of all sabotage reports. A facility's representatives see those about their facility.
 import { Controller } from '@nestjs/common';
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly } from '#community';
 import type { Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';

@@ -1,7 +1,7 @@
 // A sabotage report with its witnesses and evidence, as a section of its incident's page or on a page of its own.
 import type { VNode } from 'preact';
 import { sessionKindsCallableBy } from '#governance';
-import { actsAsGuardian, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '#governance/proposals/pages/proposing/links.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
@@ -95,7 +95,7 @@ export function listLinksAfterSabotage(visit: Visit, reports: readonly ReportSee
   const isConfirmed = reports.some(({ report }) => findReportEnding(report) === 'confirmed');
   if (!isConfirmed || !community || !mayPropose(visit)) return [];
   return [
-    actsAsGuardian(visit) && <a href="/barriers/new">{words.guardians.order.title}</a>,
+    visit.actsAs('guardian') && <a href="/barriers/new">{words.guardians.order.title}</a>,
     <a href={newProposalPath({ kind: 'raise-barrier' })}>{words.guardians.barriers.propose}</a>,
     sessionKindsCallableBy(viewer, community.rules).includes('emergency') && (
       <a href="/sessions/new?kind=emergency">{words.network.protect.callMeeting}</a>

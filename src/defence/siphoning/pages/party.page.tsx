@@ -4,7 +4,7 @@ import { draftAsQuery } from '#governance/mandates/pages/barrier-draft.ts';
 import type { Page } from '#runtime';
 import { PATTERN_KINDS, type Entry, type PatternWithEntries, type ReportedAttempt } from '../index.ts';
 import { WaysToRaiseBarrier } from '#governance/mandates/pages/barrier-ways.tsx';
-import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '#governance/proposals/pages/proposing/links.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';

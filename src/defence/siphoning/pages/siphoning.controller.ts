@@ -1,6 +1,6 @@
 // A page for each outside party, and the list of attempts that members reported.
 import { Controller } from '@nestjs/common';
-import { assertMembersOnly } from '#governance';
+import { assertMembersOnly } from '#community';
 import { notFound, SeeOther, type Html } from '#http';
 import { requestedPeriod } from '../../day-counts/pages/period.tsx';
 import { defenceLogView } from '../../defence-log/index.ts';

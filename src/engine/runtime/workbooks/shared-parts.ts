@@ -1,14 +1,13 @@
 // The texts and styles of a workbook that is being written. Its cells refer to them by number.
+import { escapeXml } from '#kernel';
 
 export const XML = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
 export const SPREADSHEET = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main';
 
 /** What XML cannot hold, or advises against. */
 const NOT_IN_XML = /[[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]--[\t\n\r]]/gv;
-const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-export const escapeXml = (text: string): string =>
-  text.replace(NOT_IN_XML, '').replace(/[&<>"]/g, (sign) => ENTITIES[sign] ?? sign);
+export const toXmlText = (text: string): string => escapeXml(text.replace(NOT_IN_XML, '')).replaceAll('"', '&quot;');
 
 /** Numbers texts in the order of their first use. */
 function numberIn(numbers: Map<string, number>, text: string): number {
@@ -29,7 +28,7 @@ export class SharedStrings {
   *write(): Generator<string> {
     let piece = `${XML}<sst xmlns="${SPREADSHEET}">`;
     for (const text of this.texts.keys()) {
-      piece += `<si><t xml:space="preserve">${escapeXml(text)}</t></si>`;
+      piece += `<si><t xml:space="preserve">${toXmlText(text)}</t></si>`;
       if (piece.length < PIECE) continue;
       yield piece;
       piece = '';
@@ -74,7 +73,7 @@ export class Styles {
 
   *write(): Generator<string> {
     const formats = [...this.formats].map(
-      ([format, number]) => `<numFmt numFmtId="${FIRST_FORMAT + number}" formatCode="${escapeXml(format)}"/>`,
+      ([format, number]) => `<numFmt numFmtId="${FIRST_FORMAT + number}" formatCode="${toXmlText(format)}"/>`,
     );
     yield `${XML}<styleSheet xmlns="${SPREADSHEET}">`;
     if (formats.length > 0) yield `<numFmts count="${formats.length}">${formats.join('')}</numFmts>`;

@@ -2,7 +2,7 @@
 // which takes more than the whole service may at 100,000 rows.
 import { buffer } from 'node:stream/consumers';
 import { streamZip, type ZippedFile } from '../zip.ts';
-import { escapeXml, SharedStrings, SPREADSHEET, Styles, XML, type CellStyle } from './shared-parts.ts';
+import { toXmlText, SharedStrings, SPREADSHEET, Styles, XML, type CellStyle } from './shared-parts.ts';
 
 export interface RowStyle {
   readonly isBold?: boolean;
@@ -78,7 +78,7 @@ async function* writeSheet({ columns, pages }: Worksheet, strings: SharedStrings
 function writeSheetList(sheets: readonly Worksheet[]): string {
   const listed = sheets.map(({ title }, index) => {
     if (!SHEET_NAME.test(title)) throw new Error(`a sheet cannot be named ${title}`);
-    return `<sheet name="${escapeXml(title)}" sheetId="${index + 1}" r:id="rId${index + 1}"/>`;
+    return `<sheet name="${toXmlText(title)}" sheetId="${index + 1}" r:id="rId${index + 1}"/>`;
   });
   return `${XML}<workbook xmlns="${SPREADSHEET}" xmlns:r="${RELATIONSHIPS}"><bookViews><workbookView/></bookViews><sheets>${listed.join('')}</sheets></workbook>`;
 }

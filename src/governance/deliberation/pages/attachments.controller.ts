@@ -1,7 +1,7 @@
 // Serves the page of a proposal's attachments, and its forms.
 import { randomUUID } from 'node:crypto';
 import { Controller } from '@nestjs/common';
-import { evidenceRejections, evidenceTypeOf } from '#community';
+import { communityRejections, evidenceRejections, evidenceTypeOf } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import {
   Acting,
@@ -49,7 +49,7 @@ export class AttachmentPages {
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    if (!maySeeAttachments(visit.viewer)) throw proposalRejections.MembersOnly();
+    if (!maySeeAttachments(visit.viewer)) throw communityRejections.MembersOnly();
     const { proposal = '' } = visit.params;
     const [tables, texts] = await Promise.all([visit.read(protocolStatusView), visit.read(textsView)]);
     const row = findVisibleProposal(tables, visit.viewer, proposal) ?? notFound('proposal', proposal);

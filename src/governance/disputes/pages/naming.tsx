@@ -1,10 +1,10 @@
 // The field in which a complaint, about a vote or about material, names the members that it is about.
+import { listActiveHolders } from '#community';
 import type { FieldKind } from '#web/command-form/fields.tsx';
 import { FieldGroup } from '#web/kit/form.tsx';
 import { areManyMembers, searchMembers, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { BENCHES } from '../dispute.events.ts';
-import { activeRoleHolders } from '../panel.context.ts';
 
 /** Both lists add to `named`. The suffix tells them apart when a refused form is shown again. */
 const fieldName = (which: string): string => `named[]:${which}`;
@@ -15,7 +15,7 @@ export async function listPeopleToName(visit: Visit): Promise<readonly Named[]> 
   const { viewer, people } = visit;
   if (!viewer.member) return [];
   const all = areManyMembers(visit)
-    ? [...new Set(BENCHES.flatMap((role) => activeRoleHolders(people, role)))].map((id) => ({
+    ? [...new Set(BENCHES.flatMap((role) => listActiveHolders(people, role)))].map((id) => ({
         id,
         name: visit.name(id),
       }))

@@ -1,7 +1,8 @@
 // Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency meeting.
+import { listActiveHolders } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { actsAsGuardian, mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { URGENT } from '../../proposals/pages/proposing/urgent.ts';
 import { sessionKindsCallableBy } from '../../sessions/possible.ts';
 import { emergencyRuleOf } from '../../sessions/session.ts';
@@ -11,8 +12,7 @@ const MAX_GUARDIANS_NAMED = 8;
 
 function describeWhoCanOrder(visit: Visit): string {
   const { ways } = visit.words.guardians;
-  const { rows } = visit.people.role.list({ where: { role: 'guardian' } });
-  const names = rows.filter(({ resting }) => !resting).map(({ person }) => visit.name(person));
+  const names = listActiveHolders(visit.people, 'guardian').map((person) => visit.name(person));
   return names.length === 0
     ? ways.noGuardian
     : ways.ask({ names: visit.say.list(names.slice(0, MAX_GUARDIANS_NAMED), 'disjunction') });
@@ -22,7 +22,7 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
   const { community, viewer, say, words } = visit;
   const { order, barriers } = words.guardians;
   if (!community || !mayPropose(visit)) return null;
-  if (actsAsGuardian(visit))
+  if (visit.actsAs('guardian'))
     return (
       <p class="acts">
         <ButtonLink href={orderBarrierPath(draft)}>{order.title}</ButtonLink>

@@ -5,7 +5,7 @@ import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { RatificationStatus, type MandateRow, type Mandates } from './ratification.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 

@@ -1,7 +1,7 @@
 // Gates and barriers: all that is locked now, the way to the gate check and the map, and what was locked before.
 import type { CustodyTables, HoldRow } from '#custody';
 import { describeHold } from '#custody/holds/pages/hold-words.ts';
-import { actsAsGuardian, mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { maySee } from '#kernel';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -139,7 +139,7 @@ function Gates({ visit }: Props) {
 function RaiseBarrierActions({ visit }: Props) {
   const { order, barriers } = visit.words.guardians;
   const proposal = newProposalPath({ kind: 'raise-barrier' });
-  if (!actsAsGuardian(visit)) return <ButtonLink href={proposal}>{barriers.propose}</ButtonLink>;
+  if (!visit.actsAs('guardian')) return <ButtonLink href={proposal}>{barriers.propose}</ButtonLink>;
   return (
     <>
       <ButtonLink href="/barriers/new">{order.title}</ButtonLink>

@@ -1,9 +1,9 @@
 // Pages of barriers, holds and emergency decisions.
 import { Controller } from '@nestjs/common';
-import { toPageOptions } from '#community';
 import { activeHolds, holdsView, materialCustodyView } from '#custody';
 import { notFound, SeeOther, type Html } from '#http';
 import { maySee, seesAllDecisions } from '#kernel';
+import { toPageOptions } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';

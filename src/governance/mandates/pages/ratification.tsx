@@ -1,5 +1,5 @@
 // Says whether an emergency decision or a guardian's order has been ratified.
-import { mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { seesAllDecisions } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Visit } from '#web/visit.ts';

@@ -1,13 +1,13 @@
 // Serves the pages of polls, to members only.
 import { Controller } from '@nestjs/common';
-import { toPageOptions } from '#community';
+import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, type Html, type SeeOther } from '#http';
+import { toPageOptions } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { composePollMessage, SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
-import { assertMembersOnly } from '../../protocol-status/protocol-status.queries.ts';
 import { EndPoll, ReplyToPoll } from '../poll.commands.ts';
 import type { PollState } from '../poll.ts';
 import { withTally } from '../polls.queries.ts';

@@ -1,5 +1,6 @@
 // Pages on which trustees offer and release their keys.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -7,7 +8,6 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey } from '../privacy.commands.ts';
 import { trusteeRejections } from '../trustee.ts';
-import { assertMembersOnly } from '../../protocol-status/protocol-status.queries.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { MakeKeyPage, ReleaseKeyPage } from './key.page.tsx';
 import { loadOfferedKeys, loadVoteTrustees } from './keys.ts';

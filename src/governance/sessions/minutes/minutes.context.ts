@@ -1,9 +1,15 @@
 // Loads the state that the decisions on minutes need.
-import { admissionsOf, communityView, isEligibleForNewRolls, memberStream, REGISTER_STREAM } from '#community';
+import {
+  admissionsOf,
+  communityView,
+  isEligibleForNewRolls,
+  loadCharterAndMembership,
+  memberStream,
+  REGISTER_STREAM,
+} from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { isPresent, presence, presenceStream } from '../../voting/presence.ts';
-import { loadCharterAndMembership } from '../session.context.ts';
 import { findActiveSession, sessions, SESSIONS_STREAM } from '../session.events.ts';
 import { sessionsView } from '../sessions.view.ts';
 import type { EarlierAgreement } from './minutes.commands.ts';

@@ -1,7 +1,6 @@
 // Routes for agreements, for past sessions that are entered afterwards, and for approving minutes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { mapPage, toListOptions } from '#community';
 import {
   Acting,
   answer,
@@ -20,6 +19,7 @@ import {
   Rejects,
   Views,
 } from '#http';
+import { mapPage, toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { agreementRow, minutesRow } from '../session.schemas.ts';
 import { sessionsView } from '../sessions.view.ts';

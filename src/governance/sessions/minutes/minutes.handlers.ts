@@ -1,7 +1,7 @@
 // Handlers for commands on minutes and agreements.
 import { CommandHandler } from '@nestjs/cqrs';
+import { loadCharterAndMembership } from '#community';
 import { DeciderHandler } from '#http';
-import { loadCharterAndMembership } from '../session.context.ts';
 import {
   ApproveMinutes,
   CorrectAgreement,

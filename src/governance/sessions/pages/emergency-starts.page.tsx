@@ -2,7 +2,7 @@
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { newProposalPath } from '../../enactment/pages/guardian.ts';
+import { newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { openSheet } from '../../proposals/pages/proposing/sheets.ts';
 import { whyNothingToPropose } from '../../proposals/pages/proposing/subjects.fields.tsx';
 import { URGENT, URGENT_KINDS } from '../../proposals/pages/proposing/urgent.ts';

@@ -13,9 +13,8 @@ export function renderWaysToDecide(
   row: ProposalRow,
   possible: AllowedProposalActions,
 ): Promise<ComponentChildren> {
-  const { viewer, isPast } = visit;
   if (awaitsShowOfHands(row)) return renderPendingShowOfHands(visit, row);
-  const mayCall = possible.freeze && viewer.roles.includes('steward') && !isPast;
+  const mayCall = possible.freeze && visit.actsAs('steward');
   return mayCall && canDecideByShowOfHands(visit, row)
     ? renderShowOfHandsOffer(visit, row)
     : renderEarlyCloseOffer(visit, row);

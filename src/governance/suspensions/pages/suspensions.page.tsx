@@ -5,7 +5,7 @@ import { clauseInWords } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { SuspendedClause } from '../../protocol-status/protocol-status.tables.ts';
-import { mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 
 interface Props {
   readonly visit: Visit;

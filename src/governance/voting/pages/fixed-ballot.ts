@@ -1,6 +1,7 @@
-import { ballotsFixedAtOf, isBallotFixed } from '#community';
+import { ballotsFixedAtOf } from '#community';
 import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
+import { isBallotFixed } from '../ballot.ts';
 
 /** Whether the reader's ballot is older than their new sign-in, which therefore cannot change it. */
 export const isOwnBallotFixed = (

@@ -1,6 +1,6 @@
 // Serves the page on which a steward or the proposer sees who has not voted, and reminds them.
 import { Controller } from '@nestjs/common';
-import { communityView } from '#community';
+import { assertMembersOnly, communityView } from '#community';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Acting, Command, ForLinkedPersons, LogReader, Post, PublicUrl, SeeOther, Views, type Html } from '#http';
 import { alertsView } from '#personal/alerts';
@@ -10,7 +10,6 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { assertMembersOnly } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { countMissingBallots } from '../early-close.queries.ts';
 import { findLastReminder } from '../reminder.ts';

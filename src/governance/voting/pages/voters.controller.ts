@@ -1,11 +1,11 @@
 // Serves the pages where members see a vote's roll and ballots.
 import { Controller } from '@nestjs/common';
-import { communityView } from '#community';
+import { assertMembersOnly, communityView } from '#community';
 import { SeeOther, Views, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { assertMembersOnly, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { VotersPage, type VoterList } from './voters.page.tsx';

@@ -6,7 +6,7 @@ import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#defence/defence-log/pages/refusal.ts';
 import { quantityOf, type Quantity } from '#kernel';
 import { RecordNames } from '../../record/pages/record-names.ts';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { describeExactAmount } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { capitalise } from './names.ts';
 
@@ -14,10 +14,7 @@ const listOpenings = ({ entries }: Selection): CaseOpening[] =>
   entries.filter((entry): entry is CaseOpening => entry.type === 'CaseOpened');
 
 const describeGoods = (visit: Visit, things: RecordNames, row: Quantity & { readonly material: string }): string =>
-  visit.words.materials.of({
-    amount: formatExactQuantity(visit, quantityOf(row)),
-    material: things.material(row.material),
-  });
+  describeExactAmount(visit, quantityOf(row), things.material(row.material));
 
 async function describeHandover(visit: Visit, things: RecordNames, transfer: string): Promise<string | undefined> {
   const row = things.transferRow(transfer);

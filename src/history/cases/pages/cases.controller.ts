@@ -1,5 +1,6 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#community';
 import {
   AddCaseStatement,
   CorrectCaseStatement,
@@ -10,7 +11,6 @@ import {
 } from '../case.commands.ts';
 import { caseById, casesView, listCaseStatements, listSteppedAside, type CaseRow } from '../index.ts';
 import { CaseOutlooks } from '../outlook.service.ts';
-import { assertMembersOnly } from '#governance';
 import { listPeopleToName } from '#governance/disputes/pages/naming.tsx';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { defined, isUuid, type Rejection } from '#kernel';

@@ -1,9 +1,8 @@
 // Loads one list from the disputes of votes and of material, and the handovers that the reader could dispute.
 import { casesView, listCases } from '../index.ts';
-import { toPageOptions } from '#community';
 import { listTransfers, type CustodyTables, type TransferRow } from '#custody';
 import { disputesView, protocolStatusView } from '#governance';
-import type { Page } from '#runtime';
+import { toPageOptions, type Page } from '#runtime';
 import { summariseVoteDispute } from '#governance/disputes/pages/dispute.ts';
 import type { DisputeSummary } from '#governance/disputes/pages/layout.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -35,7 +35,7 @@ async function suggestCorrections(
   row: CaseRow,
   lot: string,
 ): Promise<Remedy> {
-  const { viewer, words, isPast } = visit;
+  const { viewer, words } = visit;
   const { remedy } = words.cases;
   const tables = await visit.read(correctionsView);
   const entered = findCorrections(tables, viewer, { lot }).rows.filter(
@@ -45,7 +45,7 @@ async function suggestCorrections(
     href: `/corrections/${one.key}`,
     text: `${one.state === 'made' ? remedy.made : remedy.waiting} ${summariseCorrection(visit, custody, one)}`,
   }));
-  if (links.length > 0 || isPast || !viewer.roles.includes('keeper')) return { text: remedy.books, links };
+  if (links.length > 0 || !visit.actsAs('keeper')) return { text: remedy.books, links };
   const transfer = custody.transfer.get(row.subject);
   const arrival = listLotEntries(tables, viewer, lot).rows.find(
     ({ cause, custodian, at }) => cause === 'arrival' && custodian === transfer?.to && at === transfer.settledAt,

@@ -1,5 +1,6 @@
 // The chat format of a webhook: one body that Slack, Mattermost, Discord and ntfy all accept. Each reads its own
 // property and ignores the others. Members type titles and places, so these must not ping a room or disguise a link.
+import { escapeXml } from '#kernel';
 
 const ZERO_WIDTH_SPACE = '\u200b';
 
@@ -8,11 +9,7 @@ const ZERO_WIDTH_SPACE = '\u200b';
  * Slack would show a backslash there, so an invisible space breaks them up instead.
  */
 const escapeForSlackAndMattermost = (text: string): string =>
-  text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll(/@|\](?=\()/g, `$&${ZERO_WIDTH_SPACE}`);
+  escapeXml(text).replaceAll(/@|\](?=\()/g, `$&${ZERO_WIDTH_SPACE}`);
 
 const escapeForDiscord = (text: string): string => text.replaceAll(/[\\*_~`|[\]<>]/g, '\\$&');
 

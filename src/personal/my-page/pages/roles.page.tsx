@@ -1,13 +1,12 @@
 // The reader's roles on My page, each with the way to step down.
-import { listRoleHolders, needsSuccessor, type Office } from '#community';
+import { listActiveHolders, listRoleHolders, needsSuccessor, type Office } from '#community';
 import { HeldRoleItem, inOrderOfOffice, roleTitleOf, successorPath } from '#community/membership/pages/held-role.tsx';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 function isIndispensable({ community, people, viewer }: Visit, role: Office): boolean {
-  const { rows } = listRoleHolders(people, viewer, () => undefined, { role, limit: 200 });
-  const others = rows.filter(({ person, resting }) => person !== viewer.person && !resting);
+  const others = listActiveHolders(people, role).filter((person) => person !== viewer.person);
   return community !== undefined && needsSuccessor(community.rules, role, others);
 }
 

@@ -82,10 +82,10 @@ export function FacilitiesPage({
 }: ProductionPageProps & { readonly facilities: readonly FacilityShown[] }) {
   const { visit } = seen;
   const { facilities: words, yields, membersOnly } = visit.words.custody.runs;
-  const { member, roles } = visit.viewer;
+  const { member } = visit.viewer;
   if (!member && facilities.length === 0) return <Headline>{membersOnly}</Headline>;
   const stock = facilities.flatMap((facility) => listFacilityStock({ ...seen, facility }));
-  const adds = !visit.isPast && roles.includes('steward');
+  const adds = visit.actsAs('steward');
   const actions = (
     <>
       {adds && <ButtonLink href="/parties/new-facility">{words.add}</ButtonLink>}
@@ -203,9 +203,7 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
         {runs && visit.viewer.member && <TakeInAtFacilityButton {...seen} />}
         {description?.type === 'district' && <a href={visit.to(`/yields/${facility}`)}>{yields.title}</a>}
         {mayManageFacility(visit, facility) && <a href={`/facilities/${facility}/description`}>{words.edit}</a>}
-        {!visit.isPast && visit.viewer.roles.includes('steward') && (
-          <a href={`/parties/${facility}/name`}>{visit.words.parties.rename.title}</a>
-        )}
+        {visit.actsAs('steward') && <a href={`/parties/${facility}/name`}>{visit.words.parties.rename.title}</a>}
         {visit.viewer.member && <AlarmLinks visit={visit} site={facility} />}
       </More>
     </>

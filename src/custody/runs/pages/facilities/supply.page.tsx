@@ -4,7 +4,7 @@ import type { FacilityShown } from '../../index.ts';
 import { whyFacilityCannotTake } from '../../../lot-state/facility.ts';
 import type { Recipe } from '../../balance.ts';
 import { massOf, quantityOf, type Quantity } from '#kernel';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { describeExactAmount } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -50,10 +50,7 @@ export function BringStockForm({
   const { supply, fields } = visit.words.custody.runs;
   const { earlier, when } = visit.words.custody.handovers.arrival;
   const formatLotOption = (lot: LotRow): string => {
-    const held = visit.words.materials.of({
-      amount: formatExactQuantity(visit, displayQuantityOf(lot)),
-      material: materialInSentence(visit, custody, lot.material),
-    });
+    const held = describeExactAmount(visit, displayQuantityOf(lot), materialInSentence(visit, custody, lot.material));
     return `${lot.location}: ${held} (${formatNonBreakingLotNumber(lot.key)})`;
   };
   const options = lots.map((lot) => [lot.key, formatLotOption(lot)] as const);

@@ -1,13 +1,13 @@
 // Serves the page on which stewards enter and confirm the ballot of a member without a sign-in.
 import { Controller } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
+import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadProposalSubject } from '../../../proposals/pages/subjects.ts';
-import { assertMembersOnly } from '../../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
 import { FilledBallot } from '../../../voting/pages/ballot.form.ts';
 import { encodeChoice } from '../../../voting/pages/choice.ts';

@@ -4,7 +4,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../../protocol-status/protocol-status.queries.ts';
 import { pollingPhaseOf, loadProposedStations, loadStations, stationsPath, takesNewStations } from './station.ts';
-import { describePollingPhase, isSteward, StationActions, StationList } from './stations.page.tsx';
+import { describePollingPhase, StationActions, StationList } from './stations.page.tsx';
 
 export async function renderStationsSection(visit: Visit, row: ProposalRow) {
   if (row.frozenAt === null || row.meeting !== null) return null;
@@ -12,7 +12,7 @@ export async function renderStationsSection(visit: Visit, row: ProposalRow) {
   const stations = await loadStations(visit, row);
   const isOpen = takesNewStations(row) && maySee(visit.viewer, ['community']);
   const isWaiting = isOpen && (await loadProposedStations(visit, row)).length > 0;
-  const mayEndCount = pollingPhaseOf(row) === 'counting' && isSteward(visit);
+  const mayEndCount = pollingPhaseOf(row) === 'counting' && visit.actsAs('steward');
   if (stations.length === 0 && !isWaiting && !mayEndCount) return null;
   return (
     <Section class="procedure" title={words.title}>

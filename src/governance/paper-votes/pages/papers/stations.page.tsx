@@ -18,8 +18,6 @@ interface Props {
 export const formatNameList = (visit: Visit, people: readonly string[]): string =>
   visit.say.list(people.map((one) => visit.name(one)));
 
-export const isSteward = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('steward');
-
 /** What is happening at the stations, and until when. */
 export function describePollingPhase(visit: Visit, row: ProposalRow): string {
   const { phase } = visit.words.polling.stations;
@@ -66,7 +64,7 @@ export function StationActions({ visit, row, stations }: Props) {
   const phase = pollingPhaseOf(row);
   const mine = phase === 'voting' || phase === 'counting' ? stations.filter(({ isMine }) => isMine) : [];
   const isCounted = phase === 'counting' && stations.every(({ marked, papers, drawn }) => marked === papers && !drawn);
-  const mayClose = isCounted && (mine.length > 0 || isSteward(visit));
+  const mayClose = isCounted && (mine.length > 0 || visit.actsAs('steward'));
   if (mine.length === 0 && !mayClose) return null;
   return (
     <div class="acts">
@@ -82,7 +80,7 @@ export function StationActions({ visit, row, stations }: Props) {
 }
 
 export const mayAddStation = (visit: Visit, row: ProposalRow): boolean =>
-  row.meeting === null && takesNewStations(row) && isSteward(visit);
+  row.meeting === null && takesNewStations(row) && visit.actsAs('steward');
 
 export const newStationPath = ({ key }: ProposalRow): string => `/proposals/${key}/new-station`;
 
@@ -93,7 +91,7 @@ function ProposedStationSection({
 }: Omit<Props, 'stations'> & { readonly proposed: ProposedStation }) {
   const words = visit.words.polling.stations;
   const { station, steward, name, officers } = proposed;
-  const mayAgree = isSteward(visit) && ![steward, ...officers].includes(visit.viewer.person ?? '');
+  const mayAgree = visit.actsAs('steward') && ![steward, ...officers].includes(visit.viewer.person ?? '');
   return (
     <Section class={mayAgree ? 'yours' : undefined} title={name}>
       <p>{words.proposed({ steward: visit.name(steward), officers: formatNameList(visit, officers) })}</p>
@@ -134,7 +132,7 @@ export function StationsPage(props: Props & { readonly of: Subject; readonly pro
         </section>
       )}
       {stations.length + proposed.length === 0 && <p>{words.none}</p>}
-      {takesNewStations(row) && !isSteward(visit) && <p class="soft">{words.whoAdds}</p>}
+      {takesNewStations(row) && !visit.actsAs('steward') && <p class="soft">{words.whoAdds}</p>}
       <StationActions {...props} />
       {mayAddStation(visit, row) && (
         <div class="acts">

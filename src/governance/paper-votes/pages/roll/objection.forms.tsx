@@ -1,11 +1,11 @@
 // Opening the roll for inspection, objecting to it, and ruling on an objection.
+import { assertMembersOnly } from '#community';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from '../../objection.commands.ts';
 import { objectionRejections, type ObjectionKind } from '../../objections.ts';
-import { assertMembersOnly } from '../../../protocol-status/protocol-status.queries.ts';
 import { ObjectionText } from './objections.page.tsx';
 import { objectionsPath, loadOpenRoll } from './open-roll.ts';
 

@@ -2,6 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import { IsString } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
+import { assertMembersOnly } from '#community';
 import {
   Acting,
   Command,
@@ -23,7 +24,6 @@ import { searchQueryOf } from '#web/kit/find.tsx';
 import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { CastProvisionalBallot } from '../../claim.commands.ts';
-import { assertMembersOnly } from '../../../protocol-status/protocol-status.queries.ts';
 import { ObjectionsPage } from './objections.page.tsx';
 import { requiresRollInspection, loadOpenRoll } from './open-roll.ts';
 import { ProvisionalPage } from './provisional.page.tsx';

@@ -1,6 +1,6 @@
-// Paging for lists that are filtered by what the viewer may see.
+// Pages through a view's lists: from the request to the rows that the viewer may see.
 import { maySee, type Audience, type Viewer } from '#kernel';
-import type { Page } from '#runtime';
+import type { Page } from './view.ts';
 
 /** How many pages with no visible rows to skip before returning an empty page. */
 const MAX_SKIPPED_PAGES = 20;
@@ -52,3 +52,12 @@ export function takeMatching<R>(rows: Iterable<R>, limit: number, matches: (row:
   for (const row of rows) if (matches(row) && waiting.push(row) === limit) break;
   return waiting;
 }
+
+/** Converts a list's query string into a table reader's options: `cursor` becomes `after`. */
+export const toListOptions = <F extends { readonly cursor?: string }>({
+  cursor,
+  ...rest
+}: F): Omit<F, 'cursor'> & { readonly after?: string } => ({
+  ...rest,
+  ...(cursor === undefined ? {} : { after: cursor }),
+});

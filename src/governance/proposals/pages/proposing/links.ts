@@ -1,7 +1,5 @@
-// Decides who is offered the guardians' powers, and builds links to prefilled forms.
+// Links from other pages to the proposal form, and who is offered them.
 import type { Visit } from '#web/visit.ts';
-
-export const actsAsGuardian = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('guardian');
 
 export const mayPropose = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.member;
 
