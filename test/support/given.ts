@@ -201,6 +201,7 @@ function rowsIn(table: string, held: Map<string, object>) {
       held.set(key, { ...row });
     },
     change: (key: string, patch: object) => void held.set(key, { ...open(key), ...patch }),
+    put: (key: string, row: object) => void held.set(key, { ...row }),
     close: (key: string) => void (open(key), held.delete(key)),
     current: (key: string) => held.get(key),
     require: open,

@@ -66,6 +66,11 @@ class RememberedRows {
     this.open(key, changed);
   }
 
+  put(key: string, row: object): void {
+    if (this.last(key)) this.change(key, row);
+    else this.open(key, row);
+  }
+
   close(key: string): void {
     this.opened(key).to = this.place.position;
   }

@@ -59,8 +59,7 @@ export const yard = view<YardEvent>()({
         weighedAt: instantOf(time),
       });
       const held = owners.current(data.owner);
-      if (held) owners.change(data.owner, { lots: held.lots + 1 });
-      else owners.open(data.owner, { lots: 1 });
+      owners.put(data.owner, { lots: (held?.lots ?? 0) + 1 });
     },
     LotPassed: ({ data }, { lots }) => {
       if (lots.cell(data.lot, 'owner') !== undefined) lots.change(data.lot, { owner: data.owner });

@@ -37,8 +37,7 @@ export const mediaView = view<MediumEvent | MediaPlaced>()({
         const { [on]: _, ...others } = places;
         rows.medium.change(medium, { places: media.includes(medium) ? { ...others, [on]: from } : others });
       }
-      if (before) rows.place.change(on, { media });
-      else rows.place.open(on, { media });
+      rows.place.put(on, { media });
     },
   },
 });

@@ -51,7 +51,7 @@ function changeDraft(
   const draft = rows.draft.current(story);
   const { title, text, claim, quotes, media } = draft ?? rows.story.require(story);
   const changed = { title, text, claim, quotes, media, ...change({ quotes, media }) };
-  rows.draft[draft ? 'change' : 'open'](story, { ...changed, savedAt: instantOf(time) });
+  rows.draft.put(story, { ...changed, savedAt: instantOf(time) });
 }
 
 export const storiesView = view<StoryEvent>()({

@@ -211,8 +211,7 @@ export const communityView = view<
         rows.member.open(person, { ...entered, admissions: [{ position, time, as: 'admitted' }] });
       }
       for (const { person, member } of data.known ?? []) {
-        if (rows.registered.current(person)) rows.registered.change(person, { member });
-        else rows.registered.open(person, { member });
+        rows.registered.put(person, { member });
       }
       for (const { person, name } of data.renamed ?? []) rows.person.change(person, { name });
       for (const { person, name } of [...data.members, ...(data.renamed ?? [])]) rows.naming.add({ person, name });
@@ -232,8 +231,7 @@ export const communityView = view<
     ImportConfirmed: ({ data }, rows) => rows.import.change(data.import, { entersAt: data.entersAt }),
     ImportRejected: ({ data }, rows) => rows.import.close(data.import),
     StrikingMoved({ data: { person, by, because } }, rows) {
-      if (rows.striking.current(person)) rows.striking.change(person, { movedBy: by, because });
-      else rows.striking.open(person, { movedBy: by, because });
+      rows.striking.put(person, { movedBy: by, because });
     },
     StrikingConfirmed({ data: { person, because, effectiveAt } }, rows) {
       // `striking` has no row if the member was struck off for being missing from an imported register.
@@ -266,8 +264,7 @@ export const communityView = view<
         opinions: [],
         motions,
       } as const;
-      if (rows.suspension.current(person)) rows.suspension.change(person, moved);
-      else rows.suspension.open(person, moved);
+      rows.suspension.put(person, moved);
     },
     MemberSuspended({ data, time }, rows) {
       const { person, by, ground, until, appealUntil } = data;
@@ -308,9 +305,14 @@ export const communityView = view<
       const { roles, status } = rows.member.require(person);
       if (!roles.includes(role)) rows.member.change(person, { roles: [...roles, role] });
       const key = officeKey(role, person);
-      const row = { role, person, grantedAt: instantOf(time), until, proposal, resting: status === 'suspended' };
-      if (rows.role.current(key)) rows.role.change(key, row);
-      else rows.role.open(key, row);
+      rows.role.put(key, {
+        role,
+        person,
+        grantedAt: instantOf(time),
+        until,
+        proposal,
+        resting: status === 'suspended',
+      });
     },
     RoleRecalled: ({ data }, rows) => removeRole(rows, data),
     RoleEnded: ({ data }, rows) => removeRole(rows, data),
@@ -328,8 +330,7 @@ export const communityView = view<
         letterHash: letterHash ?? null,
         letter: letterHash === undefined ? null : relinking,
       };
-      if (rows.relinking.current(person)) rows.relinking.change(person, moved);
-      else rows.relinking.open(person, moved);
+      rows.relinking.put(person, moved);
     },
     PersonClaimed({ data: { person, identity } }, rows) {
       const before = rows.relinking.require(person).claimedBy;
@@ -342,8 +343,7 @@ export const communityView = view<
     IdentityReplaced({ data: { person, fixesBallots }, time }, rows) {
       rows.relinking.close(person);
       if (!fixesBallots) return;
-      if (rows.ballotsFixed.current(person)) rows.ballotsFixed.change(person, { at: instantOf(time) });
-      else rows.ballotsFixed.open(person, { at: instantOf(time) });
+      rows.ballotsFixed.put(person, { at: instantOf(time) });
     },
   },
 });

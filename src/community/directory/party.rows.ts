@@ -30,8 +30,7 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
     dropProposedName(rows, party);
   },
   PartyNameProposed({ data: { party, name, by } }, rows) {
-    if (rows.proposedName.current(party)) rows.proposedName.change(party, { name, by });
-    else rows.proposedName.open(party, { name, by });
+    rows.proposedName.put(party, { name, by });
   },
   PartyNameKept: ({ data }, rows) => dropProposedName(rows, data.party),
   PartyRetired({ data: { party } }, rows) {
@@ -51,9 +50,7 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
     });
   },
   RepresentativeAppointed({ data: { party, person, scope, until } }, rows) {
-    const key = representativeKey(party, person);
-    if (rows.representative.current(key)) rows.representative.change(key, { scope, until });
-    else rows.representative.open(key, { party, person, scope, until });
+    rows.representative.put(representativeKey(party, person), { party, person, scope, until });
   },
   RepresentativeRemoved: ({ data: { party, person } }, rows) =>
     rows.representative.close(representativeKey(party, person)),

@@ -11,7 +11,7 @@ export const registerLayoutsView = view<ImportEvent>()({
   project: {
     ImportBegun({ data: { import: id, layout, skipped } }, rows) {
       if (skipped) rows.skipped.open(id, { lines: skipped });
-      if (layout) rows.layout[rows.layout.current(layout.key) ? 'change' : 'open'](layout.key, { layout });
+      if (layout) rows.layout.put(layout.key, { layout });
     },
   },
 });

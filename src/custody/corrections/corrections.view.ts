@@ -92,7 +92,7 @@ const toWaitingCorrectionRow = (
 });
 
 function updateHeldAmounts(event: QuantityEvent, { held }: RowsOf<typeof tables>): void {
-  for (const [lot, quantity] of quantitiesAfter(event)) held[held.current(lot) ? 'change' : 'open'](lot, quantity);
+  for (const [lot, quantity] of quantitiesAfter(event)) held.put(lot, quantity);
 }
 
 export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({

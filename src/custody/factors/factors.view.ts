@@ -12,9 +12,7 @@ export const factorsView = view<FactorEvent>()({
   },
   project: {
     Co2eFactorSet({ data: { material, unit, avoided, source } }, { factor }) {
-      const [key, row] = [materialKey({ material, unit }), { material, unit, amount: avoided.amount, source }];
-      if (factor.current(key)) factor.change(key, row);
-      else factor.open(key, row);
+      factor.put(materialKey({ material, unit }), { material, unit, amount: avoided.amount, source });
     },
     Co2eFactorRemoved: ({ data: { material, unit } }, { factor }) => factor.close(materialKey({ material, unit })),
   },

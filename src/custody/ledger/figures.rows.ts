@@ -137,7 +137,7 @@ function prepareSpans(rows: Rows, day: Day): string[] {
   if (latest && day < latest.day) return SPANS.map((spanOf) => spanOf(day));
   if (day !== latest?.day) {
     if (latest) addDayToLongSpans(rows, latest);
-    rows.latest[latest ? 'change' : 'open'](LATEST, { day, sum: [], trade: [] });
+    rows.latest.put(LATEST, { day, sum: [], trade: [] });
   }
   return [day];
 }

@@ -171,7 +171,7 @@ function postToAccounts(
   for (const posting of postings) {
     const key = accountKey(posting);
     const account = rows.account.current(key);
-    rows.account[account ? 'change' : 'open'](key, applyPosting(account, posting));
+    rows.account.put(key, applyPosting(account, posting));
   }
   return { bookedTo: givers[0]?.owner ?? entry.owner, postings };
 }
@@ -188,7 +188,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const before = rows.lot.current(lot);
     const after = lotStateAfter(event, entry, before);
     const { balance, unit, location, place } = after;
-    rows.lot[before ? 'change' : 'open'](lot, after);
+    rows.lot.put(lot, after);
     const key = `${position}.${index}`;
     if (partOf?.kind === 'transfer') rows.arrival.open(key, {});
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
@@ -264,8 +264,7 @@ function backdateLateLoad({ data: { lot, into, explains }, position }: Recorded<
 
 function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: Rows): void {
   for (const { lot, mass } of [...inputs, ...outputs]) {
-    const key = `${run} ${lot}`;
-    rows.mass[rows.mass.current(key) ? 'change' : 'open'](key, { kilograms: inBaseUnit(mass).amount });
+    rows.mass.put(`${run} ${lot}`, { kilograms: inBaseUnit(mass).amount });
   }
 }
 
@@ -291,8 +290,7 @@ export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEven
       backdateLateLoad(event, rows);
       projectLedgerEntries(event, rows);
     },
-    SourceCorrected: ({ data: { lot, provenance } }, rows) =>
-      rows.source[rows.source.current(lot) ? 'change' : 'open'](lot, { provenance }),
+    SourceCorrected: ({ data: { lot, provenance } }, rows) => rows.source.put(lot, { provenance }),
     LotRegistered: projectLedgerEntries,
     LotSplit: projectLedgerEntries,
     LotMoved: projectLedgerEntries,

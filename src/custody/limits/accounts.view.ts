@@ -53,8 +53,7 @@ function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: I
   const key = `${party} ${protocol} ${clause}`;
   const before = rows.duty.current(key);
   if (due === undefined) return before && rows.duty.close(key);
-  if (before) rows.duty.change(key, { due, missed: false });
-  else rows.duty.open(key, { party, protocol, clause, due, missed: false });
+  rows.duty.put(key, { party, protocol, clause, due, missed: false });
 }
 
 function openTaking({ data }: Reserved, rows: Rows): void {

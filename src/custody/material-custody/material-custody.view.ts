@@ -116,7 +116,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
       if (rows.renaming.current(material)) rows.renaming.close(material);
     },
     MaterialRenameProposed: ({ data: { material, name }, actor }, rows) =>
-      rows.renaming[rows.renaming.current(material) ? 'change' : 'open'](material, { name, by: actor }),
+      rows.renaming.put(material, { name, by: actor }),
     MaterialRenameDropped: ({ data }, rows) => rows.renaming.close(data.material),
 
     LotRegistered(event, rows) {

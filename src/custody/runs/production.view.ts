@@ -43,7 +43,7 @@ type Rows = RowsOf<typeof tables>;
 
 function foldFacility(event: Recorded<FacilityEvent>, { facility }: Rows): void {
   const before = facility.current(event.data.facility)?.folded;
-  facility[before ? 'change' : 'open'](event.data.facility, {
+  facility.put(event.data.facility, {
     folded: facilityFold.evolve(before ?? facilityFold.initial, event),
   });
 }

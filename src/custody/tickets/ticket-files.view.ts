@@ -60,11 +60,9 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
     ) {
       const progress = { recorded: 0, keptApart: 0, partsLeft: parts.length, skipped };
       rows.file.open(file, { keeper, acceptedAt: instantOf(time), place, digest, tickets, ...progress });
-      if (layout) rows.layout[rows.layout.current(layout.key) ? 'change' : 'open'](layout.key, { layout });
+      if (layout) rows.layout.put(layout.key, { layout });
       for (const { kind, written, means } of matches) {
-        const key = matchKey(kind, written);
-        if (rows.match.current(key)) rows.match.change(key, { means });
-        else rows.match.open(key, { means });
+        rows.match.put(matchKey(kind, written), { means });
       }
     },
 
@@ -98,7 +96,7 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
       if (file) return rows.ticket.open(lot, { file, ticket, occurredAt, material, ...quantity, method, provenance });
       if (ticket === null) return;
       const key = handEnteredTicketKey(data);
-      rows.typed[rows.typed.current(key) ? 'change' : 'open'](key, {
+      rows.typed.put(key, {
         load: { lot, ticket, occurredAt, material, quantity, provenance, place },
       });
     },

@@ -71,7 +71,7 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent>()({
         endedAt: null,
       });
       const earlier = rows.calls.cell(subject, 'ids');
-      rows.calls[earlier ? 'change' : 'open'](subject, { ids: [...(earlier ?? []), call] });
+      rows.calls.put(subject, { ids: [...(earlier ?? []), call] });
     },
     CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, toAppealColumns(data)),
     CallForHelpEnded: ({ data, time }, rows) => endCalls(rows, [data.call], time),

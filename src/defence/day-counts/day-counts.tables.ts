@@ -73,7 +73,7 @@ function changeCounts(rows: Rows, kind: Kind, group: number, day: Day, by: numbe
     const key = spanKey(kind, span, stepAround(day, span).from);
     const before = rows.spanCounts.cell(key, 'counts');
     const counts = { ...before, [group]: (before?.[group] ?? 0) + by };
-    rows.spanCounts[before ? 'change' : 'open'](key, { counts });
+    rows.spanCounts.put(key, { counts });
   }
 }
 

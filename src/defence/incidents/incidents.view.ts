@@ -112,8 +112,7 @@ export const incidentsView = view<IncidentEvent | PlanEvent>()({
       if (!isEmptyPlan(data)) rows.plan.open(site, { contacts, firstStep, call, phone });
     },
     EmergencyNumberSet({ data }, rows) {
-      if (rows.emergency.current(EMERGENCY_ROW)) rows.emergency.change(EMERGENCY_ROW, data);
-      else rows.emergency.open(EMERGENCY_ROW, data);
+      rows.emergency.put(EMERGENCY_ROW, data);
     },
   },
 });

@@ -51,9 +51,7 @@ export const responseView = view<ResponseEvent>()({
       rows.responder.open(`${data.incident}/${data.by}`, { ...data, at: instantOf(time) }),
     ResponderTurnedBack: ({ data }, rows) => rows.responder.close(`${data.incident}/${data.by}`),
     CountdownSet({ data: { incident, loss, endsAt } }, { countdown }) {
-      const row = { loss, endsAt, stoppedAt: null };
-      if (countdown.current(incident)) countdown.change(incident, row);
-      else countdown.open(incident, row);
+      countdown.put(incident, { loss, endsAt, stoppedAt: null });
     },
     CountdownStopped: ({ data, time }, rows) => rows.countdown.change(data.incident, { stoppedAt: instantOf(time) }),
     IncidentTaskAdded({ data: { task, incident, title, by }, time }, rows) {

@@ -58,9 +58,7 @@ export const delegationsView = view<DelegationEvent>()({
       const key = delegationKey(person, scope);
       const before = rows.delegation.current(key);
       if (rows.kept.current(key)) rows.kept.close(key);
-      const row = { person, to, scope, named, givenAt: instantOf(time) };
-      if (before) rows.delegation.change(key, row);
-      else rows.delegation.open(key, row);
+      rows.delegation.put(key, { person, to, scope, named, givenAt: instantOf(time) });
       if (before?.to === to) return;
       if (before) adjustDirectCount(rows, before.to, scope, -1);
       adjustDirectCount(rows, to, scope, 1);

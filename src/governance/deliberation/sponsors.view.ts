@@ -17,9 +17,7 @@ export const sponsorsView = view<SponsorEvent>()({
   project: {
     ProposalSponsored({ data: { proposal, sponsor, textRevision }, time }, rows) {
       const key = sponsorKey(proposal, sponsor);
-      const row = { proposal, sponsor, textRevision, sponsoredAt: instantOf(time) };
-      if (rows.sponsor.current(key)) rows.sponsor.change(key, row);
-      else rows.sponsor.open(key, row);
+      rows.sponsor.put(key, { proposal, sponsor, textRevision, sponsoredAt: instantOf(time) });
     },
     SponsorshipWithdrawn: ({ data: { proposal, sponsor } }, rows) => rows.sponsor.close(sponsorKey(proposal, sponsor)),
   },

@@ -106,8 +106,7 @@ function addRevision(
 ): void {
   const present = rows.present.current(proposal);
   const revision = (present?.revision ?? 0) + 1;
-  if (present) rows.present.change(proposal, { revision });
-  else rows.present.open(proposal, { revision });
+  rows.present.put(proposal, { revision });
   const { title, prose, measure, topic = null, requires = [], privacy = null } = withoutNames(text);
   const textHash = contentHash(pickTextFields(text));
   rows.revision.open(textKey(proposal, revision), {
@@ -159,9 +158,7 @@ export const textsView = view<CharterEvent | ProposalEvent>()({
     ProposalRevised: ({ data, time }, rows) => addRevision(rows, data, time, data.admitted ? 'public' : 'community'),
     ProposalRebased: ({ data, time }, rows) => addRevision(rows, data, time, 'public'),
     AttachmentAdded({ data: { attachment, ...data }, time }, rows) {
-      const file = { ...data, attachedAt: instantOf(time) };
-      if (rows.attachment.current(attachment)) rows.attachment.change(attachment, file);
-      else rows.attachment.open(attachment, file);
+      rows.attachment.put(attachment, { ...data, attachedAt: instantOf(time) });
     },
     ProposalAdmitted: ({ data }, rows) =>
       rows.revision.change(currentRevisionKey(rows, data.proposal), { shown: 'public' }),
@@ -173,8 +170,7 @@ export const textsView = view<CharterEvent | ProposalEvent>()({
       endProtocolVersion(rows, protocol, 'replaced', event, proposal);
       const texts = rows.protocolTexts.current(protocol);
       const revision = (texts?.count ?? 0) + 1;
-      if (texts) rows.protocolTexts.change(protocol, { count: revision, inForce: true });
-      else rows.protocolTexts.open(protocol, { count: revision, inForce: true });
+      rows.protocolTexts.put(protocol, { count: revision, inForce: true });
       rows.protocolText.open(protocolTextKey(protocol, revision), {
         protocol,
         revision,

@@ -187,8 +187,7 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
       const key = stationKey(vote, station);
       const before = proposedStation.current(key)?.proposals;
       const proposals = [...(before ?? []).filter((one) => one.steward !== steward), { steward, name, officers }];
-      if (before) proposedStation.change(key, { proposals });
-      else proposedStation.open(key, { vote, station, proposals });
+      proposedStation.put(key, { vote, station, proposals });
     },
     StationOpened({ data: { proposal, round, station, name, officers } }, rows) {
       const vote = voteKey(proposal, round);
@@ -199,9 +198,7 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
     },
     MarkStated({ data: { proposal, round, station, voter, officer, says } }, { statedMark }) {
       const vote = voteKey(proposal, round);
-      const key = ballotKey(vote, voter);
-      if (statedMark.current(key)) statedMark.change(key, { station, officer, says });
-      else statedMark.open(key, { vote, station, voter, officer, says });
+      statedMark.put(ballotKey(vote, voter), { vote, station, voter, officer, says });
     },
     VoterMarked: ({ data }, rows) => clearPendingMark(data, rows),
     VoterMarkStruck: ({ data }, rows) => clearPendingMark(data, rows),
@@ -221,9 +218,7 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
       });
     },
     RollLaidOpen({ data: { proposal, until, decideBy, holds }, time }, rows) {
-      const row = { laidAt: instantOf(time), until, decideBy, holds };
-      if (rows.openRoll.current(proposal)) rows.openRoll.change(proposal, row);
-      else rows.openRoll.open(proposal, row);
+      rows.openRoll.put(proposal, { laidAt: instantOf(time), until, decideBy, holds });
     },
     ObjectionMade({ data: { proposal, objection, by, person, says, grounds }, time }, rows) {
       rows.objection.open(objection, {

@@ -38,8 +38,7 @@ export const pollsView = view<PollEvent | PollReplied>()({
     PollReplied({ data: { poll, person, ticked } }, rows) {
       const key = replyKey(poll, person);
       const before = rows.reply.current(key)?.ticked;
-      if (before) rows.reply.change(key, { ticked });
-      else rows.reply.open(key, { poll, person, ticked });
+      rows.reply.put(key, { poll, person, ticked });
       const { replies, ticks } = rows.tally.require(poll);
       rows.tally.change(poll, {
         replies: before ? replies : replies + 1,

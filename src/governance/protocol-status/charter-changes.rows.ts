@@ -20,14 +20,12 @@ const ONLY_ROW = 'rules';
 export const rulesInForce = (tables: Tables): Rules => tables.charterRules.get(ONLY_ROW)?.rules ?? FOUNDING_RULES;
 
 export function recordRules(rows: Rows, rules: Rules): void {
-  if (rows.charterRules.current(ONLY_ROW)) rows.charterRules.change(ONLY_ROW, { rules });
-  else rows.charterRules.open(ONLY_ROW, { rules });
+  rows.charterRules.put(ONLY_ROW, { rules });
 }
 
 /** Records that a part of the charter has changed. */
 export function recordCharterChange(rows: Rows, touched: TrackedPart, movedTo: number, by: string | null): void {
-  if (rows.movedPart.current(touched)) rows.movedPart.change(touched, { movedTo, by });
-  else rows.movedPart.open(touched, { movedTo, by });
+  rows.movedPart.put(touched, { movedTo, by });
 }
 
 export function recordRulesChange(rows: Rows, rules: Rules, movedTo: number, by: string): void {

@@ -57,8 +57,7 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
     };
     const before = rows.protocol.current(protocol);
     const isAmendment = before !== undefined && wordingOf(before) !== wordingOf(row);
-    if (before) rows.protocol.change(protocol, row);
-    else rows.protocol.open(protocol, row);
+    rows.protocol.put(protocol, row);
     const text = { title, proposal, materials: materialsCoveredBy(clauses) };
     startInForce(rows, protocolRef(protocol), text, time, isAmendment);
     if (ifRatified === undefined) recordCharterChange(rows, `protocol ${protocol}`, charterRevision, proposal);

@@ -82,9 +82,7 @@ export function startInForce(
     ...(admittedAt === undefined ? [] : [{ kind: 'proposed', proposal, start: admittedAt, end: now } as const]),
     { kind: 'in-force', proposal, start: now, end: null, materials, ...(isAmendment && { isAmendment }) },
   ];
-  const row = { ...ref, ...text, state: 'in-force', phases, lastText: null } as const;
-  if (rows.course.current(key)) rows.course.change(key, row);
-  else rows.course.open(key, row);
+  rows.course.put(key, { ...ref, ...text, state: 'in-force', phases, lastText: null });
 }
 
 export function endInForce(

@@ -19,8 +19,7 @@ const queuedProposalsOf = (rows: Rows, proposer: string) => rows.places.current(
 export function addToAdmissionQueue(rows: Rows, proposal: string, proposer: string): void {
   const proposals = [...queuedProposalsOf(rows, proposer), proposal];
   for (const oldest of proposals.splice(0, proposals.length - MAX_QUEUED_PER_PROPOSER)) rows.queue.close(oldest);
-  if (rows.places.current(proposer)) rows.places.change(proposer, { proposals });
-  else rows.places.open(proposer, { proposals });
+  rows.places.put(proposer, { proposals });
   rows.queue.open(proposal, { proposer });
 }
 

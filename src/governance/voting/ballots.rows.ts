@@ -81,9 +81,7 @@ function projectBallot(
   rows.tally.change(vote, { ...counts, ...updateLateBallots(tally, voter, cast) });
   if (cast) {
     const choice = isConcealed(cast.choice) ? null : cast.choice;
-    const row = { vote, voter, choice, castAt: instantOf(cast.time), enteredBy: enteredBy ?? null };
-    if (before) rows.ballot.change(key, row);
-    else rows.ballot.open(key, row);
+    rows.ballot.put(key, { vote, voter, choice, castAt: instantOf(cast.time), enteredBy: enteredBy ?? null });
   } else if (before) rows.ballot.close(key);
 }
 
@@ -123,9 +121,7 @@ export const ballotProjection: Projection<
   },
   BallotEntered({ data: { proposal, round, voter, choice, steward } }, { unconfirmedBallot }) {
     const vote = voteKey(proposal, round);
-    const key = ballotKey(vote, voter);
-    if (unconfirmedBallot.current(key)) unconfirmedBallot.change(key, { choice, steward });
-    else unconfirmedBallot.open(key, { vote, voter, choice, steward });
+    unconfirmedBallot.put(ballotKey(vote, voter), { vote, voter, choice, steward });
   },
   BallotWithdrawn: ({ data }, rows) => projectBallot(rows, data),
   // Ballots that were late are no longer late under the new closing time.

@@ -16,8 +16,7 @@ function projectPresence(event: Recorded<PresenceEvent>, rows: RowsOf<typeof pre
   const key = presenceKey(session, person);
   const before = rows.presence.current(key);
   const turns = presence.evolve(before?.turns ?? [], event);
-  if (before) rows.presence.change(key, { turns });
-  else rows.presence.open(key, { session, person, turns });
+  rows.presence.put(key, { session, person, turns });
 }
 
 export const presenceProjection: Projection<PresenceEvent, typeof presenceTables> = {

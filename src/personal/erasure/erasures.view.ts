@@ -15,9 +15,7 @@ type Rows = RowsOf<typeof tables>;
 const setErasureState =
   (state: ErasureState) =>
   ({ data: { person, by }, time }: Recorded<ErasureEvent>, { erasure }: Rows): void => {
-    const row = { state, by, at: instantOf(time) };
-    if (erasure.current(person)) erasure.change(person, row);
-    else erasure.open(person, row);
+    erasure.put(person, { state, by, at: instantOf(time) });
   };
 
 function clearErasure({ data: { person } }: Recorded<MembershipEvent>, { erasure }: Rows): void {

@@ -16,8 +16,7 @@ const tables = {
 };
 
 function invalidateEarlierAddresses({ identity }: RowsOf<typeof tables>, person: string, replaced: number): void {
-  if (identity.current(person)) identity.change(person, { replaced });
-  else identity.open(person, { replaced });
+  identity.put(person, { replaced });
 }
 
 export const calendarAddressesView = view<CalendarAddressEvent | PersonErased | PersonEvent>()({

@@ -76,10 +76,7 @@ function recordDelivery(
   rest: Pick<Row<typeof tables.service.columns>, 'state' | 'cause' | 'by' | 'letter'>,
 ): void {
   const { notice, person, kind, subject } = data;
-  const key = `${notice}/${person}`;
-  const row = { person, kind, subject, at: instantOf(time), ...rest };
-  if (service.current(key)) service.change(key, row);
-  else service.open(key, row);
+  service.put(`${notice}/${person}`, { person, kind, subject, at: instantOf(time), ...rest });
 }
 
 export const noticesView = view<ContactEvent | NoticeEvent | PersonErased>()({

@@ -190,6 +190,11 @@ export class TemporalRowsWriter {
     }
   }
 
+  put(key: string, row: object): void {
+    if (this.findRow(key)?.to === null) this.change(key, row);
+    else this.open(key, row);
+  }
+
   close(key: string): void {
     const { position } = this.place;
     const held = this.requireOpenRow(key);

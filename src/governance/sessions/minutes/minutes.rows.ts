@@ -106,8 +106,7 @@ export const minutesProjection: Projection<MinutesEvent | SessionEvent, typeof m
     const { session, item, note } = event.data;
     const key = noteKey(session, item);
     const before = rows.note.cell(key, 'note');
-    if (before === undefined) rows.note.open(key, { session, note });
-    else rows.note.change(key, { note });
+    rows.note.put(key, { session, note });
     if (before !== note) recordChange(rows, event, before === undefined ? null : { text: before }, { text: note });
   },
   AgreementRecorded(event, rows) {

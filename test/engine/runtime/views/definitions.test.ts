@@ -48,7 +48,7 @@ describe('a view is refused', () => {
 
 type Told = Event<
   'Told',
-  { readonly act: 'open' | 'change' | 'close' | 'add' | 'bump'; readonly key?: string; readonly row?: object }
+  { readonly act: 'open' | 'change' | 'put' | 'close' | 'add' | 'bump'; readonly key?: string; readonly row?: object }
 >;
 
 const columns = {
@@ -68,6 +68,7 @@ const obedient = view<Told>()({
     Told: ({ data: { act, key = 'k', row = {} } }, { rows, facts: of }) => {
       if (act === 'open') rows.open(key, row as never);
       else if (act === 'change') rows.change(key, row);
+      else if (act === 'put') rows.put(key, row as never);
       else if (act === 'close') rows.close(key);
       else if (act === 'bump') rows.change(key, { integer: rows.require(key).integer + 1 });
       else of.add(row as never);
@@ -116,6 +117,16 @@ describe('a projection', () => {
     reader.close();
     return all;
   };
+
+  test.each<[string, Told['data'][], number]>([
+    ['opens a new key', [], 1],
+    ['replaces an open row', [{ act: 'open', row: { ...row, integer: 7 } }], 2],
+    ['opens a closed key again', [{ act: 'open', row }, { act: 'close' }], 3],
+    ['makes no new version of an equal row', [{ act: 'open', row }], 1],
+  ])('that puts a row %s', (_, before, since) => {
+    project(...before, { act: 'put', row });
+    expect(rowsNow()).toMatchObject([{ key: 'k', integer: 0, since }]);
+  });
 
   test.each<[string, Told['data'][], string]>([
     [
