@@ -1,5 +1,5 @@
 // A view's tables in memory, with every version of every row. Queries can read them without a database.
-import { instantOf, msOf, type Recorded } from '#kernel';
+import { instantOf, msOf, type EventCatalogue, type Recorded } from '#kernel';
 import type { Columns, FindOptions, ListOptions, Page, Read, ReaderOf, Row, TableReader, Tables, View } from '#runtime';
 import { matchesSearch } from '#engine/kernel/search';
 
@@ -189,11 +189,13 @@ class MemoryTable implements TableReader<Columns> {
 /** A simple reference model of a view, which can be read as of any position. */
 export class RememberedView<T extends Tables = Tables> {
   private readonly view: View<T>;
+  private readonly catalogue: EventCatalogue | undefined;
   private readonly place = { position: 0 };
   private readonly tables: Readonly<Record<string, RememberedRows>>;
 
-  constructor(view: View<T>, events: Iterable<Recorded> = []) {
+  constructor(view: View<T>, events: Iterable<Recorded> = [], catalogue?: EventCatalogue) {
     this.view = view;
+    this.catalogue = catalogue;
     this.tables = Object.fromEntries(
       Object.entries(view.tables).map(([name, table]) => [name, new RememberedRows(table, this.place)]),
     );
@@ -201,10 +203,10 @@ export class RememberedView<T extends Tables = Tables> {
   }
 
   project(event: Recorded): void {
-    const handlers = this.view.project as Readonly<Record<string, (event: Recorded, rows: object) => void>>;
+    const handlers = this.view.project as Readonly<Record<string, (...args: unknown[]) => void>>;
     this.place.position = event.position;
-    handlers['*']?.(event, this.tables);
-    handlers[event.type]?.(event, this.tables);
+    handlers['*']?.(event, this.tables, this.catalogue);
+    handlers[event.type]?.(event, this.tables, this.catalogue);
   }
 
   at(position: number): ReaderOf<T> {
@@ -213,6 +215,15 @@ export class RememberedView<T extends Tables = Tables> {
       new MemoryTable(this.view.tables[name] as Table, rows, position),
     ]);
     return Object.fromEntries(tables) as ReaderOf<T>;
+  }
+
+  /** Every version of every row that can be read at some position. */
+  history(): (Version & { readonly table: string; readonly key: string })[] {
+    return Object.entries(this.tables).flatMap(([table, { versions }]) =>
+      [...versions].flatMap(([key, all]) =>
+        all.filter(({ from, to }) => from < to).map((one) => ({ table, key, ...one })),
+      ),
+    );
   }
 
   /** Every key that a table ever had, and every version's row. */

@@ -12,6 +12,7 @@ import { instantOf, msOf, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
 import { openSecretsDirectory, viewsOf } from '#runtime';
 import { startService, type Service } from '#app/service.ts';
+import { freezeLog } from '../structure/view-hashes/frozen-logs.ts';
 import { CHILD_ENV } from './child-env.ts';
 import { catchingUp } from './requests.ts';
 
@@ -116,8 +117,13 @@ function handleOf(started: Service | undefined, data: string, ownsData: boolean)
     passTime: (to) => service().passTime(to),
     async close() {
       catchingUp.delete(url);
-      await started?.close();
-      started = undefined;
+      const frozenSet = process.env['BIOLITHIC_TEST_FREEZE'];
+      try {
+        if (frozenSet && started) freezeLog(frozenSet, started.stores.log);
+      } finally {
+        await started?.close();
+        started = undefined;
+      }
       if (ownsData) rmSync(data, { recursive: true, force: true });
     },
   };
