@@ -46,8 +46,8 @@ interface RefusalFields {
 
 export type AttemptEvent =
   /**
-   * A party requested material or tried to accept an offer, and a protocol denied it. Pages call this a "refused
-   * request" until it is upheld as a siphon attempt.
+   * A party requested material or tried to accept an offer, and a protocol or barrier denied it. Pages call this a
+   * siphon attempt, and `GET /refused-requests` lists it.
    */
   | Event<
       'SiphonAttempted',

@@ -1,4 +1,4 @@
-// Supplies a person's tasks to the API. The pages module implements it, because a task includes translated text and a
+// Supplies a person's tasks to the API. The site module implements it, because a task includes translated text and a
 // link to a page.
 import type { FastifyRequest } from 'fastify';
 import type { Instant } from '#kernel';

@@ -47,7 +47,9 @@ describe('a proposal with several rules', () => {
       edit: editOn(html, 'Remove this clause'),
     });
     expect(fieldsOn(fewer.html, '/proposals')).toMatchObject({ 'clauses.1.kind': 'dwell' });
-    expect(fewer.text).not.toContain('Who from outside');
+    const ofRemovedRule = 'Which outsiders may still have them?';
+    expect(text).toContain(ofRemovedRule);
+    expect(fewer.text).not.toContain(ofRemovedRule);
   });
 
   test('says what is missing, field by field', async () => {
