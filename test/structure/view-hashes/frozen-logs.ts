@@ -36,4 +36,5 @@ export function freezeLog(set: string, log: Pick<LogReader, 'head' | 'readAll'>)
   begunHere.add(set);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, `${contentHash(events).slice(0, 8)}.json.br`), brotliCompressSync(JSON.stringify(events)));
+  process.stderr.write(`Froze ${events.length} events in ${folder}.\n`);
 }

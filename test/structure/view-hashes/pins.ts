@@ -46,12 +46,14 @@ export function assertVersionsRose(recorded: Pins, current: Pins): void {
     if (!before || version > before.version) return [];
     const advice = `Set its \`version\` to ${before.version + 1}.`;
     if (version < before.version) return `The ${name} has gone back from version ${before.version}. ${advice}`;
-    const hasChanged = Object.keys(hashes).some((set) => set in before.hashes && before.hashes[set] !== hashes[set]);
+    const kept = Object.keys(hashes).filter((set) => set in before.hashes);
+    if (kept.length === 0) throw new Error('No recorded set of frozen logs is left to compare with. Put them back.');
+    const hasChanged = kept.some((set) => before.hashes[set] !== hashes[set]);
     return hasChanged ? `The ${name} makes different rows than before, but is still version ${version}. ${advice}` : [];
   });
   if (faults.length > 0)
     throw new Error(
-      `${faults.join('\n')}\nWithout a new version, an upgraded service keeps its old rows. The version stands beside the name, usually in a *.view.ts or *.process.ts file. Then run \`npm run view-hashes\`. If the rows were not meant to change, fix the code instead.`,
+      `${faults.join('\n')}\nWithout a new version, an upgraded service keeps its old rows. The version is next to the name, usually in a *.view.ts or *.process.ts file. Then run \`npm run view-hashes\`. If the rows were not meant to change, fix the code instead.`,
     );
 }
 

@@ -1,4 +1,4 @@
-// A service rebuilds a view when its version changes. So the version must rise whenever the same log gives other rows.
+// A service rebuilds a view when its version changes. So that must rise whenever the same log gives different rows.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -63,6 +63,7 @@ describe('recording hashes', () => {
     ['changed rows', { handlers: renaming }, /view names makes different rows.*`version` to 3/],
     ['changed rows beside new logs', { handlers: renaming, sets: { ...logs, more: [] } }, /view names makes different/],
     ['changed obligations', { key: 'welcome' }, /process greetings makes different rows.*`version` to 2/],
+    ['logs that replace all recorded ones', { sets: { renamed: [] } }, /Put them back/],
     ['a lower version', { version: 1 }, /view names has gone back.*`version` to 3/],
   ])('refuses %s, and writes nothing', (_, changes, message) => {
     expect(() => record(changes)).toThrow(message);
@@ -77,7 +78,7 @@ describe('recording hashes', () => {
     expect(readPins(file)).toEqual(project(changes).pins);
   });
 
-  test('needs no new version for other code that makes the same rows', () => {
+  test('needs no new version for different code that makes the same rows', () => {
     const handlers: Handlers = {
       PartyRegistered({ data: { party, name } }, rows) {
         rows.party.open(party, { name: '' });
