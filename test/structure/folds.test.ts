@@ -1,5 +1,6 @@
 // A fold that takes "any other event" for its last case misreads the next event that is added to its stream.
-// Most folds are private to their file, so this reads the source: it follows an unknown event through each `evolve`.
+// Most folds are private to their file, so this reads the source: it follows an unknown event through each `evolve`,
+// and through the `apply…` functions into which a large one is split.
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import ts from 'typescript';
@@ -9,7 +10,7 @@ const OF_ANY_EVENT = ['acts-on-lot', 'events', 'handover-matters', 'last-positio
 
 const { AmpersandAmpersandToken, BarBarToken, EqualsEqualsEqualsToken, ExclamationEqualsEqualsToken } = ts.SyntaxKind;
 
-const isEventType = (node: ts.Node) => /^(\w+\.)?type$/.test(node.getText());
+const isEventType = (node: ts.Node) => /^(event\.)?type$/.test(node.getText());
 
 /** What a condition gives for an unknown event. Undefined if that depends on something else. */
 function truthOf(node: ts.Expression): boolean | undefined {
@@ -42,7 +43,7 @@ function resultsOf([node, ...rest]: readonly ts.Node[]): string[] {
     return resultsOf(node.expression ? [node.expression] : []);
   if (ts.isBinaryExpression(node) && node.operatorToken.kind === BarBarToken && truthOf(node.right) === false)
     return resultsOf([node.left]);
-  // Where a fold passes the whole event on to another fold, or to one of its parts, this check ends.
+  // Where a fold passes the whole event on to another fold, or to one of its parts, that one is checked instead.
   if (/\b(evolve\w*|apply\w+|lotCreatedBy)\([^;]*\bevent\b(?!\.)/.test(node.getText())) return [];
   return ts.isExpression(node) || ts.isThrowStatement(node) ? [node.getText()] : resultsOf(rest);
 }
@@ -53,14 +54,20 @@ function foldsIn(file: string, text: string) {
   const folds: { at: string; name: string | undefined; changes: string[] }[] = [];
   const visit = (node: ts.Node): void => {
     ts.forEachChild(node, visit);
+    const note = (changes: string[]) =>
+      folds.push({
+        at: `${file}:${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}`,
+        name: /name: '(.+?)'/.exec(ts.findAncestor(node, ts.isObjectLiteralExpression)?.getText() ?? '')?.[1],
+        changes,
+      });
+    if (ts.isPropertyAssignment(node) && /^evolve: (?!evolve)\w+$/.test(node.getText()))
+      note([`${node.initializer.getText()}(…), which is not checked until its name starts with evolve`]);
     if (!ts.isFunctionLike(node) || !('body' in node) || !node.body) return;
-    if (!ts.getNameOfDeclaration(node)?.getText().startsWith('evolve')) return;
-    const state = node.parameters[0]?.name.getText() ?? 'null';
-    folds.push({
-      at: `${file}:${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}`,
-      name: /name: '(.+?)'/.exec(ts.findAncestor(node, ts.isObjectLiteralExpression)?.getText() ?? '')?.[1],
-      changes: resultsOf([node.body]).filter((one) => one !== state && !one.startsWith(`ignoreUnknown(${state},`)),
-    });
+    const name = ts.getNameOfDeclaration(node)?.getText() ?? '';
+    const [state, event] = [node.parameters[0]?.name.getText() ?? 'null', node.parameters[1]?.type?.getText() ?? ''];
+    const isPart = name.startsWith('apply') && /^Recorded<(Exclude<)?\w+Event\b/.test(event);
+    if (!isPart && !name.startsWith('evolve')) return;
+    note(resultsOf([node.body]).filter((one) => one !== state && !one.startsWith(`ignoreUnknown(${state},`)));
   };
   visit(source);
   return folds;
@@ -70,7 +77,7 @@ describe('the folds', () => {
   const root = new URL('../../', import.meta.url);
   const folds = globSync('src/**/*.ts', { cwd: root }).flatMap((file) => {
     const text = readFileSync(new URL(file, root), 'utf8');
-    return text.includes('evolve') ? foldsIn(file, text) : [];
+    return /evolve|apply/.test(text) ? foldsIn(file, text) : [];
   });
   const changing = folds.filter(({ changes }) => changes.length > 0);
 
@@ -81,7 +88,7 @@ describe('the folds', () => {
       .map(({ at, changes }) => `${at}: an unknown event gives \`${changes[0]}\``);
     if (faults.length > 0)
       throw new Error(
-        `${faults.join('\n')}\nName the events that each case is for, and end the fold with \`return ignoreUnknown(state, type)\`. See pollFold in src/governance/polls/poll.ts.`,
+        `${faults.join('\n')}\nName the events that each case is for, with \`case\` or \`type ===\`, and end the fold with \`return ignoreUnknown(state, type)\`. See pollFold in src/governance/polls/poll.ts.`,
       );
   });
 
@@ -94,6 +101,7 @@ test.each([
   [`(state, { type }) => (type === 'Opened' ? OPEN : CLOSED)`, ['CLOSED']],
   [`(state, { data }) => data.ticked`, ['data.ticked']],
   [`() => true`, ['true']],
+  [`step`, [expect.stringContaining('not checked')]],
   [`(state, { type }) => { if (type === 'Opened') return OPEN; return state.isAbsent ? state : CLOSED; }`, ['CLOSED']],
   [`(state, { type }) => { if (type !== 'Opened') return CLOSED; return ignoreUnknown(state, type); }`, ['CLOSED']],
   [`(state, event) => { switch (event.type) { case 'Opened': return OPEN; default: return CLOSED; } }`, ['CLOSED']],
@@ -102,4 +110,9 @@ test.each([
   [`(state, { type }) => { if (type !== 'Opened' || state.isOver) return state; return OPEN; }`, []],
 ])('the check reads %s as giving %j', (evolve, changes) => {
   expect(foldsIn('fold.ts', `const fold = { evolve: ${evolve} };`)).toMatchObject([{ changes }]);
+});
+
+test('the check reads the parts of a fold too', () => {
+  const part = `function applyHoldEvent(holds, { type }: Recorded<HoldEvent>) { return type === 'Ordered' ? ONE : NONE; }`;
+  expect(foldsIn('fold.ts', part)).toMatchObject([{ changes: ['NONE'] }]);
 });

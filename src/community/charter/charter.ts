@@ -4,6 +4,7 @@
 import {
   canonicalJson,
   contentHash,
+  ignoreUnknown,
   instantOf,
   msOf,
   bucketOf,
@@ -19,7 +20,7 @@ import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from 
 import type { CharterEvent, FounderInvitation, CharterPart, TrackedPart } from './charter.events.ts';
 import { coversMaterial, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';
 import { applyClauseSuspensionEvent, isSuspensionActive, type Suspension } from './clause-suspension.ts';
-import { applyHoldEvent, type Hold } from './hold.ts';
+import { applyHoldEvent, type Hold, type HoldEvent } from './hold.ts';
 import type { Order, OrderOnRole } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
 import { settingsChangedBy } from './rule-changes.ts';
@@ -277,7 +278,7 @@ const isTemporaryEmergencyChange = ({ emergencies }: FoundedCharter, event: Char
   event.type === 'BarrierRestored' ||
   (event.type === 'ProtocolEnded' && emergencies.some(({ proposal }) => proposal === event.data.proposal));
 
-function applyCharterEvent(state: FoundedCharter, event: Recorded<CharterEvent>): FoundedCharter {
+function applyCharterEvent(state: FoundedCharter, event: Recorded<Exclude<CharterEvent, HoldEvent>>): FoundedCharter {
   switch (event.type) {
     case 'FounderInvitationReplaced': {
       const { replaces, ...seat } = event.data;
@@ -331,8 +332,24 @@ function applyCharterEvent(state: FoundedCharter, event: Recorded<CharterEvent>)
         emergencies: state.emergencies.filter((one) => one.proposal !== event.data.proposal),
         suspensions: applyClauseSuspensionEvent(state.suspensions, event),
       };
-    default:
+    case 'ProtocolEnacted':
+    case 'ProtocolRepealed':
+    case 'ProtocolEnded':
+    case 'ClauseSuspended':
+    case 'SuspensionRatified':
+    case 'SuspensionEnded':
       return applyProtocolEvent(state, event);
+    case 'MeasureRefused':
+    case 'RallyMandated':
+    case 'ResolutionAdopted':
+    case 'MeasureOrdered':
+    case 'EnactmentRefused':
+      return applyResultEvent(state, event);
+    case 'CommunityFounded':
+    case 'SunsetAnnounced':
+      return state;
+    default:
+      return ignoreUnknown(state, event);
   }
 }
 
@@ -379,7 +396,7 @@ function applyProtocolEvent(state: FoundedCharter, event: Recorded<CharterEvent>
         ? { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) }
         : state;
     default:
-      return applyResultEvent(state, event);
+      return state;
   }
 }
 

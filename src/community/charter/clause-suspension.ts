@@ -1,5 +1,5 @@
 // The charter's record of the clauses that guardians have suspended.
-import { instantOf, type Instant, type Recorded } from '#kernel';
+import { ignoreUnknown, instantOf, type Instant, type Recorded } from '#kernel';
 import type { PersonId } from '../directory/person.ts';
 import type { CharterEvent } from './charter.events.ts';
 
@@ -66,5 +66,7 @@ export function applyClauseSuspensionEvent(
         return { ...before, until: suspended.until };
       });
     }
+    default:
+      return ignoreUnknown(suspensions, event);
   }
 }

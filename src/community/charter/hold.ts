@@ -95,11 +95,11 @@ export const repeatNeedsVoteUntil = ({ orderedAt }: Pick<Hold, 'orderedAt'>): In
 export function applyHoldEvent(holds: readonly Hold[], { type, data, time }: Recorded<HoldEvent>): readonly Hold[] {
   const now = instantOf(time);
   if (type === 'HoldOrdered') return [...holds.filter((one) => !isSameSite(one, data)), { ...data, orderedAt: now }];
+  if (type !== 'HoldLifted' && type !== 'HoldRepeated') return ignoreUnknown(holds, type);
   return holds.map((one) => {
     if (one.hold !== data.hold) return one;
-    if (type === 'HoldLifted') return { ...one, lifted: true };
     const { by: _, ...unsigned } = one;
-    return type === 'HoldRepeated' ? { ...unsigned, ...data, orderedAt: now, lifted: false } : ignoreUnknown(one, type);
+    return type === 'HoldLifted' ? { ...one, lifted: true } : { ...unsigned, ...data, orderedAt: now, lifted: false };
   });
 }
 

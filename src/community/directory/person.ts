@@ -1,6 +1,6 @@
 // A person's state: which sign-in identity belongs to their id, which invitations linked them to the community, and the
 // tokens minted for them.
-import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
 import type { PersonErased } from './erasure.events.ts';
 import { relinkingEvents, type RelinkingEvent } from './relinking.events.ts';
@@ -120,7 +120,10 @@ export const partiesEverRepresented = (state: Person): readonly string[] => [
   ...new Set(state.links.flatMap(({ party }) => party ?? [])),
 ];
 
-function applyRelinkingEvent(state: Person, event: Recorded<Exclude<PersonEvent, { type: 'PersonLinked' }>>): Person {
+function applyRelinkingEvent(
+  state: Person,
+  event: Recorded<Exclude<PersonEvent, { type: 'PersonLinked' | 'NameCorrected' | 'TokensEnded' }>>,
+): Person {
   const { relinking, ...rest } = state;
   switch (event.type) {
     case 'RelinkingMoved': {
@@ -145,8 +148,10 @@ function applyRelinkingEvent(state: Person, event: Recorded<Exclude<PersonEvent,
         former: relinkedIdentitiesOf(state),
         ...(event.data.fixesBallots ? { ballotsFixedAt: event.position } : {}),
       };
-    default:
+    case 'TokenMinted':
       return state;
+    default:
+      return ignoreUnknown(state, event);
   }
 }
 

@@ -1,7 +1,7 @@
 // A facility is a party that belongs to the community. It has a state, a capacity, recipes and a list of materials that
 // it accepts.
 import type { PartyId } from '#community';
-import { describeEvents, type Event, type Fold, type Quantity, type Rejection } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold, type Quantity, type Rejection } from '#kernel';
 import { membersAnd } from './lot.events.ts';
 import type { PlaceEvent } from '../movements/place.ts';
 import type { Recipe } from '../runs/balance.ts';
@@ -84,8 +84,11 @@ export const facilityFold: Fold<FacilityEvent | PlaceEvent, Facility> = {
       }
       case 'RecipeRetired':
         return { ...state, recipes: state.recipes.filter(({ recipe }) => recipe !== event.data.recipe) };
-      default:
+      case 'PlaceRegistered':
+      case 'PlaceRenamed':
         return state;
+      default:
+        return ignoreUnknown(state, event);
     }
   },
 };

@@ -1,6 +1,6 @@
 // A lot's state, folded from its events: its quantity, owner, holder, location and open offer.
 import type { Denial, PartyId } from '#community';
-import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import { defined, ignoreUnknown, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
 import { updateCountDifferences, type CountDifference, type LastCount } from './late-entry.ts';
 import type { MovementEvent } from './movement.events.ts';
@@ -109,8 +109,7 @@ export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>
   }
   // This stream can contain events about other lots, such as a part that was split off. Ignore them.
   if (event.data.lot !== lot.lot) return lot;
-  const after =
-    applyMovementEvent(lot, event) ?? applyTransferEvent(lot, event) ?? applyTrustOrStayEvent(lot, event) ?? lot;
+  const after = applyMovementEvent(lot, event);
   const hasChangedHands = after.owner !== lot.owner || after.custodian !== lot.custodian;
   return hasChangedHands && (after.differences ?? after.lastCount)
     ? { ...after, differences: [], lastCount: undefined }
@@ -143,7 +142,7 @@ function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
   return { ...(quantity.amount === '0' ? inTime : lot), quantity };
 }
 
-function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot {
   switch (event.type) {
     case 'LotSplit':
       return withQuantity(lot, event.data.left);
@@ -164,11 +163,11 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
       return event.data.container === null ? loose : { ...loose, container: event.data.container };
     }
     default:
-      return undefined;
+      return applyTransferEvent(lot, event);
   }
 }
 
-function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
   switch (event.type) {
     case 'CustodyOffered': {
       const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered, occurredAt, loan } = event.data;
@@ -199,7 +198,7 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
       const { offer, loan } = lot;
       const { returnBy } = event.data;
       if (offer?.loan) return { ...lot, offer: { ...offer, loan: { ...offer.loan, returnBy } } };
-      return loan && { ...lot, loan: { ...loan, returnBy } };
+      return loan ? { ...lot, loan: { ...loan, returnBy } } : lot;
     }
     case 'OfferDeclined':
     case 'OfferWithdrawn': {
@@ -211,7 +210,7 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
       return event.data.because && offer ? { ...held, forbidden: offer } : held;
     }
     default:
-      return undefined;
+      return applyTrustOrStayEvent(lot, event);
   }
 }
 
@@ -221,7 +220,21 @@ function withLender(before: HeldLot, loan: Loan, lender: PartyId): HeldLot {
   return (lot.trust?.for ?? lot.custodian) === lender ? lot : { ...lot, loan: { ...loan, lender } };
 }
 
-function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+type TrustOrStayEvent = Exclude<
+  LotEvent,
+  {
+    type:
+      | 'CustodyOffered'
+      | 'TransferConfirmed'
+      | 'LoanExtended'
+      | 'OfferAccepted'
+      | 'OfferDeclined'
+      | 'OfferWithdrawn'
+      | 'OfferLapsed';
+  }
+>;
+
+function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<TrustOrStayEvent>): HeldLot {
   switch (event.type) {
     case 'CustodyEntrusted': {
       const { overdue: _, ...held } = lot;
@@ -246,7 +259,10 @@ function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): Held
       const { overdue: _, ...held } = lot;
       return event.data.clauses.length > 0 ? { ...held, overdue: event.data.clauses } : held;
     }
+    case 'LotRegistered':
+    case 'TrustSettled':
+      return lot;
     default:
-      return undefined;
+      return ignoreUnknown(lot, event);
   }
 }

@@ -74,7 +74,7 @@ export interface Decider<E extends Event, S, D extends Record<string, Decide<nev
   readonly initial: S;
   /** Decisions by the name of the command class. */
   readonly decide: D;
-  /** Applies one event to the state. Must be pure, and ignore other event types: end it with `ignoreUnknown`. */
+  /** Applies one event to the state. Must be pure, and ignore other event types. See `ignoreUnknown`. */
   readonly evolve: Evolve<E, S>;
 }
 

@@ -16,7 +16,7 @@ import { canvassDecider } from '#governance/paper-votes/canvass.ts';
 import type { Objections } from '#governance/paper-votes/objections.ts';
 import { polling } from '#governance/paper-votes/paper-votes.ts';
 import { PROPOSAL_MACHINE, nextStatesFor, PROPOSAL_STATES } from '#governance/proposal-state/machine.ts';
-import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
+import { proposalEvents, type ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, type Proposal } from '#governance/proposal-state/proposal.ts';
 import { deliberationDecider } from '#governance/proposals/deliberation.ts';
 import { inactivityDecider } from '#governance/proposals/inactivity.ts';
@@ -338,6 +338,13 @@ describe('the proposal’s state machine', () => {
   const { stackTraceLimit } = Error;
   beforeAll(() => void (Error.stackTraceLimit = 0));
   afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
+
+  test('has a transition for every event, because the fold skips any other', () => {
+    const known = new Set(Object.values(PROPOSAL_MACHINE).flatMap((moves) => Object.keys(moves)));
+    expect({ addToMachine: Object.keys(proposalEvents).filter((type) => !known.has(type)) }).toEqual({
+      addToMachine: [],
+    });
+  });
 
   test('has exactly the transitions that some command makes', () => {
     const has = Object.entries(PROPOSAL_MACHINE).flatMap(([from, moves]) =>
