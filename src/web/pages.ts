@@ -1,4 +1,4 @@
-// What a controller hands over to have a page shown.
+// What a controller passes in to render a page.
 import type { ComponentChildren } from 'preact';
 import type { Html } from '#http';
 import type { Instant } from '#kernel';

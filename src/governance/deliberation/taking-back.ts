@@ -68,7 +68,7 @@ export const originFold: Fold<ProposalEvent, Origin> = {
   },
 };
 
-/** Anything in a voter's stream counts as their ballot, however it got there, until it is withdrawn. */
+/** Any sign that the voter took part counts, even a paper mark that was struck, until they withdraw their ballot. */
 const hasBallotFold: Fold<OfVoter | EntryEvent | ProvisionalEvent, boolean> = {
   name: 'has-ballot',
   initial: false,

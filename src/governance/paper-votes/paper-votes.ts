@@ -116,7 +116,6 @@ function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
   if (!at) return state;
   const { data } = event;
   const before = getOwn(at.batches, data.batch);
-
   const withBatch = (batch: BatchOnRecord, more: Partial<Station> = {}) => ({
     ...stations,
     [station]: { ...at, ...more, batches: { ...at.batches, [data.batch]: batch } },

@@ -39,6 +39,7 @@ export const paperWordsIn = translatable('papers', {
   emptyAgenda: 'Nothing is on the agenda yet.',
   emptyMinutes: 'Nothing was on the agenda.',
   nothing: 'Nothing was decided.',
+  /** Shared with the calendar, and translated like the other texts here. */
   outcome: outcomeWordsIn('en'),
   counts: {
     election: message<{ ballots: number; abstain: number; elected?: string | undefined }>(

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { Fold } from '#web/kit/fold.tsx';
+import { Folded } from '#web/kit/folded.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -29,9 +29,9 @@ export function renderEntries(visit: Visit, title: string, entries: readonly Ent
     <Section class="digest" title={title}>
       <EntryList visit={visit} entries={entries.slice(0, entries.length - folded.length)} />
       {folded.length > 0 && (
-        <Fold label={visit.words.today.more({ count: folded.length })}>
+        <Folded label={visit.words.today.more({ count: folded.length })}>
           <EntryList visit={visit} entries={folded} />
-        </Fold>
+        </Folded>
       )}
       {foot && <p class="foot">{foot}</p>}
     </Section>

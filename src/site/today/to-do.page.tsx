@@ -2,7 +2,7 @@
 import type { Task } from '#web/task.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Fold } from '#web/kit/fold.tsx';
+import { Folded } from '#web/kit/folded.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -100,14 +100,14 @@ export function ToDoList({ toDos, ...of }: Props) {
         <section class="to-do">
           <Rows {...of} toDos={showsAll ? toDos.slice(urgent.length) : rows} />
           {!showsAll && folded.length > 0 && (
-            <Fold label={today[areVotes ? 'moreVotes' : 'more']({ count: folded.length })}>
+            <Folded label={today[areVotes ? 'moreVotes' : 'more']({ count: folded.length })}>
               <Rows {...of} toDos={folded.slice(0, MAX_FOLDED)} />
               {folded.length > MAX_FOLDED && (
                 <p class="foot">
                   <a href="/?waits=all">{today.more({ count: folded.length - MAX_FOLDED })}</a>
                 </p>
               )}
-            </Fold>
+            </Folded>
           )}
         </section>
       )}

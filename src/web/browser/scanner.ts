@@ -1,7 +1,7 @@
 // Reads QR codes with the camera, in the yard and at a gate.
 import type * as QrReader from './qr-reader.island.ts';
 
-/** The only script that the page's HTML does not list. The camera loads it on demand. */
+/** No page's HTML lists this script. The camera loads it on demand. */
 export const QR_READER = 'qr-reader.island.js';
 
 const SCAN_INTERVAL_MS = 150;

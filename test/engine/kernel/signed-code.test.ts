@@ -9,6 +9,6 @@ test.each([
   ['another letter', 'c0ffef'],
   ['a letter missing', 'c0ffe'],
   ['as many letters, but more bytes', 'c0ffeé'],
-])('a code with %s is simply wrong', (_, given) => {
+])('a code with %s does not match', (_, given) => {
   expect(isSameCode(given, 'c0ffee')).toBe(false);
 });

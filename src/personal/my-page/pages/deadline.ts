@@ -1,4 +1,4 @@
-// Words an upcoming deadline, for Today and the wall.
+// Describes an upcoming deadline, for Today and the wall.
 import type { Sentence } from '#messages';
 import { linkTo } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -1,7 +1,7 @@
 // The browsers that the reader is signed in on, and how to sign in on another.
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { Fold } from '#web/kit/fold.tsx';
+import { Folded } from '#web/kit/folded.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -52,9 +52,9 @@ export function SignedInDevicesSection({ visit, devices, isOnlyWayIn }: DevicesP
         {others.slice(0, MAX_UNFOLDED).map(renderOther)}
       </List>
       {folded.length > 0 && (
-        <Fold label={visit.words.today.more({ count: folded.length })}>
+        <Folded label={visit.words.today.more({ count: folded.length })}>
           <List>{folded.map(renderOther)}</List>
-        </Fold>
+        </Folded>
       )}
       {others.length > 1 && (
         <ActionButton action="/my-page/devices/end" variant="link">
