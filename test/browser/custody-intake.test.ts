@@ -64,9 +64,11 @@ inBrowser('the yard', (browser) => {
     await page.context().addCookies([{ name, value, url: network.url }]);
     await page.goto(`${network.url}/yard`);
     // The yard also installs the alarm's worker, which logs an error if the network goes while its script is on its way.
+    // Do not poll `getRegistration('/alarm')`: if Chromium is asked while it stores the worker, it may keep answering "none".
     await page.evaluate(`navigator.serviceWorker.ready.then(async () => {
+      const isActiveAlarm = ({ scope, active }) => scope.endsWith('/alarm') && active;
       const isReady = async () =>
-        (await caches.match('/yard', { ignoreVary: true })) && (await navigator.serviceWorker.getRegistration('/alarm'))?.active;
+        (await caches.match('/yard', { ignoreVary: true })) && (await navigator.serviceWorker.getRegistrations()).some(isActiveAlarm);
       while (!(await isReady())) await new Promise((again) => setTimeout(again, 50));
     })`);
     return page;
