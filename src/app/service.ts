@@ -1,6 +1,7 @@
 // Assembles the service from its stores, runtime and HTTP server, starts it, and shuts it down in order.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { OBLIGATIONS } from '#engine/runtime/views';
 import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import type { Config } from './config.ts';
@@ -231,9 +232,17 @@ const hasBackups = ({ eventLog, keepBackups }: Config, clock: Clock): boolean =>
 
 /** @param getEdge returns the edge that is opened with these parts */
 function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: ExampleCast): EdgeParts {
-  const { config, logger, clock, log, views, executor, site, moveClock } = runtime;
+  const { config, logger, clock, log, views, obligations, executor, site, moveClock } = runtime;
   return {
     ...runtime,
+    // Background work waits for a view to be built, but a request is told at once.
+    views: { read: (view, at) => views.readUnlessBuilding(view, at) },
+    obligations: {
+      async settled(position, within) {
+        views.assertNotBuilding(OBLIGATIONS, position);
+        return obligations.settled(position, within);
+      },
+    },
     feed: new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription')),
     readers: new FeedReaders(),
     standing: new Standing(log, executor.folds, clock, isVoterOrSubject),

@@ -2,6 +2,7 @@
 // framework.
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { ALARM_VIEWS } from '#personal/alerts';
 import { listBackups } from './backups/backup-files.ts';
 import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
@@ -113,6 +114,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
       log,
       registry,
       registryUrl: REGISTRY,
+      buildFirst: ALARM_VIEWS.map(({ name }) => name),
       ...(observer.viewFailed ? { onFailed: observer.viewFailed } : {}),
     });
     const inquiries = new Inquiries({ logFile: log.location.file, registryUrl: REGISTRY });

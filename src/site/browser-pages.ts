@@ -4,6 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import {
   AccessGuard,
   BrowserPages,
+  recordedPositionOf,
   type Answer,
   type Html,
   type SheetFile,
@@ -12,6 +13,8 @@ import {
   type Row,
 } from '#http';
 import type { Rejection } from '#kernel';
+import { isLagging } from '#runtime';
+import { describeCatchingUpPage } from '#web/catching-up.tsx';
 import { Readable, titleOf } from './frame/readable.tsx';
 import { Refused } from '#web/refused.tsx';
 import { Pages } from '#web/pages.ts';
@@ -35,10 +38,16 @@ export class PlainPages extends BrowserPages {
     if (BEFORE_IDENTIFYING.has(rejection.name)) await this.guard.identifyForErrorPage(request);
     // Drop the query string before rendering the error page, because an invalid `asOf` in it may be what caused the
     // rejection.
-    const visit = await this.visits.begin(
+    const visit = await this.visits.beginEvenWithoutViews(
       Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
       rejection,
     );
+    const isRecorded = rejection.status >= 500 && recordedPositionOf(request) !== undefined;
+    if (isRecorded || isLagging(rejection))
+      return this.pages.show(
+        visit,
+        describeCatchingUpPage({ visit, progress: this.visits.rebuildProgress() }, request, rejection),
+      );
     return this.pages.show(visit, {
       title: visit.words.refused.title({ status: rejection.status, isOurFault: rejection.status >= 500 }),
       main: Refused({ visit, request, rejection }),

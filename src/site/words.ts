@@ -61,7 +61,18 @@ import { search } from './search/texts.ts';
 import { spreadsheets } from './spreadsheets/texts.ts';
 import { today } from './today/texts.ts';
 import { form } from '#web/words/form.ts';
-import { example, faults, frame, people, readable, refused, shortTonnes, time, units } from '#web/words/general.ts';
+import {
+  catchingUp,
+  example,
+  faults,
+  frame,
+  people,
+  readable,
+  refused,
+  shortTonnes,
+  time,
+  units,
+} from '#web/words/general.ts';
 import { refusalsIn, type Refusals } from '#web/words/refusals.ts';
 
 const textsIn = translatable('', {
@@ -71,6 +82,7 @@ const textsIn = translatable('', {
   shortTonnes,
   people,
   refused,
+  catchingUp,
   faults,
   signIn,
   roll,

@@ -2,7 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import { Commands, LogReader, Obligations, SeeOther, type Acknowledgement, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
-import { priorOutcomeOf } from '#runtime';
+import { priorOutcomeOf, unlessLagging } from '#runtime';
 import { isOutdated } from './kit/editing.tsx';
 import type { Visit } from './visit.ts';
 import { Visits } from './visits.ts';
@@ -15,6 +15,10 @@ type Next = string | ((done: Acknowledgement) => string);
 
 /** Derives a new command id for when the same form is submitted again with a different choice. */
 const nextCommandId = (commandId: string): string => derivedId(commandId, 'chosen again');
+
+/** Such a page shows nothing from before the command. Until it can, it says that the form was saved. */
+const withWaitFor = (path: string, { position }: Acknowledgement): string =>
+  path.replace(/^[^#]*/, (address) => `${address}${address.includes('?') ? '&' : '?'}waitFor=${position}`);
 
 @Injectable()
 export class Forms {
@@ -31,9 +35,10 @@ export class Forms {
    */
   async carryOut(command: object, acting: Acting, to: Next): Promise<SeeOther> {
     const done = await this.commands.run(command, acting);
-    await this.obligations.settled(done.position, FOLLOW_UP_TIMEOUT_MS);
-    await this.visits.waitForViews(done);
-    return new SeeOther(typeof to === 'string' ? to : to(done));
+    const followUp = unlessLagging(this.obligations.settled(done.position, FOLLOW_UP_TIMEOUT_MS));
+    const isShown = await unlessLagging(followUp.then(() => this.visits.waitForViews(done)).then(() => true));
+    const path = typeof to === 'string' ? to : to(done);
+    return new SeeOther(isShown && this.visits.rebuildProgress() === undefined ? path : withWaitFor(path, done));
   }
 
   /**

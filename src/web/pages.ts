@@ -29,6 +29,8 @@ export interface Shown {
   readonly scripts?: readonly string[];
   /** Its own script keeps it up to date, so it does not follow the feed. */
   readonly refreshesItself?: boolean;
+  /** It reloads every few seconds, until what it waits for is ready. */
+  readonly isWaiting?: boolean;
   /** Name of the web manifest with which it can be put on a home screen. */
   readonly manifest?: string;
   /** The path of an Atom feed, for feed readers to find. */

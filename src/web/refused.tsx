@@ -10,14 +10,16 @@ import type { Visit } from './visit.ts';
 const isHidden = (name: string): boolean => ['idempotency-key', 'on-behalf-of', 'kept'].includes(name);
 
 /** A form that met an ended sign-in or an outage: it can be sent again as it is, under its old key. */
-function Kept({
+export function Kept({
   visit,
   url,
   typed,
+  button = visit.words.refused.again,
 }: {
   readonly visit: Visit;
   readonly url: string;
   readonly typed: readonly (readonly [string, string])[];
+  readonly button?: string;
 }) {
   const { refused } = visit.words;
   return (
@@ -35,7 +37,7 @@ function Kept({
         ),
       )}
       <div class="acts">
-        <button class="btn">{refused.again}</button>
+        <button class="btn">{button}</button>
       </div>
     </form>
   );

@@ -16,6 +16,7 @@ import { ModuleRef, Reflector } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import { catchError, from, type Observable } from 'rxjs';
 import { AdmitsUpload, FormRoute, Html, PageRoute, Public, ReadsForm, rejectionOf } from '#http';
+import { unlessLagging } from '#runtime';
 import { OVERTAKEN_NOTE } from './refused.tsx';
 import type { Visit } from './visit.ts';
 import { Visits } from './visits.ts';
@@ -29,11 +30,23 @@ class BeginVisit implements PipeTransform<FastifyRequest, Promise<Visit>> {
   }
 }
 
+@Injectable()
+class BeginVisitEvenWithoutViews implements PipeTransform<FastifyRequest, Promise<Visit>> {
+  constructor(private readonly visits: Visits) {}
+
+  transform(request: FastifyRequest): Promise<Visit> {
+    return this.visits.beginEvenWithoutViews(request);
+  }
+}
+
 const requestParam = createParamDecorator((_: unknown, context: ExecutionContext) =>
   context.switchToHttp().getRequest<FastifyRequest>(),
 );
 
 export const Visiting = (): ParameterDecorator => requestParam(BeginVisit);
+
+/** For a page that must open while the views are being rebuilt. */
+export const VisitingEvenWithoutViews = (): ParameterDecorator => requestParam(BeginVisitEvenWithoutViews);
 
 /** Page routes are public. Each page decides what to show, depending on the viewer. */
 export const Page = (path: string): MethodDecorator => applyDecorators(PageRoute(path), Public());
@@ -52,7 +65,13 @@ class RejectedFormInterceptor implements NestInterceptor {
   ) {}
 
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    return next.handle().pipe(catchError((error: unknown) => from(this.renderRejectedForm(error, context))));
+    const showRefusal = async (error: unknown): Promise<Html> => {
+      const page = await unlessLagging(this.renderRejectedForm(error, context));
+      // If the form's page has to wait for a view, the refusal gets a page of its own.
+      if (!page) throw error;
+      return page;
+    };
+    return next.handle().pipe(catchError((error: unknown) => from(showRefusal(error))));
   }
 
   private async renderRejectedForm(error: unknown, context: ExecutionContext): Promise<Html> {

@@ -22,7 +22,7 @@ import {
   type Unit,
   type Viewer,
 } from '#kernel';
-import type { ReaderOf, Tables, View } from '#runtime';
+import { runtimeRejections, type ReaderOf, type Tables, type View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';
 import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
 import { Formats } from './formats.ts';
@@ -47,7 +47,8 @@ export interface VisitFacts {
   readonly isPast: boolean;
   /** The current time, or the past moment being viewed, in milliseconds since the epoch. */
   readonly now: number;
-  readonly people: CommunityTables;
+  /** Undefined for a page that is shown although the community view cannot answer. */
+  readonly people: CommunityTables | undefined;
   /** The language that the reader has chosen for emails and pages. */
   readonly language: string | null;
   readonly refused: RefusedForm | undefined;
@@ -71,10 +72,9 @@ export class Visit {
   readonly isPast: boolean;
   /** The current time, or the past moment being viewed. */
   readonly now: Instant;
-  /** Undefined until the community is founded. */
+  /** Undefined until the community is founded, and in a visit without views. */
   readonly community: CommunityShown | undefined;
-  /** The community view's tables: members, parties and roles. */
-  readonly people: CommunityTables;
+
   readonly words: Words;
   readonly say: Formats;
   readonly path: string;
@@ -93,8 +93,7 @@ export class Visit {
     this.position = position;
     this.isPast = isPast;
     this.now = instantOf(now);
-    this.people = people;
-    this.community = readCommunity(people);
+    this.community = people && readCommunity(people);
     const accepted = (request.headers['accept-language'] ?? '')
       .split(',')
       .map((one) => one.split(';', 1)[0]?.trim() ?? '');
@@ -127,6 +126,12 @@ export class Visit {
   asVisitor(): Visit {
     const { decisionsArePublic = false, totalsArePublic = false } = this.viewer;
     return new Visit({ ...this.facts, viewer: { ...PUBLIC, decisionsArePublic, totalsArePublic }, signIn: undefined });
+  }
+
+  /** The community view's tables: members, parties and roles. @throws Rejection ViewLagging in a visit without views */
+  get people(): CommunityTables {
+    if (!this.facts.people) throw runtimeRejections.ViewLagging();
+    return this.facts.people;
   }
 
   /** The origin that the reader used to reach the service, such as `https://commons.example`. */
@@ -205,7 +210,8 @@ export class Visit {
   /** The name of a party or a person, or undefined if the reader may not see it. */
   nameOf(id: string): string | undefined {
     if (this.facts.nameOf) return this.facts.nameOf(id);
-    if (!this.names.has(id)) this.names.set(id, readAnyName(this.people, id, this.viewer, this.open));
+    if (this.facts.people && !this.names.has(id))
+      this.names.set(id, readAnyName(this.people, id, this.viewer, this.open));
     return this.names.get(id);
   }
 

@@ -12,11 +12,12 @@ import {
   ServiceClock,
   createPositionTimeLookup,
   submittedFieldsOf,
+  ViewKeeping,
   Views,
 } from '#http';
 import { msOf, type Instant, type Viewer, type Rejection } from '#kernel';
 import { noticesView } from '#personal/notices';
-import { PRESENT } from '#runtime';
+import { PRESENT, unlessLagging } from '#runtime';
 import { NameIndex } from './name-index.ts';
 import { Overtaken } from './overtaken.ts';
 import { parseLocalTime } from './formats.ts';
@@ -38,6 +39,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
 
   constructor(
     private readonly views: Views,
+    private readonly keeping: ViewKeeping,
     private readonly log: LogReader,
     private readonly clock: ServiceClock,
     private readonly secrets: Secrets,
@@ -85,8 +87,29 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     };
     const visit = await this.createVisit({ ...facts, refused: undefined });
     if (!refused) return visit;
-    const [typed, overtakenBy] = [new Map(submittedFieldsOf(request)), await this.overtaken.describe(visit, refused)];
+    const [typed, overtakenBy] = [
+      new Map(submittedFieldsOf(request)),
+      await unlessLagging(this.overtaken.describe(visit, refused)),
+    ];
     return this.createVisit({ ...facts, refused: { rejection: refused, typed, overtakenBy } });
+  }
+
+  /** Like `begin`, but falls back to a visit that knows only the reader. For pages that must open during a rebuild. */
+  async beginEvenWithoutViews(request: FastifyRequest, rejection?: Rejection): Promise<Visit> {
+    const visit = await unlessLagging(this.begin(request, rejection));
+    if (visit) return visit;
+    const refused = rejection && { rejection, typed: new Map(submittedFieldsOf(request)) };
+    const { position } = this.log.head();
+    return this.createVisit({ request, position, people: undefined, isPast: false, now: this.clock.now(), refused });
+  }
+
+  /** How far the rebuild after an upgrade has come, from 0 to 1. Undefined if there is none. */
+  rebuildProgress(): number | undefined {
+    const shares = this.keeping
+      .status()
+      .filter(({ state }) => state === 'building')
+      .map(({ progress }) => (progress ? progress.position / progress.head : 0));
+    return shares.length > 0 ? Math.min(...shares) : undefined;
   }
 
   /** Creates a visit for a JSON route, at the position and time that the route is reading. */
@@ -100,7 +123,9 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   ): Promise<Visit> {
     const { viewer, signIn } = viewerOfRequest(facts.request);
     const contact =
-      viewer.person === undefined ? undefined : (await this.views.read(noticesView)).tables.contact.get(viewer.person);
+      viewer.person === undefined
+        ? undefined
+        : (await unlessLagging(this.views.read(noticesView)))?.tables.contact.get(viewer.person);
     return new Visit({
       ...facts,
       viewer,

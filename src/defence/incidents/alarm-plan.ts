@@ -41,3 +41,12 @@ export const planFold: Fold<PlanEvent, AlarmPlan | null> = {
     return type === 'EmergencyNumberSet' ? plan : ignoreUnknown(plan, type);
   },
 };
+
+export const emergencyNumberFold: Fold<PlanEvent, string | null> = {
+  name: 'emergency-number',
+  initial: null,
+  evolve(number, { type, data }) {
+    if (type === 'EmergencyNumberSet') return data.number;
+    return type === 'AlarmPlanSaved' ? number : ignoreUnknown(number, type);
+  },
+};

@@ -8,11 +8,12 @@ import {
   memberStream,
   party,
   partyStream,
+  type LoadNow,
 } from '#community';
 import { facilityFold, facilityStream, placeFold, placeStream, type PlaceEvent } from '#custody';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { planFold, planStream } from './alarm-plan.ts';
+import { planFold, planStream, type AlarmPlan } from './alarm-plan.ts';
 import type { Scene } from './alarm.decider.ts';
 import { incidentStream, sceneOf, sceneStream, type IncidentKind, type Site } from './incident.events.ts';
 import { incidentFold, sceneFold, type Incident, type KnownIncident } from './incident.ts';
@@ -23,7 +24,7 @@ export const loadMembership = (load: Load, { actor }: Act) => ({ membership: loa
 export const isInGoodStanding = (load: Load, person: string): boolean =>
   isMember(load(membership, memberStream(person)));
 
-const createSiteLookup = (load: Load): SiteLookup => ({
+const createSiteLookup = (load: LoadNow): SiteLookup => ({
   facility(id) {
     const known = load(party, partyStream(id));
     if (!isKnownParty(known) || known.kind !== 'facility') return undefined;
@@ -35,7 +36,12 @@ const createSiteLookup = (load: Load): SiteLookup => ({
   },
 });
 
-export const loadSite = (id: string, load: Load): Site | undefined => resolveSite(id, createSiteLookup(load));
+export const loadSite = (id: string, load: LoadNow) => resolveSite(id, createSiteLookup(load));
+
+export const loadAlarmPlan = (site: Site, load: LoadNow): AlarmPlan | undefined =>
+  alarmPlanLookupIds(site)
+    .map((id) => load(planFold, planStream(id)))
+    .find((one) => one !== null);
 
 /**
  * Loads a site's contacts, and any incident that is open there.
@@ -44,9 +50,7 @@ export const loadSite = (id: string, load: Load): Site | undefined => resolveSit
  * The stream of `newIncidentId` is loaded too, because an event may only be written to streams that were loaded.
  */
 export function loadScene(site: Site | undefined, kind: IncidentKind, newIncidentId: string, load: Load): Scene {
-  const plan = alarmPlanLookupIds(site ?? {})
-    .map((id) => load(planFold, planStream(id)))
-    .find((one) => one !== null);
+  const plan = loadAlarmPlan(site ?? {}, load);
   const open = load(sceneFold, sceneStream(sceneOf(site ?? {}, kind)));
   return {
     site,

@@ -5,6 +5,7 @@ import { provideFinder } from '#web/finder.ts';
 import * as handlers from './incident.handlers.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { incidentsRegistry } from './index.ts';
+import { AlarmFacts } from './pages/alarm-facts.ts';
 import { finder } from './pages/finder.ts';
 import { AlarmPages } from './pages/alarm.controller.ts';
 import { closureForm, correctionForms, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
@@ -29,7 +30,7 @@ import { IncidentScreen } from './pages/incident-screen.ts';
       planForm,
       emergencyNumberForm,
     ],
-    providers: [IncidentScreen, provideFinder(finder), provideTasks(incidentsTasks)],
+    providers: [AlarmFacts, IncidentScreen, provideFinder(finder), provideTasks(incidentsTasks)],
   }),
 )
 export class IncidentsModule {}

@@ -45,6 +45,8 @@ export const incidents = {
     choosePlace: 'Choose the place',
     sending: 'Sending the alarm…',
     sent: 'The alarm has been sent',
+    recorded: 'The alarm is raised',
+    mayBeLate: 'It may reach people late just now, so call or fetch somebody too.',
     nobodyTold: 'Nobody has been told yet',
     waiting:
       'There is no connection. Call or fetch somebody yourself. Keep this page open, and it will send the alarm as soon as it can.',

@@ -161,6 +161,7 @@ export class HttpModule {
         Outbound,
         PublicUrl,
         CallerStanding,
+        ...(parts.viewKeeping ? [ViewKeeping] : []),
         ...(parts.backups ? [Backups] : []),
         ...(parts.dial ? [ClockDial] : []),
         ...(parts.example ? [ExampleCast] : []),

@@ -55,6 +55,7 @@ export {
   Public,
 } from './auth/access.ts';
 export { AccessKeys, ForAccessKeys, type KnownAccessKey } from './auth/access-keys.ts';
+export { ViewKeeping } from './operations/views.controller.ts';
 export { Acknowledgement, Answer, answer, notFound, timeDependentAnswer } from './responses/answer.ts';
 export { nextStep, runInSteps } from '#runtime';
 export { compressFile, prepareCompressedReply, type CompressedFile } from './responses/compression.ts';
@@ -62,7 +63,7 @@ export { DownloadQueue, type Download } from './responses/download-queue.ts';
 export { Downloads } from './responses/downloads.ts';
 export { isPageOfRows, type PagedRows, type Row } from './responses/whole-list.ts';
 export { readAssetBytes, assetPath } from './responses/assets.ts';
-export { Acting, NOBODY } from './commands/acting.ts';
+export { Acting, NOBODY, recordedPositionOf } from './commands/acting.ts';
 export { Command } from './commands/command.ts';
 export { BrowserSessions, type SignedInBrowser } from './auth/browser-sessions.ts';
 export { cookieHeader, readCookie } from './auth/cookies.ts';

@@ -9,6 +9,7 @@ export * from './command-binding.ts';
 export * from './inquiries/index.ts';
 export { isTombstone, KeyFileDamaged } from './key-files.ts';
 export { isPackAfterErasures } from './key-packs.ts';
+export { isLagging, unlessLagging } from './lagging.ts';
 export * from './mail-transports.ts';
 export * from './mail.ts';
 export * from './obligations.ts';

@@ -52,6 +52,8 @@ export interface ObligationsParts {
   readonly catalogue: EventCatalogue;
   readonly processes: readonly Process[];
   readonly owed: ReadOpenObligations;
+  /** Which obligations this runner takes, if it shares a process with another runner. Default: all. */
+  readonly takes?: (obligation: Pick<OpenObligation, 'data'>) => boolean;
   /** The command executor, or a wrapper that does some work first, such as sending a letter. */
   readonly executor: Pick<CommandExecutor, 'commandNamed'> & {
     execute(submission: Submission): Promise<Pick<Acknowledgement, 'position'>>;
@@ -130,9 +132,10 @@ export class ObligationsRunner {
    * `ready`.
    */
   async start(): Promise<void> {
-    const { log, owed } = this.parts;
+    const { log, owed, takes = () => true } = this.parts;
     const list = await owed(log.head().position);
-    for (const obligation of list.owed) if (this.processes.has(obligation.process)) this.list.open(obligation, '');
+    for (const obligation of list.owed)
+      if (this.processes.has(obligation.process) && takes(obligation)) this.list.open(obligation, '');
     this.followed = list.position;
     if (this.stopped) return;
     this.following = followWithRetry(
@@ -236,6 +239,7 @@ export class ObligationsRunner {
       for (const settlement of this.settlements) settlement.noteDischarged(todo, event.commandId, lastPosition);
     }
     for (const { key, due = instantOf(event.time), data } of opened) {
+      if (this.parts.takes?.({ data }) === false) continue;
       this.opened += 1;
       // An immediate obligation is due now, even if the log's clock is slightly ahead of this machine's.
       const at = msOf(due);

@@ -12,6 +12,7 @@ import {
   refuse,
   type Act,
   type Event,
+  type Fold,
   type Instant,
 } from '#kernel';
 import { ENDINGS, type PendingNotice } from '../notices/index.ts';
@@ -120,3 +121,24 @@ export const alertDecider = decider<AlertEvent, number>()({
     return ignoreUnknown(taken, type);
   },
 });
+
+export interface AlertProgress {
+  /** The latest result of each webhook, by its receiver id. */
+  readonly webhooks: Readonly<Record<string, SendResult>>;
+  readonly hasTriedPeople: boolean;
+}
+
+/** What earlier rounds have achieved, as far as webhooks need to know. People's devices are too many for a fold. */
+export const alertProgressFold: Fold<AlertEvent, AlertProgress> = {
+  name: 'alert-progress',
+  initial: { webhooks: {}, hasTriedPeople: false },
+  evolve(state, { type, data }) {
+    if (type === 'AlertRoundTaken') return state;
+    if (type !== 'AlertSent') return ignoreUnknown(state, type);
+    const sent = data.deliveries.filter(({ webhook }) => webhook !== undefined);
+    return {
+      webhooks: { ...state.webhooks, ...Object.fromEntries(sent.map((one) => [one.receiver, one])) },
+      hasTriedPeople: state.hasTriedPeople || sent.length < data.deliveries.length,
+    };
+  },
+};

@@ -30,24 +30,35 @@ const ENDING_LIFETIME = { days: 1 };
 export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person: string): boolean =>
   community.member.get(person)?.status === 'member';
 
-export function addressAlarm(
-  { subject, since, facts = {} }: PendingNotice,
-  tables: CalloutTables,
-): AddressedNotice | undefined {
-  const incident = tables.incidents.incident.get(subject);
+/** @param movedTo the incident's place, if it was named after the alarm: a retry must not send anybody to the old one */
+export function describeAlarm({ subject, since, facts = {} }: PendingNotice, movedTo: string | undefined): Facts {
+  const { title = '', alarm, at = since } = facts;
+  return {
+    title: movedTo ?? title,
+    ...defined({ alarm: INCIDENT_KINDS.find((kind) => kind === alarm) }),
+    at,
+    path: `/incidents/${subject}`,
+  };
+}
+
+export function findAlarmRecipients(
+  { facts = {} }: PendingNotice,
+  community: CommunityTables,
+): Omit<AddressedNotice, 'facts'> {
+  const { by = '', contacts = '' } = facts;
+  return {
+    persons: peopleToAlert({ by, contacts: contacts.split(',').filter(Boolean) }, community),
+    concerns: (person) => isMember({ community }, person),
+  };
+}
+
+export function addressAlarm(owed: PendingNotice, tables: CalloutTables): AddressedNotice | undefined {
+  const incident = tables.incidents.incident.get(owed.subject);
   if (incident?.state !== 'open') return undefined;
-  const { title = '', alarm, by = '', contacts = '', at = since } = facts;
-  // A retry must not send anybody to a place that has been corrected since.
   const wasLocated = listIncidentAlarms(tables.incidents, incident).some(({ passedOn }) => passedOn);
   return {
-    persons: peopleToAlert({ by, contacts: contacts.split(',').filter(Boolean) }, tables.community),
-    concerns: (person) => isMember(tables, person),
-    facts: {
-      title: wasLocated ? (incident.location ?? '') : title,
-      ...defined({ alarm: INCIDENT_KINDS.find((kind) => kind === alarm) }),
-      at,
-      path: `/incidents/${subject}`,
-    },
+    ...findAlarmRecipients(owed, tables.community),
+    facts: describeAlarm(owed, wasLocated ? (incident.location ?? '') : undefined),
   };
 }
 

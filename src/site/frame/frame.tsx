@@ -52,7 +52,11 @@ function Head({
   readonly asset: Around['asset'];
 }) {
   const { community } = visit;
-  const scripts = [...(shown.refreshesItself ? [] : ['live']), ...(shown.scripts ?? [])];
+  const scripts = [
+    ...(shown.refreshesItself ? [] : ['live']),
+    ...(shown.isWaiting ? ['progress'] : []),
+    ...(shown.scripts ?? []),
+  ];
   const titles = [shown.title, community?.name ?? 'Biolithic'].filter((one) => one !== '');
   return (
     <head>
@@ -60,6 +64,11 @@ function Head({
       <meta name="viewport" content="width=device-width, initial-scale=1" />
       <meta name="color-scheme" content="light" />
       <meta name="theme-color" content="#17302b" />
+      {shown.isWaiting && (
+        <noscript>
+          <meta http-equiv="refresh" content="5" />
+        </noscript>
+      )}
       <title>{titles.map(isolate).join(' – ')}</title>
       {shown.preview && <OpenGraph visit={visit} title={shown.title} preview={shown.preview} />}
       {shown.feed && <link rel="alternate" type="application/atom+xml" href={shown.feed} />}

@@ -133,6 +133,22 @@ export const refused = {
 };
 
 /** Validation messages for form fields, by error code. */
+export const catchingUp = {
+  title: 'This page is not ready yet',
+  saved: 'What you sent is saved',
+  savedSoFar: 'Saved so far',
+  notYet: 'Not saved yet',
+  rebuilding: message<{ percent: number }>(
+    'Biolithic is preparing its pages, as it does after an upgrade. {percent}% is done.',
+  ),
+  behind: 'The pages are still catching up with the latest changes.',
+  unfinished: 'A fault on our side has held up the next step.',
+  reloads: 'This page reloads by itself.',
+  finishLater: 'Keep this page open, and continue in a minute. Nothing will count twice.',
+  resendFile: 'To finish, reload this page in a minute. Nothing will count twice.',
+  proceed: 'Continue',
+};
+
 export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
   missing: 'Fill this in.',

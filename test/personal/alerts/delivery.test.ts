@@ -389,6 +389,7 @@ describe('an ending', () => {
       ...stores,
       site: { url: 'https://commons.example' },
       executor: {
+        folds: executor.folds,
         commandNamed: (_: string, body: object) => body,
         execute: ({ command }: Submission) => Promise.resolve({ position: written.push(command) }),
       } as typeof executor,

@@ -2,7 +2,7 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
-import { communityView, readSignInPath, SELF, type SignInEvent, type SignInLink } from '#community';
+import { readSignInPath, type SignInEvent, type SignInLink } from '#community';
 import { SignInByLink, SignOut } from '../sign-in.commands.ts';
 import { Standing } from '../standing.service.ts';
 import {
@@ -18,7 +18,6 @@ import {
   Post,
   Public,
   SeeOther,
-  Views,
   type Html,
 } from '#http';
 import { Pages } from '#web/pages.ts';
@@ -60,7 +59,7 @@ export class SignInPages {
     private readonly commands: Commands,
     private readonly pages: Pages,
     private readonly browsers: BrowserSessions,
-    private readonly views: Views,
+
     private readonly comingBack: SignInMailer,
     private readonly limits: HourlyLimits,
     private readonly post: Post,
@@ -150,13 +149,12 @@ export class SignInPages {
     @Command(SignInByLink) said: SignInByLink,
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
-    @Visiting() { query }: Visit,
+    @Visiting() { query, community }: Visit,
   ): Promise<SeeOther> {
     const device = said.device ?? describeDevice(request.headers['user-agent']);
     const command = Object.assign(new SignInByLink(), said, device === undefined ? {} : { device });
     const ack = await this.commands.run(command, acting.as(command.person));
-    const { tables } = await this.views.read(communityView);
-    const community = tables.community.get(SELF);
+
     // With an external identity provider, the link before the founding only grants the right to found the community.
     // The founder must still sign in with their external account, which supplies their identity.
     if (this.issuer && !community)

@@ -1,10 +1,10 @@
 // The page on which stewards review a pending import, and confirm or reject it.
 import { Controller } from '@nestjs/common';
 import { communityRejections, communityView, findPendingImport, countMissingConfirmations } from '#community';
+import { unlessLagging } from '#runtime';
 import { ConfirmImport, RejectImport } from '../register.commands.ts';
 import { RegisterImports } from '../register-imports.service.ts';
 import { registerLayoutsView } from '../layouts.view.ts';
-import { unlessLagging } from '../../sheets/index.ts';
 import { Acting, Command, Commands, ForLinkedPersons, LogReader, Obligations, SeeOther, Views, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

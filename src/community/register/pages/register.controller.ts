@@ -1,11 +1,12 @@
 // Pages for uploading a register: choose a file, preview it, and propose it to the other stewards. Also adding by name.
 import { Controller } from '@nestjs/common';
 import { findPendingImport, registerRejections, type RowFault } from '#community';
+import { unlessLagging } from '#runtime';
 import { assertSteward } from '../../directory/viewer.ts';
 import { RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
 import { AddByName } from '../register.commands.ts';
 import { REGISTER_UPLOAD } from '../register-file.ts';
-import { unlessLagging, type ColumnReport, type HiddenRows } from '../../sheets/index.ts';
+import type { ColumnReport, HiddenRows } from '../../sheets/index.ts';
 import { HiddenRowsPage } from '../../sheets/pages/hidden-rows.page.tsx';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
 import { Rejection } from '#kernel';

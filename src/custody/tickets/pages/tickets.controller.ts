@@ -2,8 +2,8 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
-import { unlessLagging } from '#community';
 import { materialCustodyView } from '#custody';
+import { unlessLagging } from '#runtime';
 import { assertKeeper, TicketUploads, type CheckedUpload, type Upload } from '../ticket-uploads.service.ts';
 import { ticketFilesView } from '../ticket-files.view.ts';
 import {
@@ -110,7 +110,7 @@ export class TicketFilePages {
       return this.showImportPage(visit, FilePage({ visit, custody, files, file }));
     const progress = (visit.isPast ? undefined : await this.uploads.readProgress(id)) ?? notFound('file', id);
     return this.showImportPage(visit, ProgressPage({ visit, progress }), {
-      scripts: ['progress'],
+      isWaiting: true,
       refreshesItself: true,
     });
   }

@@ -59,8 +59,10 @@ export function SafetyAdvice({ visit, kind, number }: EmergencyProps & { readonl
   );
 }
 
+export type Advice = Pick<PlanRow, 'firstStep' | 'call' | 'phone'>;
+
 /** What the site's plan adds, and whom to call. */
-export function PlanAdvice({ visit, plan }: { readonly visit: Visit; readonly plan?: PlanRow | undefined }) {
+export function PlanAdvice({ visit, plan }: { readonly visit: Visit; readonly plan?: Advice | undefined }) {
   const { advice } = visit.words.incidents;
   const { firstStep = null, call = null, phone = null } = plan ?? {};
   const isOfficer = visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward');

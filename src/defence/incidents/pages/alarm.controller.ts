@@ -1,41 +1,44 @@
 // The page for raising the alarm, reached from a site's QR label or directly.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { unlessLagging } from '#runtime';
 import { RaiseAlarm } from '../incident.commands.ts';
-import { findEmergencyNumber, incidentsView, type Alarm } from '../index.ts';
+import type { Alarm } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { Form, Page, Visiting } from '#web/routing.ts';
+import { Form, Page, VisitingEvenWithoutViews } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { AlarmFacts } from './alarm-facts.ts';
 import { AlarmPage } from './alarm.page.tsx';
 import { readSites } from './sites.ts';
 
 @Controller('alarm')
 export class AlarmPages {
   constructor(
+    private readonly facts: AlarmFacts,
     private readonly forms: Forms,
     private readonly pages: Pages,
   ) {}
 
   @Page('')
-  anywhere(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+  anywhere(@VisitingEvenWithoutViews() visit: Visit): Promise<Html | SeeOther> {
     return this.labelled(visit);
   }
 
   @Page(':site')
-  async labelled(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+  async labelled(@VisitingEvenWithoutViews() visit: Visit): Promise<Html | SeeOther> {
     if (visit.isPast) return new SeeOther(visit.to('/incidents'));
-    const [sites, id] = [await readSites(visit), visit.params['site']];
-    const site = id === undefined ? undefined : sites.one(id);
+    const id = visit.params['site'];
+    const site = id === undefined ? undefined : this.facts.site(visit, id);
     // If a scanned QR label names an unknown site, show the general alarm page instead of an error.
     if (id !== undefined && !site && visit.viewer.member) return new SeeOther('/alarm');
-    const number = findEmergencyNumber(await visit.read(incidentsView));
+    const others = site ? [] : (await unlessLagging(readSites(visit)))?.all();
     return this.pages.show(visit, {
       title: visit.words.incidents.raise,
       alone: true,
       scripts: ['alarm'],
       refreshesItself: true,
-      main: AlarmPage({ visit, site, others: site ? [] : sites.all(), number }),
+      main: AlarmPage({ visit, site, others, number: this.facts.emergencyNumber() }),
     });
   }
 

@@ -4,15 +4,19 @@ import { ALARM_KINDS, type AlarmKind } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
+import { EmergencyCallButton, PlanAdvice, SafetyAdvice, type Advice } from './advice.tsx';
 import type { AlarmSite } from './sites.ts';
+
+export interface LabelledSite extends Pick<AlarmSite, 'key' | 'ids' | 'name'> {
+  readonly plan: Advice | undefined;
+}
 
 interface Props {
   readonly visit: Visit;
   /** The site on the scanned label, if any. */
-  readonly site: AlarmSite | undefined;
-  /** The sites to choose from when no label was scanned. */
-  readonly others: readonly AlarmSite[];
+  readonly site: LabelledSite | undefined;
+  /** The sites to choose from when no label was scanned. Undefined while their views are being rebuilt. */
+  readonly others: readonly LabelledSite[] | undefined;
   readonly number: string | null;
 }
 
@@ -26,7 +30,7 @@ const ICONS: Readonly<Record<AlarmKind, string>> = {
   other: 'M9 1h6l-1 14h-4zm3 16a3 3 0 1 1 0 6 3 3 0 0 1 0-6z',
 };
 
-function AfterTapPanel({ visit, site, others, number }: Props) {
+function AfterTapPanel({ visit, site, others = [], number }: Props) {
   const { alarm: words } = visit.words.incidents;
   return (
     <div class="tapped" hidden>
@@ -84,7 +88,7 @@ function AlarmButtons({ visit, site }: Props) {
 }
 
 export function AlarmPage(props: Props) {
-  const { visit, site, others, number } = props;
+  const { visit, site, others = [], number } = props;
   const { alarm: words } = visit.words.incidents;
   if (!visit.viewer.member)
     return (
@@ -102,7 +106,8 @@ export function AlarmPage(props: Props) {
       </div>
     );
   return (
-    <div class="alarm night">
+    <div class="alarm night" data-incomplete={props.others ? undefined : true}>
+      {' '}
       <p class="where">
         {site ? <b>{site.name}</b> : <b data-unnamed={words.onTheLabel}>{others.length > 0 && words.noPlace}</b>}
         {site && <a href="/alarm">{words.elsewhere}</a>}

@@ -3,13 +3,17 @@ import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { defined } from '#kernel';
+import { isLagging } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { Form, Page, Visiting } from '#web/routing.ts';
+import { Form, Page, Visiting, VisitingEvenWithoutViews } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
 import { defenceLogView } from '../../defence-log/index.ts';
 import { AddIncidentNote } from '../incident.commands.ts';
 import { findEmergencyNumber, incidentsView, listWholeIncidents } from '../index.ts';
+import { AlarmFacts } from './alarm-facts.ts';
+import { AlarmRaisedPage } from './alarm-raised.page.tsx';
 import { IncidentScreen } from './incident-screen.ts';
 import { IncidentListPage } from './list.page.tsx';
 import { loadOpenIncidents } from './open-incidents.tsx';
@@ -22,6 +26,8 @@ const ROWS = 15;
 @Controller('incidents')
 export class IncidentPages {
   constructor(
+    private readonly facts: AlarmFacts,
+    private readonly visits: Visits,
     private readonly forms: Forms,
     private readonly screen: IncidentScreen,
     private readonly pages: Pages,
@@ -56,11 +62,26 @@ export class IncidentPages {
   }
 
   @Page(':incident')
-  async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+  async one(@VisitingEvenWithoutViews() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const { row } = await requireIncident(visit);
-    if (row.partOf !== null && !visit.refused) return new SeeOther(visit.to(`/incidents/${row.partOf}`));
-    return this.screen.show(visit, row);
+    try {
+      const { row } = await requireIncident(visit);
+      if (row.partOf !== null && !visit.refused) return new SeeOther(visit.to(`/incidents/${row.partOf}`));
+      return await this.screen.show(visit, row);
+    } catch (error) {
+      const incident =
+        isLagging(error) && !visit.isPast && !visit.refused && this.facts.openIncident(visit, visit.params['incident']);
+      if (!incident) throw error;
+      const [plan, number] = [this.facts.plan(visit, incident), this.facts.emergencyNumber()];
+      const main = AlarmRaisedPage({ visit, incident, plan, number, progress: this.visits.rebuildProgress() });
+      return this.pages.show(visit, {
+        title: visit.words.incidents.alarm.recorded,
+        main,
+        alone: true,
+        refreshesItself: true,
+        isWaiting: true,
+      });
+    }
   }
 
   @Form(':incident/notes', 'one')

@@ -24,6 +24,8 @@ export interface Acting {
   readonly ifPosition?: number;
   /** Set for a dry run: the viewer who will see the result. */
   readonly dryRun?: Viewer;
+  /** Called once a command is in the log. */
+  readonly onRecorded?: (position: number) => void;
   /** Returns a copy with another actor. For public routes, where the command itself proves who is acting. */
   as(person: string): Acting;
 }
@@ -31,7 +33,7 @@ export interface Acting {
 const createActing = (
   actor: string,
   key: string,
-  rest: Pick<Acting, 'onBehalfOf' | 'ifPosition' | 'dryRun'>,
+  rest: Pick<Acting, 'onBehalfOf' | 'ifPosition' | 'dryRun' | 'onRecorded'>,
 ): Acting => ({
   actor,
   commandId: commandIdOfRequest(actor, key),
@@ -73,6 +75,11 @@ function parseIfMatch(header: string | undefined): number | undefined {
   return Math.max(...positions.map(Number));
 }
 
+const recordedPositions = new WeakMap<FastifyRequest, number>();
+
+/** The log position of the latest command that a request has had recorded, if any. */
+export const recordedPositionOf = (request: FastifyRequest): number | undefined => recordedPositions.get(request);
+
 const actingParameter = createParamDecorator((_: unknown, context: ExecutionContext): Acting => {
   const request = context.switchToHttp().getRequest<FastifyRequest>();
   const caller = callerOf(request);
@@ -82,6 +89,7 @@ const actingParameter = createParamDecorator((_: unknown, context: ExecutionCont
     ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
     ...(ifPosition === undefined ? {} : { ifPosition }),
     ...(isDryRun(request.headers[DRY_RUN_HEADER]) ? { dryRun: caller.viewer } : {}),
+    onRecorded: (position) => void recordedPositions.set(request, position),
   });
 });
 

@@ -22,7 +22,7 @@ export class Commands {
    */
   async run(
     command: object,
-    { actor, onBehalfOf, commandId, ifPosition, dryRun }: Omit<Acting, 'as'>,
+    { actor, onBehalfOf, commandId, ifPosition, dryRun, onRecorded }: Omit<Acting, 'as'>,
   ): Promise<Acknowledgement> {
     const submission: Submission = {
       command,
@@ -33,7 +33,9 @@ export class Commands {
     };
     if (dryRun) throw new DryRunFinished(new DryRun(await this.executor.rehearse(submission), dryRun));
     submissions.set(command, submission);
-    return new Acknowledgement(await this.bus.execute<object, Executed>(command));
+    const done = new Acknowledgement(await this.bus.execute<object, Executed>(command));
+    onRecorded?.(done.position);
+    return done;
   }
 
   /** Why the command would be refused if this person sent it now. Writes nothing. */

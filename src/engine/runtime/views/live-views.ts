@@ -83,6 +83,27 @@ export class LiveViews implements Views {
     };
   }
 
+  /**
+   * Like `read`, but does not wait for a view that is being built, which can take minutes. An older version's file
+   * still answers what it can.
+   * @throws Rejection ViewLagging
+   */
+  async readUnlessBuilding<T extends Tables>(view: View<T>, at: ReadAt = {}): Promise<Snapshot<T>> {
+    const { asOf = 0, waitFor = 0, catchUpFor } = at;
+    this.assertNotBuilding(
+      view.name,
+      catchUpFor === undefined ? Math.max(asOf, waitFor) : this.parts.log.head().position,
+    );
+    return this.read(view, at);
+  }
+
+  /** @throws Rejection ViewLagging if the view can reach the position only once it has been built */
+  assertNotBuilding(name: string, wanted: number): void {
+    const serving = this.supervisor.getServingView(name);
+    if (!serving.servesCurrentVersion && (serving.position ?? -1) < wanted)
+      throw this.viewLaggingError(serving, wanted);
+  }
+
   /** The open obligations of all processes, as of position `atLeast` or later. */
   async readOpenObligations(atLeast: number): Promise<OpenObligationsAt> {
     const { processes } = this.parts.registry;

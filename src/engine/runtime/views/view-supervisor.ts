@@ -24,6 +24,8 @@ export interface ViewSupervisorParts {
   readonly registry: Registry;
   /** The URL of a module that exports a Registry, for workers to load. */
   readonly registryUrl: string;
+  /** The names of views that are built in a pass of their own at startup, so that they are ready before the rest. */
+  readonly buildFirst?: readonly string[];
   /** Called when a view fails. Its status also shows the failure. */
   readonly onFailed?: (view: string, reason: string) => void;
 }
@@ -201,7 +203,10 @@ export class ViewSupervisor {
       return;
     }
     for (const serving of missing) this.serveOlderVersion(serving);
-    this.buildWithRetries(missing);
+    const { first, later } = Object.groupBy(missing, ({ view }) =>
+      this.parts.buildFirst?.includes(view.name) ? 'first' : 'later',
+    );
+    for (const group of [first, later]) if (group) this.buildWithRetries(group);
   }
 
   /** Serves reads from an older version's file, if one is compatible, until the new one is built. */

@@ -1,20 +1,20 @@
 // Works out whom an alert concerns and what it says, reading only the views that its kind needs.
-import { communityView, readCommunity, relinkingOf, type CommunityTables } from '#community';
+import { communityView, readCommunity, relinkingOf, type CommunityTables, type LoadNow } from '#community';
 import { loansView, materialCustodyView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { gatheringsView } from '#defence/gatherings';
-import { incidentsView } from '#defence/incidents';
+import { incidentFold, incidentStream, incidentsView } from '#defence/incidents';
 import { responseView } from '#defence/response';
 import { protocolStatusView, sessionsView } from '#governance';
 import { msOf, type Instant } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
 import {
-  addressAlarm,
   addressCallForHelp,
   addressEnding,
   addressLoanReminder,
   addressSession,
   addressVote,
+  describeAlarm,
   type AddressedNotice,
 } from '../../notices/index.ts';
 import { alertExpiryOf, type AlertOwed } from '../alert.ts';
@@ -36,6 +36,13 @@ async function addressEmergency(owed: AlertOwed, read: ReadView, now: Instant): 
   if (owed.kind === 'emergency' && !['convened', 'open'].includes(session.state)) return undefined;
   const about = addressSession(owed, { community }, now);
   return about && { ...about, concerns: (person) => person !== owed.facts?.['by'] && about.concerns(person) };
+}
+
+/** Reads no view, so that webhooks never wait for one. The people to alert are looked up afterwards. */
+function describeOpenAlarm(owed: AlertOwed, load: LoadNow): AddressedNotice | undefined {
+  const incident = load(incidentFold, incidentStream(owed.subject));
+  if (incident.status !== 'open') return undefined;
+  return { persons: [], facts: describeAlarm(owed, incident.locatedBy === undefined ? undefined : incident.location) };
 }
 
 async function readCalloutTables(read: ReadView) {
@@ -62,13 +69,14 @@ async function readLoanTables(read: ReadView) {
 export async function addressAlert(
   owed: AlertOwed,
   read: ReadView,
+  load: LoadNow,
   now: Instant,
 ): Promise<AddressedNotice | undefined> {
   // An upgrade schedules the kinds that use this for the whole past, which must not fill the list of undelivered alerts.
   const isStale = msOf(now) >= alertExpiryOf(owed);
   switch (owed.kind) {
     case 'alarm':
-      return addressAlarm(owed, await readCalloutTables(read));
+      return describeOpenAlarm(owed, load);
     case 'call-for-help':
       return addressCallForHelp(owed, await readCalloutTables(read), now);
     case 'vote-closes':

@@ -1,29 +1,17 @@
 // Sends alerts. The obligation runner calls it as if it were the command executor. It returns as soon as it has claimed
 // a round, and then sends in the background. So a slow receiver delays neither the other receivers nor the next alarm.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readCommunity, communityView, pickNoticeLanguage } from '#community';
-import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Clock } from '#kernel';
-import { noticesView } from '../../notices/index.ts';
-import { runInSteps, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
+import { derivedId, Rejection, SYSTEM_ACTOR } from '#kernel';
+import { unlessLagging, type CommandExecutor, type Submission } from '#runtime';
 import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
 import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type SendResult } from '../alert.ts';
-import { alertsView } from '../alerts.view.ts';
-import { addressAlert, type ReadView } from './addressing.ts';
-import { buildPushMessage, buildWebhookPayload } from './messages.ts';
 import { RESPONSE_TIMEOUT_MS } from './http-post.ts';
-import { findWaitingReceivers, type Receiver } from './receivers.ts';
+import type { Receiver } from './receivers.ts';
+import { prepareRound, type PendingSend, type Round, type RoundParts } from './round.ts';
 import { PUSH_KEY, WebPush } from './web-push.ts';
-import type { WebhookTarget } from '../webhook-option/index.ts';
-import { sendWebhook } from './webhook.ts';
 
-export interface DispatcherParts {
-  readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed'>;
-  readonly views: Views;
-  readonly log: { head(): { readonly position: number } };
-  readonly secrets: Pick<Secrets, 'open' | 'key'>;
-  readonly clock: Clock;
-  readonly site: { readonly url: string };
-  readonly webhooks: readonly WebhookTarget[];
+export interface DispatcherParts extends RoundParts {
+  readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed' | 'folds'>;
   /** A unique id for this process, which changes every time the service starts. */
   readonly run: string;
   /** Called with errors in the service itself, as opposed to failures at a receiver. The next round tries again. */
@@ -35,18 +23,6 @@ const BATCH = 50;
 const PACE = 100;
 /** No send starts in the last `MARGIN` ms of a round, so that every result is recorded before the next round. */
 const MARGIN = RESPONSE_TIMEOUT_MS + 2_000;
-
-interface PendingSend {
-  readonly to: Receiver;
-  readonly send: () => Promise<SendResult>;
-}
-
-interface Round {
-  /** What the list of undelivered alerts calls the alert. */
-  readonly title: string;
-  readonly errands: readonly PendingSend[];
-  readonly isObsolete?: true;
-}
 
 const toDelivery = (to: Receiver, outcome: SendResult): Delivery => ({
   receiver: to.receiver,
@@ -75,10 +51,10 @@ export class Dispatcher {
    */
   async execute({ command, commandId }: Submission): Promise<{ readonly position: number }> {
     const { owed } = command as TakeAlertRound;
-    const round = await this.prepareRound(owed);
+    const round = await prepareRound(owed, this.parts, this.push);
     // An empty round finishes an obsolete alert, which may have no event left to discharge it. A vote always has one.
     const mustFinish = round.isObsolete && owed.kind !== 'vote-closes';
-    if (owed.round === 1 && round.errands.length === 0 && !mustFinish) return { position: 0 };
+    if (owed.round === 1 && round.errands.length === 0 && !round.findLate && !mustFinish) return { position: 0 };
     // Derive a command id that is unique to this process. The obligation's id is the same on every replica, so each
     // would take another's claim for its own retry, and all would send.
     const id = derivedId(commandId, this.parts.run);
@@ -101,50 +77,28 @@ export class Dispatcher {
     await this.push.close();
   }
 
-  private async prepareRound(owed: AlertOwed): Promise<Round> {
-    const { views, log, clock, site, webhooks } = this.parts;
-    const { position } = log.head();
-    const read: ReadView = async (view) => (await views.read(view, { asOf: position, waitFor: position })).tables;
-    const [about, community, alerts, notices] = await Promise.all([
-      addressAlert(owed, read, instantOf(clock.now())),
-      read(communityView),
-      read(alertsView),
-      read(noticesView),
-    ]);
-    const here = readCommunity(community);
-    if (!about || !here) return { title: '', errands: [], isObsolete: true };
-
-    const place = { timeZone: here.timeZone, url: site.url };
-    const sendToReceiver = async (to: Receiver): Promise<SendResult> => {
-      if ('webhook' in to)
-        return sendWebhook(
-          to.webhook,
-          owed.alert,
-          buildWebhookPayload(to.webhook, owed, about, pickNoticeLanguage(here.language), place),
-        );
-      if (!to.device) return { cause: 'NoDevice' };
-      const { device, person } = to;
-      const [endpoint, p256dh, auth] = [device.endpoint, device.p256dh, device.auth].map((sealed) =>
-        this.parts.secrets.open(sealed),
-      );
-      // Decryption fails once the person's key has been destroyed.
-      if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
-      const chosen = notices.contact.get(person)?.language ?? null;
-      const language = pickNoticeLanguage(chosen, device.language ?? null, here.language);
-      return this.push.send({ endpoint, p256dh, auth }, buildPushMessage(owed, about, language, place, clock.now()));
-    };
-    const receivers = await runInSteps(findWaitingReceivers(owed, about, alerts, webhooks));
-    const title = owed.kind === 'vote-closes' ? '' : about.facts.title;
-    return { title, errands: receivers.map((to) => ({ to, send: () => sendToReceiver(to) })) };
+  /** Keeps asking while a view is being built. Undefined if the round runs out first; the next one then goes on. */
+  private async awaitLateSends(
+    find: () => Promise<readonly PendingSend[]>,
+    hasTime: () => boolean,
+  ): Promise<readonly PendingSend[] | undefined> {
+    do {
+      const found = await unlessLagging(find());
+      if (found) return found;
+      await sleep(PACE);
+    } while (hasTime());
+    return undefined;
   }
 
   /**
    * Sends to all receivers in batches. Results are recorded as they arrive, so that a page can show them while a slow
    * receiver is still pending.
    */
-  private async sendAll(owed: AlertOwed, { title, errands }: Round, id: string): Promise<void> {
+  private async sendAll(owed: AlertOwed, { title, errands: known, findLate }: Round, id: string): Promise<void> {
     const { clock } = this.parts;
     const lastStart = clock.monotonic() + roundDurationMs(owed.round) - MARGIN;
+    const hasTime = () => !this.stopping && clock.monotonic() < lastStart;
+    const errands = [...known];
     const answers: Delivery[] = [];
     const underWay = new Set<Promise<void>>();
     let [begun, settled, records] = [0, 0, 0];
@@ -159,11 +113,26 @@ export class Dispatcher {
       underWay.add(sending);
       begun += 1;
     };
-    const mayStartMoreSends = () => begun < errands.length && !this.stopping && clock.monotonic() < lastStart;
+    let knowsAll = !findLate;
+    if (findLate) {
+      const finding = this.awaitLateSends(findLate, hasTime)
+        .then((late) => {
+          errands.push(...(late ?? []));
+          knowsAll = late !== undefined;
+        }, this.parts.failed)
+        .finally(() => underWay.delete(finding));
+      underWay.add(finding);
+    }
+    const mayStartMoreSends = () => begun < errands.length && hasTime();
     do {
       if (mayStartMoreSends()) errands.slice(begun, begun + BATCH).forEach(startSend);
       await (mayStartMoreSends() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
-      const body: RecordDeliveries = { owed, title, deliveries: answers.splice(0), isLast: settled === errands.length };
+      const body: RecordDeliveries = {
+        owed,
+        title,
+        deliveries: answers.splice(0),
+        isLast: knowsAll && settled === errands.length,
+      };
       if (body.deliveries.length > 0 || body.isLast)
         await this.runCommand('RecordDeliveries', body, derivedId(id, String((records += 1))));
       if (body.isLast) return;

@@ -8,7 +8,8 @@ async function refreshAlarmCopy(): Promise<void> {
   const reader = /data-reader="([^"]+)"/.exec(html)?.[1];
   if (!answer.ok || reader === undefined) return;
   await forgetCopiesExcept(reader);
-  if (reader === 'nobody') return;
+  // During a rebuild the page lacks its sites, and must not replace a copy that has them.
+  if (reader === 'nobody' || /<div[^>]* data-incomplete/.test(html)) return;
   await cacheOfflinePage('alarm', reader, { html, headers: answer.headers });
   await navigator.serviceWorker.register(workerAddress('alarm'), { scope: '/alarm' });
 }

@@ -1,0 +1,37 @@
+// Stands in for an open incident's page while the views are being rebuilt: what is wrong, where, and what to do first.
+import { CatchingUpNote } from '#web/catching-up.tsx';
+import type { Visit } from '#web/visit.ts';
+import { INCIDENT_KINDS } from '../incident.events.ts';
+import type { KnownIncident } from '../incident.ts';
+import { EmergencyCallButton, PlanAdvice, SafetyAdvice, type Advice } from './advice.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly incident: KnownIncident;
+  readonly plan: Advice | undefined;
+  readonly number: string | null;
+  readonly progress: number | undefined;
+}
+
+export function AlarmRaisedPage({ visit, incident, plan, number, progress }: Props) {
+  const { incidents: words, catchingUp } = visit.words;
+  const kinds = INCIDENT_KINDS.filter((kind) => incident.alertedAt[kind] !== undefined);
+  return (
+    <div class="alarm night">
+      <p class="where">
+        <b>{incident.location}</b>
+      </p>
+      <h1>
+        <b>{words.alarm.recorded}:</b> {kinds.map((kind) => words.kinds[kind]).join(', ')}
+      </h1>
+      {kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
+      {kinds.map((kind) => (
+        <SafetyAdvice visit={visit} kind={kind} number={number} />
+      ))}
+      <PlanAdvice visit={visit} plan={plan} />
+      <p>{words.alarm.mayBeLate}</p>
+      <CatchingUpNote visit={visit} progress={progress} />
+      <p>{catchingUp.reloads}</p>
+    </div>
+  );
+}

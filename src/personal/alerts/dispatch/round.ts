@@ -1,0 +1,86 @@
+// Prepares one round of an alert: what to send, and to whom.
+import { charter, CHARTER_STREAM, communityView, pickNoticeLanguage, type LoadNow } from '#community';
+import { instantOf, type Clock } from '#kernel';
+import { findAlarmRecipients, noticesView, type AddressedNotice } from '../../notices/index.ts';
+import { runInSteps, type CommandExecutor, type Secrets, type Views } from '#runtime';
+import { alertProgressFold, alertStream, type AlertOwed, type SendResult } from '../alert.ts';
+import { alertsView } from '../alerts.view.ts';
+import { addressAlert, type ReadView } from './addressing.ts';
+import { buildPushMessage, buildWebhookPayload } from './messages.ts';
+import { findWaitingPeople, findWaitingWebhooks, type Receiver, type WaitingPerson } from './receivers.ts';
+import type { WebPush } from './web-push.ts';
+import type { WebhookTarget } from '../webhook-option/index.ts';
+import { sendWebhook } from './webhook.ts';
+
+export interface RoundParts {
+  readonly executor: Pick<CommandExecutor, 'folds'>;
+  readonly views: Views;
+  readonly log: { head(): { readonly position: number } };
+  readonly secrets: Pick<Secrets, 'open' | 'key'>;
+  readonly clock: Clock;
+  readonly site: { readonly url: string };
+  readonly webhooks: readonly WebhookTarget[];
+}
+
+export interface PendingSend {
+  readonly to: Receiver;
+  readonly send: () => Promise<SendResult>;
+}
+
+export interface Round {
+  /** What the list of undelivered alerts calls the alert. */
+  readonly title: string;
+  readonly errands: readonly PendingSend[];
+  /** Finds an alarm's push messages. They need views, so the round begins without them. @throws Rejection ViewLagging */
+  readonly findLate?: () => Promise<readonly PendingSend[]>;
+  readonly isObsolete?: true;
+}
+
+export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: WebPush): Promise<Round> {
+  const { executor, views, log, secrets, clock, site, webhooks } = parts;
+  const { position } = log.head();
+  const read: ReadView = async (view) => (await views.read(view, { asOf: position, waitFor: position })).tables;
+  const load: LoadNow = (fold, stream) => executor.folds.load(fold, stream).state;
+  const address = () => addressAlert(owed, read, load, instantOf(clock.now()));
+  const [about, here] = [await address(), load(charter, CHARTER_STREAM)];
+  if (!about || here.status === 'absent') return { title: '', errands: [], isObsolete: true };
+  const place = { timeZone: here.timeZone, url: site.url };
+  const progress = load(alertProgressFold, alertStream(owed.alert));
+
+  const toWebhooks = findWaitingWebhooks(owed, about, progress, webhooks).map((to) => ({
+    to,
+    send: () =>
+      sendWebhook(
+        to.webhook,
+        owed.alert,
+        buildWebhookPayload(to.webhook, owed, about, pickNoticeLanguage(here.language), place),
+      ),
+  }));
+
+  const toPeople = async (notice: AddressedNotice): Promise<PendingSend[]> => {
+    const [alerts, notices] = await Promise.all([read(alertsView), read(noticesView)]);
+    const sendTo = async ({ device, person }: WaitingPerson): Promise<SendResult> => {
+      if (!device) return { cause: 'NoDevice' };
+      const [endpoint, p256dh, auth] = [device.endpoint, device.p256dh, device.auth].map((sealed) =>
+        secrets.open(sealed),
+      );
+      // Decryption fails once the person's key has been destroyed.
+      if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
+      const chosen = notices.contact.get(person)?.language ?? null;
+      const language = pickNoticeLanguage(chosen, device.language ?? null, here.language);
+      return push.send({ endpoint, p256dh, auth }, buildPushMessage(owed, notice, language, place, clock.now()));
+    };
+    const people = await runInSteps(findWaitingPeople(owed, notice, progress, alerts));
+    return people.map((to) => ({ to, send: () => sendTo(to) }));
+  };
+
+  const title = owed.kind === 'vote-closes' ? '' : about.facts.title;
+  if (owed.kind !== 'alarm') return { title, errands: [...toWebhooks, ...(await toPeople(about))] };
+  const findLate = async () => {
+    const recipients = findAlarmRecipients(owed, await read(communityView));
+    // The incident may have been closed or located during the wait.
+    const current = await address();
+    return current ? toPeople({ ...current, ...recipients }) : [];
+  };
+  return { title, errands: toWebhooks, findLate };
+}
