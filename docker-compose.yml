@@ -96,6 +96,9 @@ services:
     restart: unless-stopped
     # It does not wait for the service, so that visitors see "Back shortly" meanwhile.
     depends_on: [town]
+    environment:
+      # Compose makes the container anew when a variable changes, but not always when the text of a config does.
+      DOMAIN: ${DOMAIN:-localhost}
     configs:
       - source: caddy
         target: /etc/caddy/Caddyfile
@@ -106,6 +109,7 @@ services:
     networks: [online]
     volumes:
       - caddy:/data
+      # Read only at the start, so the manual's upgrade restarts Caddy.
       - ./deploy/site.caddy:/etc/caddy/site.caddy:ro
 
   eventstoredb:

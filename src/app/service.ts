@@ -264,7 +264,10 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
   };
 }
 
-function registerGauges({ metrics, log, readiness, executor, obligations }: Runtime, readers: FeedReaders): void {
+function registerGauges(
+  { metrics, log, readiness, executor, obligations, backups }: Runtime,
+  readers: FeedReaders,
+): void {
   metrics.registerGauges({
     logPosition: () => log.head().position,
     logLagSeconds: () => log.status().lag / 1000,
@@ -273,6 +276,7 @@ function registerGauges({ metrics, log, readiness, executor, obligations }: Runt
     feedReaders: () => readers.count,
     overdueObligations: () => obligations.status().overdue,
     ready: () => readiness.report().ready,
+    backupAgeSeconds: backups && (() => backups.ageInSeconds()),
   });
 }
 

@@ -4,6 +4,7 @@ import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALARM_VIEWS } from '#personal/alerts';
 import { listBackups } from './backups/backup-files.ts';
+import { areBackupsGone } from './backups/last-backup.ts';
 import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
 import { errorCodeOf, SimulatedClock, systemClock, type Clock } from '#kernel';
@@ -70,15 +71,28 @@ function ensureWritableDirectory(directory: string, flag: string): void {
   }
 }
 
+/** Whether neither this machine nor the cluster has a log. @throws LogUnavailable */
+async function isLogAbsent({ eventLog, data, namespace }: Config): Promise<boolean> {
+  if (existsSync(logFileIn(data))) return false;
+  if (eventLog === 'sqlite') return true;
+  const { isNamespaceEmpty } = await import('#engine/event-log/eventstoredb');
+  return isNamespaceEmpty(eventLog, namespace);
+}
+
 /** Starting afresh would look healthy, and make new keys that stand in the way of the restore. */
-async function assertLogIsNotLost({ eventLog, data, backups }: Config): Promise<void> {
-  if (eventLog !== 'sqlite' || backups === undefined || existsSync(logFileIn(data))) return;
+async function assertLogIsNotLost(config: Config): Promise<void> {
+  const { eventLog, data, backups } = config;
+  if (backups === undefined) return;
   const newest = (await listBackups(backups).catch(() => [])).findLast(({ isFinished }) => isFinished);
-  if (newest)
-    throw new ConfigError([
-      `${data} has no log, but there are backups. To bring the community back, run: biolithic restore ${newest.directory} --data ${data}`,
-      `To start a new one instead, move ${backups} away, or name another directory with --backups`,
-    ]);
+  if (!newest || !(await isLogAbsent(config))) return;
+  const [lost, options] =
+    eventLog === 'sqlite'
+      ? [`${data} has no`, '']
+      : [`Neither the cluster nor ${data} has a`, ', with the same --event-log, --secrets and --evidence'];
+  throw new ConfigError([
+    `${lost} log, but there are backups. To bring the community back, run: biolithic restore ${newest.directory} --data ${data}${options}`,
+    `To start a new one instead, move ${backups} away, or name another directory with --backups`,
+  ]);
 }
 
 /**
@@ -97,7 +111,8 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   if (existsSync(config.secrets)) ensureWritableDirectory(config.secrets, '--secrets');
   const clock = given ?? (simulated ? new SimulatedClock(SIMULATED_START) : systemClock);
   const backups = nightlyTargetOf(config);
-  if (clock.kind === 'system' && backups !== undefined) ensureWritableDirectory(backups, '--backups');
+  if (clock.kind === 'system' && backups !== undefined && !(await areBackupsGone(config.data, backups)))
+    ensureWritableDirectory(backups, '--backups');
   const blobs = await openBlobsDirectory(config.evidence);
   const log = await openLog(config, clock, observer);
   try {

@@ -60,7 +60,7 @@ async function compareLocalCopyWithCluster(config: Config): Promise<void> {
   const reader = openConfiguredLog(config);
   const progress = new Progress('Comparing with the cluster', 'events');
   try {
-    const { compared, difference } = await compareWithCluster(config.eventLog, reader, (done, of) =>
+    const { compared, behind, difference } = await compareWithCluster(config.eventLog, reader, (done, of) =>
       progress.update(done, of),
     );
     if (difference)
@@ -68,7 +68,12 @@ async function compareLocalCopyWithCluster(config: Config): Promise<void> {
         'CopyDiffers',
         `position ${difference.position}, stream ${difference.stream}: ${difference.what}. Keep this copy, and see "If the cluster loses events" in the operations manual`,
       );
-    printLine(`The copy is what the cluster holds: ${progress.end(compared)}.`);
+    const checked = progress.end(compared);
+    printLine(
+      behind === undefined
+        ? `The copy is what the cluster holds: ${checked}.`
+        : `The copy is behind: it lacks the last ${formatNumber(behind)} of the cluster’s ${formatNumber(compared + behind)} events. The rest match: ${checked}.`,
+    );
   } finally {
     reader.close();
   }

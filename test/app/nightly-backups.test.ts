@@ -240,3 +240,45 @@ test('a service whose data is deleted takes no more commands, and does not start
   await expect(start()).rejects.toThrow(`biolithic restore ${at('backups', kept()[0]!)} --data ${at('data')}`);
   expect(existsSync(at('data'))).toBe(false);
 });
+
+test('while the backups’ disk is not mounted, stewards are warned and nothing is written in its place', async () => {
+  await nights(1);
+  await here.close();
+  renameSync(at('backups'), at('drawer'));
+  here = await start();
+  await nights(1);
+  expect(existsSync(at('backups'))).toBe(false);
+  expect(await today()).toContain('All earlier backups are gone from their folder');
+  renameSync(at('drawer'), at('backups'));
+  await passes({ hours: 1 });
+  expect(days()).toEqual(['07-02', '07-03']);
+  expect(await today()).toContain('Last full backup: today');
+});
+
+test('a newly named directory may be empty', async () => {
+  await nights(1);
+  await here.close();
+  here = await startTestService({ data: at('data'), clock, argv: ['--backups', at('larger')] });
+  await nights(1);
+  expect(readdirSync(at('larger'))).toHaveLength(1);
+});
+
+test('stewards see the last copy elsewhere, and are warned if there is none from the last three days', async () => {
+  writeFileSync(at('backups/last-copy'), 'never\n');
+  expect(await today()).toContain('No copy elsewhere has succeeded yet');
+  writeFileSync(at('backups/last-copy'), `${FOUNDED}\n`);
+  await passes({ days: 3 });
+  expect(await today()).toContain('Last copy elsewhere:');
+  expect(await today()).not.toContain('days old');
+  await nights(1);
+  expect(await today()).toContain('The last copy elsewhere is 4 days old');
+});
+
+test('a metric gives the age of the last backup', async () => {
+  const age = async () =>
+    /^biolithic_backup_age_seconds (.+)$/m.exec(await (await fetch(`${here.url}/metrics`)).text())?.[1];
+  expect(await age()).toBe('+Inf');
+  await nights(1);
+  await passes({ hours: 2 });
+  expect(await age()).toBe('7200');
+});

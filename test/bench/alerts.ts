@@ -1,8 +1,9 @@
-// How long the first alert takes to leave, from the request that raises the alarm, while the mail runner is busy.
+// How long the first alert takes to leave, from the request that raises the alarm, while the service is busy.
 import { randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { SigningIssuer } from '#engine/http/signing';
 import { ALARM_KINDS } from '#defence/incidents';
 import { derivedId, instantOf, type Event } from '#kernel';
@@ -13,8 +14,9 @@ import { smtpServer } from '../support/smtp-server.ts';
 import { done } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
-import { stated, type Emit } from './harness.ts';
-import { configOf, newDirectory, startProduct } from './product.ts';
+import { stated, type BenchOptions, type Emit } from './harness.ts';
+import { configOf, filledStore, newDirectory, startProduct, Voters } from './product.ts';
+import { keepStore, TOWN } from './stores.ts';
 
 /** Each is owed a letter about a vote. Half of these letters may go out before the last alarm. */
 const MEMBERS = 2_000;
@@ -59,33 +61,45 @@ async function addMembers(data: string): Promise<void> {
   await stores.close();
 }
 
-/** The receiver is a webhook, because push messages cannot go to loopback. The first alarm also loads the libraries. */
+/** The receiver is a webhook, because push messages cannot go to loopback. */
+async function startWithSiren(data: string, variables: object, waitsUntilReady = true) {
+  const siren = createServer((_request, response) => response.end()).listen(0, '127.0.0.1');
+  await once(siren, 'listening');
+  const secret = `whsec_${randomBytes(32).toString('base64')}`;
+  const settings = {
+    ...variables,
+    BIOLITHIC_WEBHOOKS: `http://127.0.0.1:${(siren.address() as AddressInfo).port}/#secret=${secret}&only=alarm`,
+  };
+  // The product takes its variables from this process.
+  Object.assign(process.env, settings);
+  const product = await startProduct(data, { waitsUntilReady });
+  for (const name of Object.keys(settings)) delete process.env[name];
+  return { product, siren };
+}
+
+/** The time from the request to the webhook, in ms. The first alarm also loads the libraries. */
+async function timeAlarm(url: string, token: string, kind: string, siren: Server): Promise<number> {
+  const began = performance.now();
+  const rung = once(siren, 'request').then(() => performance.now() - began);
+  await done(url, 'POST', '/incidents', { token, body: { kind } });
+  return rung;
+}
+
 export async function firstAlert(emit: Emit): Promise<void> {
   const data = newDirectory();
   const founded = await foundTown(data);
   await addMembers(data);
   const mail = await smtpServer();
-  const siren = createServer((_request, response) => response.end()).listen(0, '127.0.0.1');
-  await once(siren, 'listening');
-  const secret = `whsec_${randomBytes(32).toString('base64')}`;
-  const settings = {
+  const { product, siren } = await startWithSiren(data, {
     BIOLITHIC_MAIL: `smtp://127.0.0.1:${mail.port}?from=town@quay.example`,
-    BIOLITHIC_WEBHOOKS: `http://127.0.0.1:${(siren.address() as AddressInfo).port}/#secret=${secret}`,
-  };
-  // The product takes its variables from this process.
-  Object.assign(process.env, settings);
-  const product = await startProduct(data);
-  for (const name of Object.keys(settings)) delete process.env[name];
+  });
 
   const town = founded.at(`http://127.0.0.1:${product.port}`);
   await town.proposal('lamps-out', []);
   await until(() => mail.taken.length > 0, 'the first letter');
   const times: number[] = [];
   for (const kind of ALARM_KINDS) {
-    const began = performance.now();
-    const rung = once(siren, 'request').then(() => performance.now() - began);
-    await done(town.url, 'POST', '/incidents', { token: town.zara.token, body: { kind } });
-    const time = await rung;
+    const time = await timeAlarm(town.url, town.zara.token, kind, siren);
     if (MEMBERS - mail.taken.length >= WAITING) times.push(time);
   }
   await product.stop();
@@ -95,5 +109,27 @@ export async function firstAlert(emit: Emit): Promise<void> {
   emit(
     stated('defence/first-alert', 'ms', Math.max(...times), times.length, ['at most', 1_000]),
     'The slowest alarm, while a thousand letters wait',
+  );
+}
+
+/** The first alarm is raised as soon as the service listens, and the others as the build goes on. */
+export async function firstAlertDuringBuild({ quick, keep }: BenchOptions, emit: Emit): Promise<void> {
+  const events = quick ? 100_000 : 1_000_000;
+  const data = await keepStore(`unbuilt-${events}`, () => filledStore({ ...TOWN, events }), keep);
+  const token = (await Voters.of(data, 1)).token(0);
+  const { product, siren } = await startWithSiren(data, {}, false);
+  const url = `http://127.0.0.1:${product.port}`;
+  const times: number[] = [];
+  for (const kind of ALARM_KINDS) {
+    times.push(await timeAlarm(url, token, kind, siren));
+    await sleep(events / 200);
+  }
+  const report = await (await fetch(`${url}/health/ready`)).text();
+  await product.stop();
+  siren.close();
+  if (!report.includes('building')) throw new Error('the views were built before the last alarm');
+  emit(
+    stated('defence/first-alert-during-build', 'ms', Math.max(...times), times.length, ['at most', 2_000]),
+    `The slowest alarm, while all views of ${events} events are built`,
   );
 }

@@ -1,5 +1,5 @@
 // How soon the first alert leaves, and what the defence page costs at a million refusals against ten thousand.
-import { firstAlert } from './alerts.ts';
+import { firstAlert, firstAlertDuringBuild } from './alerts.ts';
 import { compared, interleaved, type Bench, type BenchOptions, type Emit } from './harness.ts';
 import { servingSecondsOf, startProduct, Voters } from './product.ts';
 import { prepareStore } from './stores.ts';
@@ -45,6 +45,7 @@ export const bench: Bench = {
   name: 'defence',
   async run(options, emit) {
     await firstAlert(emit);
+    await firstAlertDuringBuild(options, emit);
     await pageGrowth(options, emit);
   },
 };

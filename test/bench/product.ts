@@ -162,7 +162,7 @@ export async function listening(child: ChildProcess, pattern: RegExp): Promise<n
  */
 export async function startProduct(
   data: string,
-  { isRateLimited = false, isExample = false, root = ROOT } = {},
+  { isRateLimited = false, isExample = false, waitsUntilReady = true, root = ROOT } = {},
 ): Promise<Running> {
   const began = performance.now();
   const flags = [
@@ -179,7 +179,7 @@ export async function startProduct(
   ];
   const child = spawn(join(root, 'bin/biolithic'), ['start', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] });
   const port = await listening(child, /(?:listens on|^Open) http:\/\/127\.0\.0\.1:(\d+)/);
-  await untilReady(`http://127.0.0.1:${port}`, 1_800_000);
+  if (waitsUntilReady) await untilReady(`http://127.0.0.1:${port}`, 1_800_000);
   return running(child, port, performance.now() - began);
 }
 

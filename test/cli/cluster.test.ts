@@ -1,5 +1,6 @@
 // The command line beside a replica: its copy of the log is compared with the cluster.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SYSTEM_ACTOR } from '#kernel';
@@ -15,20 +16,16 @@ journey();
 const place = temporaryDirectory();
 let server: TestServer;
 let replica: ServiceHere;
+let town: TestTown;
+
+const at = (...path: string[]): string => join(place.path, ...path);
+const SHARED = ['--secrets', at('secrets'), '--evidence', at('evidence')];
 
 beforeAll(async () => {
   server = await TestServer.start();
-  const argv = [
-    '--event-log',
-    server.connectionString,
-    '--shared',
-    '--secrets',
-    join(place.path, 'secrets'),
-    '--evidence',
-    join(place.path, 'evidence'),
-  ];
+  const argv = ['--event-log', server.connectionString, '--shared', ...SHARED];
   replica = await startTestService({ data: join(place.path, 'replica'), argv });
-  await TestTown.found(replica);
+  town = await TestTown.found(replica);
 });
 
 afterAll(async () => {
@@ -51,6 +48,43 @@ test('what a process does is traced to the command that caused it', () => {
     .map(({ metadata }) => JSON.parse(Buffer.from(metadata).toString()));
   const caused = traces.filter(({ command, $correlationId }) => command !== $correlationId);
   expect(new Set(caused.map(({ actor }) => actor))).toEqual(new Set([SYSTEM_ACTOR]));
+});
+
+const backup = (): string => at('backups', readdirSync(at('backups'))[0]!);
+
+test('a backup that the cluster has outgrown is reported as behind, and by how much', async () => {
+  expect(await biolithic('backup', '--all', at('backups'), '--data', replica.data, ...SHARED)).toMatchObject({
+    code: 0,
+  });
+  for (const name of ['Meridian', 'Aurelia']) await town.party('external', name);
+  const { stdout } = await biolithic('verify', 'log', '--data', backup(), '--event-log', server.connectionString);
+  expect(stdout).toContain(`lacks the last 2 of the cluster’s ${await town.head()} events`);
+});
+
+const startBesideBackups = ({ connectionString }: TestServer, data: string) =>
+  startTestService({
+    data,
+    argv: ['--event-log', connectionString, '--shared', ...SHARED, '--backups', at('backups')],
+  });
+
+test('beside backups, a new replica of a living cluster starts', async () => {
+  const second = await startBesideBackups(server, at('second'));
+  const { isFounded } = second.service;
+  await second.close();
+  expect(isFounded).toBe(true);
+});
+
+test('beside backups, no service starts on an empty cluster, which stays free for the restore', async () => {
+  const empty = await TestServer.start();
+  try {
+    await expect(startBesideBackups(empty, at('lost'))).rejects.toThrow(`biolithic restore ${backup()}`);
+    expect(existsSync(at('lost'))).toBe(false);
+    expect(
+      await biolithic('restore', backup(), '--data', at('lost'), '--event-log', empty.connectionString, ...SHARED),
+    ).toMatchObject({ code: 0 });
+  } finally {
+    await empty.stop();
+  }
 });
 
 test('a copy that differs is reported with the first differing event and what to do', async () => {

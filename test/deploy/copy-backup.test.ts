@@ -1,17 +1,20 @@
 // The manual's encrypted copy: restic takes the newest backup, and a town comes back from that alone.
-import { execFile, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { execFile, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { msOfDuration } from '#kernel';
+import { readLastCopy } from '#app/backups/last-backup.ts';
+import { INSTANT, msOfDuration } from '#kernel';
 import { biolithic } from '../cli/biolithic.ts';
 import { SteeredClock } from '../engine/runtime/service.ts';
 import { done } from '../support/requests.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { TestTown } from '../support/town.ts';
+import { until } from '../support/until.ts';
 
 const SCRIPT = fileURLToPath(new URL('../../deploy/copy-backup', import.meta.url));
 const resticTest = spawnSync('restic', ['version']).status === 0 ? test : test.skip;
@@ -21,10 +24,14 @@ let here: ServiceHere | undefined;
 
 const at = (...path: string[]): string => join(files.path, ...path);
 
-function run(program: string, ...args: string[]) {
-  const restic = { RESTIC_REPOSITORY: at('elsewhere'), RESTIC_PASSWORD: 'mycelium' };
-  return promisify(execFile)(program, args, { env: { PATH: process.env['PATH'], HOME: files.path, ...restic } });
-}
+const environment = () => ({
+  PATH: process.env['PATH'],
+  HOME: files.path,
+  RESTIC_REPOSITORY: at('elsewhere'),
+  RESTIC_PASSWORD: 'mycelium',
+});
+
+const run = (program: string, ...args: string[]) => promisify(execFile)(program, args, { env: environment() });
 
 beforeEach(() => {
   files = temporaryDirectory();
@@ -51,7 +58,15 @@ resticTest('a town that has lost its disk comes back from the copy, with its his
   const longAgo = ['--time', '2020-01-01 06:00:00', at('data/secrets')];
   await run('restic', 'backup', '--host', 'old', '--tag', 'biolithic', ...longAgo);
   await run('restic', 'backup', '--tag', 'somebody-else', ...longAgo);
+  const killed = spawn('restic', ['backup', '--stdin'], { env: environment() });
+  await until(
+    () => readdirSync(at('elsewhere/locks')).some((name) => /^[0-9a-f]{64}$/.test(name)),
+    'the lock of a run that will be killed',
+  );
+  killed.kill('SIGKILL');
+  await once(killed, 'exit');
   await run(SCRIPT, at('data/backups'));
+  expect(await readLastCopy(at('data/backups'))).toMatch(INSTANT);
   expect(JSON.parse((await run('restic', 'snapshots', '--json')).stdout)).toMatchObject([
     { tags: ['somebody-else'] },
     { tags: ['biolithic'] },
@@ -93,4 +108,5 @@ test.each([
     code: 1,
     stderr: expect.stringContaining('has no full backup from the last two days'),
   });
+  expect(await readLastCopy(at('backups'))).toBe('never');
 });

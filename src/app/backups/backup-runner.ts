@@ -8,7 +8,14 @@ import { erasuresView } from '#personal/erasure';
 import { nightlyTargetOf } from '../config.ts';
 import type { SendingParts } from '../mail-runner.ts';
 import { listBackups } from './backup-files.ts';
-import { readLastBackupTime, readLastNightly, recordNightly, type NightlyRecord } from './last-backup.ts';
+import {
+  areBackupsGone,
+  readLastBackupTime,
+  readLastCopy,
+  readLastNightly,
+  recordNightly,
+  type NightlyRecord,
+} from './last-backup.ts';
 import type { NightlyJob } from './nightly-backup.ts';
 
 const WORKER = fileURLToPath(
@@ -50,6 +57,7 @@ export class BackupRunner implements Backups {
     const { config, logger } = this.parts;
     if (config.keepBackups > 0 && config.backups === undefined)
       logger.warn('no nightly backups are made: they hold the keys, so name a place for them with --backups');
+    void this.findLoss().then((reason) => reason && logger.error({ reason }, 'the nightly backups are gone'));
     this.timer = setInterval(() => void this.backUpIfDue(), LOOK_EVERY_MS).unref();
   }
 
@@ -73,8 +81,23 @@ export class BackupRunner implements Backups {
       last: await readLastBackupTime(config.data),
       isNightly,
       hasFailed: isNightly && (this.failedAt !== undefined || (await this.readLast())?.hasProblem === true),
+      areGone: (await this.findLoss()) !== undefined,
+      lastCopy: config.backups === undefined ? undefined : await readLastCopy(config.backups),
       overdueErasure: await this.findOverdueErasure(),
     };
+  }
+
+  /** The age of the last full backup, or Infinity if there is none. */
+  async ageInSeconds(): Promise<number> {
+    const last = await readLastBackupTime(this.parts.config.data);
+    return last === undefined ? Infinity : (this.parts.clock.now() - msOf(last)) / 1000;
+  }
+
+  /** What to tell the operator if the earlier backups are gone. A new one would land on the wrong disk, and hide that. */
+  private async findLoss(): Promise<string | undefined> {
+    const [{ data }, target] = [this.parts.config, nightlyTargetOf(this.parts.config)];
+    if (target === undefined || !(await areBackupsGone(data, target))) return undefined;
+    return `all earlier backups are gone from ${target}. Mount their disk, or start anew with: biolithic backup --all ${target} --data ${data}`;
   }
 
   private async readLast(): Promise<NightlyRecord | undefined> {
@@ -89,9 +112,12 @@ export class BackupRunner implements Backups {
     try {
       const at = instantOf(clock.now());
       if (!(await this.isDue(at))) return;
+      const loss = await this.findLoss();
+      if (loss !== undefined) throw new Error(loss);
+
       const problem = await runWorker({ data, secrets, evidence, target, keep, at }, this.stopping.signal);
       this.failedAt = undefined;
-      this.last = { at, hasProblem: problem !== '' };
+      this.last = { at, hasProblem: problem !== '', target };
       await recordNightly(data, this.last);
       if (problem === '') logger.info({ target }, 'the nightly backup was made');
       else logger.error({ reason: problem.slice(0, MAX_REASON_LENGTH) }, 'the nightly backup has a problem');
@@ -119,7 +145,7 @@ export class BackupRunner implements Backups {
     // A directory that cannot be read makes the nightly backup fail, which stewards are told.
     const [oldest] = config.backups === undefined ? [] : await listBackups(config.backups).catch(() => []);
     if (!oldest || !isOverdue(oldest.at)) return undefined;
-    const { tables } = await views.read(erasuresView, {});
+    const { tables } = await views.readUnlessBuilding(erasuresView);
     const erasures = [...tables.erasure.scan({ state: 'erased' })].map(({ at }) => at);
     return erasures
       .filter((at) => at >= oldest.at && isOverdue(at))

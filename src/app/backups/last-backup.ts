@@ -1,11 +1,14 @@
-// What a data directory remembers of its backups: the last full one, whoever made it, and the last nightly one.
+// What is remembered of backups: the last full one, whoever made it, the last nightly one, and the last copy elsewhere.
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INSTANT, type Instant } from '#kernel';
+import { listBackups } from './backup-files.ts';
 
 export interface NightlyRecord {
   readonly at: Instant;
   readonly hasProblem: boolean;
+  /** Where it went. Versions up to 1.0 did not note that. */
+  readonly target: string | undefined;
 }
 
 async function writeLines(file: string, lines: readonly string[]): Promise<void> {
@@ -29,10 +32,25 @@ export async function readLastBackupTime(data: string): Promise<Instant | undefi
   return INSTANT.test(at) ? at : undefined;
 }
 
-export const recordNightly = (data: string, { at, hasProblem }: NightlyRecord): Promise<void> =>
-  writeLines(join(data, 'last-nightly-backup'), [at, hasProblem ? 'problem' : 'ok']);
+export const recordNightly = (data: string, { at, hasProblem, target = '' }: NightlyRecord): Promise<void> =>
+  writeLines(join(data, 'last-nightly-backup'), [at, hasProblem ? 'problem' : 'ok', target]);
 
 export async function readLastNightly(data: string): Promise<NightlyRecord | undefined> {
-  const [at = '', outcome] = await readLines(join(data, 'last-nightly-backup'));
-  return INSTANT.test(at) ? { at, hasProblem: outcome !== 'ok' } : undefined;
+  const [at = '', outcome, target] = await readLines(join(data, 'last-nightly-backup'));
+  return INSTANT.test(at) ? { at, hasProblem: outcome !== 'ok', target } : undefined;
+}
+
+/** Whether a directory that got a nightly backup has none any more, as when its disk is not mounted. */
+export async function areBackupsGone(data: string, target: string): Promise<boolean> {
+  const last = await readLastNightly(data);
+  if (!last || (last.target ?? target) !== target) return false;
+  // A directory that cannot be read fails with its own reason.
+  const found = await listBackups(target).catch(() => undefined);
+  return found?.every(({ isFinished }) => !isFinished) ?? false;
+}
+
+/** Reads the note that `deploy/copy-backup` leaves beside the backups. Undefined if that script has never run. */
+export async function readLastCopy(backups: string): Promise<Instant | 'never' | undefined> {
+  const [at = ''] = await readLines(join(backups, 'last-copy'));
+  return at === 'never' || INSTANT.test(at) ? at : undefined;
 }

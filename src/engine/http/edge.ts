@@ -7,6 +7,7 @@ import type { DynamicModule, INestApplication, Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { LogController, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
+import { warnOfUntrustedProxy } from './requests/proxy-warning.ts';
 import { serveAssets } from './responses/assets.ts';
 import { installBodyParsers } from './requests/body.ts';
 import { CALLER } from './auth/caller.ts';
@@ -103,6 +104,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     () => app.get(Downloads, { strict: false }),
   );
   logRequests(server, logger);
+  warnOfUntrustedProxy(server);
   setTimeline(server, timeline);
   if (settings.docs) serveDocsPages(server, settings.docs);
   serveAssets(server);

@@ -117,6 +117,10 @@ export interface BackupStatus {
   readonly isNightly: boolean;
   /** Whether its latest attempt failed, found damage, or had to keep fewer. */
   readonly hasFailed: boolean;
+  /** Whether the directory of the nightly backups has lost them all. */
+  readonly areGone: boolean;
+  /** When a backup was last copied to another machine. Undefined if that was never tried. */
+  readonly lastCopy: Instant | 'never' | undefined;
   /** When somebody was erased whose name should have left the backups by now, and has not. */
   readonly overdueErasure: Instant | undefined;
 }

@@ -166,6 +166,12 @@ export const today = {
     failed: 'The nightly backup has a problem',
     ask: 'If the server fails, anything that is not backed up is lost. Ask the person who runs it to check the nightly backup.',
     sameDisk: 'A copy on the same disk does not survive the disk, so keep one elsewhere too.',
+    gone: 'All earlier backups are gone from their folder',
+    askForDisk: 'No new ones are being made. Ask the person who runs the server whether their disk is connected.',
+    copied: message<{ when: string }>('Last copy elsewhere: {when}.'),
+    oldCopy: message<{ days: number }>('The last copy elsewhere is {days} days old'),
+    noCopy: 'No copy elsewhere has succeeded yet',
+    askForCopy: 'If the server is lost, its backups go with it. Ask the person who runs it to check the copying.',
     erasedName: 'An erased name is still in a backup',
     deleteOlder: message<{ when: string }>(
       'Ask the person who runs the server to delete the backups from before the erasure ({when}).',

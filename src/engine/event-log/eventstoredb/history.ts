@@ -27,6 +27,8 @@ interface Difference {
 export interface Comparison {
   /** How many events matched. */
   readonly compared: number;
+  /** How many later events the cluster has, if any. */
+  readonly behind?: number;
   /** The first difference, if there is one. */
   readonly difference?: Difference;
 }
@@ -99,15 +101,19 @@ export async function assertNoRetention(
     throw new LogDiverged(`stream ${stream} was deleted or may lose events in the cluster: ${set.join(', ')} is set`);
 }
 
-/** Whether a restore into the namespace has been verified against its backup. @throws the client's errors */
-export async function isRestoreFinished(client: EventStoreDBClient, naming: StreamNaming): Promise<boolean> {
+/** @throws the client's errors */
+export async function hasEvents(client: EventStoreDBClient, stream: string): Promise<boolean> {
   try {
-    return (await collectEvents(client.readStream(naming.restored, { maxCount: 1 }), READ_TIMEOUT)).length > 0;
+    return (await collectEvents(client.readStream(stream, { maxCount: 1 }), READ_TIMEOUT)).length > 0;
   } catch (error) {
     if (error instanceof StreamNotFoundError) return false;
     throw error;
   }
 }
+
+/** Whether a restore into the namespace has been verified against its backup. @throws the client's errors */
+export const isRestoreFinished = (client: EventStoreDBClient, naming: StreamNaming): Promise<boolean> =>
+  hasEvents(client, naming.restored);
 
 /** Call this for a namespace whose first event was restored. @throws RestoreUnfinished, or the client's errors */
 export async function assertRestoreFinished(client: EventStoreDBClient, naming: StreamNaming): Promise<void> {
@@ -115,7 +121,7 @@ export async function assertRestoreFinished(client: EventStoreDBClient, naming: 
 }
 
 /**
- * Compares a local copy with the cluster, event by event, up to the copy's current head. Takes as long as reading $all.
+ * Compares a local copy with the cluster, event by event, and counts the events that it lacks. Takes as long as reading $all.
  * @param onProgress called periodically with the number of events compared and the total
  * @throws the client's errors
  */
@@ -128,13 +134,16 @@ export async function compareHistories(
   const total = copy.head().position;
   const mine = readCopiedEvents(copy, total);
   let expected = mine.next().value;
-  let compared = 0;
+  let [compared, behind] = [0, 0];
   const skipped = new Map<string, number>();
   for await (const [event, stream] of readNamespaceEvents(client, naming)) {
-    if (!expected) break;
     const foreign = skipped.get(stream) ?? 0;
     if (isForeign(event) && (event.type !== TOMBSTONE || (foreign > 0 && !copy.streamHead(stream)))) {
       skipped.set(stream, foreign + 1);
+      continue;
+    }
+    if (!expected) {
+      behind++;
       continue;
     }
     const what = describeDifference(expected, event, stream, foreign);
@@ -145,7 +154,7 @@ export async function compareHistories(
     expected = mine.next().value;
   }
   onProgress(compared, total);
-  if (!expected) return { compared };
+  if (!expected) return behind > 0 ? { compared, behind } : { compared };
   return {
     compared,
     difference: { position: expected.position, stream: expected.stream, what: 'the cluster does not have it' },

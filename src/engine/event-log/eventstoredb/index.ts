@@ -1,11 +1,12 @@
 // Opens the event log on EventStoreDB.
+import type { EventStoreDBClient } from '@eventstore/db-client';
 import { systemClock, type Clock } from '#kernel';
 import { LogFileRejected, LogUnavailable } from '../errors.ts';
 import type { LogReader } from '../event-log.ts';
 import { createOpeningAppend, type LogOpened } from '../log-opened.ts';
 import { openLocalCopy, type LocalCopyOptions } from '../sqlite/local-copy.ts';
 import { connect, disconnect } from './connection.ts';
-import { compareHistories, type Comparison } from './history.ts';
+import { compareHistories, hasEvents, type Comparison } from './history.ts';
 import { describeClientError } from './client-errors.ts';
 import { EventStoreDbLog } from './log.ts';
 import { StreamNaming } from './wire.ts';
@@ -79,9 +80,21 @@ export async function compareWithCluster(
   copy: Pick<LogReader, 'head' | 'readAll' | 'streamHead'> & { readonly namespace: string },
   onProgress: (compared: number, total: number) => void = () => {},
 ): Promise<Comparison> {
+  return readCluster(connectionString, (client) =>
+    compareHistories(client, new StreamNaming(copy.namespace), copy, onProgress),
+  );
+}
+
+/** Whether no log has been opened under this name. Writes nothing. @throws LogError, LogUnavailable */
+export function isNamespaceEmpty(connectionString: string, namespace: string): Promise<boolean> {
+  const opening = new StreamNaming(namespace).toClusterName(createOpeningAppend(namespace, 'system').stream);
+  return readCluster(connectionString, async (client) => !(await hasEvents(client, opening)));
+}
+
+async function readCluster<T>(connectionString: string, read: (client: EventStoreDBClient) => Promise<T>): Promise<T> {
   const client = connect(connectionString);
   try {
-    return await compareHistories(client, new StreamNaming(copy.namespace), copy, onProgress);
+    return await read(client);
   } catch (cause) {
     throw new LogUnavailable(`the cluster cannot be read: ${describeClientError(cause)}`, 'none', { cause });
   } finally {

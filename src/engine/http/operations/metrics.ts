@@ -17,6 +17,8 @@ export interface Gauges {
   /** How many obligations are overdue, by process. */
   overdueObligations(): Readonly<Record<string, number>>;
   ready(): boolean;
+  /** Absent where no backups are expected. */
+  readonly backupAgeSeconds?: (() => Promise<number>) | undefined;
 }
 
 const LATENCIES = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
@@ -139,10 +141,17 @@ export class Metrics implements ExecutorObserver {
       () => gauges.overdueObligations(),
     );
     this.registerGauge('biolithic_ready', '1 when ready.', () => (gauges.ready() ? 1 : 0));
+    if (gauges.backupAgeSeconds)
+      this.registerGauge('biolithic_backup_age_seconds', 'Time since the last full backup.', gauges.backupAgeSeconds);
   }
 
-  private registerGauge(name: string, help: string, read: () => number): void {
-    const gauge: Gauge = new Gauge({ name, help, registers: [this.registry], collect: () => gauge.set(read()) });
+  private registerGauge(name: string, help: string, read: () => number | Promise<number>): void {
+    const gauge: Gauge = new Gauge({
+      name,
+      help,
+      registers: [this.registry],
+      collect: async () => gauge.set(await read()),
+    });
   }
 
   private registerLabelledGauge(
