@@ -1,5 +1,6 @@
 // Governance: proposals, ballots, and the enactment of proposals that pass. Lists only what other areas use.
 export { toCalendarEntries, type Deadline } from './calendar/deadline.words.ts';
+export { holdersPathOf, listTermEnds, termDeadlines } from './calendar/terms.ts';
 export { decryptBallotBox, readBallotBox, tallyBallotBox, type BallotBox } from './counting/counting.ts';
 export { drawSecretOf } from './counting/draw-secrets.ts';
 export { closeResultContestPeriodOf } from './counting/enactment-delays.ts';
@@ -187,6 +188,7 @@ export { sessionsView } from './sessions/sessions.view.ts';
 export { showOfHandsRegistry } from './show-of-hands/index.ts';
 export { awaitsShowOfHands } from './show-of-hands/meeting.queries.ts';
 export { suspensionsRegistry } from './suspensions/index.ts';
+export type { BallotEvent } from './voting/ballot.ts';
 export type { Election } from './voting/election.ts';
 export { votingRegistry } from './voting/index.ts';
 export type { MarkEvent } from './voting/paper-mark.ts';

@@ -35,6 +35,7 @@ let iva: Browser;
 let [shed, proposal, incidentPage, afterVote] = ['', '', '', ''];
 
 async function restartWithout(isChanged: (file: string) => boolean): Promise<void> {
+  heldBuilds.shift()?.();
   await service.close();
   const views = join(files.path, 'views');
   for (const file of readdirSync(views).filter(isChanged)) rmSync(join(views, file));
@@ -145,7 +146,7 @@ describe('once the first views are built', () => {
   test('somebody who joins halfway is told so, and continues afterwards', async () => {
     const { body } = await town.does(town.zara, 'POST /invitations');
     const form = { code: String(body['code']), name: 'Noor', 'idempotency-key': randomUUID() };
-    const send = () => new Browser(service.url).send(`/invitations/${String(body['invitation'])}/acceptance`, form);
+    const send = () => new Browser(service.url).send(`/join/${String(body['invitation'])}`, form);
     expect(await send()).toMatchObject({ status: 202, text: expect.stringMatching(/Saved so far.*Continue/) });
     await finishBuilds();
     expect(await send()).toMatchObject({ status: 303 });

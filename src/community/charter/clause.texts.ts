@@ -39,7 +39,7 @@ export const clauses = {
   ),
   share: message<{ recipient: string; share: string }>('{share} to {recipient}'),
   ration: message<{ amount: string; materials: string; time: string }>(
-    'Within {time}, each member may take at most {amount} of {materials} to keep. Borrowing does not count. Lots measured another way can only be borrowed, unless they have a ration too.',
+    'Within {time}, each member may take at most {amount} of {materials} to keep. What is borrowed or given back does not count. Lots measured another way can only be borrowed, unless they have a ration too.',
   ),
   closes: message<{ attempts: string; within: string; materials: string; lasting: string }>(
     'Whoever is refused {attempts} times within {within} gets no {materials} for {lasting}.',

@@ -25,6 +25,7 @@ export const standing = {
     layDown: 'Step down',
     layDownOf: message<{ role: string }>('Step down: {role}'),
     indispensable: 'You cannot step down yet, because the community would have too few people in this role.',
+    staysOn: 'The term has ended. The role continues until a successor is elected.',
     successor: 'Propose a successor first',
     actsFor: message<{ party: string }>('Acts for {party}'),
     story: 'Membership',

@@ -124,17 +124,29 @@ export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boo
   return compare(add(arrival.arrived, change), offered) <= 0;
 }
 
-/** Lists each affected handover once for every quota, ration or share account that it counted against. */
-export const affectedHandoversByAccount = (trail: Trail) =>
-  affectedHandovers(trail).flatMap(({ lot, transfer, accounts }) =>
-    accounts.map((party) => ({ party, lot, transfer })),
+/**
+ * Lists each affected handover once for every quota, ration or share account that it counted against. A lot that was
+ * given back counts the other way, and cancels out its own taking.
+ */
+export function affectedHandoversByAccount(trail: Trail) {
+  const all = affectedHandovers(trail).flatMap(({ lot, transfer, accounts, frees, giver }) => [
+    ...accounts.map((party) => ({ party, lot, transfer, isReturn: false })),
+    ...(frees ? [{ party: giver.owner, lot: frees.lot, transfer: frees.transfer, isReturn: true }] : []),
+  ]);
+  return all.filter(
+    (one) =>
+      !all.some(
+        ({ party, transfer, isReturn }) =>
+          party === one.party && transfer === one.transfer && isReturn !== one.isReturn,
+      ),
   );
+}
 
 export function takingCorrectionEvents(trail: Trail, change: Quantity): AccountEvent[] {
   const carried = inBaseUnit(amountCarriedForward(trail, change));
-  return affectedHandoversByAccount(trail).map((taking) => ({
+  return affectedHandoversByAccount(trail).map(({ isReturn, ...taking }) => ({
     type: 'TakingCorrected',
-    data: { ...taking, change: carried },
+    data: { ...taking, change: isReturn ? negated(carried) : carried },
   }));
 }
 

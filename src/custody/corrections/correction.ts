@@ -59,6 +59,8 @@ export interface CorrectionContext extends TrailContext {
   readonly heldBy: Holder;
   /** Ids of the people who may confirm the correction. */
   readonly seconds: readonly string[];
+  /** Makes the receiver's ration count the corrected arrival, instead of what was sent. */
+  readonly shortfallEnd: readonly AccountEvent[];
 }
 
 type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
@@ -183,7 +185,12 @@ function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext):
   for (const booking of correctionBookings(trail, change)) {
     movement.book(lot.lot, { ...booking, ...defined({ reason }), partOf: { kind: 'correction', id } });
   }
-  return [correctionMadeEvent(terms, context), ...movement.events, ...takingCorrectionEvents(trail, change)];
+  return [
+    correctionMadeEvent(terms, context),
+    ...movement.events,
+    ...takingCorrectionEvents(trail, change),
+    ...context.shortfallEnd,
+  ];
 }
 
 function buildCorrectionTerms(

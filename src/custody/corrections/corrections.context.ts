@@ -2,15 +2,16 @@
 import { loadEligibleConfirmers } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { accountFold, accountStream } from '../limits/account.events.ts';
+import { accountFold } from '../limits/account.events.ts';
+import { loadShortfallEnd } from '../limits/freeing.ts';
 import { loadHolder } from '../lot-state/holder.ts';
 import { loadIntakeContext } from '../lots/intake.ts';
-import { lotStream } from '../lot-state/lot.events.ts';
+import { accountStream, lotStream } from '../lot-state/lot.events.ts';
 import { lotFold } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { affectedHandoversByAccount } from './correction-effects.ts';
 import type { CorrectionContext, TrailContext } from './correction.ts';
-import { entryPartyOf, loadTrail } from './history.ts';
+import { entryPartyOf, findArrivalDetails, loadTrail } from './history.ts';
 import { correctionRejections } from './rejections.ts';
 
 type EntryToCorrect = { readonly lot: string; readonly entry?: number | undefined; readonly proposedBy?: string };
@@ -29,5 +30,7 @@ export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): 
 export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: Act): CorrectionContext {
   const context = loadTrailContext(target, load, act);
   const heldBy = loadHolder(entryPartyOf(context.trail), context.charter, load);
-  return { ...context, heldBy, seconds: loadEligibleConfirmers(target.proposedBy ?? act.actor, load) };
+  const arrival = heldBy.kind === 'member' ? findArrivalDetails(context.trail) : undefined;
+  const shortfallEnd = arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
+  return { ...context, heldBy, shortfallEnd, seconds: loadEligibleConfirmers(target.proposedBy ?? act.actor, load) };
 }

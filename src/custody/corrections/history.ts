@@ -2,7 +2,14 @@
 import type { PartyId } from '#community';
 import { add, instantOf, negated, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { Load } from '#runtime';
-import { lotStream, type Arrival, type ClauseInForce, type LotId, type TransferId } from '../lot-state/lot.events.ts';
+import {
+  lotStream,
+  type Arrival,
+  type ClauseInForce,
+  type FreedRation,
+  type LotId,
+  type TransferId,
+} from '../lot-state/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import type { Booking, Cause } from '../lot-state/movement.events.ts';
 
@@ -41,6 +48,7 @@ interface Handover extends StepHeader {
   readonly arrival: Arrival;
   /** Ids of the quota and share accounts that the handover counted against. */
   readonly accounts: readonly string[];
+  readonly frees: FreedRation | undefined;
 }
 
 export type Step =
@@ -110,7 +118,7 @@ function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lo
     case 'CustodyOffered':
       return { ...signed, kind: 'offered' };
     case 'OfferAccepted': {
-      const { from, owner, transfer, material, reserved: accounts = [] } = data;
+      const { from, owner, transfer, material, frees, reserved: accounts = [] } = data;
       const { arrival = { arrived: lot.quantity }, occurredAt = instantOf(time) } = data;
       return {
         ...signed,
@@ -121,6 +129,7 @@ function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lo
         giver: { owner, custodian: from },
         arrival,
         accounts,
+        frees,
       };
     }
     case 'CustodyEntrusted':

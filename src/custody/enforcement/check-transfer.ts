@@ -28,6 +28,7 @@ import {
   type Taking,
   type Takings,
 } from '#community';
+import { withShortfall } from '../lot-state/quantities.ts';
 import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
 import { defined, massOf, refuse, ROLES, type Act, type Instant, type Quantity, type Rejection } from '#kernel';
 import { isOutside, type Holder } from '../lot-state/holder.ts';
@@ -80,6 +81,8 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
   readonly allotted?: AllocationUsage | undefined;
   /** If a member would take the community's material to keep: what they have taken under rations so far. */
   readonly rationed?: readonly Taking[] | undefined;
+  /** What was sent but did not arrive. Rations count it on top of `quantity`, because only the member says so. */
+  readonly shortfall?: Quantity | undefined;
   /** Whether a refusal may say what is left of a ration. Only that member and keepers may know. */
   readonly showsRation?: boolean;
   /**
@@ -123,6 +126,7 @@ export function toClauseInput(
     attempts = [],
     allotted,
     rationed,
+    shortfall,
   }: TransferCheck,
   at: Instant,
   keptIn = false,
@@ -133,7 +137,7 @@ export function toClauseInput(
     ...(takings ? { takings } : {}),
     ...(overdue ? { overdue } : {}),
     ...(allotted ? { allotted } : {}),
-    ...(rationed && quantity ? { rationed: { quantity, earlier: rationed } } : {}),
+    ...(rationed && quantity ? { rationed: { quantity: withShortfall(quantity, shortfall), earlier: rationed } } : {}),
   };
   return {
     act,

@@ -2,6 +2,7 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { loadCharterAndMembership } from '#community';
 import { DeciderHandler } from '#http';
+import { loadShortfallEnd } from '../limits/freeing.ts';
 import { loadHolder } from '../lot-state/holder.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { ExplainDifference } from './difference.commands.ts';
@@ -13,6 +14,10 @@ export class ExplainDifferenceHandler extends DeciderHandler(differenceDecider, 
   context: ({ transfer }, load, act, open) => {
     const { charter, membership } = loadCharterAndMembership(load, act);
     const difference = open.find((one) => one.transfer === transfer);
-    return { membership, giver: difference && loadHolder(difference.from, charter, load) };
+    return {
+      membership,
+      giver: difference && loadHolder(difference.from, charter, load),
+      shortfallEnd: difference ? loadShortfallEnd(difference.to, transfer, load) : [],
+    };
   },
 }) {}

@@ -1,7 +1,8 @@
 // If the amount that arrived is outside the tolerance, the giver must explain the difference. The explanation is
-// recorded but changes no quantity.
+// recorded but changes no stock.
 import type { Membership, PartyId } from '#community';
 import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
+import type { AccountEvent } from '../limits/account.events.ts';
 import { actsFor, isInNameOf, type Holder } from '../lot-state/holder.ts';
 import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lot-state/lot.events.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
@@ -31,10 +32,12 @@ export const differenceEvents = describeEvents<DifferenceEvent>({
 interface ExplainingContext extends Act {
   readonly membership: Membership;
   readonly giver: Holder | undefined;
+  /** Frees the missing amount in the receiver's ration, if it counts there. */
+  readonly shortfallEnd: readonly AccountEvent[];
 }
 
 /** The state is the list of a lot's differences that are still unexplained. */
-export const differenceDecider = decider<LotEvent | DifferenceEvent, readonly Difference[]>()({
+export const differenceDecider = decider<LotEvent | DifferenceEvent | AccountEvent, readonly Difference[]>()({
   name: 'open-differences',
   initial: [],
   evolve(open, event) {
@@ -50,7 +53,11 @@ export const differenceDecider = decider<LotEvent | DifferenceEvent, readonly Di
       if (!difference || !giver) return refuse(handoverRejections.NoOpenDifference());
       if (!actsFor(giver, { act: context, membership }, 'transfers')) return refuse(handoverRejections.NotTheGiver());
       if (!isInNameOf(context, giver)) return refuse(custodyRejections.InAnotherName());
-      return accept({ type: 'DifferenceExplained', data: { ...difference, agrees, explanation } });
+      const isConfirmed = agrees && context.actor !== difference.to;
+      return accept<DifferenceEvent | AccountEvent>(
+        { type: 'DifferenceExplained', data: { ...difference, agrees, explanation } },
+        ...(isConfirmed ? context.shortfallEnd : []),
+      );
     },
   },
 });

@@ -26,14 +26,15 @@ import {
   type Taking,
 } from '#community';
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
-import { instantOf, massOf, type Event, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import { instantOf, massOf, negated, type Event, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import { correctedAmount } from '../limits/account.events.ts';
 import { collectQuotaTakings } from '../limits/account.ts';
 import type { TransferCheck } from '../enforcement/check-transfer.ts';
 import { classifyHolder, isTakenFromCommunity } from '../lot-state/holder.ts';
 import type { LotEvent } from '../lot-state/lot.events.ts';
 import type { OfferEnds } from '../lot-state/lot.ts';
 import type { RequestEvent } from '../lot-state/request.events.ts';
-import { quantitiesAfter, QUANTITY_EVENTS, type QuantityEvent } from '../lot-state/quantities.ts';
+import { quantitiesAfter, QUANTITY_EVENTS, withShortfall, type QuantityEvent } from '../lot-state/quantities.ts';
 import type { Previewed } from './preview.ts';
 
 /** Keeps one folded state per stream, updated in a single pass over the log. */
@@ -98,6 +99,8 @@ export const REPLAYED_EVENT_TYPES: readonly ReplayedEvent['type'][] = [
 export const isEventOfType = <E extends Event>(types: readonly E['type'][], event: Recorded): event is Recorded<E> =>
   types.includes(event.type);
 
+type ReplayedTaking = Taking & { readonly lot: string | undefined };
+
 /** The state that clauses depend on, at the current position of the replay. */
 export class ReplayState {
   private charter: Charter = charter.initial;
@@ -116,7 +119,11 @@ export class ReplayState {
   /** Each lot's holder and the time they took it over, keyed by lot id. */
   readonly stays = new Map<string, HeldMaterial>();
   /** The amounts that each party would have taken under the proposed quotas and rations, keyed by party id. */
-  private readonly taken = new Map<string, Taking[]>();
+  private readonly taken = new Map<string, ReplayedTaking[]>();
+  /** For each part that a member split off, the lot that they took. */
+  private readonly takenAs = new Map<string, string>();
+  /** What did not arrive, keyed by transfer id. */
+  private readonly shortfalls = new Map<string, Quantity>();
   /** The times of each party's siphon attempts, keyed by party id. */
   private readonly attempts = new Map<string, Instant[]>();
 
@@ -183,9 +190,23 @@ export class ReplayState {
   }
 
   /** Counts a transfer against the party's proposed quota or ration. */
-  recordTaking({ holder: { id }, material, quantity: stated, rationed }: TransferCheck, at: Instant): void {
-    const quantity = stated && (rationed ? stated : massOf(stated));
-    if (quantity) this.taken.set(id, [...(this.taken.get(id) ?? []), { material, quantity, at }]);
+  recordTaking(
+    { holder: { id }, material, quantity: stated, rationed, shortfall }: TransferCheck,
+    at: Instant,
+    lot?: string,
+  ): void {
+    const quantity = stated && (rationed ? withShortfall(stated, shortfall) : massOf(stated));
+    if (quantity) this.taken.set(id, [...(this.taken.get(id) ?? []), { lot, material, quantity, at }]);
+  }
+
+  /** If a member gives back a lot that they took, it no longer counts against the proposed ration. */
+  private freeIfGivenBack({ lot, owner, to, passes }: OfferEnds & { readonly lot: string }): void {
+    if (!this.rationedBefore({ to: owner, owner: to, passes })) return;
+    const [takings = [], returned] = [this.taken.get(owner), this.quantities.get(lot)];
+    const index = takings.findLastIndex((one) => one.lot === lot || one.lot === this.takenAs.get(lot));
+    const taking = takings[index];
+    if (taking && returned)
+      takings[index] = { ...taking, quantity: correctedAmount(taking.quantity, negated(returned)) };
   }
 
   /** What the recipient has taken so far, if a member is taking the community's material to keep. */
@@ -196,6 +217,10 @@ export class ReplayState {
 
   private applyQuantityChange(event: Recorded<QuantityEvent>): void {
     const { material, custodian: party } = event.data;
+    if (event.type === 'LotSplit' && this.taken.has(event.data.owner))
+      this.takenAs.set(event.data.part, this.takenAs.get(event.data.lot) ?? event.data.lot);
+    if (event.type === 'QuantityBooked' && event.data.partOf?.kind === 'transfer' && event.data.cause === 'lost')
+      this.shortfalls.set(event.data.partOf.id, negated(event.data.change));
     if (event.type !== 'QuantityBooked')
       this.madeOf.set(event.type === 'LotSplit' ? event.data.part : event.data.into, event.data.madeOf);
     for (const [lot, quantity] of quantitiesAfter(event)) {
@@ -249,6 +274,7 @@ export class ReplayState {
       case 'OfferAccepted': {
         const { lot, material, from, to, passes, transfer, entered } = event.data;
         if (from !== to) this.stays.set(lot, { material, party: to, since: instantOf(event.time) });
+        this.freeIfGivenBack(event.data);
         const taker = entered?.by ?? event.actor;
         const seconds = (this.confirmed.get(transfer) ?? []).flatMap((by) =>
           by === taker ? [] : [this.membershipOf(by)],
@@ -260,6 +286,7 @@ export class ReplayState {
           gets: passes,
           holder: this.holderById(to),
           ...(entered?.for.includes(to) ? {} : { taker: this.membershipOf(taker) }),
+          shortfall: this.shortfalls.get(transfer),
           seconds,
           rationed: this.rationedBefore(event.data),
         };

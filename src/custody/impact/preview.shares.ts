@@ -88,7 +88,7 @@ export class PreviewedShares {
     if (counts && this.begun && mass)
       this.taken.set(purpose ?? to, [
         ...(this.taken.get(purpose ?? to) ?? []),
-        { transfer, material, quantity: mass, owned: true, at: instantOf(time) },
+        { lot, transfer, material, quantity: mass, owned: true, at: instantOf(time) },
       ]);
   }
 

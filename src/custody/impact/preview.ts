@@ -158,7 +158,7 @@ function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: 
         const isLimited = one.rationed
           ? rationsIn(proposed.clauses, one.material).length > 0
           : !evaluateClauses(bindings, toClauseInput(one, at)).allowed;
-        if (isLimited) replay.recordTaking(one, at);
+        if (isLimited) replay.recordTaking(one, at, moves.data.lot);
       }
     const { lot = null, material } = moves.data;
     tally.add({ position: event.position, at, act, lot, material, ...violations });

@@ -12,6 +12,8 @@ class OnTaking {
 export class ReserveTaking extends OnTaking {
   /** The amount being accepted. Defaults to the whole lot. */
   readonly quantity?: Quantity;
+  /** What was sent but did not arrive. Only rations count it. */
+  readonly shortfall?: Quantity;
   /**
    * The offer's terms for a one-step handover, whose offer is not in the log yet. `source` is the lot that the material
    * comes from.

@@ -9,15 +9,20 @@ import {
   isNegative,
   msOf,
   msOfDuration,
+  negated,
   type Event,
   type Fold,
   type Instant,
   type Quantity,
   type Recorded,
 } from '#kernel';
-import type { ClauseInForce, LotId, TransferId } from '../lot-state/lot.events.ts';
-
-export const accountStream = (party: PartyId): string => `account-${party}`;
+import {
+  accountStream,
+  type ClauseInForce,
+  type LotEvent,
+  type LotId,
+  type TransferId,
+} from '../lot-state/lot.events.ts';
 
 interface TakingRef {
   /** The account's id: a party id, or the code of a purpose that has a share. */
@@ -41,14 +46,27 @@ export type AccountEvent =
    */
   | Event<
       'RationReserved',
-      TakingRef & { readonly material: string; readonly quantity: Quantity; readonly until: Instant }
+      TakingRef & {
+        readonly material: string;
+        readonly quantity: Quantity;
+        /** The part of `quantity` that was sent but, by the member’s word, did not arrive. */
+        readonly shortfall?: Quantity;
+        readonly until: Instant;
+      }
     >
   /** `at` is when the party accepted the lot. If it is missing, the reservation was released and nothing was taken. */
   | Event<'TakingSettled', TakingRef & { readonly at?: Instant }>
   /**
    * Adjusts the amount counted against the account, because the lot's recorded amount was wrong when it was accepted.
    */
-  | Event<'TakingCorrected', TakingRef & { readonly change: Quantity }>
+  | Event<
+      'TakingCorrected',
+      TakingRef & {
+        readonly change: Quantity;
+        /** Set if this frees a ration’s `shortfall`, because somebody else has confirmed or corrected what arrived. */
+        readonly endsShortfall?: true;
+      }
+    >
   /**
    * `clauses` lists the time limits that the party has exceeded with this lot. An empty list means that it is no longer
    * overdue.
@@ -96,6 +114,8 @@ export const accountRejections = defineRejections({
 
 export interface AccountTaking extends Taking {
   readonly transfer: TransferId;
+  readonly lot: LotId;
+  readonly shortfall?: Quantity | undefined;
   /** When the reservation expires. Removed once the taking is settled. */
   readonly until?: Instant | undefined;
   /** The community owned the material and gave it away. */
@@ -150,12 +170,24 @@ export function correctedAmount(taken: Quantity, change: Quantity): Quantity {
 
 export type Reserved = Extract<AccountEvent, { type: 'TakingReserved' | 'RationReserved' }>;
 
-export function reservedTakingOf({ transfer, material, until, ...amount }: Reserved['data']): AccountTaking {
-  if ('quantity' in amount) return { transfer, material, until, quantity: amount.quantity };
-  return { transfer, material, until, quantity: amount.mass, ...(amount.owned && { owned: true }) };
+export function reservedTakingOf({ lot, transfer, material, until, ...amount }: Reserved['data']): AccountTaking {
+  if ('quantity' in amount)
+    return { lot, transfer, material, until, quantity: amount.quantity, shortfall: amount.shortfall };
+  return { lot, transfer, material, until, quantity: amount.mass, ...(amount.owned && { owned: true }) };
 }
 
-function evolve(state: Account, event: Recorded<AccountEvent>): Account {
+type Corrected = Extract<AccountEvent, { type: 'TakingCorrected' }>['data'];
+
+function correctTaking(state: Account, { transfer, change, endsShortfall }: Omit<Corrected, 'party' | 'lot'>): Account {
+  const correct = (one: AccountTaking) => ({
+    ...one,
+    quantity: correctedAmount(one.quantity, change),
+    ...(endsShortfall && { shortfall: undefined }),
+  });
+  return { ...state, takings: state.takings.map((one) => (one.transfer === transfer ? correct(one) : one)) };
+}
+
+function evolve(state: Account, event: Recorded<AccountEvent | Extract<LotEvent, { type: 'OfferAccepted' }>>): Account {
   const { takings } = state;
   switch (event.type) {
     case 'TakingReserved':
@@ -168,10 +200,11 @@ function evolve(state: Account, event: Recorded<AccountEvent>): Account {
       const settle = (one: AccountTaking) => (at === undefined ? [] : { ...one, at, until: undefined });
       return { ...state, takings: takings.flatMap((one) => (one.transfer === transfer ? settle(one) : one)) };
     }
-    case 'TakingCorrected': {
-      const { transfer, change } = event.data;
-      const correct = (one: AccountTaking) => ({ ...one, quantity: correctedAmount(one.quantity, change) });
-      return { ...state, takings: takings.map((one) => (one.transfer === transfer ? correct(one) : one)) };
+    case 'TakingCorrected':
+      return correctTaking(state, event.data);
+    case 'OfferAccepted': {
+      const { frees } = event.data;
+      return frees ? correctTaking(state, { transfer: frees.transfer, change: negated(frees.quantity) }) : state;
     }
     case 'AttemptNoted': {
       const { at, counted } = event.data;

@@ -35,18 +35,18 @@ import {
   type Quantity,
 } from '#kernel';
 import type { Load } from '#runtime';
+import { withShortfall } from '../lot-state/quantities.ts';
 import type { NoteAttempt, ReserveTaking, SettleTaking } from './account.commands.ts';
 import {
   accountFold,
   accountRejections,
-  accountStream,
   type Account,
   type AccountEvent,
   type AccountTaking,
 } from './account.events.ts';
 import { canBarAfterAttempts, type Violations } from '../enforcement/check-transfer.ts';
 import { isOutside, type Holder } from '../lot-state/holder.ts';
-import type { ClauseInForce, LotId, TransferId } from '../lot-state/lot.events.ts';
+import { accountStream, type ClauseInForce, type LotId, type TransferId } from '../lot-state/lot.events.ts';
 import type { Lot } from '../lot-state/lot.ts';
 import { reportDecider, listRequiredReports, reportsStream, type ReportBook } from './report.ts';
 import type { NoteOverdue } from './stay.commands.ts';
@@ -81,7 +81,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
   ...accountFold,
   decide: {
     ReserveTaking(
-      { party: accountId, transfer, quantity }: ReserveTaking,
+      { party: accountId, transfer, quantity, shortfall }: ReserveTaking,
       { takings },
       { lot, denied, owned, isRationed, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
@@ -92,7 +92,8 @@ export const accountDecider = decider<AccountEvent, Account>()({
         ![lot.offer.to, lot.offer.purpose].includes(accountId)
       )
         return refuse(accountRejections.NothingToReserve());
-      const amount = (isRationed ? inBaseUnit : massOf)(quantity ?? lot.quantity);
+      const accepted = quantity ?? lot.quantity;
+      const amount = isRationed ? inBaseUnit(withShortfall(accepted, shortfall)) : massOf(accepted);
       const earlier = takings.find((one) => one.transfer === transfer)?.quantity;
       if (earlier && amount && compare(earlier, amount) === 0) return refuse(accountRejections.NothingToReserve());
       if (denied || !amount) return refuse(accountRejections.TakingNotReserved());
@@ -103,7 +104,10 @@ export const accountDecider = decider<AccountEvent, Account>()({
       return accept<AccountEvent>(
         ...released,
         isRationed
-          ? { type: 'RationReserved', data: { ...reservation, quantity: amount } }
+          ? {
+              type: 'RationReserved',
+              data: { ...reservation, quantity: amount, ...(shortfall && { shortfall: inBaseUnit(shortfall) }) },
+            }
           : { type: 'TakingReserved', data: { ...reservation, mass: amount, ...(owned ? { owned } : {}) } },
       );
     },

@@ -1,7 +1,8 @@
 // The accounts view: what is taken or reserved under quotas, shares and rations, and the reports due or filed.
 import { clauseKey } from '#community';
-import { instantOf, type Instant, type Quantity } from '#kernel';
+import { instantOf, negated, type Instant, type Quantity } from '#kernel';
 import { facts, json, temporal, view, type RowsOf } from '#runtime';
+import type { LotEvent } from '../lot-state/lot.events.ts';
 import { correctedAmount, reservedTakingOf, type AccountEvent, type Reserved } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
 import { yieldDecider, type YieldEvent, type Yields } from './yield.ts';
@@ -61,19 +62,24 @@ function openTaking({ data }: Reserved, rows: Rows): void {
   rows.taking.open(`${data.party} ${transfer}`, { party: data.party, material, quantity, owned, at: null });
 }
 
-export const accountsView = view<AccountEvent | ReportEvent | YieldEvent>()({
+function correctTaking({ taking }: Rows, key: string, change: Quantity): void {
+  const before = taking.current(key);
+  if (before) taking.change(key, { quantity: correctedAmount(before.quantity, change) });
+}
+
+export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
-  version: 4,
+  version: 5,
   tables,
   project: {
     TakingReserved: openTaking,
     RationReserved: openTaking,
     TakingSettled: ({ data: { party, transfer, at } }, rows) =>
       at === undefined ? rows.taking.close(`${party} ${transfer}`) : rows.taking.change(`${party} ${transfer}`, { at }),
-    TakingCorrected({ data: { party, transfer, change } }, rows) {
-      const before = rows.taking.current(`${party} ${transfer}`);
-      if (before) rows.taking.change(`${party} ${transfer}`, { quantity: correctedAmount(before.quantity, change) });
-    },
+    TakingCorrected: ({ data: { party, transfer, change } }, rows) =>
+      correctTaking(rows, `${party} ${transfer}`, change),
+    OfferAccepted: ({ data: { owner, frees } }, rows) =>
+      frees && correctTaking(rows, `${owner} ${frees.transfer}`, negated(frees.quantity)),
     YieldEntered(event, rows) {
       const key = clauseKey(event.data.protocol, event.data.clause);
       const before = rows.yield.current(key);

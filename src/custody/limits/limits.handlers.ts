@@ -6,13 +6,12 @@ import { SYSTEM_ACTOR } from '#kernel';
 import { handles, runInSteps, type Load, type StreamsOf } from '#runtime';
 import { checkTransferLimits, attemptLimitsInForce } from '../enforcement/check-transfer.ts';
 import { isTakenFromCommunity, loadHolder } from '../lot-state/holder.ts';
-import { lotStream } from '../lot-state/lot.events.ts';
+import { accountStream, lotStream } from '../lot-state/lot.events.ts';
 import { lotFold, type Lot } from '../lot-state/lot.ts';
 import { holdsOrReceivedSince } from '../material-custody/lots.queries.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { shareRecipientOf, yieldDecider, yieldStream } from './yield.ts';
 import { NoteAttempt, ReserveTaking, SettleTaking } from './account.commands.ts';
-import { accountStream } from './account.events.ts';
 import { accountDecider, loadAccountSummary } from './account.ts';
 import { DueReport, FileReport, JudgeReport, OweReport } from './report.commands.ts';
 import { findReportingClause, reportDecider, reportsStream } from './report.ts';
@@ -78,7 +77,7 @@ export const serviceCommands = [
       if (lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };
       const charterState = load(charter, CHARTER_STREAM);
       const { material, madeOf, offer } = lot;
-      const { quantity = lot.quantity }: ReserveTaking = command;
+      const { quantity = lot.quantity, shortfall }: ReserveTaking = command;
       const holder = loadHolder(offer.to, charterState, load);
       const allotTo = shareRecipientOf(lot, offer, charterState);
       const { takings, allotted, rationed } = loadAccountSummary(
@@ -93,6 +92,7 @@ export const serviceCommands = [
         material,
         madeOf,
         quantity,
+        shortfall,
         holder,
         gets: offer.passes,
         takings,

@@ -7,6 +7,7 @@ export type TransferId = string;
 export type RequestId = string;
 
 export const lotStream = (lot: LotId): string => `lot-${lot}`;
+export const accountStream = (party: PartyId): string => `account-${party}`;
 
 /**
  * The ISO 22095 chain-of-custody models. The book-and-claim model is left out, because it trades certificates
@@ -118,6 +119,14 @@ export interface KeeperEntry {
   readonly place?: string;
 }
 
+/** The earlier handover that counts less from now on. */
+export interface FreedRation {
+  readonly lot: LotId;
+  readonly transfer: TransferId;
+  /** By how much, in kilograms, litres or pieces. */
+  readonly quantity: Quantity;
+}
+
 interface AcceptanceFields extends TransferEnds {
   /** Set if a keeper recorded the handover for somebody else. */
   readonly entered?: KeeperEntry;
@@ -133,6 +142,8 @@ interface AcceptanceFields extends TransferEnds {
   readonly arrival?: Arrival;
   /** The accounts whose quota, ration or share this transfer counts against. */
   readonly reserved?: readonly string[];
+  /** Set if a member gives back what they took under a ration. */
+  readonly frees?: FreedRation;
   /** Set if the giver kept the lot past the deadline for passing it on. */
   readonly overdue?: true;
   /** The deadline by which the recipient must pass the lot on, under the clauses in force. */
@@ -300,7 +311,11 @@ export const lotEvents = describeEvents<LotEvent>({
     touches: touchesLotStream,
     visibility: whoMaySeeTransferEvent,
   },
-  OfferAccepted: { wire: 'custody.offer-accepted.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
+  OfferAccepted: {
+    wire: 'custody.offer-accepted.v1',
+    touches: ({ lot, owner, frees }) => (frees ? [lotStream(lot), accountStream(owner)] : [lotStream(lot)]),
+    visibility: whoMaySeeTransferEvent,
+  },
   OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
   OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
   OfferLapsed: { wire: 'custody.offer-lapsed.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },

@@ -1,5 +1,5 @@
 // Reads the new lot quantities from a movement event, for log readers that track only quantities.
-import type { Quantity } from '#kernel';
+import { add, compare, subtract, type Quantity } from '#kernel';
 import type { LotId } from './lot.events.ts';
 import type { LotMerged, LotSplit, QuantityBooked } from './movement.events.ts';
 
@@ -22,3 +22,10 @@ export function quantitiesAfter({ type, data }: QuantityEvent): readonly (readon
       return [[data.lot, data.left]];
   }
 }
+
+export const withShortfall = (accepted: Quantity, shortfall: Quantity | undefined): Quantity =>
+  shortfall ? add(accepted, shortfall) : accepted;
+
+/** How much less arrived than was sent, if any. */
+export const shortfallOf = (sent: Quantity, arrived = sent): Quantity | undefined =>
+  compare(arrived, sent) < 0 ? subtract(sent, arrived) : undefined;

@@ -6,8 +6,10 @@ import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import type { ReserveTaking } from '../limits/account.commands.ts';
 import { accountRejections } from '../limits/account.events.ts';
 import { EMPTY_ACCOUNT_SUMMARY, asUnusedQuotas } from '../limits/account.ts';
+import { freedByReturn } from '../limits/freeing.ts';
 import { loanAfterHandover } from '../loans/loan.ts';
 import { findHome, putBack } from '../loans/putting-back.ts';
+import { withShortfall } from '../lot-state/quantities.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
 import { isOutside, isTakenFromCommunity, type Holder } from '../lot-state/holder.ts';
@@ -123,7 +125,8 @@ function findReservations(lot: HeldLot, check: TransferCheck, context: TransferC
   ];
   const missing = accounts.find((account) => {
     const amount = reserved.get(account);
-    return !amount || compare(amount, lot.quantity) !== 0;
+    const shortfall = check.rationed && account === recipient.id ? check.shortfall : undefined;
+    return !amount || compare(amount, withShortfall(lot.quantity, shortfall)) !== 0;
   });
   return { reserved: accounts.length === 0 ? undefined : accounts, missing };
 }
@@ -174,15 +177,19 @@ export function completeHandover(handover: Handover, context: HandoverContext): 
   const onHold = rejectionIfOnHold(lot, context);
   if (onHold) return refuse(onHold);
   const { reserved, missing } = findReservations(lot, asked, context);
+  const frees = context.givenBack && freedByReturn(context.givenBack, lot.quantity);
   const data = {
     ...transferFieldsOf(lot, offer),
     ...newStayFields(lot, terms, context),
-    ...defined({ reserved, arrival, entered, loan: loanAfterHandover(lot, offer, context) }),
+    ...defined({ reserved, frees, arrival, entered, loan: loanAfterHandover(lot, offer, context) }),
   };
   const accepted = { type: 'OfferAccepted', data } as const;
   const events = [...before, accepted, ...putBack(lot, accepted, context)];
   if (missing === undefined) return accept(...events);
   const taking = { party: missing, lot: lot.lot, transfer: offer.transfer, quantity: lot.quantity };
-  const reserveCommand = commandToRun<ReserveTaking>('ReserveTaking', { ...taking, ...defined({ unoffered }) });
+  const reserveCommand = commandToRun<ReserveTaking>('ReserveTaking', {
+    ...taking,
+    ...defined({ unoffered, shortfall: asked.shortfall }),
+  });
   return acceptAfter({ command: reserveCommand, orElse: accountRejections.TakingNotReserved() }, ...events);
 }

@@ -14,6 +14,7 @@ import {
   type Fold,
   type Rejection,
 } from '#kernel';
+import { shortfallOf } from '../lot-state/quantities.ts';
 import { bookArrival } from './arrival.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import {
@@ -232,6 +233,7 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
     act: 'acceptance',
     taker: membership,
     seconds,
+    shortfall: shortfallOf(target.lot.quantity, arrival?.arrived),
   };
   const violations = checkTransfer(charter, now, check);
   if (violations && !isPartyBarred(charter, violations)) return refuse(toRejection(violations));

@@ -72,7 +72,7 @@ export const listRunningCalls = (tables: CallTables, now: Instant): CallDetails[
     .rows.filter((row) => isRunning(row, now))
     .map((row) => toCallDetails(tables, row, now));
 
-/** The calls that were still running when they were ended at `at`. `subject` is a call, an incident or a gathering. */
+/** The calls that were still running when they were ended at `at`. `subject` is a call, or its occasion. */
 export function listCallsCutShort({ call }: CallTables, subject: string, at: Instant): CallRow[] {
   const named = call.get(subject);
   return (named ? [named] : [...call.scan({ subject })]).filter(({ endedAt, until }) => endedAt === at && at < until);

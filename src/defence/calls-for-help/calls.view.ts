@@ -1,4 +1,5 @@
 // The view of calls for help and their pledges.
+import type { CharterEvent } from '#community';
 import type { GatheringEvent } from '../gatherings/index.ts';
 import type { IncidentEvent } from '../incidents/index.ts';
 import { instantOf } from '#kernel';
@@ -36,8 +37,8 @@ const tables = {
     },
     [['call']],
   ),
-  /** The ids of the calls for each incident, gathering or rally. */
-  calls: temporal({ ids: json<readonly string[]>() }),
+  /** The ids of the calls for each incident, gathering or rally, and whether an ordinary vote has ratified that rally. */
+  calls: temporal({ ids: json<readonly string[]>(), isRatified: 'boolean' }),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -55,9 +56,9 @@ function endCalls(rows: Rows, calls: readonly string[] | undefined, time: number
     if (rows.call.cell(call, 'endedAt') === null) rows.call.change(call, { endedAt: instantOf(time) });
 }
 
-export const callsView = view<CallEvent | IncidentEvent | GatheringEvent>()({
+export const callsView = view<CallEvent | IncidentEvent | GatheringEvent | CharterEvent>()({
   name: 'calls-for-help',
-  version: 1,
+  version: 2,
   tables,
   project: {
     CallForHelpOpened({ data, time }, rows) {
@@ -70,13 +71,20 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent>()({
         openedAt: instantOf(time),
         endedAt: null,
       });
-      const earlier = rows.calls.cell(subject, 'ids');
-      rows.calls.put(subject, { ids: [...(earlier ?? []), call] });
+      const { ids = [], isRatified = false } = rows.calls.current(subject) ?? {};
+      rows.calls.put(subject, { ids: [...ids, call], isRatified });
     },
     CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, toAppealColumns(data)),
     CallForHelpEnded: ({ data, time }, rows) => endCalls(rows, [data.call], time),
     IncidentClosed: ({ data, time }, rows) => endCalls(rows, rows.calls.cell(data.incident, 'ids'), time),
     GatheringCancelled: ({ data, time }, rows) => endCalls(rows, rows.calls.cell(data.gathering, 'ids'), time),
+    EmergencyRatified({ data: { decision, stands } }, { calls }) {
+      if (stands?.kind === 'rally') calls.put(decision, { ids: calls.cell(decision, 'ids') ?? [], isRatified: true });
+    },
+    EmergencyAnnulled({ data, time }, rows) {
+      const rally = rows.calls.current(data.proposal);
+      if (!rally?.isRatified) endCalls(rows, rally?.ids, time);
+    },
     HelpPledged: ({ data: { pledge, call, need, amount, dueAt, by = null, name = null } }, rows) =>
       rows.pledge.open(pledge, { call, need, amount, dueAt, by, name, state: 'on-its-way' }),
     PledgeArrived: ({ data: { pledge, amount } }, rows) => rows.pledge.change(pledge, { amount, state: 'here' }),

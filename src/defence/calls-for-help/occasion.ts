@@ -44,8 +44,9 @@ export function whyCannotCallForHelp(
   return isOn ? undefined : callRejections.NothingToHelpWith();
 }
 
-/** Whether the call has ended because its incident was closed or its gathering was cancelled. */
+/** Whether the call has ended because its incident was closed, its gathering cancelled or its rally annulled. */
 export function isCalledOff({ occasion, subject }: Cause, load: LoadNow): boolean {
   if (occasion === 'incident') return load(incidentFold, incidentStream(subject)).status !== 'open';
-  return occasion === 'gathering' && load(gatheringFold, gatheringStream(subject)).status === 'cancelled';
+  if (occasion === 'rally') return load(ralliesFold, CHARTER_STREAM)[subject] === undefined;
+  return load(gatheringFold, gatheringStream(subject)).status === 'cancelled';
 }

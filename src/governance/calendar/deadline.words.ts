@@ -1,6 +1,6 @@
 // The calendar's wording for deadlines.
-import { pickNoticeLanguage, type Outcome } from '#community';
-import type { Instant } from '#kernel';
+import { pickNoticeLanguage, type Office, type Outcome } from '#community';
+import { defined, type Instant } from '#kernel';
 import { pair, translatable, isolate } from '#messages';
 import { outcomeWordsIn } from '../proposal-state/outcome.words.ts';
 
@@ -10,7 +10,9 @@ export interface Deadline {
   readonly at: Instant;
   /** The end of a session. */
   readonly until?: Instant;
+  readonly location?: string;
   readonly what: DeadlineKind;
+  /** For a term of office, the role's code. */
   readonly title: string;
   readonly fact?: string;
   readonly isCalledOff?: boolean;
@@ -54,11 +56,21 @@ const wordsIn = translatable('deadlines', {
     'Call for help ends',
     '{hasUntil, select, true {This was an emergency decision. If an ordinary vote ratifies it in time, it lasts until {until}.} other {It ends automatically, unless a vote decides otherwise.}}',
   ),
+  'term-ends': pair('Term of office ends', 'Call an election before then.'),
   'offer-lapses': pair<{ lot?: string | undefined }>(
     'Offer expires',
     'Lot {lot} is waiting to be accepted or declined.',
   ),
 });
+
+const holdersIn = translatable('deadlineRoles', {
+  steward: 'Stewards',
+  keeper: 'Keepers',
+  guardian: 'Guardians',
+  chronicler: 'Chroniclers',
+  auditor: 'Auditors',
+  arbiter: 'Arbiters',
+} satisfies Record<Office, string>);
 
 type DeadlineKind = keyof ReturnType<typeof wordsIn>;
 
@@ -74,7 +86,7 @@ export function toCalendarEntries(
   site: string,
 ) {
   const written = pickNoticeLanguage(language);
-  return deadlines.map(({ id, at, until, what, title, fact, path, since, isCalledOff = false }) => {
+  return deadlines.map(({ id, at, until, location, what, title, fact, path, since, isCalledOff = false }) => {
     const outcome = what === 'closes' ? outcomeWordsIn(written)[fact as Outcome] : undefined;
     const details = { outcome, protocol: fact, place: fact, until: fact, lot: fact };
     const [summary, description] = wordsIn(written)[what](details);
@@ -82,10 +94,10 @@ export function toCalendarEntries(
     return {
       uid: `${id}@${community}`,
       at,
-      ...(until !== undefined && { until }),
+      ...defined({ until, location }),
       isEnd,
       isCalledOff,
-      summary: `${summary}: ${isolate(title)}`,
+      summary: `${summary}: ${isolate(what === 'term-ends' ? holdersIn(written)[title as Office] : title)}`,
       description,
       url: site + path,
       since,

@@ -36,7 +36,7 @@ export async function loadRollSeal(state: ExistingProposal, load: Load): Promise
   const holders = await load.closedSet(communityView, frozenTermsOf(state).at.position, (tables) =>
     [...tables.role.scan({ role })].map(({ person }) => person).toSorted(),
   );
-  return { ...seal, holders };
+  return { ...seal, holders, replacesDespiteLeavers: true };
 }
 
 async function sealVoters(state: ExistingProposal, load: Load): Promise<RollSummary> {

@@ -33,7 +33,7 @@ import { seatOrdersOf, type OrderOutcome } from './orders.ts';
 import { decidedTextOf, expiresBy, type ProposedText, type SingleMeasure } from '../proposal-state/measure.ts';
 import { findCharterConflict } from '../proposal-state/overtaken.ts';
 import type { ConcludeEnactment, EnactMeasure } from './enactment.commands.ts';
-import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import type { ElectionFailure, ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
@@ -265,7 +265,7 @@ export const enactmentConclusionDecider = decider<ProposalEvent, Proposal>()({
     ConcludeEnactment(
       _: ConcludeEnactment,
       state,
-      { found }: { readonly found: MeasureEnactmentResult } & Act,
+      { found, orders }: { readonly found: MeasureEnactmentResult; readonly orders?: ElectionFailure } & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'passed', ({ proposal: id }) => {
         if (found.enacted) {
@@ -276,7 +276,8 @@ export const enactmentConclusionDecider = decider<ProposalEvent, Proposal>()({
         }
         if (found.failed?.cause === NOT_IN_TIME)
           return accept({ type: 'ProposalExpired', data: { proposal: id, reason: NOT_IN_TIME, admitted: true } });
-        if (found.failed) return accept({ type: 'EnactmentFailed', data: { proposal: id, ...found.failed } });
+        if (found.failed)
+          return accept({ type: 'EnactmentFailed', data: { proposal: id, ...found.failed, ...orders } });
         if (found.superseded)
           return accept({ type: 'ProposalSuperseded', data: { proposal: id, ...found.superseded } });
         if (found.refused) return accept({ type: 'ProposalNeedsRebase', data: { proposal: id, ...found.refused } });

@@ -20,7 +20,14 @@ import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { loadDirectRequirements } from './requirements.ts';
 import { preEnactmentDecider } from './contest.ts';
 import { enactMeasureDecider, enactmentConclusionDecider, enactmentResultOf } from './enact-measure.ts';
-import { combineOutcomes, loadOrderTargets, orderOutcomeOf, partyOrderDecider, personOrderDecider } from './orders.ts';
+import {
+  combineOutcomes,
+  summariseOrders,
+  loadOrderTargets,
+  orderOutcomeOf,
+  partyOrderDecider,
+  personOrderDecider,
+} from './orders.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
 const loadOrderContext = (
@@ -64,18 +71,15 @@ export const serviceCommands = [
   }),
   handles(enactmentConclusionDecider, [ConcludeEnactment], {
     stream: (command) => proposalStream(command.proposal),
-    context: (command, load, { now }, state) => ({
-      found:
-        state.status === 'absent'
-          ? {}
-          : enactmentResultOf(load(charter, CHARTER_STREAM), command.proposal, () =>
-              combineOutcomes(
-                loadOrderTargets(command.proposal, load).map((one) =>
-                  orderOutcomeOf(one, command.proposal, { now, since: state.passedAt ?? now }),
-                ),
-              ),
-            ),
-    }),
+    context({ proposal }, load, { now }, state) {
+      if (state.status === 'absent') return { found: {} };
+      const targets = loadOrderTargets(proposal, load);
+      const outcomes = targets.map((one) => orderOutcomeOf(one, proposal, { now, since: state.passedAt ?? now }));
+      return {
+        found: enactmentResultOf(load(charter, CHARTER_STREAM), proposal, () => combineOutcomes(outcomes)),
+        orders: summariseOrders(targets, outcomes, proposal),
+      };
+    },
   }),
   handles(personOrderDecider, [CarryOutOnPerson], {
     stream: (command) => memberStream(command.person),

@@ -39,9 +39,16 @@ import {
   type PartyEvent,
 } from '#community';
 import type { Load } from '#runtime';
+import type { ElectionFailure } from '../proposal-state/proposal.events.ts';
 import type { CarryOutOnParty, CarryOutOnPerson } from './enactment.commands.ts';
 import { sharedTermOf } from '../proposal-state/measure.ts';
-import { electedOptionsOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
+import {
+  electedOptionsOf,
+  proposalFold,
+  proposalStream,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { grantsTo, recallsAfter } from '../proposal-state/seats.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
@@ -53,7 +60,7 @@ export type OrderTarget =
       readonly membership: Membership;
       /** The person's roles that too few other people hold. */
       readonly indispensable: readonly Office[];
-      /** Set for an order of an election to a role. It is filled once every winner has taken their seat. */
+      /** Set for an order of an election to a role. It is filled once every winner has taken their seat, or has left. */
       readonly election?: { readonly isFilled: boolean };
     }
   | { readonly order: OrderOnParty; readonly party: Party };
@@ -96,7 +103,11 @@ export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
   if (!orders) return ordered ? [loadOrderTarget(ordered, load)] : [];
   const seats = orders.map((order) => ({ order, membership: load(membership, memberStream(order.person)) }));
   const winners = seats.filter(({ order }) => order.kind === 'grant-role');
-  const election = { isFilled: winners.every((one) => one.membership.carriedOut?.includes(proposal)) };
+  const vote = load(proposalFold, proposalStream(proposal));
+  const leaversCount = vote.status !== 'absent' && vote.roll?.replacesDespiteLeavers;
+  const fillsSeat = (winner: Membership) =>
+    winner.carriedOut?.includes(proposal) || (leaversCount && !isMemberOrSuspended(winner));
+  const election = { isFilled: winners.every((one) => fillsSeat(one.membership)) };
   // The list of a role's holders lags behind, and may not have the winners yet.
   const seated = winners.filter((one) => holdsRole(one.membership, one.order.role)).map(({ order }) => order);
   return seats.map(({ order, membership: standing }) => {
@@ -146,7 +157,7 @@ function whyCannotCarryOut(concerned: OrderTarget, now: Instant): Rejection | un
   if ('party' in concerned) return checkOrderOnParty(concerned.order, concerned.party);
   const { order, membership: standing, indispensable: needed, election } = concerned;
   if (election && order.kind === 'grant-role') return checkCandidate(order, standing, now);
-  // If a winner has left in the meantime, a seat stays empty, and so nobody is removed.
+
   if (election && !election.isFilled) return proposalRejections.NotYetDue({ due: 'the filling of every seat' });
   return (
     (leftBeforeExpulsion(order, standing) ? undefined : checkOrderOnPerson(order, standing, now)) ??
@@ -186,6 +197,21 @@ export function orderOutcomeOf(
 /** An election fails only once everything else that it orders has been done. */
 export const combineOutcomes = (outcomes: readonly OrderOutcome[]): OrderOutcome =>
   outcomes.includes('pending') ? 'pending' : (outcomes.find((one) => one !== 'carried-out') ?? 'carried-out');
+
+/** For an election, which orders have failed, and whether any other was carried out. */
+export function summariseOrders(
+  targets: readonly OrderTarget[],
+  outcomes: readonly OrderOutcome[],
+  proposal: string,
+): ElectionFailure {
+  if (!targets.some((one) => 'election' in one)) return {};
+  const undone = targets.flatMap(({ order }, i) => {
+    const outcome = outcomes[i];
+    return 'person' in order && typeof outcome === 'object' ? { person: order.person, cause: outcome.name } : [];
+  });
+  const isPartlyDone = targets.some((one) => 'membership' in one && one.membership.carriedOut?.includes(proposal));
+  return isPartlyDone ? { undone, partly: true } : { undone };
+}
 
 export interface CarryingOutContext {
   readonly concerned: OrderTarget | undefined;

@@ -26,6 +26,13 @@ export interface Veto {
   readonly reasons: string;
 }
 
+export interface ElectionFailure {
+  /** In an election, who did not get or lose the role, each with the name of the rejection that prevented it. */
+  readonly undone?: readonly { readonly person: string; readonly cause: string }[];
+  /** Set if the rest of the election was carried out. */
+  readonly partly?: true;
+}
+
 export type ProposalEvent =
   | Event<
       'ProposalDrafted',
@@ -106,6 +113,8 @@ export type ProposalEvent =
         /** In an emergency vote, the number of people who could vote in an ordinary one. */ readonly eligible?: number;
         /** In an election that replaces a role’s holders, the ids of those who held it at the freeze. */
         readonly holders?: readonly string[];
+        /** Set if they are replaced even when a winner leaves before taking the seat. Votes called before 1.1 lack it. */
+        readonly replacesDespiteLeavers?: true;
       }
     >
   | Event<
@@ -253,7 +262,7 @@ export type ProposalEvent =
       }
     >
   /** The measure cannot be carried out. `cause` is the name of the rejection that prevents it. */
-  | Event<'EnactmentFailed', { readonly proposal: string; readonly cause: string }>
+  | Event<'EnactmentFailed', { readonly proposal: string; readonly cause: string } & ElectionFailure>
   /**
    * The charter has changed since the proposal was written.
    * `touched` is the part that changed, and `movedTo` is the charter revision that changed it.

@@ -24,6 +24,7 @@ export interface RollSummary {
   readonly eligible?: number;
   /** In an election that replaces a role's holders, who held it at the freeze. */
   readonly holders?: readonly string[];
+  readonly replacesDespiteLeavers?: true;
 }
 
 export type Proposal =
@@ -300,8 +301,8 @@ function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>)
       };
     }
     case 'RollSealed': {
-      const { size, root, eligible, holders } = event.data;
-      return { ...state, roll: { size, root, ...defined({ eligible, holders }) } };
+      const { size, root, eligible, holders, replacesDespiteLeavers } = event.data;
+      return { ...state, roll: { size, root, ...defined({ eligible, holders, replacesDespiteLeavers }) } };
     }
     case 'ProposalReturned':
       return unfreeze(state);

@@ -37,3 +37,10 @@ export function recallsAfter(measure: Measure, winners: readonly string[], holde
   const elected = new Set(grantsTo(measure, winners).map(({ person }) => person));
   return holders.filter((person) => !elected.has(person)).map((person) => ({ kind: 'recall-role', person, role }));
 }
+
+/** How far one of an election's orders has come. */
+export type SeatOrder = OrderOnRole & {
+  readonly isDone: boolean;
+  /** The name of the rejection because of which it was given up. */
+  readonly cause?: string;
+};

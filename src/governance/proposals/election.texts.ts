@@ -27,7 +27,7 @@ export const elections = {
   },
   elect: message<{ posts: string }>('Members elect {posts}.'),
   replaces: message<{ names: string }>(
-    'The present holders {hasNames, select, true {({names}) } other {}}lose the role unless they are elected. If a seat stays empty, nobody loses it.',
+    'The present holders {hasNames, select, true {({names}) } other {}}lose the role unless they are elected. If too few are elected, nobody loses it.',
   ),
   keeps: 'Those who hold the role now keep it.',
   approveHint: message<{ seats: number }>(
@@ -36,6 +36,27 @@ export const elections = {
   elected: message<{ names: string }>('Elected: {names}.'),
   tied: message<{ names: string }>('{names} were tied.'),
   drawn: message<{ names: string }>('A random draw decided between {names}.'),
+  hasLeft: message<{ name: string }>('{name} has left the community, and cannot take the role.'),
+  partly: 'Passed, and partly carried out',
+  undone: {
+    left: message<{ name: string }>('{name} left the community, so that seat stays empty.'),
+    termOver: message<{ name: string }>('{name} did not take the seat, because the term was already over.'),
+    waits: message<{ name: string }>(
+      '{name} keeps the role for now, until it has as many other holders as the charter requires.',
+    ),
+    needed: message<{ name: string }>(
+      '{name} was not replaced, because the role would have had fewer holders than the charter requires.',
+    ),
+    seatEmpty: message<{ name: string }>('{name} was not replaced, because a seat stayed empty.'),
+  },
+  terms: {
+    ends: message<{ role: string; names: string }>('{role}: the term of {names} ends'),
+    over: message<{ role: string; names: string }>(
+      '{role}: the term of {names} has ended, but there is no successor yet',
+    ),
+    call: 'Call an election',
+    see: 'See the election',
+  },
   tooLittleSupport: 'No other candidate had enough support.',
   empty: message<{ count: number; isReplacing: boolean }>(
     '{count, plural, =1 {One seat stays} other {<capital><spelled>{count}</spelled></capital> seats stay}} empty{isReplacing, select, true {, so nobody loses the role} other {}}.',

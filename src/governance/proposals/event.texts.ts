@@ -60,6 +60,7 @@ export const decisionsEvents = {
     RollSealed: 'The roll for {proposal} was fixed, with {size} eligible voters.',
     CanvassClosed: 'The count of paper ballots on {proposal} ended.',
     CanvassExtended: 'The count of paper ballots on {proposal} was extended until {canvassUntil}.',
+    'EnactmentFailed partly': '{proposal} was carried out only in part.',
     EnactmentFailed: '{proposal} could not be carried out.',
     ProposalExpired: '{proposal} expired.',
     ProposalLapsed: '{proposal} lapsed.',

@@ -1,7 +1,7 @@
 // The filter and the response schema of the proposal routes.
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
+import { OFFICES, PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
 import { count, objectOf, Paging, PeriodQuery, rowOf } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import {
@@ -174,6 +174,22 @@ export const proposalPage = rowOf(
       type: 'array',
       items: { type: 'string', format: 'uuid' },
       description: 'Ids of those whom an election would replace, as of the freeze; otherwise null.',
+    },
+    orders: {
+      type: 'array',
+      description: 'What a passed election to a role orders; otherwise null.',
+      items: {
+        type: 'object',
+        required: ['kind', 'person', 'role', 'isDone'],
+        properties: {
+          kind: { enum: ['grant-role', 'recall-role'], description: 'Whether the person gets the role or loses it.' },
+          person: { type: 'string', format: 'uuid', description: 'Id of a winner, or of a replaced holder.' },
+          role: { enum: OFFICES, description: 'The role.' },
+          until: { type: 'string', format: 'date-time', description: 'When the term expires.' },
+          isDone: { type: 'boolean', description: 'Whether it was carried out.' },
+          cause: { type: 'string', description: 'If it was given up, the name of the refusal that prevented it.' },
+        },
+      },
     },
     certificate: { ...certificate, description: 'The certified result of the vote.' },
     aftermath: enactmentDelaysSchema,

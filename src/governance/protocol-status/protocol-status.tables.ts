@@ -2,6 +2,7 @@
 import type { Clause, DecisionRule, Outcome, SuspensionGround, CharterPart, Privacy, VoteClass } from '#community';
 import { instantOf, type Duration } from '#kernel';
 import { facts, json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
+import type { SeatOrder } from '../proposal-state/seats.ts';
 import type { Sealing } from '../voting/sealing.ts';
 import type {
   Certificate,
@@ -124,6 +125,7 @@ export const tables = {
       winners: nullable(json<readonly string[]>()),
       /** In an election that replaces a role's holders, who held it at the freeze. */
       holders: nullable(json<readonly string[]>()),
+      orders: nullable(json<readonly SeatOrder[]>()),
       certificate: nullable(json<Certificate>()),
       /** The waiting periods and veto rules before enactment, as fixed at the freeze. */
       aftermath: nullable(json<EnactmentDelays>()),

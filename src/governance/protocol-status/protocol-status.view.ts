@@ -1,6 +1,6 @@
 // The protocol status projection: each proposal's state, with parts for the charter, ballots and presence.
 import { instantOf, msOf, type Instant } from '#kernel';
-import type { CharterEvent } from '#community';
+import type { CharterEvent, MembershipEvent } from '#community';
 import { view, type RowsOf } from '#runtime';
 import type { EntryEvent, MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
@@ -14,7 +14,7 @@ import {
   type Measure,
   type ProposedText,
 } from '../proposal-state/measure.ts';
-import { winnersOf } from '../proposal-state/seats.ts';
+import { winnersOf, type SeatOrder } from '../proposal-state/seats.ts';
 import { addMilestone, tables } from './protocol-status.tables.ts';
 import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.rows.ts';
 import { withoutNames } from '../proposal-state/generated-titles.ts';
@@ -67,6 +67,7 @@ const UNFROZEN_COLUMNS = {
   elected: null,
   winners: null,
   holders: null,
+  orders: null,
   certificate: null,
   touched: null,
   movedClauses: null,
@@ -122,10 +123,21 @@ const adjustDisputeCount =
   ({ data: { proposal } }: AboutProposal, rows: Rows) =>
     rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.require(proposal).disputes ?? 0) + delta) });
 
+function markOrderDone(
+  { data: { proposal, person } }: Extract<MembershipEvent, { type: 'RoleGranted' | 'RoleRecalled' }>,
+  rows: Rows,
+): void {
+  const orders = rows.proposal
+    .cell(proposal, 'orders')
+    ?.map((order) => (order.person === person ? { ...order, isDone: true } : order));
+  if (orders) rows.proposal.change(proposal, { orders });
+}
+
 export const protocolStatusView = view<
   | CharterEvent
   | ProposalEvent
   | SponsorEvent
+  | MembershipEvent
   | BallotEvent
   | MarkEvent
   | EntryEvent
@@ -134,7 +146,7 @@ export const protocolStatusView = view<
   | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 34,
+  version: 35,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {
@@ -318,8 +330,18 @@ export const protocolStatusView = view<
     },
     ProposalAnnulled: ({ data }, rows) => rows.proposal.change(data.proposal, { state: 'annulled', disputes: 0 }),
     ProposalEnacted: setState('enacted'),
-    EnactmentFailed: ({ data }, rows) =>
-      rows.proposal.change(data.proposal, { state: 'enactment-failed', failure: data.cause }),
+    MeasureOrdered: ({ data: { proposal, orders } }, rows) =>
+      orders && rows.proposal.change(proposal, { orders: orders.map((order) => ({ ...order, isDone: false })) }),
+    RoleGranted: markOrderDone,
+    RoleRecalled: markOrderDone,
+    EnactmentFailed({ data: { proposal, cause: failure, undone } }, rows) {
+      const withCause = (order: SeatOrder): SeatOrder => {
+        const cause = undone ? undone.find(({ person }) => person === order.person)?.cause : failure;
+        return order.isDone || cause === undefined ? order : { ...order, cause };
+      };
+      const orders = rows.proposal.cell(proposal, 'orders')?.map(withCause) ?? null;
+      rows.proposal.change(proposal, { state: 'enactment-failed', failure, orders });
+    },
     ProposalNeedsRebase: ({ data: { proposal, touched, clauses = null } }, rows) =>
       rows.proposal.change(proposal, { state: 'needs-rebase', touched, movedClauses: clauses }),
   },

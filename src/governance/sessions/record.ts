@@ -104,7 +104,7 @@ function describeEvent(deed: MinutedEvent, words: PaperWords, emphasis = ''): st
     case 'VotingExtended':
       return done.VotingExtended(deed.data);
     case 'EnactmentFailed':
-      return done.EnactmentFailed(deed.data);
+      return deed.data.partly ? words.partlyEnacted : done.EnactmentFailed(deed.data);
     default:
       return done[deed.type]();
   }

@@ -50,6 +50,7 @@ export const paperWordsIn = translatable('papers', {
     none: 'nothing was counted',
   },
   /** A phrase for each type of event in the minutes. */
+  partlyEnacted: 'Passed, and partly carried out',
   done: {
     ProposalAdmitted: message('Admitted'),
     ProposalFrozen: message<{ isEmergency: boolean }>(
@@ -69,6 +70,7 @@ export const paperWordsIn = translatable('papers', {
       'Result: {outcome} ({counts}; {roll} on the roll)',
     ),
     ProposalEnacted: message('Enacted'),
+
     EnactmentFailed: message<{ cause: string }>('Passed, but could not be carried out: {cause}'),
     ProposalSuperseded: message('Passed, but another decision had already settled it'),
     ProposalExpired: message('Expired: it did not take effect in time'),

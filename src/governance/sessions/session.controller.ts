@@ -54,7 +54,7 @@ import {
   StopRepeating,
   WithdrawAgendaItem,
 } from './session.commands.ts';
-import { sessionStartDeadline } from './session.deadlines.ts';
+import { deadlinesOfSession } from './session.deadlines.ts';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
 import { sessionRow } from './session.schemas.ts';
 import type { SessionTables } from './sessions.queries.ts';
@@ -341,7 +341,8 @@ export class SessionController {
   @Public()
   @Describes(
     'Get a session as a calendar entry',
-    'One iCalendar event, marked CANCELLED if the session is cancelled. Subscribe to `/calendar` for all sessions.',
+    'An iCalendar event, marked CANCELLED if the session is cancelled. If it repeats, one more for each date in the next half year. ' +
+      ' Subscribe to `/calendar` for all sessions.',
   )
   @Answers(text(), 'one', { mediaType: 'text/calendar' })
   async calendar(@PathId('session') session: string, @Reading() at: Reading) {
@@ -350,7 +351,7 @@ export class SessionController {
     const community =
       readCommunity((await this.views.read(communityView, { asOf: position, waitFor: position })).tables) ??
       notFound('community', 'self');
-    const entries = toCalendarEntries(sessionStartDeadline(row), community, this.site.url);
+    const entries = toCalendarEntries(deadlinesOfSession(row, community.timeZone), community, this.site.url);
     return answer(
       position,
       await renderCalendar({

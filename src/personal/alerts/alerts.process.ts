@@ -1,7 +1,7 @@
 // Schedules alerts for the notices that email alone would bring too late: alarms and calls for help, their endings,
 // emergency sessions, closing votes, loans that are due back, and relinkings.
 import { hash } from 'node:crypto';
-import type { PersonEvent } from '#community';
+import type { CharterEvent, PersonEvent } from '#community';
 import type { LotEvent } from '#custody';
 import type { CallEvent } from '#defence/calls-for-help';
 import type { ProposalEvent, ReminderEvent, SessionEvent } from '#governance';
@@ -40,6 +40,7 @@ function scheduleFirstRound(notice: Scheduled<AlertKind>, { position }: Place): 
 export const alertingProcess = process<
   | AlertEvent
   | CallEvent
+  | CharterEvent
   | GatheringEvent
   | IncidentEvent
   | LotEvent
@@ -50,7 +51,7 @@ export const alertingProcess = process<
   AlertOwed
 >()({
   name: 'alerting',
-  version: 5,
+  version: 6,
   opens: {
     IncidentOpened: (event) => scheduleFirstRound(scheduleAlarmNotice(event), event),
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleFirstRound(scheduleAlarmNotice(event), event)),
@@ -59,6 +60,7 @@ export const alertingProcess = process<
     GatheringCancelled: (event) =>
       scheduleFirstRound(scheduleEnding(event, 'gathering-cancelled', event.data.gathering), event),
     CallForHelpEnded: (event) => scheduleFirstRound(scheduleEnding(event, 'call-ended', event.data.call), event),
+    EmergencyAnnulled: (event) => scheduleFirstRound(scheduleEnding(event, 'call-ended', event.data.proposal), event),
     VotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     VotingExtended: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     OverrideVotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),

@@ -34,7 +34,10 @@ const ownData = objectOf<OwnData>({
       time: { type: 'string', format: 'date-time', description: 'When it was recorded.' },
       type: { type: 'string', description: 'The event’s name, such as `ContactEntered`.' },
       by: { type: 'string', description: 'Who acted.' },
-      data: { type: 'object', description: 'Its contents. If you may no longer read the event, only your own texts.' },
+      data: {
+        type: 'object',
+        description: 'Its contents. If you may no longer read the event, only your own texts and ballots.',
+      },
     }),
   },
 });

@@ -1,7 +1,8 @@
 // A person's own data: what they did, and what was recorded about their account and membership.
 import { type actsView, memberStream, personStream, type Somebody } from '#community';
 import { readStreamHistory, type LogReader, type StoredEvent } from '#event-log';
-import { instantOf, maySee, type EventCatalogue, type Instant } from '#kernel';
+import type { BallotEvent } from '#governance';
+import { instantOf, maySee, type Event, type EventCatalogue, type Instant } from '#kernel';
 import { nextStep, toRecordedEvent, SealBroken, type ReaderOf, type Secrets } from '#runtime';
 
 export interface OwnEntry {
@@ -43,13 +44,17 @@ function decryptOwnText(person: string, value: unknown, { secrets }: Sources): s
   }
 }
 
+/** Only members may read ballots, but one's own stay one's own. */
+const isOwnBallot = ({ type, data }: Event, person: string): boolean =>
+  (type === 'BallotCast' || type === 'BallotWithdrawn') && (data as BallotEvent['data']).voter === person;
+
 function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEntry | undefined {
   const { catalogue } = sources;
   const event = toRecordedEvent(catalogue, stored);
   if (!event) return undefined;
   // Check visibility as if the viewer had no roles. If the export included events that only officers may see, each
   // would have to be recorded as a disclosure.
-  const isShown = maySee({ ...viewer, roles: [] }, catalogue.audienceOf(event));
+  const isShown = isOwnBallot(event, viewer.person) || maySee({ ...viewer, roles: [] }, catalogue.audienceOf(event));
   if (!isShown && event.actor !== viewer.person) return undefined;
   const fields = Object.entries(catalogue.visibleDataOf(event) as object).flatMap(
     ([name, value]: [string, unknown]) => {

@@ -9,6 +9,7 @@ import {
   protocolStatusView,
   sessionDeadlines,
   sessionsView,
+  termDeadlines,
   toCalendarEntries,
 } from '#governance';
 import type { Viewer } from '#kernel';
@@ -57,8 +58,9 @@ export class CalendarController {
     const entries = toCalendarEntries(
       [
         ...listVisibleDeadlines(governance.tables, viewer),
-        ...sessionDeadlines(sessions.tables, viewer),
+        ...sessionDeadlines(sessions.tables, viewer, community.timeZone),
         ...mandateDeadlines(mandates.tables, viewer),
+        ...termDeadlines(tables, viewer),
       ],
       community,
       this.site.url,

@@ -3,7 +3,16 @@ import { Controller, Get } from '@nestjs/common';
 import { communityView } from '#community';
 import type { Viewer } from '#kernel';
 import { materialCustodyView, listOpenOffersTo } from '#custody';
-import { upcomingExpiries, mandatesView, protocolStatusView, CLOCK_KINDS, proposalsUnderWay } from '#governance';
+import {
+  holdersPathOf,
+  listTermEnds,
+  upcomingExpiries,
+  mandatesView,
+  protocolStatusView,
+  CLOCK_KINDS,
+  proposalsUnderWay,
+  type Clock,
+} from '#governance';
 import {
   Answers,
   Describes,
@@ -22,12 +31,20 @@ import { transferPartiesOf } from './my-page.ts';
 
 const MAX_ROWS = 500;
 
-const DEADLINE = objectOf<UpcomingDeadline & { readonly path: string }, 'unratified'>(
+type DeadlineRow = Omit<Clock, 'what'> & {
+  readonly what: UpcomingDeadline['what'] | 'term-ends';
+  readonly path: string;
+};
+
+const DEADLINE = objectOf<DeadlineRow, 'unratified'>(
   {
-    what: { enum: [...CLOCK_KINDS, 'offer-lapses'], description: 'What happens.' },
+    what: { enum: [...CLOCK_KINDS, 'offer-lapses', 'term-ends'], description: 'What happens.' },
     at: { type: 'string', format: 'date-time', description: 'When it happens.' },
-    about: { type: 'string', description: 'Id of the proposal, barrier, rally or transfer, or code of the protocol.' },
-    title: { type: 'string', description: 'Its title; for an offer, the name of the material.' },
+    about: {
+      type: 'string',
+      description: 'Id of the proposal, barrier, rally or transfer, or code of the protocol or role.',
+    },
+    title: { type: 'string', description: 'Its title; for an offer, the name of the material; for a term, the role.' },
     path: { type: 'string', description: 'Where to read more.' },
   },
   {
@@ -51,7 +68,7 @@ export class DeadlineController {
   @Describes(
     'List upcoming deadlines',
     'Soonest first. The next deadline of each frozen proposal and the end dates of protocols, barriers and ' +
-      'rallies, up to 50 of each kind. Also lists expiring offers to you.',
+      'rallies, up to 50 of each kind. Also lists expiring offers to you and, for members, the ends of terms of office.',
   )
   @Answers('Deadline', DEADLINE, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
@@ -75,6 +92,10 @@ export class DeadlineController {
       now,
       MAX_ROWS,
     );
-    return timeDependentAnswer(position, { rows: clocks.map((clock) => ({ ...clock, path: deadlinePathOf(clock) })) });
+    const terms = listTermEnds(community, viewer).flatMap(({ role, until }): DeadlineRow[] =>
+      until > now ? [{ what: 'term-ends', at: until, about: role, title: role, path: holdersPathOf(role) }] : [],
+    );
+    const rows = [...clocks.map((clock) => ({ ...clock, path: deadlinePathOf(clock) })), ...terms];
+    return timeDependentAnswer(position, { rows: rows.toSorted((a, b) => a.at.localeCompare(b.at)) });
   }
 }

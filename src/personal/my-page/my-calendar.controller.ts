@@ -14,6 +14,7 @@ import { gatheringsView, listGatheringEntries } from '#defence/gatherings';
 import {
   mandateDeadlines,
   sessionDeadlines,
+  termDeadlines,
   toCalendarEntries,
   mandatesView,
   protocolStatusView,
@@ -176,8 +177,9 @@ export class MyCalendarController {
     const named = withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, decrypt));
     const deadlines = [
       ...listPersonalDeadlines({ community, governance: named, custody: custody.tables }, viewer),
-      ...sessionDeadlines(sessions.tables, viewer),
+      ...sessionDeadlines(sessions.tables, viewer, here.timeZone),
       ...mandateDeadlines(mandates.tables, viewer),
+      ...termDeadlines(community, viewer),
     ];
     return answer(
       position,

@@ -42,6 +42,8 @@ export interface AddressedNotice {
   readonly persons?: readonly string[];
   readonly concerns?: (person: string) => boolean;
   readonly facts: Facts;
+  /** The id of what it is about, if that was not known when it was scheduled. */
+  readonly subject?: string;
   /** Set for an ending. It has no setting of its own, and goes wherever one of these call-outs goes. */
   readonly ends?: readonly Callout[];
 }

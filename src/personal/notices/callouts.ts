@@ -96,8 +96,7 @@ function calloutOfIncident(incident: IncidentRow, tables: CalloutTables): Callou
 const calloutsCutShort = (subject: string, at: Instant, tables: CalloutTables): Callout[] =>
   listCallsCutShort(tables.calls, subject, at).map((call) => calloutOfCall(call, tables));
 
-interface Ended {
-  readonly facts: Facts;
+interface Ended extends Pick<AddressedNotice, 'subject' | 'facts'> {
   readonly ends: readonly Callout[];
 }
 
@@ -124,11 +123,14 @@ function describeClosedIncident({ subject, since }: PendingNotice, tables: Callo
 function describeEnded(owed: PendingNotice, tables: CalloutTables): Ended | undefined {
   const { kind, subject, since } = owed;
   if (kind === 'incident-closed') return describeClosedIncident(owed, tables);
-  const [row, path] =
-    kind === 'call-ended'
-      ? [tables.calls.call.get(subject), `/calls-for-help/${subject}`]
-      : [tables.gatherings.gathering.get(subject), `/gatherings/${subject}`];
-  return row && { facts: { title: row.title, path }, ends: calloutsCutShort(subject, since, tables) };
+  const ends = calloutsCutShort(subject, since, tables);
+  if (kind === 'call-ended') {
+    // The subject can also be an annulled rally. Its calls share one ending, which names the first.
+    const call = tables.calls.call.get(subject) ?? listCallsCutShort(tables.calls, subject, since)[0];
+    return call && { subject: call.key, facts: { title: call.title, path: `/calls-for-help/${call.key}` }, ends };
+  }
+  const gathering = tables.gatherings.gathering.get(subject);
+  return gathering && { facts: { title: gathering.title, path: `/gatherings/${subject}` }, ends };
 }
 
 /**
@@ -140,8 +142,8 @@ export function addressEnding(owed: PendingNotice, tables: CalloutTables, now: I
   if (!ended) return undefined;
   const { facts, ends } = ended;
   return {
+    ...ended,
     facts: { ...facts, at: owed.since },
-    ends,
     concerns: (person) => person !== owed.facts?.['by'] && ends.some(({ concerns }) => concerns(person)),
   };
 }

@@ -178,7 +178,7 @@ export const noticesProcess = process<
   PendingNotice
 >()({
   name: 'telling',
-  version: 12,
+  version: 13,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -315,6 +315,7 @@ export const noticesProcess = process<
     IncidentClosed: (event) => scheduleEnding(event, 'incident-closed', event.data.incident),
     GatheringCancelled: (event) => scheduleEnding(event, 'gathering-cancelled', event.data.gathering),
     CallForHelpEnded: (event) => scheduleEnding(event, 'call-ended', event.data.call),
+    EmergencyAnnulled: (event) => scheduleEnding(event, 'call-ended', event.data.proposal),
     NoticesSent: ({ data: { rest } }) =>
       rest.map(({ notice, due, owed: data }) => ({ key: notice, data, ...(due === undefined ? {} : { due }) })),
   },

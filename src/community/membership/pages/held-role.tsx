@@ -31,7 +31,7 @@ export function HeldRoleItem({ visit, role: { role, grantedAt, until, proposal, 
   ].join(', ');
   const detail = (
     <>
-      {proposing.roles[role][1]} {resting && words.resting}
+      {proposing.roles[role][1]} {resting && words.resting} {until !== null && until <= visit.now && words.staysOn}
       <br />
       {proposal === null ? (
         capitalise(term)

@@ -2,6 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
+import type { LoanTables } from '../../loans/loans.queries.ts';
+import { loansView } from '../../loans/loans.view.ts';
 import { ConfirmCountedLot, DismissCountedLot } from '../count.commands.ts';
 import { countById, listVisibleCounts, lotsAt, withOtherSheets, type Count } from '../index.ts';
 import { stockCountsView } from '../counts.view.ts';
@@ -39,14 +41,21 @@ function timeOfCount({ refused, query, community, say }: Visit): number {
   return stated;
 }
 
+/** The community holds such a lot in trust, but only on paper: its borrower has left or is suspended, and still has it. */
+const isStillBorrowed = ({ loan }: LoanTables, { key, inTrustFor }: LotRow): boolean =>
+  inTrustFor !== null && loan.get(key)?.borrower === inTrustFor;
+
 /** The lots that the reader can count, without duplicates. */
-function findCountableLots(
+async function findCountableLots(
   visit: Visit,
   books: readonly CustodyTables[],
   place: Parameters<typeof lotsAt>[1],
-): LotRow[] {
+): Promise<LotRow[]> {
+  const loans = await visit.read(loansView);
   const lots = new Map(books.flatMap((tables) => [...lotsAt(tables, place)]).map((lot) => [lot.key, lot]));
-  return [...lots.values()].filter(({ custodian }) => viewerActsFor(visit, custodian, 'transfers'));
+  return [...lots.values()].filter(
+    (lot) => viewerActsFor(visit, lot.custodian, 'transfers') && !isStillBorrowed(loans, lot),
+  );
 }
 
 async function loadCountWithAllSheets(visit: Visit, id: string): Promise<Count | undefined> {
@@ -91,7 +100,7 @@ export class StockCountPages {
     const time = timeOfCount(visit);
     const sheet = Math.max(1, Number.parseInt(refused?.typed.get('sheet:number') ?? query['sheet'] ?? '', 10) || 1);
     // Combine past and current stock: lots may have left since the count, and others may have been entered late.
-    const lots = findCountableLots(visit, [await this.readCustodyAt(visit, time), tables], place);
+    const lots = await findCountableLots(visit, [await this.readCustodyAt(visit, time), tables], place);
     const previous = await loadCountWithAllSheets(visit, refused?.typed.get('previous') ?? query['previous'] ?? '');
     const heaps = await visit.read(heapsView);
     const isHeap = (lot: string) => isMixed(heaps, lot);
@@ -165,7 +174,11 @@ export class StockCountPages {
     const counted = new Set(lots.map(({ lot }) => lot));
     const there = [...lotsAt(await this.readCustodyAt(visit, msOf(occurredAt)), { key: place, name: location })];
     const isVisibleToViewer = ({ owner, custodian }: LotRow) => maySee(visit.viewer, membersAnd(owner, custodian));
-    return there.filter((lot) => !counted.has(lot.key) && isVisibleToViewer(lot)).length;
+    const loans = await visit
+      .atPosition(Math.min(this.log.positionAt(msOf(occurredAt)), visit.position))
+      .read(loansView);
+    return there.filter((lot) => !counted.has(lot.key) && isVisibleToViewer(lot) && !isStillBorrowed(loans, lot))
+      .length;
   }
 
   /** Dry-runs each confirmation that awaits the reader, and returns the amount that it would book, by lot. */

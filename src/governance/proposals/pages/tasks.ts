@@ -5,6 +5,7 @@ import { createTaskListMapper } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
+import { listTermTasks } from './term-tasks.ts';
 
 /** Leaves out what an emergency meeting is called to decide, because an ordinary vote would take it from the meeting. */
 async function withoutEmergencies<Row extends { readonly proposal: string }>(visit: Visit, rows: readonly Row[]) {
@@ -64,6 +65,7 @@ export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Ta
       href: `/proposals/${proposal}/comments/${comment}`,
       title: waits.appeals.title,
     })),
+    ...(await listTermTasks(visit)),
     ...from('delegations', 'low', ({ to }) => ({
       href: '/delegations',
       title: waits.delegations.title({ name: visit.name(to) }),

@@ -3,7 +3,8 @@
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { ChooseOne } from '../../proposal-state/measure.ts';
+import type { ChooseOne, Option } from '../../proposal-state/measure.ts';
+import { noteIfCandidateLeft } from '../../proposals/pages/seating.ts';
 import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import {
   isVotingOpen,
@@ -52,6 +53,21 @@ interface FieldsProps {
 
 type ElectionProps = FieldsProps & { readonly election: ChooseOne };
 
+function OptionLabel({ visit, title, measure }: { readonly visit: Visit } & Pick<Option, 'title' | 'measure'>) {
+  const note = noteIfCandidateLeft(visit, measure);
+  return (
+    <span>
+      {title}
+      {note && (
+        <>
+          <br />
+          <small>{note}</small>
+        </>
+      )}
+    </span>
+  );
+}
+
 /** Voters tick as many options as they like. Ticking none is a valid answer. */
 function ApprovalFields({ visit, election: { options, seats }, chosen }: ElectionProps) {
   const { approveHint, elections } = visit.words.decisions;
@@ -60,9 +76,9 @@ function ApprovalFields({ visit, election: { options, seats }, chosen }: Electio
     <>
       <input type="hidden" name="method" value="approval" />
       <p>{seats === undefined ? approveHint : elections.approveHint({ seats })}</p>
-      {options.map(({ option, title }) => (
+      {options.map(({ option, ...text }) => (
         <label class="c plain">
-          <span>{title}</span>
+          <OptionLabel visit={visit} {...text} />
           <input type="checkbox" name="approved[]" value={option} checked={approved.includes(option)} />
         </label>
       ))}
@@ -75,18 +91,18 @@ function RankingFields({ visit, election: { options }, chosen }: ElectionProps) 
   const { decisions } = visit.words;
   const groups = (chosen ?? '').split('>').map((group) => group.split('='));
   const all = [
-    ...options.map(({ option, title }) => [option, title] as const),
-    [STATUS_QUO, decisions.statusQuo] as const,
+    ...options.map(({ option, ...text }) => [option, <OptionLabel visit={visit} {...text} />] as const),
+    [STATUS_QUO, <span>{decisions.statusQuo}</span>] as const,
   ];
   return (
     <>
       <input type="hidden" name="method" value="ranked" />
       <p>{decisions.rankHint}</p>
-      {all.map(([option, title]) => {
+      {all.map(([option, label]) => {
         const place = groups.findIndex((group) => group.includes(option)) + 1;
         return (
           <label class="c rank">
-            <span>{title}</span>
+            {label}
             <select name={`rank.${option}`}>
               <option value="">–</option>
               {all.map((_, i) => (

@@ -94,7 +94,11 @@ export class Dispatcher {
    * Sends to all receivers in batches. Results are recorded as they arrive, so that a page can show them while a slow
    * receiver is still pending.
    */
-  private async sendAll(owed: AlertOwed, { title, errands: known, findLate }: Round, id: string): Promise<void> {
+  private async sendAll(
+    owed: AlertOwed,
+    { title, subject = owed.subject, errands: known, findLate }: Round,
+    id: string,
+  ): Promise<void> {
     const { clock } = this.parts;
     const lastStart = clock.monotonic() + roundDurationMs(owed.round) - MARGIN;
     const hasTime = () => !this.stopping && clock.monotonic() < lastStart;
@@ -128,7 +132,7 @@ export class Dispatcher {
       if (mayStartMoreSends()) errands.slice(begun, begun + BATCH).forEach(startSend);
       await (mayStartMoreSends() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
       const body: RecordDeliveries = {
-        owed,
+        owed: { ...owed, subject },
         title,
         deliveries: answers.splice(0),
         isLast: knowsAll && settled === errands.length,

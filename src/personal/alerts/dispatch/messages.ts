@@ -61,11 +61,11 @@ function webhookDetailsOf(kind: AlertKind, { title, at, alarm, isFalseAlarm, par
 export function buildWebhookPayload(
   { isChat }: WebhookTarget,
   owed: AlertOwed,
-  { facts }: AddressedNotice,
+  { facts, subject = owed.subject }: AddressedNotice,
   language: Language,
   place: SiteInfo,
 ): object {
-  const { kind, subject, since } = owed;
+  const { kind, since } = owed;
   // For a vote reminder, use the text that announces the vote. The reminder's own text, "You have not voted yet", would
   // be wrong in a shared chat room.
   const text = composeNoticeText(kind === 'vote-closes' ? 'vote-opens' : kind, facts, language, place.timeZone).join(

@@ -30,6 +30,8 @@ export interface PendingSend {
 export interface Round {
   /** What the list of undelivered alerts calls the alert. */
   readonly title: string;
+  /** What that list links to, if not the alert's own subject. */
+  readonly subject?: string | undefined;
   readonly errands: readonly PendingSend[];
   /** Finds an alarm's push messages. They need views, so the round begins without them. @throws Rejection ViewLagging */
   readonly findLate?: () => Promise<readonly PendingSend[]>;
@@ -75,7 +77,8 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   };
 
   const title = owed.kind === 'vote-closes' ? '' : about.facts.title;
-  if (owed.kind !== 'alarm') return { title, errands: [...toWebhooks, ...(await toPeople(about))] };
+  if (owed.kind !== 'alarm')
+    return { title, subject: about.subject, errands: [...toWebhooks, ...(await toPeople(about))] };
   const findLate = async () => {
     const recipients = findAlarmRecipients(owed, await read(communityView));
     // The incident may have been closed or located during the wait.

@@ -81,7 +81,11 @@ export function initialFieldsFromQuery({ query, community }: Visit): readonly En
   if (!start || start === 'change-rules') return [];
   if (start === 'change-charter-text') return [...initialFieldsOf(start), ['text', community?.charterText ?? '']];
   if (start === 'raise-barrier') return [...initialFieldsOf(start), ...scopeFieldsFromQuery(query, 'scope')];
-  return [...initialFieldsOf(start), ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];
+  const preset = initialFieldsOf(start).map(([name, value]): Entry => [
+    name,
+    (name === 'seats' && query[name]) || value,
+  ]);
+  return [...preset, ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];
 }
 
 /** Buttons that switch a proposal, or one of its options, to another kind. The typed title and reasons are kept. */
