@@ -1,6 +1,6 @@
 // Reads the people in a register's table, and reports errors line by line.
 import { createHmac, type Hmac } from 'node:crypto';
-import { isUuid } from '#kernel';
+import { isBlank, isUuid } from '#kernel';
 import type { UploadLimit } from '#runtime';
 import { NOT_A_NAMESAKE } from '../directory/membership.ts';
 import { cleanCellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
@@ -163,7 +163,7 @@ class RegisterReader {
       this.skipped += 1;
       return;
     }
-    if (number === '' || name === '') return this.addFault({ line, fault: number === '' ? 'no-number' : 'no-name' });
+    if (number === '' || isBlank(name)) return this.addFault({ line, fault: number === '' ? 'no-number' : 'no-name' });
     if (number.length > MAX_CELL_LENGTH || name.length > MAX_CELL_LENGTH)
       return this.addFault({ line, fault: 'too-long' });
     if (isMangledNumber(number)) return this.addFault({ line, fault: 'spoiled-number', text: number });

@@ -52,6 +52,11 @@ export class TicketFileOptions extends TableAnswers {
   @IsIn(NUMBERS)
   readonly numbers?: (typeof NUMBERS)[number];
 
+  @Doc('`skip` leaves out lines that have a remark, or nothing, instead of any amount. Their faults have `isRemark`.')
+  @Optional()
+  @IsIn(['skip'])
+  readonly remarks?: 'skip';
+
   @Doc(
     'For lines that partly match a load on record, such as by number and day: `same` skips them, `separate` records them too.',
   )

@@ -19,7 +19,7 @@ import {
   Views,
 } from '#http';
 import { readUploadBytes, toPageOptions } from '#runtime';
-import { groupByReason, MAX_LISTED } from './reading/findings.ts';
+import { groupByReason, listUnnumberedLines, MAX_LISTED } from './reading/findings.ts';
 import { TICKET_MEANINGS } from './reading/guesses.ts';
 import { TICKET_UPLOAD, ticketRejections } from './rejections.ts';
 import { TicketFileOptions } from './ticket-file.commands.ts';
@@ -92,7 +92,9 @@ export class TicketFileController {
       partsLeft: 0,
       skipped: groupByReason(skipped),
       wrongSums,
-      ...(acting.dryRun ? { intakes, columns: columns?.columns ?? [] } : {}),
+      ...(acting.dryRun
+        ? { intakes, columns: columns?.columns ?? [], unnumbered: listUnnumberedLines(outcome.findings, intakes) }
+        : {}),
     };
   }
 

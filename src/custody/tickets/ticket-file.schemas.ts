@@ -37,7 +37,7 @@ const REASON =
   '`overtaken`: another file recorded that number meanwhile; send this one again. ' +
   '`refused`: a protocol or the keeper’s rights changed during recording. `negative`: cancels no ticket in this file. ' +
   '`filtered`: a `filter` column says that the line does not count. `hidden`: a hidden row of a workbook. ' +
-  '`no-load`: it has a date, but no ticket, material or amount.';
+  '`no-load`: it has a date, but no ticket, material or amount. `no-amount`: left out by `remarks=skip`.';
 
 const skipped = {
   type: 'array',
@@ -75,9 +75,10 @@ export type UploadAnswer = Omit<TakenIn, 'file'> & {
   readonly file: string | null;
   readonly intakes?: readonly TicketIntake[];
   readonly columns?: readonly ReadColumn[];
+  readonly unnumbered?: readonly number[];
 };
 
-export const UPLOAD_ANSWER = objectOf<UploadAnswer, 'intakes' | 'columns'>(
+export const UPLOAD_ANSWER = objectOf<UploadAnswer, 'intakes' | 'columns' | 'unnumbered'>(
   {
     file: { type: ['string', 'null'], description: 'The file’s id. Null in a dry run, or if it has no new tickets.' },
     position: { type: 'integer', description: 'Pass this log position as `waitFor` to read the result.' },
@@ -93,6 +94,7 @@ export const UPLOAD_ANSWER = objectOf<UploadAnswer, 'intakes' | 'columns'>(
   {
     intakes: { type: 'array', items: INTAKE, description: 'In a dry run: what would be recorded.' },
     columns: READ_COLUMNS,
+    unnumbered: { ...lines, description: 'In a dry run: the lines whose ticket, such as “000”, counts as no number.' },
   },
 );
 

@@ -1,4 +1,5 @@
 // The kernel's exports. The kernel is pure TypeScript and imports nothing from the rest of the project.
+export { isBlank } from './blank.ts';
 export * from './buckets.ts';
 export * from './canonical-json.ts';
 export * from './caught.ts';

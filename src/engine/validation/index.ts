@@ -14,7 +14,7 @@ import {
   ValidateIf,
   ValidateNested,
 } from 'class-validator';
-import { INSTANT, instantOf, msOf } from '#kernel';
+import { INSTANT, instantOf, isBlank, msOf } from '#kernel';
 
 export * from './doc.ts';
 export * from './public-text.ts';
@@ -36,9 +36,21 @@ export const IsText = (most: number, { each = false } = {}): PropertyDecorator =
     IsString({ each }),
     Length(1, most, { each }),
     Matches(NOT_BLANK, { each, message: '$property must not be blank' }),
+    // Not part of the pattern, which is published, and which many clients could not compile with Unicode properties.
+    ValidateBy(
+      {
+        name: 'isVisible',
+        validator: {
+          validate: (text) => typeof text !== 'string' || !NOT_BLANK.test(text) || !isBlank(text),
+          defaultMessage: () => '$property must not be blank',
+        },
+      },
+      { each },
+    ),
   );
 
-export const nonEmptyLinesOf = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
+export const nonEmptyLinesOf = (text: string): string[] =>
+  text.split('\n').flatMap((line) => (isBlank(line) ? [] : line.trim()));
 
 /** A list that is typed into a form, one entry on each line. `name` is the key of its error message. */
 export const IsLines = (name: string, most: number, longest: number): PropertyDecorator =>

@@ -30,6 +30,26 @@ export const caseFileRejections = defineRejections({
     'this is not a case file that this version can read',
     'Choose the file exactly as it was downloaded.',
   ],
+  FileIsAProof: [
+    422,
+    'this is the proof of one entry in the record, which this page does not check',
+    'Check it on a computer with Biolithic: `biolithic verify proof FILE --key KEY`.',
+  ],
+  FileIsAReport: [
+    422,
+    'this is a report, or a part of one, which this page does not check',
+    'Check the whole zip on a computer with Biolithic: `biolithic verify documentary FILE --key KEY`.',
+  ],
+  FileIsAReceipt: [
+    422,
+    'this is a receipt, which has a page of its own',
+    'Check it at `/receipts` on the site of the community that issued it.',
+  ],
+  FileIsACheckpoint: [
+    422,
+    'this is a checkpoint of a community’s record, which this page does not check',
+    'Compare it with the record on a computer with Biolithic: `biolithic witness URL --key KEY --keep FILE`.',
+  ],
   CaseFileTooLarge: [413, 'this file is larger than any case file', 'Choose the file exactly as it was downloaded.'],
   CaseFileCut: [
     422,

@@ -59,7 +59,7 @@ export class Columns {
   readonly samples: readonly Row[];
   /** The texts in the language of the headings. */
   readonly words: Words;
-  private readonly materials = new Remembered<MaterialRow | undefined>(Infinity);
+  private readonly catalogue = new Remembered<MaterialRow | undefined>(Infinity);
 
   /** @param words The language of the headings. Cells are always in the viewer's language. */
   constructor(visit: Visit, lookups: Lookups, samples: readonly Row[], words: Words) {
@@ -90,17 +90,30 @@ export class Columns {
     return this.text(heading, (row) => labels[toCellText(row[property])] ?? row[property]);
   }
 
+  /** A property that is a list, with its items in one cell. */
+  joined<T>(
+    heading: Heading,
+    describe: (item: T, index: number, row: Row) => string,
+    property: string = heading,
+  ): Column {
+    return this.text(heading, (row) =>
+      ((row[property] ?? []) as readonly T[]).map((item, i) => describe(item, i, row)).join('; '),
+    );
+  }
+
   /** The number on a lot's label. */
   lot(heading: Heading = 'lot', property: string = heading): Column {
     return this.text(heading, ({ [property]: lot }) => isUuid(lot) && formatLotNumber(lotNumberOf(lot)));
   }
 
   private findMaterial(code: string): MaterialRow | undefined {
-    return this.materials.get(code, () => this.lookups.custody.material.get(code));
+    return this.catalogue.get(code, () => this.lookups.custody.material.get(code));
   }
 
   materialName = (code: unknown): string => this.findMaterial(toCellText(code))?.name ?? toCellText(code);
   material = (): Column => this.text('material', (row) => this.materialName(row['material']));
+  materials = (codes: Value = (row) => row['materials']): Column =>
+    this.text('materials', (row) => [codes(row)].flat().map(this.materialName).join('; '));
   materialCode = (): Column => this.text('materialCode', (row) => row['material']);
   wasteCode = (): Column => this.text('wasteCode', (row) => this.findMaterial(toCellText(row['material']))?.wasteCode);
 

@@ -1,10 +1,10 @@
-// Spreadsheet columns for the lists of people, decisions and refusals.
-import type { RepresentativeShown } from '#community';
-import type { DecidingBarrier, DecidingClause } from '#custody';
+// Spreadsheet columns for the lists of people and decisions.
+import type { Clause, RepresentativeShown } from '#community';
 import { findVisibleProposal, type AgendaItem, type DecidedVote, type ProposalRow } from '#governance';
-import type { Role } from '#kernel';
+import { optionTitleLookup } from '#governance/counting/pages/count.ts';
+import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
+import { INSTANT, type Role } from '#kernel';
 import { describeProposalState } from '#governance/proposals/pages/state.ts';
-import { Remembered } from '#web/remembered.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
@@ -17,6 +17,31 @@ const voteColumns = ({ number }: Columns): Column[] =>
     number(choice, ({ certificate, counts }) => ((certificate ?? counts) as Row | null)?.[choice]),
   );
 
+const winnerColumn = (make: Columns): Column => ({
+  ...make.joined<string>(
+    'chosen',
+    (code, _, { key }) => optionTitleLookup(make.visit, make.lookups.governance.proposal.require(String(key)))(code),
+    'winners',
+  ),
+  isNeededBy: ({ winners }) => Array.isArray(winners),
+});
+
+const clauseColumn = ({ text, visit, lookups }: Columns): Column =>
+  text('clauses', ({ key, clauses }) =>
+    describeMeasureEffects(
+      visit,
+      { kind: 'adopt-protocol', protocol: String(key), clauses: clauses as Clause[] },
+      lookups.governance,
+    ).join(' '),
+  );
+
+const pollAnswerColumn = (make: Columns): Column =>
+  make.joined<string>(
+    'answers',
+    (answer, i, { ticks }) =>
+      `${INSTANT.test(answer) ? make.visit.say.dayAndTime(answer) : answer} (${(ticks as number[])[i]})`,
+  );
+
 const proposalColumns = (make: Columns): Column[] => [
   make.text('title'),
   make.text('state', (row) => describeProposalState(make.visit, row as ProposalRow, make.lookups.governance)),
@@ -26,6 +51,7 @@ const proposalColumns = (make: Columns): Column[] => [
   make.number('rollSize'),
   ...voteColumns(make),
   make.choice('outcome', make.visit.words.decisions.outcome),
+  winnerColumn(make),
 ];
 
 const decidedVoteOf = (row: Row) => row['decidedVote'] as DecidedVote;
@@ -48,10 +74,17 @@ function proposalOrVoteColumns(make: Columns): Column[] {
   return [make.text('title'), ...ofVote, make.text('outcome', (row) => outcome[decidedVoteOf(row).outcome])];
 }
 
-function sessionColumns(make: Columns): Column[] {
+function agendaColumn(make: Columns): Column {
   const { visit, lookups } = make;
   const agendaItemTitleOf = (item: AgendaItem): string | undefined =>
     'words' in item ? item.words : findVisibleProposal(lookups.governance, visit.viewer, item.proposal)?.title;
+  return make.text('agenda', ({ agenda }) =>
+    (agenda as readonly AgendaItem[]).flatMap((item) => agendaItemTitleOf(item) ?? []).join('; '),
+  );
+}
+
+function sessionColumns(make: Columns): Column[] {
+  const { visit } = make;
   return [
     make.date('beginsAt'),
     make.text('title'),
@@ -61,27 +94,25 @@ function sessionColumns(make: Columns): Column[] {
     make.date('closedAt'),
     make.number('present'),
     make.name('convenedBy'),
-    make.text('agenda', ({ agenda }) =>
-      (agenda as readonly AgendaItem[]).flatMap((item) => agendaItemTitleOf(item) ?? []).join('; '),
-    ),
+    agendaColumn(make),
   ];
 }
 
-function memberColumns(make: Columns): Column[] {
-  const { spreadsheets, decisions } = make.visit.words;
-  const withoutMemberRole = (roles: readonly Role[]) => roles.filter((role) => role !== 'member');
-  return [
-    make.text('name'),
-    make.choice('state', spreadsheets.members, 'status'),
-    make.text('roles', ({ roles }) =>
-      withoutMemberRole(roles as readonly Role[])
-        .map((role) => decisions.proposing.roles[role][0])
-        .join(', '),
-    ),
-    make.date('admittedAt'),
-    make.date('endedAt'),
-  ];
-}
+const roleColumn = ({ text, visit }: Columns): Column =>
+  text('roles', ({ roles }) =>
+    (roles as readonly Role[])
+      .filter((role) => role !== 'member')
+      .map((role) => visit.words.decisions.proposing.roles[role][0])
+      .join(', '),
+  );
+
+const memberColumns = (make: Columns): Column[] => [
+  make.text('name'),
+  make.choice('state', make.visit.words.spreadsheets.members, 'status'),
+  roleColumn(make),
+  make.date('admittedAt'),
+  make.date('endedAt'),
+];
 
 const partyColumns = (make: Columns): Column[] => [
   make.text('name'),
@@ -93,54 +124,15 @@ const partyColumns = (make: Columns): Column[] => [
   make.date('registeredAt'),
 ];
 
-/** Every protocol and barrier that caused the refusal. */
-const refusingRulesOf = ({ clauses, barriers }: Row) => [
-  ...(clauses as readonly DecidingClause[]).map(({ protocol, words }) => ({ code: protocol, words })),
-  ...(barriers as readonly DecidingBarrier[]).map(({ barrier, words }) => ({ code: barrier, words })),
-];
-
-const joinRules = (describe: (rule: ReturnType<typeof refusingRulesOf>[number]) => string) => (row: Row) =>
-  [...new Set(refusingRulesOf(row).map(describe))].join('; ');
-
-function ruleTitleColumn({ text, visit }: Columns): Column {
-  const titles = new Remembered<string>(Infinity);
-  return text(
-    'rule',
-    joinRules(({ code }) => titles.get(code, () => visit.protocolTitle(code) ?? code)),
-  );
-}
-
-const ruleColumns = (make: Columns): Column[] => [
-  ruleTitleColumn(make),
-  make.text(
-    'ruleCode',
-    joinRules(({ code }) => code),
-  ),
-  make.text(
-    'ruleText',
-    joinRules(({ words }) => words),
-  ),
-];
-
-const refusalColumns = (make: Columns, ...between: readonly Column[]): Column[] => [
-  make.date('at'),
-  ...between,
-  make.name('actor'),
-  make.material(),
-  make.lot(),
-  ...make.amount(),
-  ruleTitleColumn(make),
-];
-
 export const COMMUNITY_LISTS: ListSheets = {
-  '/members': { title: 'members', columns: memberColumns },
+  '/members': { title: 'members', columns: memberColumns, nested: (make) => [roleColumn(make)] },
   '/parties': { title: 'parties', columns: partyColumns },
   '/proposals': {
     title: 'proposals',
     columns: proposalOrVoteColumns,
-    nested: (make) => [...voteColumns(make), ...decidedVoteColumns(make)],
+    nested: (make) => [...voteColumns(make), ...decidedVoteColumns(make), winnerColumn(make)],
   },
-  '/sessions': { title: 'sessions', columns: sessionColumns },
+  '/sessions': { title: 'sessions', columns: sessionColumns, nested: (make) => [agendaColumn(make)] },
   '/protocols': {
     title: 'protocols',
     columns: (make) => [
@@ -150,35 +142,19 @@ export const COMMUNITY_LISTS: ListSheets = {
       make.text('prose'),
       make.choice('state', make.visit.words.dashboards.protocols.states),
       { ...make.column('number', 'refusals'), heading: make.words.spreadsheets.figures.names.siphonAttempts },
+      clauseColumn(make),
+    ],
+    nested: (make) => [clauseColumn(make)],
+  },
+  '/polls': { nested: (make) => [pollAnswerColumn(make)] },
+  '/emergency-decisions': {
+    nested: ({ text, lookups, visit }) => [
+      text('title', ({ key }) => findVisibleProposal(lookups.governance, visit.viewer, String(key))?.title),
     ],
   },
+  '/cases': { nested: (make) => [make.joined<{ reasons: string }>('opinions', ({ reasons }) => reasons)] },
   '/resolutions': {
     title: 'resolutions',
     columns: ({ text, date }) => [text('title'), date('adoptedAt'), text('prose')],
-  },
-  '/refused-requests': {
-    title: 'refused',
-    columns: (make) => refusalColumns(make, make.name('party')),
-    nested: ruleColumns,
-  },
-  '/denied-offers': {
-    title: 'denied',
-    columns: (make) => refusalColumns(make, make.name('from'), make.name('to', 'intendedReceiver')),
-    nested: ruleColumns,
-  },
-  '/sabotage': {
-    title: 'sabotage',
-    columns: (make) => [
-      make.date('reportedAt'),
-      make.name('facility'),
-      make.text('statement'),
-      make.date('occurredAt'),
-      make.name('reporter'),
-      make.choice('state', make.visit.words.spreadsheets.sabotage),
-      make.number('corroborations'),
-      make.date('confirmedAt'),
-      make.text('location'),
-      make.choice('outcome', make.visit.words.incidents.states),
-    ],
   },
 };

@@ -244,9 +244,12 @@ export const CUSTODY_LISTS: ListSheets = {
   '/flows': { title: 'flows', rowsIn: toFlowRows, columns: flowColumns },
   '/shares': { nested: (make) => [shareColumn(make)] },
   '/yields': {
+    nested: (make) => [shareColumn(make), make.materials()],
+  },
+  '/facilities': {
     nested: (make) => [
-      shareColumn(make),
-      make.text('materials', ({ materials }) => [materials].flat().map(make.materialName).join('; ')),
+      make.text('location', ({ description }) => (description as Row | null)?.['location']),
+      make.joined<{ name: string }>('recipes', ({ name }) => name),
     ],
   },
   '/facilities/:facility/runs': { nested: runBalanceColumns },

@@ -2,6 +2,7 @@
 import { heapsView, loansView, materialCustodyView } from '#custody';
 import { protocolStatusView } from '#governance';
 import { compressFile, type SheetFile, type WholeList } from '#http';
+import { DEFENCE_LISTS } from './defence.lists.ts';
 import { isMaterialRow, withMaterialNamed } from './material-rows.ts';
 import type { Visit, Words } from '#web/visit.ts';
 import { wordsIn } from '../words.ts';
@@ -20,7 +21,7 @@ import {
 import { sampleRows } from './survey.ts';
 import { buildWorkbook, type Workbook } from './workbook.ts';
 
-const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...FIGURE_LISTS };
+const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...DEFENCE_LISTS, ...FIGURE_LISTS };
 
 export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
 

@@ -26,10 +26,9 @@ export interface Workbook {
   readonly tables: readonly Table[];
 }
 
-/**
- * Splits a text into pieces that each fit into a cell. Excel treats a file as damaged if a cell has more than 32,767
- * UTF-16 units, and one character can take two.
- */
+/** Excel treats a file as damaged if a cell has more UTF-16 units. */
+const MAX_CELL_LENGTH = 32_767;
+/** Splits a text into pieces that each fit into a cell. One character can take two units. */
 const CELL_OF_TEXT = /.{1,16000}/gsu;
 /** Column widths, in characters. */
 const WIDTH = { least: 8, date: 16, most: 50, margin: 2, separatorsAndDecimals: 6 };
@@ -56,11 +55,17 @@ async function splitLongTextColumn({ words }: Visit, column: Column, pages: Page
  */
 const toSpreadsheetDate = (say: Visit['say'], at: Instant): Date => new Date(`${say.local(at)}:00.001Z`);
 
-function toCellValue({ say }: Visit, kind: Column['kind'], value: string): string | number | Date | null {
+function fitIntoCell({ words }: Visit, text: string): string {
+  if (text.length <= MAX_CELL_LENGTH) return text;
+  // The note comes first, where somebody will see it.
+  return `${words.spreadsheets.cut} ${text}`.slice(0, MAX_CELL_LENGTH - 1).replace(/[\ud800-\udbff]$/, '') + '…';
+}
+
+function toCellValue(visit: Visit, kind: Column['kind'], value: string): string | number | Date | null {
   if (value === '') return null;
-  if (kind === 'date') return toSpreadsheetDate(say, value);
+  if (kind === 'date') return value < FIRST_DATE ? value : toSpreadsheetDate(visit.say, value);
   if (kind === 'day') return value < FIRST_DATE ? value : new Date(value);
-  return kind === 'text' ? value : Number(value);
+  return kind === 'text' ? fitIntoCell(visit, value) : Number(value);
 }
 
 function measureCell({ kind, format }: Column, value: string, style: RowStyle | undefined): number {
@@ -104,7 +109,7 @@ async function buildWorksheet(visit: Visit, table: Table): Promise<Worksheet> {
   });
   async function* listSheetRows(): AsyncGenerator<SheetRow[]> {
     for await (const page of pages) yield page.map(toSheetRow);
-    if (notes.length > 0) yield [{ cells: [] }, ...notes.map((note) => ({ cells: [note] }))];
+    if (notes.length > 0) yield [{ cells: [] }, ...notes.map((note) => ({ cells: [fitIntoCell(visit, note)] }))];
   }
   return {
     title,

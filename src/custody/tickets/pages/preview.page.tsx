@@ -1,5 +1,6 @@
 // Previews a ticket import: totals to compare with the weighbridge's own, the first loads, and the skipped lines.
-import { groupByReason, MAX_LISTED } from '../reading/findings.ts';
+import { formatRanges } from '#community/sheets/pages/line-ranges.ts';
+import { groupByReason, listUnnumberedLines, MAX_LISTED } from '../reading/findings.ts';
 import { candidateHeapsFor, NEW_HEAP, NO_HEAP } from '../heaps.ts';
 import { splitAnswer } from '../matching.ts';
 import type { TicketIntake } from '../ticket-file.events.ts';
@@ -129,6 +130,7 @@ export function PreviewPage(step: Step) {
   const { say } = visit;
   const words = visit.words.custody.tickets;
   const loads = words.loads({ formatted: say.number(intakes.length), count: intakes.length });
+  const unnumbered = listUnnumberedLines(findings, intakes);
   const sources = matching.matches.map(({ written }) => [sourceFieldName(written), written || words.noSource]);
   return (
     <StepForm step={step} to="check">
@@ -137,6 +139,11 @@ export function PreviewPage(step: Step) {
       </h1>
       <ErrorSummary visit={visit} labels={Object.fromEntries(sources)} />
       <WrongSumsWarning {...step} />
+      {unnumbered.length > 0 && (
+        <p>
+          {words.unnumbered({ lines: words.lines({ numbers: formatRanges(unnumbered), count: unnumbered.length }) })}
+        </p>
+      )}
       <div class="two">
         <div>
           <Section title={words.totals}>

@@ -89,12 +89,13 @@ export function FaultsPage(step: Step) {
   const { say } = step.visit;
   const words = step.visit.words.custody.tickets;
   const { faults, columns } = step.checked.findings;
+  const maySkip = faults.every(({ isRemark }) => isRemark);
   return (
     <div class="slim">
       <h1>
         <b>{words.faulty}</b>
       </h1>
-      <p class="big">{words.faultyHow}</p>
+      <p class="big">{maySkip ? words.skipOrCorrect : words.faultyHow}</p>
       {columns && <p>{words.columns.orChange}</p>}
       <dl class="faults ticket-step">
         {faults.slice(0, MAX_LISTED).map(({ line, fault, text }) => (
@@ -107,6 +108,15 @@ export function FaultsPage(step: Step) {
         ))}
       </dl>
       {faults.length > MAX_LISTED && <p>{words.more({ count: say.number(faults.length - MAX_LISTED) })}</p>}
+      {maySkip && (
+        <StepForm step={step} to="check">
+          <p class="acts">
+            <button class="btn line" name="remarks" value="skip">
+              {words.skipRemarks({ count: faults.length })}
+            </button>
+          </p>
+        </StepForm>
+      )}
       <ChooseFileForm {...step} />
       {columns && (
         <StepForm step={step} to="check">

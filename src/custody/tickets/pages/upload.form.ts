@@ -7,7 +7,7 @@ import { TICKET_UPLOAD } from '../rejections.ts';
 import { TicketFileOptions } from '../ticket-file.commands.ts';
 import type { Upload } from '../ticket-uploads.service.ts';
 import { CONSTRAINT, edgeRejections, limitConstraint, type FileContent } from '#http';
-import type { Rejection } from '#kernel';
+import { isBlank, type Rejection } from '#kernel';
 import { Optional } from '#validation';
 import { readSubmittedFile } from '#web/kit/kept-file.ts';
 import { ChosenPlace } from '../../lots/pages/inline-registration.ts';
@@ -28,7 +28,7 @@ export const newMaterialFieldPrefix = (written: string): string => `added.${enco
 function decodeSourceAnswer([field, typed]: readonly [string, unknown]): string[] {
   if (typeof typed !== 'string') return [];
   const name = typed.replaceAll('=', ' ').trim();
-  return name === '' ? [] : [`${Buffer.from(field.slice(1), 'hex').toString()}=${name}`];
+  return isBlank(name) ? [] : [`${Buffer.from(field.slice(1), 'hex').toString()}=${name}`];
 }
 
 export class FilledUpload extends IntersectionType(OmitType(TicketFileOptions, ['place'] as const), ChosenPlace) {

@@ -45,17 +45,21 @@ function inferNumbering(rows: readonly Row[], findings: Findings): Notation['num
 /** Matches text that is too long or garbled, and long numbers that a spreadsheet has rounded. */
 const DAMAGED = /^.{201}|[\p{Cc}\ufffd]|Ã[\u00a1-\u00bf]|^\d[.,]\d+E\+\d+$/u;
 
+/** "12,5,0" is a mistyped amount, which must be corrected. "Scale 2 broken" is a remark, whose line can be skipped. */
+const mayBeAmount = (text: string): boolean => parseAmountCell(text) !== undefined || /^\P{L}*\p{N}/u.test(text);
+
 export class EntryReader {
   private readonly notation: Notation;
   private readonly findings: Findings;
 
-  constructor(rows: readonly Row[], { decimal, dates, unit, ton, numbers }: Notation, findings: Findings) {
+  constructor(rows: readonly Row[], { decimal, dates, unit, ton, numbers, remarks }: Notation, findings: Findings) {
     const amounts = rows.flatMap(({ cell }) =>
       MEASURES.flatMap((measure) => parseAmountCell(cell(measure))?.readings ?? []),
     );
     this.notation = {
       unit,
       ton,
+      remarks,
       decimal: decimal ?? inferNotation(amounts),
       dates: dates ?? inferNotation(rows.map(({ date }) => date.readings)),
       numbers: numbers ?? inferNumbering(rows, findings),
@@ -72,6 +76,12 @@ export class EntryReader {
     const names = { ticket, material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
     const damaged = Object.values(names).find((text) => DAMAGED.test(text));
     if (damaged) return this.findings.addFault('text', line, damaged);
+    const stated = MEASURES.map(cell).filter(Boolean);
+    if (state === 'incoming' && !stated.some(mayBeAmount))
+      return this.notation.remarks
+        ? this.findings.skipLines('no-amount', line)
+        : this.findings.addFault('amount', line, stated[0], true);
+    if (ticket === '' && cell('ticket') !== '' && this.notation.numbers !== 'rows') this.findings.unnumbered.add(line);
     const day = this.chooseReading({
       about: 'dates',
       line,

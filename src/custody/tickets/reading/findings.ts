@@ -9,6 +9,7 @@ export const SKIP_REASONS = [
   'overtaken',
   'negative',
   'no-load',
+  'no-amount',
   'open',
   'cancelled',
   'outgoing',
@@ -66,6 +67,8 @@ export interface Fault {
   readonly fault: FaultKind;
   readonly text: string;
   readonly message: string;
+  /** Set if the line states no amount at all, so that `remarks=skip` would leave it out. */
+  readonly isRemark?: true;
 }
 
 export const DECIMAL_MARKS = ['point', 'comma'] as const;
@@ -84,6 +87,7 @@ export interface Notation {
   readonly ton?: (typeof TONS)[number] | undefined;
   readonly weights?: (typeof WEIGHTS)[number] | undefined;
   readonly numbers?: (typeof NUMBERS)[number] | undefined;
+  readonly remarks?: 'skip' | undefined;
 }
 
 /** Keyed by the parameter that answers each question. */
@@ -147,6 +151,8 @@ export class Findings {
   readonly faults: Fault[] = [];
   readonly questions: (Question & { readonly message: string })[] = [];
   readonly wrongSums: WrongSum[] = [];
+  /** The lines whose ticket cell has a placeholder, such as "000" or "n/a". They are recorded without a number. */
+  readonly unnumbered = new Set<number>();
   /** How the columns were interpreted. Set once the file's table has been found. */
   columns: ColumnReport | undefined;
   /** The column layout to remember for later files. */
@@ -161,11 +167,17 @@ export class Findings {
     this.skipped.push({ reason, lines });
   }
 
-  addFault(fault: FaultKind, line: number, text = ''): undefined {
+  addFault(fault: FaultKind, line: number, text = '', isRemark?: true): undefined {
     const last = this.faults.at(-1);
     // A line with one column per material is read once for each material, so skip repeats of the same fault.
     if (last?.line === line && last.fault === fault) return;
-    this.faults.push({ line, fault, text: text.slice(0, 120).toWellFormed(), message: FAULTS[fault] });
+    this.faults.push({
+      line,
+      fault,
+      text: text.slice(0, 120).toWellFormed(),
+      message: FAULTS[fault],
+      ...(isRemark && { isRemark }),
+    });
   }
 
   /**
@@ -178,3 +190,9 @@ export class Findings {
     this.asked.add(key);
   }
 }
+
+/** The lines of these loads whose ticket number is left out. */
+export const listUnnumberedLines = (
+  { unnumbered }: Findings,
+  loads: readonly { readonly lines: readonly number[] }[],
+): number[] => loads.flatMap(({ lines }) => lines.filter((line) => unnumbered.has(line))).toSorted((a, b) => a - b);

@@ -1,6 +1,7 @@
 // Splits a file's text into tables. Handles two-line headings, repeated headings, and subheadings between the loads.
 import { CsvError, parse, type Options } from 'csv-parse/sync';
 import { MAX_COLUMNS, readSheetText } from '#community';
+import { isBlank } from '#kernel';
 import { MAX_LINES, ticketRejections } from '../rejections.ts';
 import { parseAmountCell } from './amounts.ts';
 import { namesPeriod, parseDateCells } from './dates.ts';
@@ -29,7 +30,7 @@ export interface Table {
 type WrittenLine = Omit<Line, 'cells'>;
 
 const tidyCell = (cell: string): string =>
-  cell
+  (isBlank(cell) ? '' : cell)
     .replace(/[\u200b\ufeff]/g, '')
     .replace(/\s+/g, ' ')
     .trim()

@@ -9,7 +9,6 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting, VisitingEvenWithoutViews } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { defenceLogView } from '../../defence-log/index.ts';
 import { AddIncidentNote } from '../incident.commands.ts';
 import { findEmergencyNumber, incidentsView, listWholeIncidents } from '../index.ts';
 import { AlarmFacts } from './alarm-facts.ts';
@@ -42,7 +41,6 @@ export class IncidentPages {
       visit,
       open: await loadOpenIncidents(visit, Infinity),
       all: listWholeIncidents(tables, viewer, {}, { limit: ROWS, ...defined({ after: query['cursor'] || undefined }) }),
-      hasReports: (await visit.read(defenceLogView)).sabotage.list({ limit: 1 }).rows.length > 0,
     });
     return this.pages.show(visit, { title: words.incidents.title, scripts: ['alarm-copy'], main });
   }

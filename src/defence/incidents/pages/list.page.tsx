@@ -18,7 +18,6 @@ interface Props {
   readonly visit: Visit;
   readonly open: OpenIncidents;
   readonly all: Page<IncidentRow>;
-  readonly hasReports: boolean;
 }
 
 function ClosedIncidents({ visit, all }: Props) {
@@ -44,7 +43,7 @@ function ClosedIncidents({ visit, all }: Props) {
 }
 
 export function IncidentListPage(props: Props) {
-  const { visit, open, hasReports } = props;
+  const { visit, open } = props;
   const { incidents, defence } = visit.words;
   const { list: words, plans } = incidents;
   const mayRaise = visit.viewer.member && !visit.isPast;
@@ -58,7 +57,7 @@ export function IncidentListPage(props: Props) {
       <More visit={visit}>
         {mayRaise && <a href="/sabotage/new">{defence.telling.title}</a>}
         {props.all.rows.length > 0 && <a href={visit.to('/alerts')}>{words.undelivered}</a>}
-        {hasReports && <SpreadsheetLink visit={visit} list="/sabotage" />}
+        {props.all.rows.length > 0 && <SpreadsheetLink visit={visit} list="/incidents" />}
       </More>
     </>
   );

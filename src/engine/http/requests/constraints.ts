@@ -19,6 +19,7 @@ const CODES_WITH_CONSTRAINT = ['matches', 'isLength', 'min', 'max', 'maxLength']
 
 /** Looks up the arguments of the decorator whose check `code` failed. */
 export function findConstraint({ target, property, value }: ValidationError, code: string): Constraint | undefined {
+  if (code === 'isVisible') return { kind: 'notBlank' };
   if (!target || !CODES_WITH_CONSTRAINT.includes(code)) return undefined;
   const declared = getMetadataStorage()
     .getTargetValidationMetadatas(target.constructor, '', false, false)

@@ -9,6 +9,18 @@ const NOT_IN_XML = /[[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]--[\t\n\r]]/gv;
 
 export const toXmlText = (text: string): string => escapeXml(text.replace(NOT_IN_XML, '')).replaceAll('"', '&quot;');
 
+/** A word processor's soft line break and page break, and an older system's line end. XML cannot hold them. */
+const OTHER_BREAKS = /\r\n?|[\v\f\u0085]/g;
+/** Excel's limit for one cell. Further lines are joined by spaces. */
+const MAX_LINE_BREAKS = 253;
+
+function toCellText(text: string): string {
+  let breaks = 0;
+  const lines = text.replace(OTHER_BREAKS, '\n').replaceAll('\n', () => (++breaks > MAX_LINE_BREAKS ? ' ' : '\n'));
+  // In a workbook `_x1200_` stands for one character, so a text that looks like that has its underscore escaped.
+  return toXmlText(lines).replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
+}
+
 /** Numbers texts in the order of their first use. */
 function numberIn(numbers: Map<string, number>, text: string): number {
   const number = numbers.get(text) ?? numbers.size;
@@ -28,7 +40,7 @@ export class SharedStrings {
   *write(): Generator<string> {
     let piece = `${XML}<sst xmlns="${SPREADSHEET}">`;
     for (const text of this.texts.keys()) {
-      piece += `<si><t xml:space="preserve">${toXmlText(text)}</t></si>`;
+      piece += `<si><t xml:space="preserve">${toCellText(text)}</t></si>`;
       if (piece.length < PIECE) continue;
       yield piece;
       piece = '';

@@ -9,6 +9,7 @@ import { Proofs } from '../../proofs/proofs.service.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
+import { recogniseOtherFile } from '../other-files.ts';
 import { buildCaseFileReport } from './report.ts';
 import { VerifiedPage, VerifyForm } from './verify.page.tsx';
 
@@ -46,9 +47,11 @@ export class VerifyPages {
     if (!sent) throw caseFileRejections.NotACaseFile();
     const ownKey = this.communityPublicKey(visit);
     const key = visit.submittedField('key')?.replaceAll(/\s/g, '') || (ownKey ?? '');
-    const summary = await withUploadBytes(sent.content, UPLOAD, (file) =>
-      this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position }),
-    );
+    const summary = await withUploadBytes(sent.content, UPLOAD, (file) => {
+      const other = recogniseOtherFile(file);
+      if (other) throw other;
+      return this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position });
+    });
     const report = rejectIfUnreadable(() => buildCaseFileReport(summary, visit.say.language));
     const main = VerifiedPage({ visit, report, otherKey: key === ownKey ? undefined : key });
     return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main, refreshesItself: true });

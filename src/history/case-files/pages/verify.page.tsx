@@ -28,7 +28,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
           name="file"
           label={words.file}
           limit={MAX_FILE_BYTES}
-          accept=".html,text/html"
+
           required
         />
         <Field

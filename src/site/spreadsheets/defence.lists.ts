@@ -1,0 +1,120 @@
+// Spreadsheet columns for the lists of refusals, incidents, barriers and calls for help.
+import type { DecidingBarrier, DecidingClause } from '#custody';
+import type { Tally } from '#defence/calls-for-help';
+import type { IncidentKind } from '#defence/incidents';
+import { Remembered } from '#web/remembered.ts';
+import type { Column, Columns, Row } from './columns.ts';
+import type { ListSheets } from './list.ts';
+
+/** Every protocol and barrier that caused the refusal. */
+const refusingRulesOf = ({ clauses, barriers }: Row) => [
+  ...(clauses as readonly DecidingClause[]).map(({ protocol, words }) => ({ code: protocol, words })),
+  ...(barriers as readonly DecidingBarrier[]).map(({ barrier, words }) => ({ code: barrier, words })),
+];
+
+const joinRules = (describe: (rule: ReturnType<typeof refusingRulesOf>[number]) => string) => (row: Row) =>
+  [...new Set(refusingRulesOf(row).map(describe))].join('; ');
+
+function ruleTitleColumn({ text, visit }: Columns): Column {
+  const titles = new Remembered<string>(Infinity);
+  return text(
+    'rule',
+    joinRules(({ code }) => titles.get(code, () => visit.protocolTitle(code) ?? code)),
+  );
+}
+
+const ruleColumns = (make: Columns): Column[] => [
+  ruleTitleColumn(make),
+  make.text(
+    'ruleCode',
+    joinRules(({ code }) => code),
+  ),
+  make.text(
+    'ruleText',
+    joinRules(({ words }) => words),
+  ),
+];
+
+const refusalColumns = (make: Columns, ...between: readonly Column[]): Column[] => [
+  make.date('at'),
+  ...between,
+  make.name('actor'),
+  make.material(),
+  make.lot(),
+  ...make.amount(),
+  ruleTitleColumn(make),
+];
+
+function incidentColumns(make: Columns): Column[] {
+  const { kinds, states, close } = make.visit.words.incidents;
+  return [
+    make.date('at', ({ openedAt }) => openedAt),
+    make.joined<IncidentKind>('kind', (kind) => kinds[kind], 'kinds'),
+    make.text('location'),
+    make.name('reporter', 'by'),
+    make.choice('state', states),
+    make.date('closedAt'),
+    ...(['cause', 'lost', 'change'] as const).map((name) => ({
+      ...make.column('text', name),
+      heading: close.fields[name].label,
+    })),
+  ];
+}
+
+function needColumn(make: Columns): Column {
+  const { say, words } = make.visit;
+  return make.joined<Tally>('needs', ({ what, amount, unit = '', here }) =>
+    words.spreadsheets.need({ what, amount: `${say.number(amount)} ${unit}`.trim(), here: say.number(here) }),
+  );
+}
+
+const callColumns = (make: Columns): Column[] => [
+  make.date('at', ({ openedAt }) => openedAt),
+  make.text('title'),
+  make.text('details', ({ message }) => message),
+  make.text('location', ({ where }) => where),
+  make.name('convenedBy', 'by'),
+  make.date('until'),
+  make.date('closedAt', ({ endedAt }) => endedAt),
+  needColumn(make),
+];
+
+const materialsIn =
+  (property: string) =>
+  (make: Columns): Column[] => [
+    make.joined<{ material: string }>('materials', ({ material }) => make.materialName(material), property),
+  ];
+
+export const DEFENCE_LISTS: ListSheets = {
+  '/refused-requests': {
+    title: 'refused',
+    columns: (make) => refusalColumns(make, make.name('party')),
+    nested: ruleColumns,
+  },
+  '/denied-offers': {
+    title: 'denied',
+    columns: (make) => refusalColumns(make, make.name('from'), make.name('to', 'intendedReceiver')),
+    nested: ruleColumns,
+  },
+  '/sabotage': {
+    title: 'sabotage',
+    columns: (make) => [
+      make.date('reportedAt'),
+      make.name('facility'),
+      make.text('statement'),
+      make.date('occurredAt'),
+      make.name('reporter'),
+      make.choice('state', make.visit.words.spreadsheets.sabotage),
+      make.number('corroborations'),
+      make.date('confirmedAt'),
+      make.text('location'),
+      make.choice('outcome', make.visit.words.incidents.states),
+    ],
+  },
+  '/incidents': { title: 'incidents', columns: incidentColumns },
+  '/calls-for-help': { columns: callColumns, nested: (make) => [needColumn(make)] },
+  '/gatherings': { nested: (make) => [make.joined<{ title: string }>('programme', ({ title }) => title)] },
+  '/barriers': { nested: (make) => [make.materials(({ scope }) => (scope as Row)['materials'])] },
+  '/defence': { nested: materialsIn('materials') },
+  '/network': { nested: materialsIn('stored') },
+};
