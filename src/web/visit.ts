@@ -1,6 +1,7 @@
 // A visit is the context of one page request: viewer, language and moment. The whole page is read at one log position.
 import type { FastifyRequest } from 'fastify';
 import {
+  hasLeft,
   readCommunity,
   pickNoticeLanguage,
   readAnyName,
@@ -218,6 +219,11 @@ export class Visit {
   /** Like `nameOf`, but falls back to a generic word for a member. */
   name(id: string): string {
     return this.nameOf(id) ?? this.words.people.member;
+  }
+
+  /** Like `name`, but tells members if the person has left. For people who are waited for, or who still count. */
+  nameNotingIfLeft(id: string, name = this.name(id)): string {
+    return this.viewer.member && hasLeft(this.people, id) ? this.words.people.left({ name }) : name;
   }
 
   /** Like `name`, but capitalises the fallback for the start of a sentence. */

@@ -342,7 +342,5 @@ export function listActsOfPerson(tables: ActsTables, person: string, paging: Omi
 }
 
 /** Whether somebody was a member and no longer is. A suspended member has not left. */
-export function hasLeft({ member }: CommunityTables, person: string): boolean {
-  const row = member.get(person);
-  return row !== undefined && row.admissions.length > 0 && row.status !== 'member' && row.status !== 'suspended';
-}
+export const hasLeft = ({ member }: CommunityTables, person: string): boolean =>
+  (member.get(person)?.endedAt ?? null) !== null;

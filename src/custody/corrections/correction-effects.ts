@@ -129,9 +129,9 @@ export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boo
  * given back counts the other way, and cancels out its own taking.
  */
 export function affectedHandoversByAccount(trail: Trail) {
-  const all = affectedHandovers(trail).flatMap(({ lot, transfer, accounts, frees, giver }) => [
+  const all = affectedHandovers(trail).flatMap(({ lot, transfer, accounts, frees }) => [
     ...accounts.map((party) => ({ party, lot, transfer, isReturn: false })),
-    ...(frees ? [{ party: giver.owner, lot: frees.lot, transfer: frees.transfer, isReturn: true }] : []),
+    ...(frees ? [{ party: frees.party, lot: frees.lot, transfer: frees.transfer, isReturn: true }] : []),
   ]);
   return all.filter(
     (one) =>

@@ -78,8 +78,8 @@ export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEv
       at === undefined ? rows.taking.close(`${party} ${transfer}`) : rows.taking.change(`${party} ${transfer}`, { at }),
     TakingCorrected: ({ data: { party, transfer, change } }, rows) =>
       correctTaking(rows, `${party} ${transfer}`, change),
-    OfferAccepted: ({ data: { owner, frees } }, rows) =>
-      frees && correctTaking(rows, `${owner} ${frees.transfer}`, negated(frees.quantity)),
+    OfferAccepted: ({ data: { frees } }, rows) =>
+      frees && correctTaking(rows, `${frees.party} ${frees.transfer}`, negated(frees.quantity)),
     YieldEntered(event, rows) {
       const key = clauseKey(event.data.protocol, event.data.clause);
       const before = rows.yield.current(key);

@@ -1,41 +1,78 @@
 // What frees a member's ration early: giving the very lot back, or somebody else's word on what arrived.
-import { compare, dimensionOf, inBaseUnit, isPositive, negated, subtract, type Fold, type Quantity } from '#kernel';
+import { compare, inBaseUnit, isPositive, negated, subtract, type Fold, type Quantity } from '#kernel';
 import type { Load } from '#runtime';
-import { accountStream, lotStream, type FreedRation, type LotId, type TransferId } from '../lot-state/lot.events.ts';
-import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
+import { isTakenFromCommunity, type Holder } from '../lot-state/holder.ts';
+import {
+  accountStream,
+  lotStream,
+  type FreedRation,
+  type LotId,
+  type Passes,
+  type TransferId,
+} from '../lot-state/lot.events.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { accountFold, type AccountEvent, type AccountTaking } from './account.events.ts';
 
-/** The lot that this one was split from, and who owned it then. Only a stream's first event can say that. */
-const originFold: Fold<AnyLotEvent, { readonly lot?: LotId; readonly owner?: string } | null> = {
+interface Origin {
+  /** The lot that this one was split from, and who owned it then. Null if it was not. */
+  readonly parent?: { readonly lot: LotId; readonly owner: string } | null;
+  /** Who gave up its ownership since it was last handed over. */
+  readonly givenUpBy?: string | undefined;
+}
+
+const originFold: Fold<AnyLotEvent, Origin> = {
   name: 'lot-origin',
-  initial: null,
+  initial: {},
   evolve(origin, { type, data }) {
-    if (type === 'LotRegistered') return origin ?? {};
-    if (type === 'LotSplit') return origin ?? { lot: data.lot, owner: data.owner };
+    if (type === 'LotRegistered' && origin.parent === undefined) return { parent: null };
+    if (type === 'LotSplit' && origin.parent === undefined) return { parent: { lot: data.lot, owner: data.owner } };
+    if (type === 'OwnershipGivenUp') return { ...origin, givenUpBy: data.person };
+    if (type === 'OfferAccepted') return { ...origin, givenUpBy: undefined };
     return origin;
   },
 };
 
 /** The taking by which a member got this lot, or the lot that they split it from. */
-export function loadTakingOfLot({ lot, owner }: Pick<HeldLot, 'lot' | 'owner'>, load: Load): AccountTaking | undefined {
-  const { takings } = load(accountFold, accountStream(owner));
+function loadTakingOfLot(lot: LotId, member: string, load: Load): AccountTaking | undefined {
+  const { takings } = load(accountFold, accountStream(member));
   const taking = takings.findLast((one) => one.lot === lot);
   if (taking || takings.length === 0) return taking;
-  const origin = load(originFold, lotStream(lot));
-  return origin?.lot !== undefined && origin.owner === owner
-    ? loadTakingOfLot({ lot: origin.lot, owner }, load)
+  const { parent } = load(originFold, lotStream(lot));
+  return parent?.owner === member ? loadTakingOfLot(parent.lot, member, load) : undefined;
+}
+
+type Parties = Readonly<Record<'owner' | 'custodian' | 'recipient', Holder>>;
+
+/** The member who gives the lot back: with its ownership, or after having given that up. */
+function loadReturner(
+  lot: LotId,
+  { owner, custodian, recipient }: Parties,
+  passes: Passes | undefined,
+  load: Load,
+): string | undefined {
+  if (!isTakenFromCommunity(recipient, 'ownership-and-custody')) return undefined;
+  if (owner.kind === 'member') return passes === 'ownership-and-custody' ? owner.id : undefined;
+  return custodian.kind === 'member' && load(originFold, lotStream(lot)).givenUpBy === custodian.id
+    ? custodian.id
     : undefined;
 }
 
-/** What is accepted back frees no more than had arrived. */
-export function freedByReturn(
-  { lot, transfer, quantity, shortfall }: AccountTaking,
-  returned: Quantity,
+/** The most that this handover can free: what arrived of the taking, and is not back yet. */
+export function loadFreeableRation(
+  lot: LotId,
+  parties: Parties,
+  passes: Passes | undefined,
+  load: Load,
 ): FreedRation | undefined {
-  const kept = shortfall ? subtract(quantity, shortfall) : quantity;
-  if (!isPositive(kept) || dimensionOf(kept.unit) !== dimensionOf(returned.unit)) return undefined;
-  return { lot, transfer, quantity: compare(returned, kept) < 0 ? inBaseUnit(returned) : kept };
+  const party = loadReturner(lot, parties, passes, load);
+  const taking = party === undefined ? undefined : loadTakingOfLot(lot, party, load);
+  if (party === undefined || !taking) return undefined;
+  const quantity = taking.shortfall ? subtract(taking.quantity, taking.shortfall) : taking.quantity;
+  return isPositive(quantity) ? { party, lot: taking.lot, transfer: taking.transfer, quantity } : undefined;
 }
+
+export const freedByReturn = (most: FreedRation, accepted: Quantity): FreedRation =>
+  compare(accepted, most.quantity) < 0 ? { ...most, quantity: inBaseUnit(accepted) } : most;
 
 /** The event after which a ration counts only what arrived, if it counts more now. */
 export function loadShortfallEnd(party: string, transfer: TransferId, load: Load): AccountEvent[] {

@@ -121,6 +121,8 @@ export interface KeeperEntry {
 
 /** The earlier handover that counts less from now on. */
 export interface FreedRation {
+  /** The member's id. */
+  readonly party: PartyId;
   readonly lot: LotId;
   readonly transfer: TransferId;
   /** By how much, in kilograms, litres or pieces. */
@@ -313,7 +315,7 @@ export const lotEvents = describeEvents<LotEvent>({
   },
   OfferAccepted: {
     wire: 'custody.offer-accepted.v1',
-    touches: ({ lot, owner, frees }) => (frees ? [lotStream(lot), accountStream(owner)] : [lotStream(lot)]),
+    touches: ({ lot, frees }) => (frees ? [lotStream(lot), accountStream(frees.party)] : [lotStream(lot)]),
     visibility: whoMaySeeTransferEvent,
   },
   OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },

@@ -11,14 +11,13 @@ import {
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import type { AccountTaking } from '../limits/account.events.ts';
 import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
-import { loadTakingOfLot } from '../limits/freeing.ts';
+import { loadFreeableRation } from '../limits/freeing.ts';
 import { loadDailyStocks, type DailyStocks } from '../movements/daily-stock.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
-import { isTakenFromCommunity, loadHolder, type Holder } from '../lot-state/holder.ts';
+import { loadHolder, type Holder } from '../lot-state/holder.ts';
 import type { AcceptOffer, OfferCustody } from './lot.commands.ts';
-import { lotStream, type LotId } from '../lot-state/lot.events.ts';
+import { lotStream, type FreedRation, type LotId } from '../lot-state/lot.events.ts';
 import { lotFold, type Lot } from '../lot-state/lot.ts';
 import { requestFold, requestStream, type Request } from '../lot-state/request.events.ts';
 import { type PartialOfferTerms, shareRecipientOf } from '../limits/yield.ts';
@@ -41,8 +40,8 @@ export interface TransferContext extends Act {
   readonly lender?: Holder | undefined;
   /** The lot that a borrowed part was taken from, if this transfer may end the loan. */
   readonly loanSource?: Lot | undefined;
-  /** If a member gives the community back what they took under a ration, that taking. */
-  readonly givenBack?: AccountTaking | undefined;
+  /** If a member gives the community back what they took under a ration, the most that this frees. */
+  readonly givenBack?: FreedRation | undefined;
 }
 
 export interface OfferContext extends TransferContext {
@@ -78,9 +77,7 @@ function loadTransferContext(
   const parties = { custodian: loadParty(custodian), owner: loadParty(owner), recipient: loadParty(offered.to) };
   if (lot.status === 'absent') return { ...standing, ...parties, reckonings: {}, dailyStocks: new Map() };
   const loan = lot.offer?.loan ?? (lot.loan?.lender === offered.to ? lot.loan : undefined);
-  // The reverse of a handover that rations count.
-  const isGivenBack =
-    parties.owner.kind === 'member' && isTakenFromCommunity(parties.recipient, offered.passes ?? 'custody');
+
   const query = { charter: standing.charter, material: lot.material, now: act.now, transfer: offered.transfer };
   const giverSummaries = [parties.custodian, parties.owner].map(
     (end) => [end.id, loadAccountSummary(end, query, load)] as const,
@@ -97,7 +94,7 @@ function loadTransferContext(
     dailyStocks: loadDailyStocks([lot], offered.occurredAt, standing.charter, load),
     lender: lot.loan && loadParty(lot.loan.lender),
     loanSource: loan && load(lotFold, lotStream(loan.source)),
-    givenBack: isGivenBack ? loadTakingOfLot(lot, load) : undefined,
+    givenBack: loadFreeableRation(lot.lot, parties, offered.passes, load),
   };
 }
 

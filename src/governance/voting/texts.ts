@@ -30,6 +30,7 @@ export const reminders = {
     entered: 'Two stewards can enter their ballot',
     unable: 'Cannot vote this time',
     gone: 'Can no longer vote',
+    left: 'No longer a member',
   },
   nobodyFound: 'Nobody on this list has that name.',
   acts: { VotersReminded: 'Sent a reminder to vote' },

@@ -108,6 +108,7 @@ export const people = {
   somebody: 'somebody',
   member: 'a member',
   you: 'you',
+  left: message<{ name: string }>('{name} (no longer a member)'),
 };
 
 export const refused = {

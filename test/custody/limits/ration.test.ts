@@ -139,7 +139,7 @@ describe('given a ration of 5 kg within 30 days', () => {
     expect(balanceOf().left).toEqual(kg(1));
   });
 
-  test('what arrives counts, and not what was offered', async () => {
+  test('if more arrives than was offered, that counts', async () => {
     const offer = await offers(await lotOf(kg(4)));
     await isRefused(town.does('mo', AcceptOffer, { ...offer, arrived: kg(6) }));
     await town.does('mo', AcceptOffer, { ...offer, arrived: kg('4.5') });
@@ -168,15 +168,40 @@ describe('given a ration of 5 kg within 30 days', () => {
     expect(town.events('RationReserved')).toEqual([]);
   });
 
-  test('giving material back does not free it', async () => {
+  test('what was sent and not refused counts, however little is said to have arrived', async () => {
+    const [first, second] = [await offers(await lotOf(kg(4))), await offers(await lotOf(kg(4)))];
+    await town.does('mo', AcceptOffer, { ...first, arrived: kg('1.1'), refused: kg(1), reason: 'Wet.' });
+    expect(balanceOf().left).toEqual(kg(2));
+    await isRefused(town.does('mo', AcceptOffer, { ...second, arrived: kg('0.1') }));
+  });
+
+  async function givesBack(lot: string, terms: Partial<OfferCustody> = {}, found: Partial<AcceptOffer> = {}) {
+    await town.does('kaito', AcceptOffer, { ...(await offers(lot, '', { to: COMMUNITY, ...terms }, 'mo')), ...found });
+  }
+
+  test('what keepers accept back of that very lot is free again, and nothing else is', async () => {
+    const lot = await takes(kg(5));
+    await givesBack(await lotOf(kg(5), { owner: idOf('mo'), custodian: idOf('mo') }));
+    expect(balanceOf().left).toEqual(kg(0));
+    await givesBack(lot, {}, { arrived: kg(3) });
+    expect(balanceOf().left).toEqual(kg(3));
+    await town.does('mo', AcceptOffer, await offers(lot, 'mo', { passes: 'custody' }));
+    await givesBack(lot, { passes: 'custody' });
+    await isRefused(takes(kg(4)));
+    await takes(kg(3));
+  });
+
+  test('leaving a lot with the keepers frees nothing while it stays the member’s', async () => {
+    await givesBack(await takes(kg(5)), { passes: 'custody' });
+    expect(balanceOf().left).toEqual(kg(0));
+  });
+
+  test('giving up a lot frees it only once keepers have it', async () => {
     const lot = await takes(kg(5));
     await town.does('mo', GiveUpOwnership, { lot });
-    await town.does(
-      'kaito',
-      AcceptOffer,
-      await offers(lot, 'the community', { to: COMMUNITY, passes: 'custody' }, 'mo'),
-    );
-    await isRefused(offers(lot));
+    await isRefused(takes(kg(1)));
+    await givesBack(lot, { passes: 'custody' });
+    await takes(kg(5));
   });
 
   test('rewriting the protocol resets nothing, and a lower ration is free only once enough has passed', async () => {

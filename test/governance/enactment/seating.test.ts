@@ -97,12 +97,31 @@ describe('an election that replaces the present holders', () => {
     expect(await textAt(path)).toContain('Zara and Iva were tied. One seat stays empty, so nobody loses the role.');
   });
 
-  test('removes nobody if a winner has left, but seats the other winners', async () => {
-    const { town, nils, textOf, votes, closes, holders } = await openVillage();
+  test('still replaces them if a winner has left, and says what became of each seat', async () => {
+    const { town, nils, textOf, votes, closes, holders, textAt } = await openVillage();
     const path = await votes(textOf(['mara', 'nils', 'pia'], BOARD), 'mara,nils,pia');
     await town.does(nils, 'POST /membership/resignation');
+    expect(await textAt(path)).toMatch(/nils Nils has left the community, and cannot take the role\. pia Cast my vote/);
     expect(await closes(path)).toMatchObject({ state: 'enactment-failed', failure: 'NotAMember' });
-    expect(await holders()).toEqual(['zara', 'oren', 'iva', 'mara', 'pia']);
+    expect(await holders()).toEqual(['mara', 'pia']);
+    const text = await textAt(path);
+    expect(text).toMatch(/Passed, and partly carried out.*Nils left the community, so that seat stays empty/);
+    expect(text).toMatch(/What it changes Mara becomes a steward\. Pia becomes a steward\..*Oren is no longer/);
+    expect(await textAt('/record')).toContain('was carried out only in part');
+  });
+
+  test('keeps as many holders as the charter requires if a winner has left, and says who stays', async () => {
+    const { town, nils, textOf, votes, closes, holders, textAt } = await openVillage({ roleMinimum: { steward: 3 } });
+    const path = await votes(textOf(['mara', 'nils', 'pia'], BOARD), 'mara,nils,pia');
+    await town.does(nils, 'POST /membership/resignation');
+    await closes(path);
+    expect(await textAt(path)).toMatch(/partly carried out.*seat stays empty\. \w+ keeps the role for now/);
+    await town.passes({ days: 30 });
+    await closes(path);
+    expect(await holders()).toEqual([expect.any(String), 'mara', 'pia']);
+    expect(await textAt(path)).toMatch(
+      /seat stays empty\. \w+ was not replaced, because the role would have had fewer/,
+    );
   });
 
   test('spares whoever got the role after the vote was called, and owes nothing for a holder who stepped down', async () => {
@@ -217,4 +236,29 @@ test('seats need one role, enough candidates, and as many successors as the char
   await refuses('TooFewCandidates', textOf(['mara', 'nils'], { seats: 3 }));
   await refuses('TooFewSeats', textOf(['mara', 'nils'], { seats: 2, replacesHolders: true }));
   await refuses('MalformedRequest', textOf(['mara', 'nils'], { seats: 0 }));
+});
+
+test('the end of a board’s term is announced a month ahead, and so is whoever stays on after it', async () => {
+  const { town, zara, textOf, votes, closes, holders, textAt } = await openVillage();
+  const [until, text] = [town.in({ days: 60 }), textOf(['mara', 'nils'], { ...BOARD, seats: 2 })];
+  for (const { measure } of text.measure.options) Object.assign(measure, { until });
+  await closes(await votes(text, 'mara,nils'));
+  expect(await town.reads(zara, '/deadlines')).toMatchObject({
+    rows: [{ what: 'term-ends', about: 'steward', at: until }],
+  });
+  expect(await town.reads(town.anybody, '/deadlines')).toMatchObject({ rows: [] });
+  expect((await zara.reads('/my-page/calendar')).text).toContain('SUMMARY:Term of office ends: Stewards');
+  expect(await textAt('/')).not.toContain('Call an election');
+  await town.passes({ days: 29 });
+  expect(await textAt('/')).toMatch(/Steward: the term of Mara and Nils ends.*Call an election/);
+  await town.passes({ days: 31 });
+  expect(await holders()).toHaveLength(1);
+  expect(await textAt('/')).toMatch(
+    /the term of (Mara|Nils) has ended, but there is no successor yet.*Call an election/,
+  );
+  await town.does(
+    zara,
+    `POST /proposals/${await town.makes(zara, 'POST /proposals', textOf(['iva', 'pia'], {}))}/submission`,
+  );
+  expect(await textAt('/')).toContain('See the election');
 });

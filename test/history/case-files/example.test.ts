@@ -253,6 +253,16 @@ describe('/verify', () => {
     expect(await upload(sample('vote'), SAMPLE_KEY)).toEqual([200, expect.stringContaining('The file is genuine.')]);
   });
 
+  test('says that a report or a receipt is one, and how to check it', async () => {
+    const { rows } = (await (await fetch(`${here.url}/documentaries`)).json()) as { rows: { key: string }[] };
+    const zip = await (await fetch(`${here.url}/documentaries/${rows[0]?.key}/zip`)).arrayBuffer();
+    expect(await upload(Buffer.from(zip))).toEqual([422, expect.stringContaining('biolithic verify documentary')]);
+    expect(await upload('{"statement":{"format":"biolithic-receipt-1"}}')).toEqual([
+      422,
+      expect.stringContaining('is a receipt'),
+    ]);
+  });
+
   test('says what is wrong with a file or a key, and keeps the key', async () => {
     expect(await upload('', key)).toEqual([422, expect.stringMatching(/not a case file.*value="biolithic\//s)]);
     expect(await upload(sample('vote'), 'secret')).toEqual([422, expect.stringContaining('not a public key')]);

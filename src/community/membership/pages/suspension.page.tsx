@@ -138,7 +138,7 @@ function AppealSections({
           {nextUntil !== null && (
             <p>
               {words.drawn({
-                names: say.list(lot.judges.map((judge) => visit.name(judge))),
+                names: say.list(lot.judges.map((judge) => visit.nameNotingIfLeft(judge))),
                 when: visit.formatDeadline(nextUntil),
               })}
             </p>

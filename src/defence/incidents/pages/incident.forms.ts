@@ -1,5 +1,5 @@
 // Forms for closing an incident and correcting its note, and for editing alarm plans and the emergency number.
-import { assertMembersOnly } from '#community';
+import { assertMembersOnly, hasLeft } from '#community';
 import { notFound } from '#http';
 import {
   CloseFalseAlarm,
@@ -56,13 +56,14 @@ export const planForm = commandForm(SaveAlarmPlan, {
   async subject(visit) {
     const id = visit.params['site'] ?? '';
     const { key, name, plan } = (await readSites(visit)).one(id) ?? notFound('place', id);
-    return { title: name, href: `/incidents/plans?site=${key}`, plan };
+    const contacts = plan?.contacts.filter((person) => !hasLeft(visit.people, person));
+    return { title: name, href: `/incidents/plans?site=${key}`, plan, contacts };
   },
   text: (words) => words.incidents.plan,
   pickers: { contacts: searchMembers },
-  saved: ({ plan }) =>
+  saved: ({ plan, contacts }) =>
     defined({
-      contacts: plan?.contacts,
+      contacts,
       firstStep: plan?.firstStep ?? undefined,
       call: plan?.call ?? undefined,
       phone: plan?.phone ?? undefined,

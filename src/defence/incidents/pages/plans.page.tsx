@@ -42,7 +42,9 @@ function AlarmPlanSummary({
   readonly site: AlarmSite;
 }) {
   const { plans: words, plan: form } = visit.words.incidents;
-  const contacts = (plan?.contacts ?? []).map((person) => visit.name(person));
+  const contacts = (plan?.contacts ?? [])
+    .filter((person) => visit.people.member.get(person)?.status === 'member')
+    .map((person) => visit.name(person));
   const call = [plan?.call, plan?.phone].filter(Boolean).join(', ');
   return (
     <div class="no-print">

@@ -173,7 +173,9 @@ export function JudgesSection({ visit, isOpen, office, judges, opinions, stepped
         return opinion ? (
           <Voice visit={visit} who={words.finds[opinion.finding]({ judge })} at={opinion.at} text={opinion.reasons} />
         ) : (
-          <p class="dispute-note">{words[isOpen ? 'noOpinionYet' : 'noOpinion']({ judge })}</p>
+          <p class="dispute-note">
+            {isOpen ? words.noOpinionYet({ judge: visit.nameNotingIfLeft(id, judge) }) : words.noOpinion({ judge })}
+          </p>
         );
       })}
       {steppedAside.map((person) => (

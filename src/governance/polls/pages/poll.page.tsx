@@ -24,7 +24,7 @@ interface Props {
 function Answers({ visit, poll, replies, own, canTick }: Props & { readonly canTick: boolean }) {
   const { say, words } = visit;
   const namesOf = (keep: (ticked: readonly number[]) => boolean): string =>
-    say.list(replies.rows.filter(({ ticked }) => keep(ticked)).map(({ person }) => visit.name(person)));
+    say.list(replies.rows.filter(({ ticked }) => keep(ticked)).map(({ person }) => visit.nameNotingIfLeft(person)));
   const unsuited = namesOf((ticked) => ticked.length === 0);
   const Row = canTick ? 'label' : 'div';
   return (

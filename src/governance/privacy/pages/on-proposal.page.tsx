@@ -68,7 +68,7 @@ export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
         <ul class="news">
           {trustees.map(({ trustee, hasReleased }) => (
             <li>
-              {visit.name(trustee)}
+              {visit.nameNotingIfLeft(trustee)}
               {hasReleased && <span>{words.released}</span>}
             </li>
           ))}

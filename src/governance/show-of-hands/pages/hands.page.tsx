@@ -23,22 +23,22 @@ interface Props {
 
 const formatNames = (visit: Visit, people: readonly string[], type?: 'disjunction'): string =>
   visit.say.list(
-    people.map((one) => visit.name(one)),
+    people.map((one) => visit.nameNotingIfLeft(one)),
     type,
   );
 
-function TellersStatus({ visit, seen: { row, tellers, proposed, namers, mayName } }: Props) {
+function TellersStatus({ visit, seen: { row, tellers, proposed, namers, mayName, needsTellers } }: Props) {
   const { hands } = visit.words.sessions;
   const form = `/proposals/${row.key}/tellers`;
-  const isWaiting = tellers.length === 0 || proposed !== undefined;
-  const isAsked = isWaiting && mayName && namers.includes(visit.viewer.person ?? '');
+
+  const isAsked = needsTellers && mayName && namers.includes(visit.viewer.person ?? '');
   return (
     <>
       <p>
         {tellers.length > 0 ? hands.tellers({ names: formatNames(visit, tellers) }) : hands.noTellers}{' '}
         {proposed &&
           hands.proposed({ steward: visit.name(proposed.steward), names: formatNames(visit, proposed.officers) })}{' '}
-        {isWaiting &&
+        {needsTellers &&
           !isAsked &&
           (namers.length === 0
             ? hands.tooFew

@@ -1,5 +1,5 @@
 // Works out whom a reminder to vote would reach, by the rules that the mailer and the dispatcher of alerts follow.
-import { admissionsOf } from '#community';
+import { admissionsOf, hasLeft } from '#community';
 import { pushDevicesOf, type AlertTables } from '#personal/alerts';
 import { addressVote, reminderNotice, recipientAddressOf, type NoticesTables } from '#personal/notices';
 import type { Visit } from '#web/visit.ts';
@@ -21,7 +21,7 @@ interface Channels {
   readonly emails: NoticesTables | undefined;
 }
 
-type Reach = 'you' | 'reachable' | 'unreachable' | 'paperOnly' | 'entered' | 'unable' | 'gone';
+type Reach = 'you' | 'reachable' | 'unreachable' | 'paperOnly' | 'entered' | 'unable' | 'gone' | 'left';
 type Reaches = (person: string) => boolean;
 
 /** Returns a test of whether a person would get a reminder that the reader sent now. */
@@ -59,6 +59,7 @@ export function reachOf({ viewer, people }: Visit, row: ProposalRow, reaches: Re
   if (reaches(person)) return 'reachable';
   const admissions = admissionsOf(people, person);
   if (!isOnProposalRoll(row, person, admissions)) return 'gone';
+  if (hasLeft(people, person)) return 'left';
   if (!people.member.get(person)?.onPaper && mayVoteOnline(row.frozenAt ?? 0, admissions)) return 'unreachable';
   if (row.enteredBallots) return 'entered';
   return row.canvass === null ? 'unable' : 'paperOnly';

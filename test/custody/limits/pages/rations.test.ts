@@ -33,6 +33,21 @@ async function gives(lot: string, terms: object = {}): Promise<void> {
   const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.mara.id, passes: OWN, ...terms });
   await town.does(town.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
 }
+async function givesBack(lot: string, terms: object = {}): Promise<void> {
+  const transfer = await town.makes(town.mara, `POST /lots/${lot}/offers`, {
+    to: town.community,
+    passes: OWN,
+    ...terms,
+  });
+  const offered = await town.reads<{ lot: string }>(town.kim, `/transfers/${transfer}`);
+  await town.does(town.kim, `POST /lots/${offered.lot}/offers/${transfer}/acceptance`, {});
+}
+async function corrects(lot: string, body: object): Promise<void> {
+  await town.does(
+    town.lee,
+    `POST /corrections/${await town.makes(town.kim, `POST /lots/${lot}/corrections`, body)}/confirmation`,
+  );
+}
 const sees = async (who: Browser, lot: string) => (await who.open(`/lots/${lot}`)).text;
 
 describe('a lot’s page', () => {
@@ -210,6 +225,32 @@ describe('given a ration', () => {
     await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${more}/offers`, { to: town.mara.id, passes: OWN });
   });
 
+  test('a part that is given back is free again, and correcting a lot that is back costs nothing', async () => {
+    const wood = await rationed();
+    const [lot, heap] = [await town.lot(wood, 4), await town.lot(wood, 90)];
+    await gives(lot);
+    await givesBack(lot, { quantity: kg(1) });
+    expect(await sees(mara, heap)).toContain('You have 2 kg');
+    await givesBack(lot);
+    await corrects(lot, { quantity: kg(5) });
+    expect(await sees(mara, heap)).toContain('up to 5 kg');
+  });
+
+  test.each([
+    ['disagree', false, undefined, 1],
+    ['agree', true, undefined, 4],
+    ['correct it to 2 kg', false, 2, 3],
+    ['agree, and then correct it to 2 kg', true, 2, 3],
+  ])('if 1 of 4 kg is said to have arrived and keepers %s, their word counts', async (_, agrees, corrected, left) => {
+    const wood = await rationed();
+    const [lot, heap] = [await town.lot(wood, 4), await town.lot(wood, 90)];
+    const offer = `/lots/${lot}/offers/${await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.mara.id, passes: OWN })}`;
+    const { body } = await town.does(town.mara, `POST ${offer}/acceptance`, { arrived: kg(1) });
+    await town.does(town.kim, `POST ${offer}/explanation`, { agrees, explanation: 'We looked.' });
+    if (corrected) await corrects(lot, { entry: Number(body['position']) - 1, quantity: kg(corrected) });
+    expect(await sees(mara, heap)).toContain(`You have ${left} kg`);
+  });
+
   test('it can be shared as a file and adopted from one, and is named on the protocol’s page', async () => {
     const wood = await rationed();
     const { body } = await town.oren.reads(`/protocols/${wood}/file`, await town.head());
@@ -257,8 +298,11 @@ describe('proposing a ration', () => {
     },
   );
 
-  test('its preview shows the gifts that would have gone beyond it, and no loans', async () => {
+  test('its preview shows the gifts that would have gone beyond it, and no loans or returns', async () => {
     const wood = await town.material();
+    const returned = await town.lot(wood, 5);
+    await gives(returned);
+    await givesBack(returned);
     for (const amount of [3, 3, 2]) await gives(await town.lot(wood, amount));
     await gives(await town.lot(wood, 9), { passes: 'custody', loan: {} });
     const drafted = await drafts(rationOf(wood));

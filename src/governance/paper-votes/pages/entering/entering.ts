@@ -1,10 +1,12 @@
 // What the pages need to know about members without a sign-in, and about the stewards who can enter their ballots.
 import { awaitsFirstIdentity, admissionsOf, listActiveStewards } from '#community';
+import { after } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { wouldReplace } from '../../../proposal-state/measure.ts';
 import { mayVoteOnline } from '../../../proposal-state/on-roll.ts';
 import { isInvolved } from '../../../proposals/pages/state.ts';
 import {
+  ballotOf,
   currentVoteKey,
   hasVotedOnPaper,
   isOnProposalRoll,
@@ -58,11 +60,27 @@ export function listDependants(visit: Visit, tables: GovernanceTables, row: Prop
   return [...new Set(rows.map(({ key }) => key))].filter((person) => dependsOnStewards(visit, tables, row, person));
 }
 
+/** Somebody who resigns stays on the roll, but can no longer vote. */
+function hasResignedWithoutVoting({ people }: Visit, tables: GovernanceTables, row: ProposalRow): boolean {
+  const { frozenTime, membershipBeforeFreeze, emergency } = row;
+  if (frozenTime === null || emergency !== null) return false;
+  return [...people.member.scan({ status: 'left' })].some(
+    ({ key, since, admissions, admittedAt }) =>
+      admissions.length === 0 &&
+      since > (row.frozenAt ?? 0) &&
+      admittedAt !== null &&
+      after(admittedAt, membershipBeforeFreeze ?? {}) <= frozenTime &&
+      !ballotOf(tables, row, key) &&
+      !hasVotedOnPaper(tables, row, key),
+  );
+}
+
 /** Says why a vote cannot close early although the charter allows that. Undefined if it still can. */
 export function explainFullTime(visit: Visit, tables: GovernanceTables, row: ProposalRow): string | undefined {
   if (row.earlyClose === null || !isVotingOpen(row)) return undefined;
   const { fullTime } = visit.words.polling.entering;
   if (tables.tally.get(currentVoteKey(row))?.entered) return fullTime.entered;
+  if (hasResignedWithoutVoting(visit, tables, row)) return fullTime.resigned;
   if (row.canvass !== null || listDependants(visit, tables, row).length === 0) return undefined;
   return row.enteredBallots ? fullTime.entered : fullTime.unable;
 }

@@ -16,7 +16,7 @@ interface Props {
 }
 
 export const formatNameList = (visit: Visit, people: readonly string[]): string =>
-  visit.say.list(people.map((one) => visit.name(one)));
+  visit.say.list(people.map((one) => visit.nameNotingIfLeft(one)));
 
 /** What is happening at the stations, and until when. */
 export function describePollingPhase(visit: Visit, row: ProposalRow): string {
