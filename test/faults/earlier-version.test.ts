@@ -9,6 +9,8 @@
 // `weekly-meetings.json.br` has the first series, agreements, poll, ration, entered ballot, vote taken back and board.
 // `co2e-factors.json.br` has the first CO₂e factors, one of them removed.
 // `event-format-2.json.br` is that log after 1.0.0 first wrote to it.
+// `open-election.json.br` has an election that 1.0.0 called, and one of whose winners has left.
+// `event-format-3.json.br` has the first freed ration, and the first election that replaced a board with a seat left empty.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -16,7 +18,7 @@ import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { lotFold, lotStream, totalMassOfFlows } from '#custody';
+import { accountsView, lotFold, lotStream, totalMassOfFlows } from '#custody';
 import { checkCustody } from '#custody/ledger';
 import { EVENT_FORMAT, FORMAT_RAISED_TYPE } from '#engine/event-log/event-format.ts';
 import { instantOf, msOfDuration, SimulatedClock, VERSION, type Duration } from '#kernel';
@@ -235,8 +237,9 @@ test('private decisions, judges who stepped aside and alarms placed later read a
 });
 
 /** Opens a whole sample, and reads as its first founder. */
-async function openedAsFounder(sample: string) {
+async function openedAsFounder(sample: string, later?: Duration) {
   const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, sample);
+  if (later) await pass(later);
   const { log, clock } = running.stores;
   const history = log.readAll(0);
   const { firstFounder } = history.find(({ type }) => type === 'community.founded.v2')!.data as {
@@ -328,4 +331,20 @@ test('a log whose format was raised reads as before', async () => {
   const { rows } = await openedAsFounder('event-format-2.json.br');
   expect(await rows('/parties')).toContainEqual(expect.objectContaining({ name: 'Ferrum' }));
   expect(await differingViews(place.path)).toEqual([]);
+});
+
+test('an election that 1.0 called keeps its rule: if a winner has left, nobody is replaced', async () => {
+  const { rows } = await openedAsFounder('open-election.json.br', { days: 2 });
+  const kept = { kind: 'recall-role', isDone: false };
+  expect(await rows('/proposals')).toMatchObject([
+    { orders: [{ cause: 'NotAMember' }, { isDone: true }, kept, kept, kept] },
+  ]);
+});
+
+test('a freed ration and a partly enacted election read as before', async () => {
+  const { rows, log } = await openedAsFounder('event-format-3.json.br');
+  const made = { isDone: true };
+  expect((await rows('/proposals'))[0]).toMatchObject({ orders: [{ cause: 'NotAMember' }, made, made, made, made] });
+  const { tables } = await service!.service.stores.views.read(accountsView, { waitFor: log.head().position });
+  expect([...tables.taking.scan()]).toMatchObject([{ quantity: { amount: '1' } }]);
 });

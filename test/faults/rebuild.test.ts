@@ -63,6 +63,7 @@ beforeAll(async () => {
   await town.does(kim, `POST /incidents/plans/${shed}`, { contacts: [town.zara.id], firstStep: 'Shut the valve' });
   await town.does(town.zara, 'POST /my-page/push', phone.subscription);
   proposal = await town.proposal('lamps-out', []);
+  await town.until(`/proposals/${proposal}`, kim.token, ({ state }) => state === 'voting');
   iva = await browserOf(before, town.iva.id);
   // A short log is projected on the spot, without a build.
   const events = Array.from({ length: 100 }, () =>

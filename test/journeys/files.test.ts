@@ -25,7 +25,7 @@ async function download(path: string): Promise<Buffer<ArrayBuffer>> {
 /** A workbook's texts, as they are stored. */
 function cellsIn(workbook: Buffer): string[] {
   let stored = '';
-  editWorkbook(workbook, { 'xl/sharedStrings.xml': (xml) => (stored = xml) });
+  editWorkbook(workbook, { 'sharedStrings.xml': (xml) => (stored = xml) });
   return [...stored.matchAll(/<t [^>]*>([^<]*)/g)].map(([, text = '']) => text);
 }
 

@@ -25,7 +25,9 @@ beforeAll(async () => {
     dates: [town.in({ days: 20 }), town.in({ days: 21 })],
   });
   await does(nils, `PUT /polls/${poll}/reply`, { ticked: [0] });
-  await does(nils, `PUT /proposals/${await town.proposal('lamps', [])}/ballot`, { choice: 'no' });
+  const lamps = await town.proposal('lamps', []);
+  await town.passes({});
+  await does(nils, `PUT /proposals/${lamps}/ballot`, { choice: 'no' });
   vote = await town.proposal('benches', []);
   await does(nils, 'POST /membership/resignation');
   await town.passes({ minutes: 1 });

@@ -13,12 +13,12 @@ beforeEach(async () => {
   receivers = await openReceivers();
   chat = receivers.webhook('chat', '&only=call-for-help&endings=yes');
   town = await openTownWithYard({
-    rules: { ...CAST_RULES, emergency: LASTING_EMERGENCY },
+    rules: { ...CAST_RULES, emergency: LASTING_EMERGENCY, disputes: { arbiters: 1, ruling: { days: 30 } } },
     argv: ['--webhooks', chat.option],
   });
   const { zara, oren, mara, lee, founders, does, makes } = town;
   await town.elects({ arbiter: [town.kim.id] });
-  const measure = { kind: 'mandate-rally', purpose: 'Sandbags', place: 'The dyke', until: town.in({ days: 9 }) };
+  const measure = { kind: 'mandate-rally', purpose: 'Sandbags', place: 'The dyke', until: town.in({ days: 40 }) };
   rally = await makes(mara, 'POST /proposals', { title: 'Sandbags', prose: 'Now.', measure });
   await does(mara, `POST /proposals/${rally}/submission`);
   await does(oren, `POST /proposals/${rally}/admission`);
@@ -35,7 +35,7 @@ beforeEach(async () => {
     subject: rally,
     title: 'Come',
     where: 'Dyke',
-    until: town.in({ days: 3 }),
+    until: town.in({ days: 25 }),
     needs,
   });
   dispute = await makes(lee, `POST /proposals/${rally}/disputes`, {

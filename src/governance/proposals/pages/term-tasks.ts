@@ -1,6 +1,6 @@
 // Warns members a month before a term of office ends, and for as long as somebody stays on without a successor.
 import type { Office } from '#community';
-import { roleTitleOf, successorPath } from '#community/membership/pages/held-role.tsx';
+import { successorPath } from '#community/membership/pages/held-role.tsx';
 import { after } from '#kernel';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
@@ -42,7 +42,7 @@ export async function listTermTasks(visit: Visit): Promise<Task[]> {
       return {
         kind: 'terms',
         urgency: !election && visit.actsAs('steward', role) ? 'normal' : 'low',
-        title: terms[until <= now ? 'over' : 'ends']({ role: roleTitleOf(visit, role), names }),
+        title: terms[until <= now ? 'over' : 'ends']({ role: words.decisions.proposing.roles[role][0], names }),
         action: election ? terms.see : terms.call,
         href: election ? `/proposals/${election.key}` : `${successorPath(role)}&seats=${holders.length}`,
         deadline: until <= now ? undefined : until,
