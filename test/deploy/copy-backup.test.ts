@@ -108,5 +108,5 @@ test.each([
     code: 1,
     stderr: expect.stringContaining('has no full backup from the last two days'),
   });
-  expect(await readLastCopy(at('backups'))).toBe('never');
+  expect(await readLastCopy(at('backups'))).toBeNull();
 });

@@ -49,8 +49,9 @@ export async function areBackupsGone(data: string, target: string): Promise<bool
   return found?.every(({ isFinished }) => !isFinished) ?? false;
 }
 
-/** Reads the note that `deploy/copy-backup` leaves beside the backups. Undefined if that script has never run. */
-export async function readLastCopy(backups: string): Promise<Instant | 'never' | undefined> {
+/** Reads the note that `deploy/copy-backup` leaves beside the backups. Undefined if it has never run, and null if it has only failed. */
+export async function readLastCopy(backups: string): Promise<Instant | null | undefined> {
   const [at = ''] = await readLines(join(backups, 'last-copy'));
-  return at === 'never' || INSTANT.test(at) ? at : undefined;
+  if (at === 'never') return null;
+  return INSTANT.test(at) ? at : undefined;
 }

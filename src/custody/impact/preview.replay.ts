@@ -232,6 +232,26 @@ export class ReplayState {
     }
   }
 
+  private applyAcceptance(event: Recorded<Extract<LotEvent, { type: 'OfferAccepted' }>>) {
+    const { lot, material, from, to, passes, transfer, entered } = event.data;
+    if (from !== to) this.stays.set(lot, { material, party: to, since: instantOf(event.time) });
+    this.freeIfGivenBack(event.data);
+    const taker = entered?.by ?? event.actor;
+    const seconds = (this.confirmed.get(transfer) ?? []).flatMap((by) => (by === taker ? [] : [this.membershipOf(by)]));
+    this.confirmed.delete(transfer);
+    const asked = {
+      act: 'acceptance' as const,
+      ...this.materialAndQuantityOf(event.data),
+      gets: passes,
+      holder: this.holderById(to),
+      ...(entered?.for.includes(to) ? {} : { taker: this.membershipOf(taker) }),
+      shortfall: this.shortfalls.get(transfer),
+      seconds,
+      rationed: this.rationedBefore(event.data),
+    };
+    return { act: 'acceptance' as const, moves: event, asked: [asked] };
+  }
+
   private applyMovement(event: Recorded<LotEvent | PreviewedEvent>) {
     switch (event.type) {
       case 'LotRegistered': {
@@ -271,27 +291,8 @@ export class ReplayState {
         } as const;
         return { act: asked.act, moves: event, asked: [asked] };
       }
-      case 'OfferAccepted': {
-        const { lot, material, from, to, passes, transfer, entered } = event.data;
-        if (from !== to) this.stays.set(lot, { material, party: to, since: instantOf(event.time) });
-        this.freeIfGivenBack(event.data);
-        const taker = entered?.by ?? event.actor;
-        const seconds = (this.confirmed.get(transfer) ?? []).flatMap((by) =>
-          by === taker ? [] : [this.membershipOf(by)],
-        );
-        this.confirmed.delete(transfer);
-        const asked = {
-          act: 'acceptance' as const,
-          ...this.materialAndQuantityOf(event.data),
-          gets: passes,
-          holder: this.holderById(to),
-          ...(entered?.for.includes(to) ? {} : { taker: this.membershipOf(taker) }),
-          shortfall: this.shortfalls.get(transfer),
-          seconds,
-          rationed: this.rationedBefore(event.data),
-        };
-        return { act: 'acceptance' as const, moves: event, asked: [asked] };
-      }
+      case 'OfferAccepted':
+        return this.applyAcceptance(event);
       case 'TransferConfirmed': {
         const { transfer, by } = event.data;
         this.confirmed.set(transfer, [...(this.confirmed.get(transfer) ?? []), by]);

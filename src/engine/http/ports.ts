@@ -119,8 +119,8 @@ export interface BackupStatus {
   readonly hasFailed: boolean;
   /** Whether the directory of the nightly backups has lost them all. */
   readonly areGone: boolean;
-  /** When a backup was last copied to another machine. Undefined if that was never tried. */
-  readonly lastCopy: Instant | 'never' | undefined;
+  /** When a backup was last copied to another machine. Undefined if that was never tried, and null if it only failed. */
+  readonly lastCopy: Instant | null | undefined;
   /** When somebody was erased whose name should have left the backups by now, and has not. */
   readonly overdueErasure: Instant | undefined;
 }

@@ -20,16 +20,14 @@ function findProblem({ visit, last, isNightly, hasFailed, areGone }: Props): str
 
 function findCopyProblem({ visit, lastCopy }: Props): string | undefined {
   const { backup } = visit.words.today;
-  if (lastCopy === 'never') return backup.noCopy;
+  if (lastCopy === null) return backup.noCopy;
   if (lastCopy === undefined || after(lastCopy, COPY_OVERDUE_AFTER) >= visit.now) return undefined;
   return backup.oldCopy({ days: -visit.say.daysFromNow(lastCopy) });
 }
 
 function describeCopy({ visit, lastCopy }: Props): string {
   const { backup } = visit.words.today;
-  return lastCopy === undefined || lastCopy === 'never'
-    ? backup.sameDisk
-    : backup.copied({ when: visit.formatDayAndTime(lastCopy) });
+  return lastCopy ? backup.copied({ when: visit.formatDayAndTime(lastCopy) }) : backup.sameDisk;
 }
 
 export function renderBackupWarnings(props: Props) {
