@@ -60,8 +60,14 @@ async function annul(): Promise<void> {
   expect(await town.reads(town.mara, `/proposals/${rally}`)).toMatchObject({ state: 'annulled' });
 }
 
-const pledge = () =>
-  town.tries(town.lee, `POST /calls-for-help/${call}/pledges`, { need: 1, amount: 1, dueAt: town.in({ minutes: 30 }) });
+async function pledge() {
+  const { code } = await town.reads<{ code: string }>(town.mara, `/calls-for-help/${call}`);
+  return town.tries(town.lee, `POST /help/${call}/${code}/pledges`, {
+    need: 1,
+    amount: 1,
+    dueAt: town.in({ minutes: 30 }),
+  });
+}
 
 test('annulling the vote ends the call, and those who were called are told', async () => {
   await annul();

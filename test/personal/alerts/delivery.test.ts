@@ -408,6 +408,16 @@ describe('an ending', () => {
   });
 });
 
+test('an alarm is sent even if the cache of folds has not heard of its incident yet', async () => {
+  const { folds } = town.service.service.executor;
+  const invalidate = folds.invalidate.bind(folds);
+  folds.invalidate = (stream) => (stream?.startsWith('incident-') ? undefined : invalidate(stream));
+  await alarmAt('Boiler room');
+  await passes({});
+  folds.invalidate = invalidate;
+  expect(siren.verified()).toMatchObject([{ data: { location: 'Boiler room' } }]);
+});
+
 describe('a meeting', () => {
   const meeting = { title: 'The flood', place: 'Hall' };
 

@@ -42,7 +42,8 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   const { executor, views, log, secrets, clock, site, webhooks } = parts;
   const { position } = log.head();
   const read: ReadView = async (view) => (await views.read(view, { asOf: position, waitFor: position })).tables;
-  const load: LoadNow = (fold, stream) => executor.folds.load(fold, stream).state;
+  // Loads afresh, because the runner can learn of an alarm before the cache does, which would make it look obsolete.
+  const load: LoadNow = (fold, stream) => executor.folds.load(fold, stream, true).state;
   const address = () => addressAlert(owed, read, load, instantOf(clock.now()));
   const [about, here] = [await address(), load(charter, CHARTER_STREAM)];
   if (!about || here.status === 'absent') return { title: '', errands: [], isObsolete: true };
