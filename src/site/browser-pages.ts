@@ -42,15 +42,13 @@ export class PlainPages extends BrowserPages {
       Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
       rejection,
     );
+    const progress = this.visits.rebuildProgress();
     const isRecorded = rejection.status >= 500 && recordedPositionOf(request) !== undefined;
     if (isRecorded || isLagging(rejection))
-      return this.pages.show(
-        visit,
-        describeCatchingUpPage({ visit, progress: this.visits.rebuildProgress() }, request, rejection),
-      );
+      return this.pages.show(visit, describeCatchingUpPage({ visit, progress }, request, rejection));
     return this.pages.show(visit, {
       title: visit.words.refused.title({ status: rejection.status, isOurFault: rejection.status >= 500 }),
-      main: Refused({ visit, request, rejection }),
+      main: Refused({ visit, request, rejection, isFormUnavailable: progress !== undefined }),
       status: rejection.status,
     });
   }

@@ -56,10 +56,13 @@ export function Refused({
   visit,
   request,
   rejection,
+  isFormUnavailable,
 }: {
   readonly visit: Visit;
   readonly request: FastifyRequest;
   readonly rejection: Rejection;
+  /** Whether the form’s own page waits for a rebuild, and so cannot show what was typed. */
+  readonly isFormUnavailable: boolean;
 }) {
   const {
     words: { refused },
@@ -98,7 +101,8 @@ export function Refused({
     );
   }
   // `Unavailable` can come before the form's origin is checked.
-  const mayRetry = status === 503 && rejection.name !== 'Unavailable' && typed.length > 0;
+  const isPassing = status === 503 && rejection.name !== 'Unavailable';
+  const mayRetry = typed.length > 0 && (isPassing || (isFormUnavailable && [409, 422].includes(status)));
   // Only for downloads: the original address of a wall would repeat its screen link's secret.
   const mayReload = rejection.name === 'TooManyDownloads';
   const overtakenBy = visit.refused?.overtakenBy;

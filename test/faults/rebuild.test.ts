@@ -123,8 +123,9 @@ describe('before any view is built', () => {
     expect((await iva.open(incidentPage)).text).toMatch(/Shed The alarm is raised.*Shut the valve/);
   });
 
-  test('a refused form still gives its own reason', async () => {
+  test('a refused form still gives its own reason, and keeps what was typed', async () => {
     expect(await iva.send(`/alarm/${randomUUID()}`, { kind: 'leak' })).toMatchObject({ status: 422 });
+    expect((await iva.send(`/proposals/${proposal}/ballot`, { choice: 'perhaps' })).html).toContain('value="perhaps"');
   });
 });
 

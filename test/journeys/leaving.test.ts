@@ -37,7 +37,7 @@ afterAll(() => town.close());
 test('the count sheet leaves out what they have borrowed, until it is back', async () => {
   const sheet = () => textAt(`/counts/new?place=${town.place}`);
   expect((await sheet()).match(/slate|ladders/gi)).toEqual(['slate']);
-  await town.does(town.kim, `POST /lots/${lent}/return`);
+  await town.does(town.kim, `POST /loans/${lent}/return`);
   expect(await sheet()).toContain('ladders');
 });
 

@@ -300,7 +300,7 @@ describe('the figures', () => {
     expect(await workbook('/protocols.xlsx?state=all')).toMatchObject([{ Status: 'In force', 'Siphon attempts': 1 }]);
     expect(await workbook('/protocols.xlsx?state=repealed')).toEqual([]);
     for (const state of ['', '?state=all', '?state=repealed'])
-      expect(await csvHeadings(`/protocols.csv${state}`)).toMatch(/Title,.*,State,Refusals$/);
+      expect(await csvHeadings(`/protocols.csv${state}`)).toMatch(/Title,.*,State,Refusals,What it enforces$/);
     expect(await workbook(`/proposals.xlsx?${SPRING}`)).toMatchObject([{ 'Entitled to vote': 6, Voted: 3 }]);
     expect(await csvHeadings(`/proposals.csv?${SPRING}`)).toMatch(/,Abstentions,Decided on,Entitled to vote,Voted$/);
   });

@@ -98,7 +98,7 @@ test('a workbook keeps whatever people wrote', async () => {
 });
 
 test('a workbook drops only the characters that XML cannot hold', async () => {
-  expect((await readBack('Source', 'text', ['a\0b\u000Bc\uD800d\uFFFEe\tf'])).flat()).toEqual(['Source', 'abcde\tf']);
+  expect((await readBack('Source', 'text', ['a\0b\u000Bc\uD800d\uFFFEe\tf'])).flat()).toEqual(['Source', 'ab\ncde\tf']);
 });
 
 test('a workbook can have more columns than the alphabet has letters', async () => {

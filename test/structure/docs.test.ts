@@ -41,6 +41,7 @@ test('the operations manual explains exactly the metrics that the program has', 
     feedReaders: () => 0,
     overdueObligations: () => ({}),
     ready: () => true,
+    backupAgeSeconds: async () => 0,
   });
   const own = metrics.registry
     .getMetricsAsArray()

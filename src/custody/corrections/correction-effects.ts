@@ -12,6 +12,7 @@ import {
   type Quantity,
 } from '#kernel';
 import type { AccountEvent } from '../limits/account.events.ts';
+import { freedByReturn } from '../limits/freeing.ts';
 import type { LotId } from '../lot-state/lot.events.ts';
 import type { HeldLot } from '../lot-state/lot.ts';
 import { explainedPartOf } from '../lot-state/late-entry.ts';
@@ -130,24 +131,28 @@ export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boo
  */
 export function affectedHandoversByAccount(trail: Trail) {
   const all = affectedHandovers(trail).flatMap(({ lot, transfer, accounts, frees }) => [
-    ...accounts.map((party) => ({ party, lot, transfer, isReturn: false })),
-    ...(frees ? [{ party: frees.party, lot: frees.lot, transfer: frees.transfer, isReturn: true }] : []),
+    ...accounts.map((party) => ({ party, lot, transfer, frees: undefined })),
+    ...(frees ? [{ party: frees.party, lot: frees.lot, transfer: frees.transfer, frees }] : []),
   ]);
   return all.filter(
     (one) =>
       !all.some(
-        ({ party, transfer, isReturn }) =>
-          party === one.party && transfer === one.transfer && isReturn !== one.isReturn,
+        ({ party, transfer, frees }) =>
+          party === one.party && transfer === one.transfer && Boolean(frees) !== Boolean(one.frees),
       ),
   );
 }
 
 export function takingCorrectionEvents(trail: Trail, change: Quantity): AccountEvent[] {
   const carried = inBaseUnit(amountCarriedForward(trail, change));
-  return affectedHandoversByAccount(trail).map(({ isReturn, ...taking }) => ({
-    type: 'TakingCorrected',
-    data: { ...taking, change: isReturn ? negated(carried) : carried },
-  }));
+  const { position, change: entered } = trail.entry;
+  const correctedBy = subtract(correctedChanges(trail).get(position) ?? entered, entered);
+  return affectedHandoversByAccount(trail).map(({ frees, ...taking }) => {
+    if (!frees) return { type: 'TakingCorrected', data: { ...taking, change: carried } };
+    const freedAfter = (by: Quantity) => freedByReturn(frees, add(frees.accepted, by)).quantity;
+    const unfreed = subtract(freedAfter(correctedBy), freedAfter(add(correctedBy, carried)));
+    return { type: 'TakingCorrected', data: { ...taking, change: unfreed } };
+  });
 }
 
 /** The steps that have taken material out of the lot since the entry, except those that were struck out. */

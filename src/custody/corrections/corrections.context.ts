@@ -30,7 +30,8 @@ export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): 
 export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: Act): CorrectionContext {
   const context = loadTrailContext(target, load, act);
   const heldBy = loadHolder(entryPartyOf(context.trail), context.charter, load);
-  const arrival = heldBy.kind === 'member' ? findArrivalDetails(context.trail) : undefined;
+  const isOthersWord = heldBy.kind === 'member' && heldBy.id !== (target.proposedBy ?? act.actor);
+  const arrival = isOthersWord ? findArrivalDetails(context.trail) : undefined;
   const shortfallEnd = arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
   return { ...context, heldBy, shortfallEnd, seconds: loadEligibleConfirmers(target.proposedBy ?? act.actor, load) };
 }

@@ -48,7 +48,7 @@ interface Handover extends StepHeader {
   readonly arrival: Arrival;
   /** Ids of the quota and share accounts that the handover counted against. */
   readonly accounts: readonly string[];
-  readonly frees: FreedRation | undefined;
+  readonly frees: (FreedRation & { readonly accepted: Quantity }) | undefined;
 }
 
 export type Step =
@@ -129,7 +129,7 @@ function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lo
         giver: { owner, custodian: from },
         arrival,
         accounts,
-        frees,
+        frees: frees && { ...frees, accepted: lot.quantity },
       };
     }
     case 'CustodyEntrusted':

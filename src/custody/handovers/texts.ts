@@ -84,6 +84,7 @@ export const handovers = {
     answer: 'Explain the difference',
     booksStay:
       'Your answer goes on record. Either way, the books keep the amount that arrived. If that amount is wrong, a keeper can correct it.',
+    freesRation: 'If a ration applies, it counts what was sent until you agree that less arrived.',
     explanation: 'What do you know about it?',
     agree: 'Agree with the amount',
     dispute: 'Dispute it',

@@ -41,6 +41,8 @@ function loadTakingOfLot(lot: LotId, member: string, load: Load): AccountTaking 
   return parent?.owner === member ? loadTakingOfLot(parent.lot, member, load) : undefined;
 }
 
+const lesserOf = (a: Quantity, b: Quantity): Quantity => inBaseUnit(compare(a, b) < 0 ? a : b);
+
 type Parties = Readonly<Record<'owner' | 'custodian' | 'recipient', Holder>>;
 
 /** The member who gives the lot back: with its ownership, or after having given that up. */
@@ -57,9 +59,9 @@ function loadReturner(
     : undefined;
 }
 
-/** The most that this handover can free: what arrived of the taking, and is not back yet. */
+/** The most that this handover can free: what is offered, as far as it arrived of the taking and is not back yet. */
 export function loadFreeableRation(
-  lot: LotId,
+  { lot, quantity: offered }: { readonly lot: LotId; readonly quantity: Quantity },
   parties: Parties,
   passes: Passes | undefined,
   load: Load,
@@ -67,12 +69,14 @@ export function loadFreeableRation(
   const party = loadReturner(lot, parties, passes, load);
   const taking = party === undefined ? undefined : loadTakingOfLot(lot, party, load);
   if (party === undefined || !taking) return undefined;
-  const quantity = taking.shortfall ? subtract(taking.quantity, taking.shortfall) : taking.quantity;
-  return isPositive(quantity) ? { party, lot: taking.lot, transfer: taking.transfer, quantity } : undefined;
+  const most = lesserOf(offered, taking.shortfall ? subtract(taking.quantity, taking.shortfall) : taking.quantity);
+  return isPositive(most) ? { party, lot: taking.lot, transfer: taking.transfer, quantity: most, most } : undefined;
 }
 
-export const freedByReturn = (most: FreedRation, accepted: Quantity): FreedRation =>
-  compare(accepted, most.quantity) < 0 ? { ...most, quantity: inBaseUnit(accepted) } : most;
+export const freedByReturn = (freeable: FreedRation, accepted: Quantity): FreedRation => ({
+  ...freeable,
+  quantity: lesserOf(accepted, freeable.most),
+});
 
 /** The event after which a ration counts only what arrived, if it counts more now. */
 export function loadShortfallEnd(party: string, transfer: TransferId, load: Load): AccountEvent[] {

@@ -127,6 +127,8 @@ export interface FreedRation {
   readonly transfer: TransferId;
   /** By how much, in kilograms, litres or pieces. */
   readonly quantity: Quantity;
+  /** The limit on `quantity`, which also holds if the arrival is corrected. */
+  readonly most: Quantity;
 }
 
 interface AcceptanceFields extends TransferEnds {

@@ -94,7 +94,7 @@ function loadTransferContext(
     dailyStocks: loadDailyStocks([lot], offered.occurredAt, standing.charter, load),
     lender: lot.loan && loadParty(lot.loan.lender),
     loanSource: loan && load(lotFold, lotStream(loan.source)),
-    givenBack: loadFreeableRation(lot.lot, parties, offered.passes, load),
+    givenBack: loadFreeableRation(lot, parties, offered.passes, load),
   };
 }
 

@@ -53,7 +53,7 @@ export const tickets = {
   skipOrCorrect: 'Nothing was recorded yet. Skip the lines without an amount, or correct the file and upload it again.',
   skipRemarks: message<{ count: number }>('{count, plural, =1 {Skip this line} other {Skip these lines}} and continue'),
   unnumbered: message<{ lines: string }>(
-    '{lines}: a ticket such as “000” or “n/a” counts as no number, so none is recorded.',
+    '{lines}: a ticket such as “000” or “n/a” counts as no number, so the load is recorded without one.',
   ),
   unclear: message<{ count: number }>('{count, plural, =1 {A question} other {Some questions}} about this file'),
   unclearHow: 'Each answer applies to the whole file.',

@@ -9,13 +9,16 @@ export interface TermEnd {
   readonly until: Instant;
   readonly holders: readonly string[];
   readonly since: number;
+  /** When the term began, and by which vote. */
+  readonly grantedAt: Instant;
+  readonly proposal: string | null;
 }
 
 export function listTermEnds(people: CommunityTables, viewer: Viewer): TermEnd[] {
   const terms = new Map<string, TermEnd>();
-  for (const { role, until, person, since } of maySee(viewer, ['community']) ? people.role.scan() : []) {
+  for (const { role, until, person, ...row } of maySee(viewer, ['community']) ? people.role.scan() : []) {
     if (until === null) continue;
-    const known = terms.get(role + until) ?? { role, until, holders: [], since };
+    const known = terms.get(role + until) ?? { ...row, role, until, holders: [] };
     terms.set(role + until, { ...known, holders: [...known.holders, person] });
   }
   return [...terms.values()];

@@ -29,7 +29,7 @@ export const elections = {
   replaces: message<{ names: string }>(
     'The present holders {hasNames, select, true {({names}) } other {}}lose the role unless they are elected. If too few are elected, nobody loses it.',
   ),
-  keeps: 'Those who hold the role now keep it.',
+  keeps: 'Those who hold the role now keep it for the rest of their term.',
   approveHint: message<{ seats: number }>(
     'Tick every candidate you would accept, as many as you like. The <spelled>{seats}</spelled> with the most ticks are elected, if enough voters tick them.',
   ),
@@ -50,7 +50,7 @@ export const elections = {
     seatEmpty: message<{ name: string }>('{name} was not replaced, because a seat stayed empty.'),
   },
   terms: {
-    ends: message<{ role: string; names: string }>('{role}: the term of {names} ends'),
+    ends: message<{ role: string; names: string }>('{role}: the term of {names} is running out'),
     over: message<{ role: string; names: string }>(
       '{role}: the term of {names} has ended, but there is no successor yet',
     ),

@@ -49,8 +49,8 @@ export const paperWordsIn = translatable('papers', {
     hands: message<{ counts: string; present: number }>('by a show of hands: {counts}; {present} present'),
     none: 'nothing was counted',
   },
-  /** A phrase for each type of event in the minutes. */
   partlyEnacted: 'Passed, and partly carried out',
+  /** A phrase for each type of event in the minutes. */
   done: {
     ProposalAdmitted: message('Admitted'),
     ProposalFrozen: message<{ isEmergency: boolean }>(
@@ -70,7 +70,6 @@ export const paperWordsIn = translatable('papers', {
       'Result: {outcome} ({counts}; {roll} on the roll)',
     ),
     ProposalEnacted: message('Enacted'),
-
     EnactmentFailed: message<{ cause: string }>('Passed, but could not be carried out: {cause}'),
     ProposalSuperseded: message('Passed, but another decision had already settled it'),
     ProposalExpired: message('Expired: it did not take effect in time'),

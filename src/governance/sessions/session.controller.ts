@@ -342,7 +342,7 @@ export class SessionController {
   @Describes(
     'Get a session as a calendar entry',
     'An iCalendar event, marked CANCELLED if the session is cancelled. If it repeats, one more for each date in the next half year. ' +
-      ' Subscribe to `/calendar` for all sessions.',
+      'Subscribe to `/calendar` for all sessions.',
   )
   @Answers(text(), 'one', { mediaType: 'text/calendar' })
   async calendar(@PathId('session') session: string, @Reading() at: Reading) {

@@ -167,7 +167,7 @@ export const today = {
     ask: 'If the server fails, anything that is not backed up is lost. Ask the person who runs it to check the nightly backup.',
     sameDisk: 'A copy on the same disk does not survive the disk, so keep one elsewhere too.',
     gone: 'All earlier backups are gone from their folder',
-    askForDisk: 'No new ones are being made. Ask the person who runs the server whether their disk is connected.',
+    askForDisk: 'No new ones are being made. Ask the person who runs the server whether the backup disk is connected.',
     copied: message<{ when: string }>('Last copy elsewhere: {when}.'),
     oldCopy: message<{ days: number }>('The last copy elsewhere is {days} days old'),
     noCopy: 'No copy elsewhere has succeeded yet',

@@ -133,7 +133,6 @@ export const refused = {
   overtaken: 'Somebody else has already dealt with this.',
 };
 
-/** Validation messages for form fields, by error code. */
 export const catchingUp = {
   title: 'This page is not ready yet',
   saved: 'What you sent is saved',
@@ -150,6 +149,7 @@ export const catchingUp = {
   proceed: 'Continue',
 };
 
+/** Validation messages for form fields, by error code. */
 export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
   missing: 'Fill this in.',

@@ -13,7 +13,12 @@ beforeEach(async () => {
   receivers = await openReceivers();
   chat = receivers.webhook('chat', '&only=call-for-help&endings=yes');
   town = await openTownWithYard({
-    rules: { ...CAST_RULES, emergency: LASTING_EMERGENCY, disputes: { arbiters: 1, ruling: { days: 30 } } },
+    rules: {
+      ...CAST_RULES,
+      voting: { days: 7 },
+      emergency: { ...LASTING_EMERGENCY, effect: { days: 14 } },
+      disputes: { arbiters: 1, ruling: { days: 30 } },
+    },
     argv: ['--webhooks', chat.option],
   });
   const { zara, oren, mara, lee, founders, does, makes } = town;
@@ -77,7 +82,8 @@ test('annulling the vote ends the call, and those who were called are told', asy
 });
 
 test('the call goes on if an ordinary vote has ratified the rally', async () => {
-  await town.decides({ kind: 'ratify-emergency', decision: rally });
+  const { page } = await town.decides({ kind: 'ratify-emergency', decision: rally });
+  expect(page).toMatchObject({ state: 'enacted' });
   await annul();
   expect(await town.reads(town.mara, `/calls-for-help/${call}`)).toMatchObject({ state: 'open' });
   expect(await pledge()).toMatchObject({ status: 200 });

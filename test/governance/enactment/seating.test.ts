@@ -250,11 +250,14 @@ test('the end of a board’s term is announced a month ahead, and so is whoever 
   expect((await zara.reads('/my-page/calendar')).text).toContain('SUMMARY:Term of office ends: Stewards');
   expect(await textAt('/')).not.toContain('Call an election');
   await town.passes({ days: 29 });
-  expect(await textAt('/')).toMatch(/Steward: the term of Mara and Nils ends.*Call an election/);
+  expect(await textAt('/')).toMatch(/Steward: the term of Mara and Nils is running out.*Call an election/);
   await town.passes({ days: 31 });
   expect(await holders()).toHaveLength(1);
   expect(await textAt('/')).toMatch(
     /the term of (Mara|Nils) has ended, but there is no successor yet.*Call an election/,
+  );
+  expect((await (await browserOf(town.service, zara.id)).open('/')).html).toMatch(
+    /role=steward&amp;seats=2&amp;until=2147-/,
   );
   await town.does(
     zara,

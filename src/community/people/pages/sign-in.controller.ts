@@ -59,7 +59,6 @@ export class SignInPages {
     private readonly commands: Commands,
     private readonly pages: Pages,
     private readonly browsers: BrowserSessions,
-
     private readonly comingBack: SignInMailer,
     private readonly limits: HourlyLimits,
     private readonly post: Post,

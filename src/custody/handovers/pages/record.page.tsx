@@ -38,6 +38,7 @@ function DifferenceResponse({ visit, transfer }: RecordPageProps) {
     <div class="yours deed">
       <h2>{words.answer}</h2>
       <p>{words.booksStay}</p>
+      {visit.people.member.get(transfer.to) && <p>{words.freesRation}</p>}
       <PostForm action={`/transfers/${key}/explanation`} onBehalfOf={onBehalfOf(visit, from)}>
         <input type="hidden" name="lot" value={lot} />
         <Field visit={visit} name="explanation" label={words.explanation} rows={2} required />

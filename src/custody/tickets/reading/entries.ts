@@ -45,8 +45,8 @@ function inferNumbering(rows: readonly Row[], findings: Findings): Notation['num
 /** Matches text that is too long or garbled, and long numbers that a spreadsheet has rounded. */
 const DAMAGED = /^.{201}|[\p{Cc}\ufffd]|Ã[\u00a1-\u00bf]|^\d[.,]\d+E\+\d+$/u;
 
-/** "12,5,0" is a mistyped amount, which must be corrected. "Scale 2 broken" is a remark, whose line can be skipped. */
-const mayBeAmount = (text: string): boolean => parseAmountCell(text) !== undefined || /^\P{L}*\p{N}/u.test(text);
+/** "12,5,0" and "l20" are mistyped amounts, which must be corrected. "Scale 2 broken" is a remark, whose line can be skipped. */
+const mayBeAmount = (text: string): boolean => parseAmountCell(text) !== undefined || /^\p{L}?\P{L}*\p{N}/u.test(text);
 
 export class EntryReader {
   private readonly notation: Notation;

@@ -1,7 +1,6 @@
 // The page for raising the alarm, reached from a site's QR label or directly.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { unlessLagging } from '#runtime';
 import { RaiseAlarm } from '../incident.commands.ts';
 import type { Alarm } from '../index.ts';
 import { Forms } from '#web/forms.ts';
@@ -32,7 +31,8 @@ export class AlarmPages {
     const site = id === undefined ? undefined : this.facts.site(visit, id);
     // If a scanned QR label names an unknown site, show the general alarm page instead of an error.
     if (id !== undefined && !site && visit.viewer.member) return new SeeOther('/alarm');
-    const others = site ? [] : (await unlessLagging(readSites(visit)))?.all();
+    // Nothing that goes wrong with the list of places may keep this page from opening.
+    const others = site ? [] : (await readSites(visit).catch(() => undefined))?.all();
     return this.pages.show(visit, {
       title: visit.words.incidents.raise,
       alone: true,

@@ -107,7 +107,6 @@ export function AlarmPage(props: Props) {
     );
   return (
     <div class="alarm night" data-incomplete={props.others ? undefined : true}>
-      {' '}
       <p class="where">
         {site ? <b>{site.name}</b> : <b data-unnamed={words.onTheLabel}>{others.length > 0 && words.noPlace}</b>}
         {site && <a href="/alarm">{words.elsewhere}</a>}

@@ -1,28 +1,39 @@
 // Warns members a month before a term of office ends, and for as long as somebody stays on without a successor.
 import type { Office } from '#community';
 import { successorPath } from '#community/membership/pages/held-role.tsx';
-import { after } from '#kernel';
+import { after, dayOf, msOf } from '#kernel';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { listTermEnds, type TermEnd } from '../../calendar/terms.ts';
 import type { ProposalState } from '../../proposal-state/machine.ts';
 import { sharedTermOf } from '../../proposal-state/measure.ts';
+import { seatsOf } from '../../proposal-state/seats.ts';
 import { newestVisibleProposals, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { proposalsUnderWay } from '../clocks.ts';
 
 const MAX_ROWS = 50;
 const WARNING = { days: 31 };
+/** Whoever is elected this long before a term ends counts as a successor. */
+const SUCCESSION = { days: 92 };
 const BEFORE_THE_VOTE: readonly ProposalState[] = ['submitted', 'deliberation'];
 
-/** Whether as many people have lately been elected to serve beyond this term as will leave with it. */
-function hasSuccessors({ people }: Visit, term: TermEnd): boolean {
+/** The term's seats for which nobody has lately been elected to serve beyond it. */
+function countOpenSeats({ people }: Visit, tables: GovernanceTables, term: TermEnd): number {
   const successors = [...people.role.scan({ role: term.role })].filter(
     ({ proposal, grantedAt, until }) =>
-      proposal !== null && after(grantedAt, WARNING) >= term.until && (until === null || until > term.until),
+      proposal !== null &&
+      grantedAt > term.grantedAt &&
+      after(grantedAt, SUCCESSION) >= term.until &&
+      (until === null || until > term.until),
   );
-  return successors.length >= term.holders.length;
+  const election = tables.proposal.get(term.proposal ?? '');
+  return Math.max(term.holders.length, election ? seatsOf(election.measure) : 0) - successors.length;
 }
+
+/** The last day of another term of the same length. */
+const suggestLastDay = ({ now, say }: Visit, { grantedAt, until }: TermEnd): string =>
+  dayOf(Math.max(msOf(now), msOf(until)) + msOf(until) - msOf(grantedAt), say.timeZone);
 
 const findElection = ({ viewer }: Visit, tables: GovernanceTables, role: Office) =>
   [
@@ -35,8 +46,12 @@ export async function listTermTasks(visit: Visit): Promise<Task[]> {
   const { terms } = words.decisions.elections;
   const tables = await visit.read(protocolStatusView);
   return listTermEnds(visit.people, visit.viewer)
-    .filter((term) => term.until <= now || (term.until <= after(now, WARNING) && !hasSuccessors(visit, term)))
-    .map(({ role, until, holders }) => {
+    .filter(
+      (term) => term.until <= now || (term.until <= after(now, WARNING) && countOpenSeats(visit, tables, term) > 0),
+    )
+    .map((term) => {
+      const { role, until, holders } = term;
+      const seats = Math.max(1, countOpenSeats(visit, tables, term));
       const election = findElection(visit, tables, role);
       const names = say.list(holders.map((one) => visit.name(one)).toSorted());
       return {
@@ -44,7 +59,9 @@ export async function listTermTasks(visit: Visit): Promise<Task[]> {
         urgency: !election && visit.actsAs('steward', role) ? 'normal' : 'low',
         title: terms[until <= now ? 'over' : 'ends']({ role: words.decisions.proposing.roles[role][0], names }),
         action: election ? terms.see : terms.call,
-        href: election ? `/proposals/${election.key}` : `${successorPath(role)}&seats=${holders.length}`,
+        href: election
+          ? `/proposals/${election.key}`
+          : `${successorPath(role)}&seats=${seats}&until=${suggestLastDay(visit, term)}`,
         deadline: until <= now ? undefined : until,
       };
     });

@@ -23,14 +23,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
       </Headline>
       <ErrorSummary visit={visit} labels={{ file: words.file }} />
       <PostForm class="verify" action="/verify" enctype="multipart/form-data">
-        <FileField
-          visit={visit}
-          name="file"
-          label={words.file}
-          limit={MAX_FILE_BYTES}
-
-          required
-        />
+        <FileField visit={visit} name="file" label={words.file} limit={MAX_FILE_BYTES} required />
         <Field
           visit={visit}
           name="key"

@@ -236,6 +236,28 @@ describe('given a ration', () => {
     expect(await sees(mara, heap)).toContain('up to 5 kg');
   });
 
+  test('a return frees no more than was offered, however its arrival is entered or corrected', async () => {
+    const wood = await rationed();
+    const [whole, heap] = [await town.lot(wood, 4), await town.lot(wood, 90)];
+    await gives(whole);
+    const transfer = await town.makes(town.mara, `POST /lots/${whole}/offers`, {
+      to: town.community,
+      passes: OWN,
+      quantity: kg(2),
+    });
+    const { lot } = await town.reads<{ lot: string }>(town.kim, `/transfers/${transfer}`);
+    const { body } = await town.does(town.kim, `POST /lots/${lot}/offers/${transfer}/acceptance`, { arrived: kg(4) });
+    expect(await sees(mara, heap)).toContain('You have 3 kg');
+    for (const [arrived, left] of [
+      [3, 3],
+      [1, 2],
+      [4, 3],
+    ] as const) {
+      await corrects(lot, { entry: Number(body['position']) - 1, quantity: kg(arrived) });
+      expect(await sees(mara, heap)).toContain(`You have ${left} kg`);
+    }
+  });
+
   test.each([
     ['disagree', false, undefined, 1],
     ['agree', true, undefined, 4],

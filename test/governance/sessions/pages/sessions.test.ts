@@ -204,9 +204,9 @@ describe('an emergency session', () => {
       [`proposals.${barrier}:boolean`]: 'true',
     });
     const at = called.location as string;
-    // Nobody stated an end, so none is shown.
+    // Nobody stated an end, so the page shows none, and a calendar an hour.
     expect((await (steward as Browser).open(at)).text).not.toMatch(/\d\d:\d\d – /);
-    expect((await (steward as Browser).open(`${at}/calendar`)).html).not.toContain('DTEND');
+    expect((await (steward as Browser).open(`${at}/calendar`)).html).toMatch(/DTSTART:\d+T0931.*\sDTEND:\d+T1031/s);
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
       'Another emergency meeting is planned or under way.',
     );
