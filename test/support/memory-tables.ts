@@ -98,16 +98,21 @@ class RememberedRows {
   }
 }
 
+function rowAt(key: string, versions: readonly Version[], position: number): Read<Columns> | undefined {
+  const valid = versions.findLast(({ from, to }) => from <= position && position < to);
+  return valid && { ...valid.row, key, since: valid.from };
+}
+
 class MemoryTable implements TableReader<Columns> {
   private readonly table: Table;
   private readonly rows: readonly Read<Columns>[];
+  readonly getAt: TableReader<Columns>['getAt'];
 
   constructor(table: Table, remembered: RememberedRows, position: number) {
     this.table = table;
-    this.rows = [...remembered.versions].flatMap(([key, versions]) => {
-      const valid = versions.findLast(({ from, to }) => from <= position && position < to);
-      return valid ? [{ ...valid.row, key, since: valid.from }] : [];
-    });
+    this.getAt = (key, earlier) =>
+      rowAt(key.toWellFormed(), remembered.versions.get(key.toWellFormed()) ?? [], Math.min(earlier, position));
+    this.rows = [...remembered.versions].flatMap(([key, versions]) => rowAt(key, versions, position) ?? []);
   }
 
   get(key: string): Read<Columns> | undefined {

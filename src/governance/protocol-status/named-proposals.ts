@@ -14,6 +14,10 @@ export function withNamesInTitles(tables: GovernanceTables, nameOf: NameOf, lang
         const row = proposal.get(key);
         return row && withNamedTitle(row);
       },
+      getAt(key, position) {
+        const row = proposal.getAt(key, position);
+        return row && withNamedTitle(row);
+      },
       require: (key) => withNamedTitle(proposal.require(key)),
       list: (options) => mapPage(proposal.list(options), withNamedTitle),
       find: (options) => mapPage(proposal.find(options), withNamedTitle),

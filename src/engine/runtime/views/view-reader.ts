@@ -79,6 +79,7 @@ export function tablesAt<T extends Tables>(
     name,
     {
       get: (key) => withErrorMapping(() => reader().table(name).get(position, key)),
+      getAt: (key, earlier) => withErrorMapping(() => reader().table(name).get(Math.min(earlier, position), key)),
       require(key) {
         const row = withErrorMapping(() => reader().table(name).get(position, key));
         if (!row) throw new Error(`view ${view.name} has no ${name} ${key} at position ${position}`);

@@ -82,6 +82,8 @@ function agreeOn(
   for (const key of [...keys, 'never', '1.0', '1.x', '-1.0']) {
     const row = remembered.get(key);
     same(read.get(key), row, () => `${name} ${key}`);
+    for (const at of [(row?.since ?? 1) - 1, Infinity])
+      same(read.getAt(key, at), remembered.getAt(key, at), () => `${name} ${key} at ${at}`);
     if (row) same(read.require(key), row, () => `require ${name} ${key}`);
   }
   for (const where of filters) {
