@@ -168,6 +168,7 @@ export type { Phase } from './protocol-status/courses.rows.ts';
 export type { DecidedVote } from './protocol-status/decided.queries.ts';
 export { withNamesInTitles } from './protocol-status/named-proposals.ts';
 export {
+  findTitleAt,
   findVisibleProposal,
   isOnProposalRoll,
   isVotingOpen,
@@ -177,7 +178,7 @@ export {
 } from './protocol-status/protocol-status.queries.ts';
 export type { Milestone } from './protocol-status/protocol-status.tables.ts';
 export { protocolStatusView } from './protocol-status/protocol-status.view.ts';
-export { countVotes, type VoteCount } from './protocol-status/votes.queries.ts';
+export { countVotes, findTitleVotedOn, listCertifiedRounds, type VoteCount } from './protocol-status/votes.queries.ts';
 export { sessionsRegistry } from './sessions/index.ts';
 export { sessionKindsCallableBy } from './sessions/possible.ts';
 export { describeVoteResult } from './sessions/record.ts';

@@ -276,6 +276,7 @@ export const proposalPage = rowOf(
 const decidedVote = {
   ...objectOf<DecidedVote>({
     round: { type: 'integer', minimum: 1, description: 'The proposal’s `round` at the time.' },
+    title: { type: 'string', description: 'The title that was voted on, even if the proposal was rewritten later.' },
     override: { type: 'boolean', description: 'Whether it was a vote on overriding a veto.' },
     decidedAt: { type: 'string', format: 'date-time', description: 'When its result was certified.' },
     outcome: { ...outcome, description: 'Its certified outcome, even if it was annulled later.' },

@@ -10,9 +10,9 @@ import {
   type ProposalQuery,
   type ProposalShown,
 } from './protocol-status.queries.ts';
-import { findVotesDecidedIn, type VoteRow } from './votes.queries.ts';
+import { findTitleVotedOn, findVotesDecidedIn, type VoteRow } from './votes.queries.ts';
 
-export type DecidedVote = Omit<VoteRow, 'proposal' | 'key' | 'since'>;
+export type DecidedVote = Omit<VoteRow, 'proposal' | 'key' | 'since'> & { readonly title: string };
 export type ProposalWithVote = ProposalShown & { readonly decidedVote: DecidedVote };
 
 const PAGE_SIZE = 50;
@@ -64,9 +64,10 @@ export function pageOfVotes(
   const last = start + limit < votes.length ? rows.at(-1) : undefined;
   return mapPage(
     { rows, ...defined({ next: last && cursorAt(last) }) },
-    ({ proposal, key: _key, since: _since, ...decidedVote }) => ({
-      ...toProposalShown(viewer, findVisibleProposal(tables, viewer, proposal) as ProposalPage),
-      decidedVote,
-    }),
+    ({ proposal, key: _key, since: _since, ...vote }) => {
+      const row = findVisibleProposal(tables, viewer, proposal) as ProposalPage;
+      const title = findTitleVotedOn(tables, row, vote.round);
+      return { ...toProposalShown(viewer, row), decidedVote: { ...vote, title } };
+    },
   );
 }

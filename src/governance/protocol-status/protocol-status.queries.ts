@@ -148,6 +148,17 @@ export function findVisibleProposal(tables: Tables, viewer: Viewer, proposal: st
   return row && mayRead(viewer, row) ? withCounts(tables, viewer, row) : undefined;
 }
 
+/**
+ * The title that a proposal had at a log position. A title from before admission is for members, so others get the
+ * present one instead.
+ */
+export function findTitleAt(tables: Tables, viewer: Viewer, proposal: string, position: number): string | undefined {
+  const row = tables.proposal.get(proposal);
+  if (!row || !mayRead(viewer, row)) return undefined;
+  const then = row.textRevision === 1 ? row : tables.proposal.getAt(proposal, position);
+  return then && mayRead(viewer, then) ? then.title : row.title;
+}
+
 /** Filters for the list of proposals. All of them must match. */
 export interface ProposalQuery {
   /** Words to find in the title, prose or protocol code. */

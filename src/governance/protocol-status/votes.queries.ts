@@ -1,6 +1,6 @@
 // The votes that were decided in a period, and their turnout. Does no access control.
 import { dayOf, msOf, type Day, type Period } from '#kernel';
-import type { GovernanceTables } from './protocol-status.queries.ts';
+import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
 
 export type VoteRow = NonNullable<ReturnType<GovernanceTables['vote']['get']>>;
 
@@ -36,6 +36,18 @@ export function findVotesDecidedIn(governance: GovernanceTables, { from, to }: P
   }
   return votes;
 }
+
+/** A proposal as it stood when each of its votes was certified, oldest first. */
+export const listCertifiedRounds = ({ milestone, proposal }: GovernanceTables, id: string): ProposalRow[] =>
+  [...milestone.scan({ about: id })].flatMap(({ what, since }) =>
+    what === 'vote-decided' ? (proposal.getAt(id, since) ?? []) : [],
+  );
+
+/** The title that was voted on in a round. The proposal may have been rewritten since. */
+export const findTitleVotedOn = (tables: GovernanceTables, row: ProposalRow, round: number): string =>
+  row.textRevision === 1
+    ? row.title
+    : (listCertifiedRounds(tables, row.key).find((then) => then.round === round) ?? row).title;
 
 export const addUpVotes = (votes: readonly Omit<VoteCount, 'votes'>[]): VoteCount => ({
   votes: votes.length,

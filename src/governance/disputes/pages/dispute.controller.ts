@@ -1,6 +1,6 @@
 // Serves a dispute's page, including the form on which judges rule.
 import { Controller } from '@nestjs/common';
-import { Acting, Command, ForLinkedPersons, Inquiries, notFound, Secrets, SeeOther, Views, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, Inquiries, notFound, Secrets, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
@@ -25,7 +25,6 @@ export class DisputePages {
     private readonly inquiries: Inquiries,
     private readonly pages: Pages,
     private readonly secrets: Secrets,
-    private readonly views: Views,
   ) {}
 
   @Page('')
@@ -45,10 +44,9 @@ export class DisputePages {
     const opened = tables.opening.get(id)?.since;
     if (opened === undefined) return new SeeOther(visit.to(disputePathOf(dispute)));
 
-    // The proposal may have been voted on again since, so the count is read as of the dispute's opening.
-    const then = await this.views.read(protocolStatusView, { asOf: opened, waitFor: opened });
-    const disputed = then.tables.proposal.require(vote.key);
-    if (!disputed.certificate) throw new Error(`dispute ${id} is about a vote that was not certified`);
+    // The proposal may have been rewritten or voted on again since, so it is read as of the dispute's opening.
+    const disputed = (await visit.read(protocolStatusView)).proposal.getAt(vote.key, opened);
+    if (!disputed?.certificate) throw new Error(`dispute ${id} is about a vote that was not certified`);
     const after = visit.query['after'];
     const own = findOwnDisputeClaim(visit, tables, vote.key, dispute.round);
     const joined = tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_PER_PAGE, ...(after && { after }) });
@@ -67,7 +65,7 @@ export class DisputePages {
       claims: { ...joined, rows: [tables.dispute.get(id) ?? [], ...joined.rows].flat() },
     };
     return this.pages.show(visit, {
-      title: visit.words.disputes.about({ title: vote.title }),
+      title: visit.words.disputes.about({ title: disputed.title }),
       tab: 'disputes',
       main: DisputePage(seen),
       replay: await this.histories.loadReplayControls(visit, vote.key),

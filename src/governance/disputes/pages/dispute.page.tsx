@@ -230,7 +230,7 @@ export function DisputePage(seen: Props) {
   return (
     <DisputeLayout
       visit={visit}
-      dispute={summariseVoteDispute(visit, dispute, vote)}
+      dispute={summariseVoteDispute(visit, dispute, vote, seen.disputed.title)}
       subject={{ href: `/proposals/${vote.key}`, text: words.seeProposal }}
       actions={[MainButton(seen), RareActions(seen)]}
       outcome={Outcome(seen)}

@@ -79,7 +79,12 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
         <List>
           {listed.map((dispute) => {
             const title = words.open.fields.irregularity.options[dispute.irregularity];
-            return <DisputeListItem visit={visit} dispute={{ ...summariseVoteDispute(visit, dispute, vote), title }} />;
+            return (
+              <DisputeListItem
+                visit={visit}
+                dispute={{ ...summariseVoteDispute(visit, dispute, vote, title), title }}
+              />
+            );
           })}
         </List>
       )}

@@ -6,6 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { disputesView, listUnheardIn, type DisputeTables } from '../dispute.view.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { findTitleVotedOn } from '../../protocol-status/votes.queries.ts';
 import { findOwnDisputeClaim, disputePathOf, disputeStageOf } from './dispute.ts';
 
 const MAX_ENDED_DISPUTES = 50;
@@ -23,7 +24,7 @@ function answerTasks(visit: Visit, tables: DisputeTables, governance: Governance
         kind: 'disputes-to-answer',
         urgency: 'high',
         href: `${disputePathOf(dispute)}/answers`,
-        title: words.disputes.namesYou({ title: vote.title }),
+        title: words.disputes.namesYou({ title: findTitleVotedOn(governance, vote, dispute.round) }),
         action: words.disputes.answer.title,
         ...(answerBy !== null && now < answerBy && { deadline: answerBy }),
       },
@@ -42,7 +43,8 @@ function outcomeTasks(visit: Visit, tables: DisputeTables, governance: Governanc
       const vote = findVisibleProposal(governance, visit.viewer, dispute.proposal);
       const isNamed = dispute.named.some((one) => one === visit.viewer.person);
       if (!vote || (!isNamed && (own?.heardIn ?? own?.key) !== dispute.key)) return [];
-      const title = `${words.about({ title: vote.title })}: ${words.states[disputeStageOf(dispute, vote)]}.`;
+      const about = words.about({ title: findTitleVotedOn(governance, vote, dispute.round) });
+      const title = `${about}: ${words.states[disputeStageOf(dispute, vote)]}.`;
       return [
         { kind: 'closed-disputes', urgency: 'low', href: disputePathOf(dispute), title, action: cases.tasks.read },
       ];

@@ -29,7 +29,8 @@ export function decidedSince(
 ): readonly Decided[] {
   const seen = new Set<string>();
   const decided: Decided[] = [];
-  for (const { what, about, title, at } of tables.milestone.list({ order: 'newest', limit: 4 * most }).rows) {
+  for (const { what, about, title, at, since: position } of tables.milestone.list({ order: 'newest', limit: 4 * most })
+    .rows) {
     if (at <= (since ?? '') || decided.length === most) break;
     if (what === 'protocol-ended') {
       const href = `/protocols/${about}`;
@@ -39,7 +40,8 @@ export function decidedSince(
     const proposal =
       what === 'vote-decided' ? about : what === 'protocol-enacted' ? tables.protocol.get(about)?.proposal : undefined;
     const vote = proposal && !seen.has(proposal) ? findVisibleProposal(tables, viewer, proposal) : undefined;
-    if (!vote) continue;
+    // A text that was written after the vote has not been decided.
+    if (!vote || tables.proposal.getAt(vote.key, position)?.textRevision !== vote.textRevision) continue;
     seen.add(vote.key);
     const href = `/proposals/${vote.key}`;
     const detail = describeProposalStatus(visit, vote, tables);

@@ -66,7 +66,7 @@ function VoteItem({ visit, row }: { readonly visit: Visit; readonly row: Proposa
     isVoid ? disputes.voided : decisions.outcome[vote.outcome],
   ];
   return (
-    <ListItem title={row.title} href={visit.to(`/proposals/${row.key}`)} detail={detail.filter(Boolean).join(' ')}>
+    <ListItem title={vote.title} href={visit.to(`/proposals/${row.key}`)} detail={detail.filter(Boolean).join(' ')}>
       <b>{turnout}</b>
     </ListItem>
   );

@@ -1,6 +1,6 @@
 // Finds disputes by what they are about. What was said in them is encrypted, and is never searched.
 import { casesView, listCases } from '../index.ts';
-import { disputesView } from '#governance';
+import { disputesView, findTitleVotedOn, protocolStatusView } from '#governance';
 import { listVisibleDisputes, summariseVoteDispute } from '#governance/disputes/pages/dispute.ts';
 import { describeOpening, type DisputeSummary } from '#governance/disputes/pages/layout.tsx';
 import { findProposals } from '#governance/proposals/pages/finder.ts';
@@ -31,8 +31,11 @@ async function findCases(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
 
 async function findDisputedVotes(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   const [tables, votes] = [await visit.read(disputesView), await findProposals(visit, wanted)];
+  const governance = await visit.read(protocolStatusView);
   return votes.flatMap((vote) =>
-    listVisibleDisputes(visit, tables, vote).map((row) => toCandidate(visit, summariseVoteDispute(visit, row, vote))),
+    listVisibleDisputes(visit, tables, vote).map((row) =>
+      toCandidate(visit, summariseVoteDispute(visit, row, vote, findTitleVotedOn(governance, vote, row.round))),
+    ),
   );
 }
 

@@ -1,7 +1,7 @@
 // Loads one list from the disputes of votes and of material, and the handovers that the reader could dispute.
 import { casesView, listCases } from '../index.ts';
 import { listTransfers, type CustodyTables, type TransferRow } from '#custody';
-import { disputesView, protocolStatusView } from '#governance';
+import { disputesView, findTitleVotedOn, protocolStatusView } from '#governance';
 import { toPageOptions, type Page } from '#runtime';
 import { summariseVoteDispute } from '#governance/disputes/pages/dispute.ts';
 import type { DisputeSummary } from '#governance/disputes/pages/layout.tsx';
@@ -36,7 +36,7 @@ async function readDisputedVotes(visit: Visit): Promise<Source> {
     const page = opening.list({ order: 'newest', ...toPageOptions({ after, limit }) });
     const rows = page.rows.flatMap(({ key, proposal }) => {
       const [row, vote] = [dispute.get(key), governance.proposal.get(proposal)];
-      return row && vote ? summariseVoteDispute(visit, row, vote) : [];
+      return row && vote ? summariseVoteDispute(visit, row, vote, findTitleVotedOn(governance, vote, row.round)) : [];
     });
     return { ...page, rows };
   };

@@ -47,7 +47,7 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
   const { ballots } = visit.words.record;
   const { position, after, proposals, count, isCut } = run;
   const to = visit.to(recordPath({ about, after, before: position + 1, ballots: 'each' }));
-  const titles = proposals.flatMap((proposal) => things.proposalLink(proposal)?.text ?? []);
+  const titles = proposals.flatMap((proposal) => things.proposalLink(proposal, position)?.text ?? []);
   return ballots.cast({
     ballots: { text: ballots.count({ count, isCut }), to },
     count,

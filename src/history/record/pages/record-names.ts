@@ -1,6 +1,6 @@
 // Looks up names and links for the ids in the record, as far as the reader may see them.
 import { lotById, materialCustodyView, transferById, findFirstRecipient, type CustodyTables } from '#custody';
-import { findVisibleProposal, protocolStatusView, type GovernanceTables } from '#governance';
+import { findTitleAt, protocolStatusView, type GovernanceTables } from '#governance';
 import type { Marked } from '#messages';
 import { nameInSentence } from '#web/kit/clause.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
@@ -23,10 +23,11 @@ export class RecordNames {
     return this.visit.nameOf(id) ?? this.visit.words.people.somebody;
   }
 
-  proposalLink(id: string): Marked | undefined {
+  /** The link of a proposal, and its title at a log position. */
+  proposalLink(id: string, position = Infinity): Marked | undefined {
     const { viewer, words } = this.visit;
-    const row = findVisibleProposal(this.governance, viewer, id);
-    return row && { text: words.people.said({ text: row.title }), to: `/proposals/${id}` };
+    const text = findTitleAt(this.governance, viewer, id, position);
+    return text === undefined ? undefined : { text: words.people.said({ text }), to: `/proposals/${id}` };
   }
 
   /** The link of a protocol, given its code, and its title at a log position. Also accepts the id of a barrier. */

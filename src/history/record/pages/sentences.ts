@@ -145,8 +145,8 @@ class SentenceBuilder {
   private describeId(name: string, id: string): Part | undefined {
     const { names, things } = this.lookups;
     if (LOTS.includes(name)) return names.lot(id);
-    if (name === 'proposal') return names.proposalLink(id);
-    if (name === 'decision') return names.proposalLink(id) ?? this.quote(things.barrier(id));
+    if (name === 'proposal') return names.proposalLink(id, this.event.position);
+    if (name === 'decision') return names.proposalLink(id, this.event.position) ?? this.quote(things.barrier(id));
     if (name === 'case') return this.describeDisputed(id);
     if (name === 'page') return this.quote(things.gathering(id) ?? things.incident(id), `/live/${id}`);
     if (name === 'place' || name === 'site') return things.place(id)?.name ?? this.visit.nameOf(id);

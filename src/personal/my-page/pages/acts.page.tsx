@@ -1,6 +1,6 @@
 // Lists the actions taken in the reader's name, and what each was about.
 import type { ActShown } from '#community';
-import { findVisibleProposal, type GovernanceTables } from '#governance';
+import { findTitleAt, type GovernanceTables } from '#governance';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -20,7 +20,12 @@ const FIRST_ID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
  * Links to the proposal, party or member that an action was about. That subject's id is the first id in the name of the
  * event's stream.
  */
-function ActSubjectLink({ visit, status, stream }: Omit<Props, 'acts'> & { readonly stream: string }) {
+function ActSubjectLink({
+  visit,
+  status,
+  stream,
+  position,
+}: Omit<Props, 'acts'> & Pick<ActShown, 'stream' | 'position'>) {
   const { viewer, people } = visit;
   const id = FIRST_ID.exec(stream)?.[0];
   if (id === undefined || id === viewer.person) return null;
@@ -29,8 +34,8 @@ function ActSubjectLink({ visit, status, stream }: Omit<Props, 'acts'> & { reado
       : <a href={visit.to(`${path}/${id}`)}>{title}</a>
     </>
   );
-  const proposal = findVisibleProposal(status, viewer, id);
-  if (proposal) return link('/proposals', proposal.title);
+  const titleThen = findTitleAt(status, viewer, id, position);
+  if (titleThen !== undefined) return link('/proposals', titleThen);
   if (people.party.get(id)) return link('/parties', visit.name(id));
   return viewer.member && people.member.get(id) ? link('/members', visit.name(id)) : null;
 }
@@ -45,13 +50,13 @@ function ActList({ visit, acts, status }: Props) {
   const { mine } = visit.words.joining;
   return (
     <List>
-      {acts.map(({ what, stream, at, by, onBehalfOf }) => (
+      {acts.map(({ what, stream, position, at, by, onBehalfOf }) => (
         <ListItem
           title={
             <>
               {nameAct(visit, { what, stream })}
               {onBehalfOf !== null && ` ${mine.inNameOf({ party: visit.name(onBehalfOf) })}`}
-              <ActSubjectLink visit={visit} status={status} stream={stream} />
+              <ActSubjectLink visit={visit} status={status} stream={stream} position={position} />
             </>
           }
           detail={`${visit.formatDayAndTime(at)}${by === visit.viewer.person ? '' : `, ${mine.byOperator}`}`}
