@@ -232,6 +232,7 @@ export const caseFiles = {
     from: message<{ community: string }>('Case file from {community}'),
     question: 'The proposal',
     effect: 'What it would do',
+    earlierText: message<{ vote: number; title: string }>('Vote {vote} was on an earlier text: “{title}”'),
     onlyResolves: 'It is a resolution: it states the community’s position, and Biolithic enforces nothing.',
     people: 'Who is who',
     sameLetters: 'A letter stands for the same person in every copy of this file, so some letters may be missing here.',

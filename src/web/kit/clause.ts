@@ -185,7 +185,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
 
 /**
  * Describes what a measure would do, one sentence per effect. Empty for a statement or a change of rules.
- * @param titleOf finds the title of a barrier or a decision
+ * @param titleOf finds the title of a protocol, a barrier or a decision
  */
 export function measureInWords(
   visit: Visit,
@@ -212,7 +212,7 @@ export function measureInWords(
         ...(measure.until === undefined ? [] : [words.ends({ day: say.end.day(measure.until) })]),
       ];
     case 'repeal-protocol':
-      return [words.repeal({ title: protocolInWords(visit, measure.protocol) })];
+      return [words.repeal({ title: titleOf(measure.protocol) ?? protocolInWords(visit, measure.protocol) })];
     case 'grant-role':
     case 'recall-role': {
       const until = 'until' in measure ? measure.until : undefined;
@@ -247,7 +247,7 @@ export function measureInWords(
     case 'ratify-suspension':
       return [
         words.ratifySuspension({
-          protocol: protocolInWords(visit, measure.protocol),
+          protocol: titleOf(measure.protocol) ?? protocolInWords(visit, measure.protocol),
           until: say.end.day(measure.until),
         }),
       ];

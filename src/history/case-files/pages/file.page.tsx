@@ -80,11 +80,23 @@ export function CaseFileDocument({
   question,
   attached,
   effect,
+  earlier,
   hasNames,
   enclosures,
 }: Props) {
   const { file: words, headings } = visit.words.caseFiles;
   const community = visit.community?.name ?? '';
+  const quote = (prose: string | undefined, hashes: readonly string[]) => (
+    <>
+      <blockquote>{prose}</blockquote>
+      {hashes.map((hash) => (
+        <p class="soft">
+          {words.attachment} <code>{hash}</code>
+        </p>
+      ))}
+    </>
+  );
+  const paragraphs = (sentences: readonly string[]) => sentences.map((sentence) => <p>{capitalise(sentence)}</p>);
   return (
     <html lang={visit.say.language}>
       <head>
@@ -102,23 +114,14 @@ export function CaseFileDocument({
         </header>
         <CaseFileAccount report={report} />
         <EvidenceSection visit={visit} enclosures={enclosures} />
-        {question && (
-          <Section title={words.question}>
-            <blockquote>{question}</blockquote>
-            {attached.map((hash) => (
-              <p class="soft">
-                {words.attachment} <code>{hash}</code>
-              </p>
-            ))}
+        {question && <Section title={words.question}>{quote(question, attached)}</Section>}
+        {effect.length > 0 && <Section title={words.effect}>{paragraphs(effect)}</Section>}
+        {earlier.map(({ vote, title, ...text }) => (
+          <Section title={words.earlierText({ vote, title })}>
+            {quote(text.question, text.attached)}
+            {paragraphs(text.effect)}
           </Section>
-        )}
-        {effect.length > 0 && (
-          <Section title={words.effect}>
-            {effect.map((sentence) => (
-              <p>{capitalise(sentence)}</p>
-            ))}
-          </Section>
-        )}
+        ))}
         <PeopleInvolvedSection visit={visit} entries={story.entries} hasNames={hasNames} />
         <Section title={words.history}>
           <p class="soft">{words.howToRead({ zone: visit.say.timeZone })}</p>

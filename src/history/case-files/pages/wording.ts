@@ -64,7 +64,8 @@ export async function buildCaseFileTitle(visit: Visit, { kind, id }: Subject, se
   const { titles } = visit.words.caseFiles;
   const things = await RecordNames.of(visit);
   const [{ refusal }, [opening]] = [selection.findings, listOpenings(selection)];
-  if (kind === 'vote') return titles.vote({ proposal: things.proposalLink(id)?.text ?? '' });
+  if (kind === 'vote')
+    return titles.vote({ proposal: things.proposalLink(id, selection.findings.votes?.at(-1)?.position)?.text ?? '' });
   if (kind === 'case' && opening)
     return titles.case({ matter: await describeMatter(visit, things, selection, opening) });
   if (refusal) return describeRefusal(visit, things, refusal);
