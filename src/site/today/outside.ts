@@ -37,15 +37,21 @@ const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[
 
 type Row = ReturnType<typeof listRefusedRequests>['rows'][number];
 
-/** `materials`: a material's name by its code; `rules`: a rule's title. */
+/** Finds the title that a rule had at a log position. */
+type RuleTitleAt = (by: string, position: number) => string | undefined;
+
+/** `materials`: a material's name by its code. */
 const refusedShown =
-  (materials: (code: string) => string, rules: (by: string) => string | undefined) =>
-  ({ key, material, amount, unit, at, clauses, barriers }: Row): RefusedShown => ({
+  (materials: (code: string) => string, rules: RuleTitleAt) =>
+  ({ key, since, material, amount, unit, at, clauses, barriers }: Row): RefusedShown => ({
     attempt: key,
     at,
     material: materials(material),
     quantity: { amount, unit },
-    because: rules([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)][0] ?? ''),
+    because: rules(
+      [...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)][0] ?? '',
+      since,
+    ),
   });
 
 export function outsidePage(
@@ -53,7 +59,7 @@ export function outsidePage(
   custody: CustodyTables,
   defence: DefenceTables,
   materials: (code: string) => string,
-  rules: (by: string) => string | undefined,
+  rules: RuleTitleAt,
 ): OutsideShown {
   const { parties } = viewer;
   const asked = parties.flatMap((party) => listRequests(custody, viewer, { party, limit: MAX_ROWS }).rows);

@@ -127,7 +127,7 @@ export class TodayPages {
     return Outside({
       visit,
       toDos: joinTasks(tasks, []),
-      own: outsidePage(visit, custody, defence, materials, (by) => findRuleLink(governance, by)?.title),
+      own: outsidePage(visit, custody, defence, materials, (by, at) => findRuleLink(governance, by, at)?.title),
     });
   }
 

@@ -23,7 +23,7 @@ export async function loadBlockedOffers(visit: Visit, lot?: string) {
   });
   return rows.map((row) => ({
     ...row,
-    causes: listDecidingRules(row).flatMap((id) => findRuleLink(governance, id) ?? []),
+    causes: listDecidingRules(row).flatMap((id) => findRuleLink(governance, id, row.since) ?? []),
   }));
 }
 

@@ -6,6 +6,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { findRuleLink } from '#web/kit/rules.ts';
 import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
@@ -67,9 +68,11 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
   const { materials } = visit.words;
   const { requests: words } = materials;
   if (barred.length === 0) return null;
-  const listRefusingRuleTitles = ({ clauses, barriers }: RefusedRequest): string => {
+  const listRefusingRuleTitles = ({ clauses, barriers, since }: RefusedRequest): string => {
     const codes = [...new Set(clauses.map(({ protocol }) => protocol))];
-    const titles = codes.map((code) => materials.quoted({ text: governance.protocol.get(code)?.title ?? code }));
+    const titles = codes.map((code) =>
+      materials.quoted({ text: findRuleLink(governance, code, since)?.title ?? code }),
+    );
     return say.list(titles.length > 0 ? titles : barriers.map((one) => one.words));
   };
   return (

@@ -1,6 +1,7 @@
 // Describes material requests and their outcomes.
-import { lotById, type LapseReason, type CustodyTables, type RequestRow } from '#custody';
+import { lotById, type CustodyTables, type RequestRow } from '#custody';
 import type { GovernanceTables } from '#governance';
+import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { isReader, materialInSentence, describeMaterialAmount, partyRelativeToReader } from './naming.ts';
 
@@ -17,13 +18,13 @@ export function describeRequestedMaterial(
   return row ? describeMaterialAmount(visit, tables, row) : materialInSentence(visit, tables, material);
 }
 
-/** The title of the protocol that ended a request. Falls back to its code if the protocol is no longer in force. */
+/** The title that the protocol which ended a request had at the time. */
 function endingProtocolTitle(
-  { protocol }: Pick<GovernanceTables, 'protocol'>,
-  because: LapseReason | null,
+  governance: Pick<GovernanceTables, 'milestone'>,
+  { because, since }: RequestRow,
 ): string | undefined {
   const code = because?.protocol;
-  return code === undefined ? undefined : (protocol.get(code)?.title ?? code);
+  return code === undefined ? undefined : (findRuleLink(governance, code, since)?.title ?? code);
 }
 
 /** Whether any load has been offered for the request. If so, declining the request only ends further deliveries. */
@@ -31,17 +32,17 @@ export const hasLoads = ({ loads }: RequestRow): boolean => loads.length > 0;
 
 export function describeRequestOutcome(
   visit: Visit,
-  governance: Pick<GovernanceTables, 'protocol'>,
+  governance: Pick<GovernanceTables, 'milestone'>,
   request: RequestRow,
 ): string {
   const words = visit.words.materials.request;
   const { loads } = visit.words.custody.handovers;
-  const { state, holder, because } = request;
+  const { state, holder } = request;
   if (state === 'declined' && hasLoads(request)) return loads.ended;
   return words.state[state]({
     holder: words.holder(partyRelativeToReader(visit, holder)),
     holderIsYou: isReader(visit, holder),
-    rule: endingProtocolTitle(governance, because),
+    rule: endingProtocolTitle(governance, request),
   });
 }
 

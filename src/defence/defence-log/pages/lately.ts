@@ -23,9 +23,9 @@ export interface Line {
 const MAX_OF_A_KIND = 2;
 const MAX_ROWS = 5;
 
-/** The titles of the protocols and barriers that refused a request or an offer. */
+/** The titles of the protocols and barriers that refused a request or an offer, as they were then. */
 export function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
-  return say.list(listDecidingRules(row).map((rule) => names.quotedRule(rule)));
+  return say.list(listDecidingRules(row).map((rule) => names.quotedRule(rule, row.since)));
 }
 
 /** The party to filter by if a non-member represents just one. The rows that they may not see would leave gaps. */

@@ -23,7 +23,8 @@ export async function loadSummaryNames(visit: Visit) {
     what: (quantity: Quantity, code: string): string =>
       visit.words.materials.of({ amount: visit.formatQuantity(quantity), material: materialNameInSentence(code) }),
     rule: (by: string) => findRuleLink(governance, by),
-    quotedRule: (by: string): string => visit.words.people.said({ text: findRuleLink(governance, by)?.title ?? by }),
+    quotedRule: (by: string, position?: number): string =>
+      visit.words.people.said({ text: findRuleLink(governance, by, position)?.title ?? by }),
     pattern: ({ kind, material, party, later }: Pattern): string =>
       visit.words.siphoning.patterns.told[kind]({
         party: visit.name(party),
