@@ -36,6 +36,11 @@ export interface BundleRecord extends Excerpt {
   readonly period: Period | null;
   /** The titles of the proposals whose certificates are in the excerpt, by proposal id. */
   readonly titles: Readonly<Record<string, string>>;
+  /**
+   * The title that was voted on, by the position of each certificate. A proposal can be rewritten between two votes.
+   * Downloads from 1.0 lack this.
+   */
+  readonly votedTitles?: Readonly<Record<number, string>>;
   readonly figures: readonly StatedFigure[];
 }
 

@@ -43,7 +43,7 @@ export function summariseBundle({ record, events }: CheckedBundle): {
     const { position, time } = event;
     const what =
       event.type === 'ProposalCertified'
-        ? `vote on “${record.titles[event.data.proposal] ?? event.data.proposal}”: ${describeVoteResult({ say, words }, event.data)}`
+        ? `vote on “${record.votedTitles?.[position] ?? record.titles[event.data.proposal] ?? event.data.proposal}”: ${describeVoteResult({ say, words }, event.data)}`
         : `${SUBJECTS[event.type] ?? event.type} “${'title' in event.data ? event.data.title : ''}”`;
     return `Entry ${say.number(position)}, ${say.dayAndYear(time)}, ${what}`;
   });

@@ -35,13 +35,20 @@ async function findProvableEntries(visit: Visit, chapters: Chapters, report: Rep
       )
     : [];
   const votes = report?.votes ?? [];
-  const certified = quoted.filter(({ what }) => what === 'vote-decided').map(({ about }) => about);
+  const certified = [
+    ...quoted
+      .filter(({ what }) => what === 'vote-decided')
+      .map(({ about, since }) => ({
+        proposal: about,
+        position: since,
+        title: proposal.getAt(about, since)?.title ?? about,
+      })),
+    ...votes,
+  ];
   return {
     positions: [...[...chapters, ...quoted, ...enacted].map(({ since }) => since), ...votes.map((one) => one.position)],
-    titles: Object.fromEntries([
-      ...certified.map((id) => [id, proposal.get(id)?.title ?? id] as const),
-      ...votes.map((one) => [one.proposal, one.title] as const),
-    ]),
+    titles: Object.fromEntries(certified.map((one) => [one.proposal, one.title])),
+    votedTitles: Object.fromEntries(certified.map((one) => [one.position, one.title])),
   };
 }
 
@@ -71,7 +78,7 @@ export async function buildBundleRecord(
   report: Report | undefined,
   prove: (positions: readonly number[]) => Promise<Excerpt>,
 ): Promise<BundleRecord> {
-  const { positions, titles } = await findProvableEntries(visit, chapters, report);
+  const { positions, titles, votedTitles } = await findProvableEntries(visit, chapters, report);
   return {
     documentary: key,
     title,
@@ -81,6 +88,7 @@ export async function buildBundleRecord(
     timeZone: visit.say.timeZone,
     period,
     titles,
+    votedTitles,
     figures: listUnprovenFigures(visit, chapters, report),
     ...(await prove(positions)),
   };
