@@ -16,7 +16,7 @@ import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts
 let town: TownWithYard;
 
 beforeAll(async () => {
-  town = await openTownWithYard({ rules: { contest: { ordinary: { days: 2 } } } });
+  town = await openTownWithYard({ rules: { contest: { ordinary: { days: 2 } }, token: { days: 365 } } });
 });
 afterAll(() => town.close());
 
@@ -214,6 +214,18 @@ describe('a protocol that was repealed, and whose code now has another title', (
       expect(text).not.toContain('Zinc stays');
     }
   });
+});
+
+test('a filed report stays under the title of the protocol that asked for it', async () => {
+  const { kim, loom } = town;
+  const yarn = await town.material('Yarn');
+  const duty = { kind: 'reporting', id: 'stock', materials: [yarn], report: 'What is left.', every: { days: 7 } };
+  await enacts('Count the yarn', { kind: 'adopt-protocol', protocol: 'yarn', clauses: [duty] });
+  await town.lot(yarn, 5, { custodian: loom });
+  await town.passes({});
+  await town.does(kim, 'POST /reports', { party: loom, protocol: 'yarn', clause: 'stock', statement: 'All of it.' });
+  await enacts('Yarn stays', adopt('yarn', yarn));
+  expect(await textFor(kim, '/reports')).toMatch(/Loom ?: Count the yarn/);
 });
 
 test('the case file of an election names the holders whom it replaced, and not its winner', async () => {

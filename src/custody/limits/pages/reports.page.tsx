@@ -6,6 +6,7 @@ import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { findRuleLink } from '#web/kit/rules.ts';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -47,7 +48,7 @@ function FiledReports({ visit, governance, rows }: ReportsPageProps & { readonly
       {rows.map((row) => (
         <li>
           <b>
-            {visit.name(row.party)}: {protocolTitleOfDuty(governance, row)}
+            {visit.name(row.party)}: {findRuleLink(governance, row.protocol, row.since)?.title ?? row.protocol}
           </b>
           <span>
             {words.filedBy({ who: visit.name(row.by), when: visit.say.dayAndTime(row.at), isLate: row.late })}
