@@ -1,6 +1,7 @@
 // Renders responses that have no page of their own: rejections, plain data and spreadsheet downloads.
 import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
+import { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import {
   AccessGuard,
   BrowserPages,
@@ -30,6 +31,7 @@ export class PlainPages extends BrowserPages {
     private readonly visits: Visits,
     private readonly pages: Pages,
     private readonly guard: AccessGuard,
+    private readonly documents: SessionDocuments,
   ) {
     super();
   }
@@ -63,7 +65,7 @@ export class PlainPages extends BrowserPages {
   }
 
   async sheet(request: FastifyRequest, format: SheetFormat, list: WholeList): Promise<SheetFile> {
-    const visit = await this.visits.begin(request);
-    return format === 'xlsx' ? exportAsWorkbook(visit, list) : exportAsCsv(visit, list);
+    const asked = { visit: await this.visits.begin(request), list, documents: this.documents };
+    return format === 'xlsx' ? exportAsWorkbook(asked) : exportAsCsv(asked);
   }
 }

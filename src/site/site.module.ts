@@ -1,5 +1,6 @@
 // The Nest module for what all pages share, and for Today and the search.
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
+import { SessionsModule } from '#governance/sessions/sessions.module.ts';
 import { BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page';
 import { PlainPages } from './browser-pages.ts';
@@ -25,6 +26,7 @@ export class SiteModule {
     return {
       module: SiteModule,
       global: true,
+      imports: [SessionsModule],
       controllers: [ExamplePages, SearchPages, TodayPages],
       providers: [
         Core,

@@ -34,7 +34,21 @@ export class Forms {
    * @throws Rejection
    */
   async carryOut(command: object, acting: Acting, to: Next): Promise<SeeOther> {
+    return this.redirect(await this.commands.run(command, acting), to);
+  }
+
+  /** Also runs `sequel`, which saves the user a step. The form has succeeded even if a rule refuses that one. */
+  async carryOutWith(command: object, sequel: object, acting: Acting, to: Next): Promise<SeeOther> {
     const done = await this.commands.run(command, acting);
+    const commandId = derivedId(acting.commandId, 'sequel');
+    const last = await this.commands.run(sequel, { ...acting, commandId }).catch((error: unknown) => {
+      if (error instanceof Rejection && error.status < 500) return done;
+      throw error;
+    });
+    return this.redirect(last, typeof to === 'string' ? to : to(done));
+  }
+
+  private async redirect(done: Acknowledgement, to: Next): Promise<SeeOther> {
     const followUp = unlessLagging(this.obligations.settled(done.position, FOLLOW_UP_TIMEOUT_MS));
     const isShown = await unlessLagging(followUp.then(() => this.visits.waitForViews(done)).then(() => true));
     const path = typeof to === 'string' ? to : to(done);

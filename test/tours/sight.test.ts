@@ -44,6 +44,7 @@ import type { TrusteeEvent } from '#governance/privacy/trustee.ts';
 import type { UnsealingEvent } from '#governance/privacy/unsealing.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import type { UndertakingEvent } from '#governance/proposal-state/undertaking.events.ts';
+import type { ApologyEvent } from '#governance/sessions/apology.ts';
 import type { MinutesEvent } from '#governance/sessions/minutes/minutes.events.ts';
 import type { SessionEvent } from '#governance/sessions/session.events.ts';
 import type { BallotEvent } from '#governance/voting/ballot.ts';
@@ -157,6 +158,7 @@ const EXAMPLES: readonly (
   | SessionEvent
   | MinutesEvent
   | PresenceEvent
+  | ApologyEvent
   | ContributionEvent
   | AttemptEvent
   | EvidenceEvent

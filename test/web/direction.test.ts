@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { escapeMarkdown } from '#governance/sessions/markdown.ts';
+import { escapeMarkdown } from '#governance/sessions/paper/markdown.ts';
 import { isolate, message } from '#messages';
 import { composeTestEmail } from '#personal/notices/requested-letters.ts';
 import { TextDiff } from '#web/kit/difference.tsx';

@@ -1,10 +1,10 @@
 // Rules for the items that members put on an ordinary session's agenda themselves.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, isMember, type Membership } from '#community';
+import { findItem } from './agenda.ts';
 import { sessionRejections } from './rejections.ts';
 import { MAX_ITEMS, type AddAgendaItem, type WithdrawAgendaItem } from './session.commands.ts';
 import { findActiveSession, sessions, type SessionEvent, type Sessions } from './session.events.ts';
-import { findItem } from './session.ts';
 
 interface Context extends Act {
   readonly membership: Membership;
@@ -17,7 +17,8 @@ export const agendaItemDecider = decider<SessionEvent, Sessions>()({
   ...sessions,
   name: 'agenda-items',
   decide: {
-    AddAgendaItem(command: AddAgendaItem, state, { membership, actor, onBehalfOf }: Context): Decision<SessionEvent> {
+    AddAgendaItem(command: AddAgendaItem, state, context: Context): Decision<SessionEvent> {
+      const { membership, actor, newId, onBehalfOf } = context;
       const found = findActiveSession(state, command.session);
       const words = toOneLine(command.words);
       if (!isMember(membership) || onBehalfOf !== undefined) return refuse(communityRejections.MembersOnly());
@@ -26,10 +27,13 @@ export const agendaItemDecider = decider<SessionEvent, Sessions>()({
       if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
       if (findItem(agenda, words)) return refuse(sessionRejections.AlreadyOnAgenda());
       if (agenda.filter((item) => 'words' in item).length >= MAX_ITEMS) return refuse(sessionRejections.AgendaIsFull());
-      return accept({ type: 'AgendaRevised', data: { session, by: actor, agenda: [...agenda, { words, by: actor }] } });
+      return accept({
+        type: 'AgendaRevised',
+        data: { session, by: actor, agenda: [...agenda, { words, by: actor, id: newId('item') }] },
+      });
     },
 
-    /** Notes name an item by its number, so members cannot renumber the agenda once minutes are being taken. */
+    /** Once minutes are being taken, only a steward takes an item off the agenda. */
     WithdrawAgendaItem(command: WithdrawAgendaItem, state, { actor, onBehalfOf }: Context): Decision<SessionEvent> {
       const found = findActiveSession(state, command.session);
       if (!found) return refuse(sessionRejections.NoSuchSession());

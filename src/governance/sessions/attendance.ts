@@ -42,6 +42,8 @@ const MAX_PRESENCE_CHANGES = 200;
 interface Context extends Act {
   readonly sessions: Sessions;
   readonly membership: Membership;
+  /** Whether the actor is present by their own check-in. */
+  readonly hasCheckedIn?: boolean;
 }
 
 export const checkInDecider = decider<PresenceEvent, Presence>()({
@@ -51,7 +53,7 @@ export const checkInDecider = decider<PresenceEvent, Presence>()({
     CheckIn(
       { session: id }: CheckIn,
       state,
-      { sessions, membership, actor, now, onBehalfOf }: Context,
+      { sessions, membership, hasCheckedIn, actor, now, onBehalfOf }: Context,
     ): Decision<PresenceEvent> {
       const session = findActiveSession(sessions, id);
       // Suspended members may check in too. Presence gives a vote, which they would need if their suspension were
@@ -60,6 +62,9 @@ export const checkInDecider = decider<PresenceEvent, Presence>()({
         return refuse(communityRejections.MembersOnly());
       if (!session || now >= session.endsAt) return refuse(sessionRejections.NoSuchSession());
       if (now < session.beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }));
+      // Approving minutes takes members' own check-ins, which a steward's tick must not rule out.
+      if (isPresent(state) && hasCheckedIn === false && session.kind === 'ordinary')
+        return accept({ type: 'PresenceConfirmed', data: { session: id, person: actor } });
       if (isPresent(state)) return refuse(presenceRejections.PresentAlready());
       if (state.length >= MAX_PRESENCE_CHANGES) return refuse(presenceRejections.CameTooOften());
       return accept({ type: 'CheckedIn', data: { session: id, person: actor } });

@@ -1,48 +1,67 @@
-// Gathers what a session's Markdown documents say.
+// Reads sessions' minutes for pages and workbooks, and serves agendas and minutes as Markdown.
 import { Injectable } from '@nestjs/common';
-import { communityView, noticeLocaleOf, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
-import { notFound, Secrets, Views, type Reading } from '#http';
-import { dayOf, formatTimeInWords, instantOf, type Viewer } from '#kernel';
+import { communityView, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
+import { Inquiries, NOBODY, notFound, Secrets, Views, type Reading } from '#http';
+import { maySee, type Viewer } from '#kernel';
 import { findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
-import { agreementsOf } from './minutes/minutes.queries.ts';
-import type { SessionDocument } from './record.ts';
+import { minutesInquiry } from './minutes/minutes.inquiry.ts';
+import { countMembers } from './minutes/minutes.queries.ts';
+import { createVoice } from './paper/line.ts';
+import { composePaper, titleOfItem, type CountedMinutes } from './paper/paper.ts';
+import { renderAgenda, renderMinutes } from './paper/record.ts';
 import { sessionsView } from './sessions.view.ts';
 
 @Injectable()
 export class SessionDocuments {
   constructor(
     private readonly views: Views,
+    private readonly inquiries: Inquiries,
     private readonly secrets: Secrets,
   ) {}
 
-  /** Loads what the agenda and the minutes share, as this viewer may see it, all at one log position. */
-  async load(session: string, at: Reading, viewer: Viewer) {
+  /** The minutes of those of the sessions that have any. @throws Rejection TooMuchContention, ShuttingDown */
+  async readMinutes(sessions: readonly string[], position: number, viewer: Viewer): Promise<CountedMinutes[]> {
+    const asking = { by: viewer.person ?? NOBODY, asOf: position };
+    const counted: CountedMinutes[] = [];
+    for (const minutes of await this.inquiries.answer(minutesInquiry, { sessions }, asking)) {
+      const { called, began = position } = minutes.text;
+      const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
+      counted.push({ ...minutes, members: then && countMembers(then.tables) });
+    }
+    return counted;
+  }
+
+  async agendaAsMarkdown(session: string, at: Reading, viewer: Viewer) {
+    const { position, row, community, voice } = await this.load(session, at, viewer);
+    const { tables } = await this.views.read(protocolStatusView, { asOf: position, waitFor: position });
+    const [minutes] = await this.readMinutes([session], position, viewer);
+    const titles =
+      minutes?.text.items.map((item) => titleOfItem(voice, minutes, item).title) ??
+      row.agenda.map((item) => ('proposal' in item ? findVisibleProposal(tables, viewer, item.proposal)?.title : ''));
+    return { position, markdown: renderAgenda(voice, community, row, titles) };
+  }
+
+  async minutesAsMarkdown(session: string, at: Reading, viewer: Viewer) {
+    const { position, row, community, voice } = await this.load(session, at, viewer);
+    const [minutes = notFound('minutes', session)] = await this.readMinutes([session], position, viewer);
+    return { position, markdown: renderMinutes(voice, community, row.kind, composePaper(voice, minutes)) };
+  }
+
+  /** Markdown is in the community's language. */
+  private async load(session: string, at: Reading, viewer: Viewer) {
     const { position, tables } = await this.views.read(sessionsView, at);
     const row = tables.session.get(session) ?? notFound('session', session);
-    const same = { asOf: position, waitFor: position };
-    const [community, governance] = await Promise.all([
-      this.views.read(communityView, same),
-      this.views.read(protocolStatusView, same),
-    ]);
-    const { name, timeZone, language } = readCommunity(community.tables) ?? notFound('community', 'self');
-    const { approvedIn, approvedBy: by } = tables.minutes.get(session) ?? {};
-    const paper: SessionDocument = {
+    const people = (await this.views.read(communityView, { asOf: position, waitFor: position })).tables;
+    const { name, timeZone, language } = readCommunity(people) ?? notFound('community', 'self');
+    const open = (sealed: string) => this.secrets.open(sealed);
+    const voice = createVoice({
       language: pickNoticeLanguage(language),
-      community: name,
-      kind: row.kind,
-      title: row.title,
-      place: row.place,
-      reasons: row.reasons,
-      agenda: row.agenda,
-      agreements: agreementsOf(tables, session),
-      ...(approvedIn && by && { approval: { ...tables.session.require(approvedIn), by } }),
-      titleOf: (proposal) => findVisibleProposal(governance.tables, viewer, proposal)?.title,
-      nameOf: (person) =>
-        readPersonName(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,
-      when: (time) => formatTimeInWords(instantOf(time), timeZone, noticeLocaleOf(language)),
-      day: (time) => dayOf(time, timeZone),
-    };
-    return { position, row, paper };
+      timeZone,
+      isMember: maySee(viewer, ['community']),
+      nameOf: (person) => readPersonName(people, person, viewer, open) ?? undefined,
+      statementOf: ({ statement }) => open(statement),
+    });
+    return { position, row, community: name, voice };
   }
 }

@@ -44,6 +44,12 @@ export const sessionRejections = defineRejections({
     'a proposal that this meeting is to decide must stay on the agenda',
     'If no hands are counted, it goes back to discussion when the meeting ends.',
   ],
+  OnlyStewardClosesNow: [
+    403,
+    'a show of hands is still to be counted, so only a steward can close the meeting',
+    'Wait for the tellers, or ask a steward.',
+  ],
+  HasNoMinutes: [409, 'this meeting has no minutes', 'They begin when somebody opens it.'],
   AgendaUnchanged: [409, 'the agenda is the same as before', 'There is nothing to save.'],
   AlreadyOnAgenda: [409, 'this is already on the agenda', 'You do not need to add it again.'],
   AgendaIsFull: [409, 'the agenda already has 100 items', 'Ask a steward to shorten it, or wait for the next meeting.'],

@@ -1,5 +1,16 @@
 // Rules for moving a session, and for convening the next one of a series. Only the next one ever exists.
-import { accept, decider, instantOf, msOf, refuse, SYSTEM_ACTOR, contentHash, type Act, type Decision } from '#kernel';
+import {
+  accept,
+  decider,
+  defined,
+  instantOf,
+  msOf,
+  refuse,
+  SYSTEM_ACTOR,
+  contentHash,
+  type Act,
+  type Decision,
+} from '#kernel';
 import { communityRejections, isInForce, type Charter } from '#community';
 import { commandToRun, process } from '#runtime';
 import { sessionRejections } from './rejections.ts';
@@ -73,7 +84,7 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
       const last = ended.find(({ session }) => session === follows);
       if (!last?.series || actor !== SYSTEM_ACTOR) return refuse(sessionRejections.DoesNotRepeat());
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-      const { kind, by, title, open, wasCalledOff } = last;
+      const { kind, by, title, open, wasCalledOff, regularSecretary: secretary } = last;
       // Calling a session off, as over the holidays, shows that somebody still looks after the series.
       const missed = open || wasAttended || wasCalledOff ? 0 : (last.missed ?? 0) + 1;
       if (missed >= MAX_MISSED) return accept({ type: 'RepeatingStopped', data: { session: follows } });
@@ -88,6 +99,7 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
           // What members wanted to discuss is not lost with a session that did not take place.
           agenda: open ? [] : last.agenda.filter((item) => 'words' in item),
           follows,
+          ...defined({ secretary }),
           ...(missed > 0 && { missed }),
         },
       });

@@ -8,10 +8,15 @@ import { SESSION_KINDS, type SessionKind } from './session.events.ts';
 export const MAX_ITEMS = 100;
 export const MAX_ITEM_LENGTH = 500;
 
-class StatedItem {
+export class StatedItem {
   @Doc('The subject to discuss.')
   @IsText(MAX_ITEM_LENGTH)
   readonly words!: string;
+
+  @Doc('Id of the item that this one rewords, so that its note and agreements stay with it.')
+  @Optional()
+  @IsUUID()
+  readonly id?: string;
 }
 
 class StatedAgenda {
@@ -131,7 +136,11 @@ export class CheckIn extends OnSession {}
 
 export class CheckOut extends OnSession {}
 
-class OnAttendee extends OnSession {
+export class SendApology extends OnSession {}
+
+export class WithdrawApology extends OnSession {}
+
+export class OnAttendee extends OnSession {
   @IsUUID()
   readonly person!: string;
 }

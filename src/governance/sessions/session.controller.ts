@@ -12,10 +12,8 @@ import {
   Creates,
   Describes,
   ForLinkedPersons,
-  Inquiries,
   Listing,
   LogReader,
-  NOBODY,
   notFound,
   Paging,
   PathId,
@@ -29,15 +27,14 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { msOf, type Viewer } from '#kernel';
+import type { Viewer } from '#kernel';
 import { mapPage, toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { toCalendarEntries } from '../calendar/deadline.words.ts';
+import { withId } from './agenda.ts';
 import { SessionDocuments } from './documents.service.ts';
-import { MARKDOWN } from './markdown.ts';
+import { MARKDOWN } from './paper/markdown.ts';
 import { NoteItem } from './minutes/minutes.commands.ts';
-import { minutesInquiry } from './minutes/minutes.inquiry.ts';
-import { renderAgenda, renderMinutes, renderEnteredMinutes } from './record.ts';
 import {
   CallOffSession,
   CheckIn,
@@ -51,8 +48,10 @@ import {
   ReviseAgenda,
   AddAgendaItem,
   MoveSession,
+  SendApology,
   StopRepeating,
   WithdrawAgendaItem,
+  WithdrawApology,
 } from './session.commands.ts';
 import { deadlinesOfSession } from './session.deadlines.ts';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
@@ -76,7 +75,7 @@ class SessionFilter extends Paging {
 /** A session's row, with the number of people present. */
 function findSessionWithAttendance({ session, attendance }: SessionTables, id: string) {
   const row = session.get(id);
-  return row && { ...row, present: attendance.get(id)?.present ?? 0 };
+  return row && { ...row, agenda: row.agenda.map(withId), present: attendance.get(id)?.present ?? 0 };
 }
 
 @Controller('sessions')
@@ -84,7 +83,6 @@ export class SessionController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
-    private readonly inquiries: Inquiries,
     private readonly documents: SessionDocuments,
     private readonly log: LogReader,
     private readonly site: PublicUrl,
@@ -105,6 +103,7 @@ export class SessionController {
     'NoticeTooShort',
     'InvalidSessionTime',
     'NoSuchProposal',
+    'NoSuchItem',
     'NoEmergencySessions',
     'EmergencyIsFixed',
     'EmergencyTooSoon',
@@ -121,9 +120,18 @@ export class SessionController {
   @ForLinkedPersons()
   @Describes(
     'Revise the agenda of an ordinary session',
-    'Replaces the whole agenda. Any steward can do this until the session closes.',
+    'Replaces the whole agenda. Any steward can do this until the session closes. To reword an item, send its `id`. ' +
+      'An item with a note or an agreement stays in the minutes even if it is left out.',
   )
-  @Rejects('NoSuchSession', 'MayNotConvene', 'AgendaIsCalled', 'AwaitsShowOfHands', 'AgendaUnchanged', 'NoSuchProposal')
+  @Rejects(
+    'NoSuchSession',
+    'MayNotConvene',
+    'AgendaIsCalled',
+    'AwaitsShowOfHands',
+    'AgendaUnchanged',
+    'NoSuchProposal',
+    'NoSuchItem',
+  )
   revise(@Command(ReviseAgenda) command: ReviseAgenda, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -186,7 +194,10 @@ export class SessionController {
 
   @Post(':session/opening')
   @ForLinkedPersons()
-  @Describes('Open a session', 'Anyone who may convene this kind of session can open it, once it is due to begin.')
+  @Describes(
+    'Open a session',
+    'For anyone who may convene this kind of session, and the secretary of an ordinary one, once it is due to begin.',
+  )
   @Rejects('NoSuchSession', 'MayNotConvene', 'SessionIsOpen', 'SessionNotBegun', 'EmergencyTooSoon')
   open(@Command(OpenSession) command: OpenSession, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -196,7 +207,7 @@ export class SessionController {
   @ForLinkedPersons()
   @Describes(
     'Record the outcome of an agenda item',
-    'For anyone who may convene this kind of session, from its opening until its minutes are approved. ' +
+    'For its chairs and its secretary, from its opening until its minutes are approved. ' +
       'The note goes in the minutes, replacing any earlier note on the item.',
   )
   @Rejects('NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'MinutesAreApproved', 'NoSuchItem')
@@ -208,10 +219,10 @@ export class SessionController {
   @ForLinkedPersons()
   @Describes(
     'Close a session',
-    'Any steward can close an ordinary session. Only its convener can close an emergency session. ' +
+    'Any steward, or its secretary, can close an ordinary session. Only its convener can close an emergency session. ' +
       'Open votes continue until their deadline.',
   )
-  @Rejects('NoSuchSession', 'MayNotConvene', 'NotTheConvener', 'SessionNotOpen', 'WrongPhase')
+  @Rejects('NoSuchSession', 'MayNotConvene', 'NotTheConvener', 'SessionNotOpen', 'OnlyStewardClosesNow', 'WrongPhase')
   close(@Command(CloseSession) command: CloseSession, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -232,6 +243,22 @@ export class SessionController {
   @Describes('Check out of a session')
   @Rejects('NoSuchSession', 'NotPresent')
   checkOut(@Command(CheckOut) command: CheckOut, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':session/apology')
+  @ForLinkedPersons()
+  @Describes('Say that you cannot come to a session', 'The minutes list it, unless you come after all.')
+  @Rejects('MembersOnly', 'NoSuchSession')
+  apologise(@Command(SendApology) command: SendApology, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':session/apology')
+  @ForLinkedPersons()
+  @Describes('Take back your apology')
+  @Rejects('MembersOnly', 'NoSuchSession')
+  withdrawApology(@Command(WithdrawApology) command: WithdrawApology, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
@@ -314,10 +341,10 @@ export class SessionController {
   @Public()
   @Describes('Get a session’s agenda as Markdown')
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
+  @Rejects('TooMuchContention', 'ShuttingDown')
   async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, row, paper } = await this.documents.load(session, at, viewer);
-    const [convened, begins, ends] = [msOf(row.convenedAt), msOf(row.beginsAt), msOf(row.endsAt)];
-    return answer(position, renderAgenda(paper, { convened, begins, ends, convenedBy: row.convenedBy }), MARKDOWN);
+    const { position, markdown } = await this.documents.agendaAsMarkdown(session, at, viewer);
+    return answer(position, markdown, MARKDOWN);
   }
 
   @Get(':session/minutes')
@@ -329,12 +356,8 @@ export class SessionController {
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
   @Rejects('TooMuchContention', 'ShuttingDown')
   async minutes(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, row, paper } = await this.documents.load(session, at, viewer);
-    if (row.enteredAt !== null) return answer(position, renderEnteredMinutes(paper, row, row.enteredAt), MARKDOWN);
-    const found =
-      (await this.inquiries.answer(minutesInquiry, { session }, { by: viewer.person ?? NOBODY, asOf: position })) ??
-      notFound('minutes', session);
-    return answer(position, renderMinutes(paper, found), MARKDOWN);
+    const { position, markdown } = await this.documents.minutesAsMarkdown(session, at, viewer);
+    return answer(position, markdown, MARKDOWN);
   }
 
   @Get(':session/calendar')

@@ -1,6 +1,7 @@
 // The events of council sessions, and the fold that tracks upcoming and open sessions. All sessions share one stream,
 // because they are few and each emergency session must be checked against the previous one.
 import { defined, describeEvents, ignoreUnknown, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { itemIdOf } from './agenda.ts';
 import type { Series } from './series.ts';
 
 export const SESSIONS_STREAM = 'sessions-self';
@@ -9,14 +10,18 @@ export const SESSION_KINDS = ['ordinary', 'emergency'] as const;
 export type SessionKind = (typeof SESSION_KINDS)[number];
 
 /** An agenda item: a proposal at the revision it had when the session was convened, or a free-text subject. */
-export type AgendaItem =
+export type AgendaItem = (
   | { readonly proposal: string; readonly textRevision: number }
   | {
       /** The subject to discuss. */
       readonly words: string;
       /** Id of the member who added it, and who can take it back. */
       readonly by?: string;
-    };
+    }
+) & {
+  /** It stays the same when the item is reworded or moved. Versions before 1.1 gave none. */
+  readonly id?: string;
+};
 
 /** The proposals that were still waiting for a session's show of hands when it ended. */
 export type Undecided = { readonly undecided?: readonly string[] };
@@ -45,6 +50,8 @@ export type SessionEvent =
         readonly follows?: string;
         /** How many sessions in a row before this one nobody attended or opened. */
         readonly missed?: number;
+        /** Id of the member who takes the minutes of the series. */
+        readonly secretary?: string;
       }
     >
   | Event<
@@ -75,6 +82,27 @@ export type SessionEvent =
         readonly endsAt: Instant;
       } & Ended
     >
+  | Event<
+      'SecretaryNamed',
+      {
+        readonly session: string;
+        readonly by: string;
+        /** Id of the member who takes the minutes. Without it, they are left to those who chair. */
+        readonly secretary?: string;
+        /** Set if that also holds for the following sessions. */
+        readonly following?: true;
+      }
+    >
+  /** A session that nobody opened was held after all, and gets minutes. */
+  | Event<
+      'MinutesBegunAfterwards',
+      {
+        readonly session: string;
+        readonly by: string;
+        /** The log position at which the session was due to begin. */
+        readonly began: number;
+      }
+    >
   | Event<'SessionOpened', { readonly session: string; readonly by: string }>
   /**
    * `NeverOpened` means that the end time passed before anyone opened it. `idle` marks an emergency session that held
@@ -99,6 +127,8 @@ export const sessionEvents = describeEvents<SessionEvent>({
   SessionOpened: { wire: 'governance.session-opened.v1', visibility: sessionReaders },
   SessionMoved: { wire: 'governance.session-moved.v1', visibility: sessionReaders },
   RepeatingStopped: { wire: 'governance.repeating-stopped.v1', visibility: sessionReaders },
+  SecretaryNamed: { wire: 'governance.secretary-named.v1', visibility: sessionReaders },
+  MinutesBegunAfterwards: { wire: 'governance.minutes-begun-afterwards.v1', visibility: sessionReaders },
   SessionClosed: { wire: 'governance.session-closed.v1', visibility: sessionReaders },
 });
 
@@ -111,7 +141,13 @@ export interface Session {
   readonly beginsAt: Instant;
   readonly endsAt: Instant;
   readonly agenda: readonly AgendaItem[];
+  /** What was taken off the agenda since the opening. An item that is put back is the same item. */
+  readonly takenOff?: readonly AgendaItem[];
   readonly open: boolean;
+  readonly secretary?: string | undefined;
+  /** Who takes the minutes of the following sessions. */
+  readonly regularSecretary?: string | undefined;
+  readonly follows?: string;
   readonly series?: Series | undefined;
   /** How many sessions in a row before this one nobody attended or opened. */
   readonly missed?: number;
@@ -160,13 +196,22 @@ function end(state: Sessions, event: EndEvent): Sessions {
     : { ...others, lastEmergency: over.beginsAt };
 }
 
+function reviseAgenda(state: Sessions, id: string, agenda: readonly AgendaItem[]): Sessions {
+  const session = findActiveSession(state, id);
+  if (!session?.open) return change(state, id, { agenda });
+  const kept = new Set(agenda.map(itemIdOf));
+  const takenOff = [...session.agenda, ...(session.takenOff ?? [])].filter((item) => !kept.has(itemIdOf(item)));
+  return change(state, id, { agenda, takenOff });
+}
+
 function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
   const { session } = event.data;
   switch (event.type) {
     case 'SessionConvened': {
-      const { kind, by, title, place, beginsAt, endsAt, agenda, series, follows, missed } = event.data;
-      const convened = { session, kind, by, title, place, beginsAt, endsAt, agenda, ...defined({ series, missed }) };
-      return { ...forgetEnded(state, follows), present: [...state.present, { ...convened, open: false }] };
+      const { kind, by, title, place, beginsAt, endsAt, agenda, series, follows, missed, secretary } = event.data;
+      const convened = { session, kind, by, title, place, beginsAt, endsAt, agenda, open: false };
+      const repeated = defined({ series, follows, missed, secretary, regularSecretary: secretary });
+      return { ...forgetEnded(state, follows), present: [...state.present, { ...convened, ...repeated }] };
     }
     case 'SessionMoved': {
       const { place, beginsAt, endsAt, series } = event.data;
@@ -175,7 +220,13 @@ function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
     case 'RepeatingStopped':
       return change(forgetEnded(state, session), session, { series: undefined });
     case 'AgendaRevised':
-      return change(state, session, { agenda: event.data.agenda });
+      return reviseAgenda(state, session, event.data.agenda);
+    case 'SecretaryNamed': {
+      const { secretary, following } = event.data;
+      return change(state, session, { secretary, ...(following && { regularSecretary: secretary }) });
+    }
+    case 'MinutesBegunAfterwards':
+      return { ...state, present: state.present.map((one) => (one.follows === session ? { ...one, missed: 0 } : one)) };
     case 'SessionOpened':
       return change(state, session, { open: true });
     case 'SessionCalledOff':

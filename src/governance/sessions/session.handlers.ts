@@ -15,6 +15,7 @@ import { handles, type Load, type StreamsOf } from '#runtime';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { loadDirectRequirements } from '../enactment/requirements.ts';
 import { agendaItemDecider } from './agenda-item.ts';
+import { apologyDecider, apologyStream } from './apology.ts';
 import { attendanceDecider, checkInDecider } from './attendance.ts';
 import { emergencyVoteDecider } from './emergency-vote.ts';
 import { ownCheckIn, presenceStream } from '../voting/presence.ts';
@@ -34,8 +35,10 @@ import {
   OpenSession,
   PutToVote,
   ReviseAgenda,
+  SendApology,
   StopRepeating,
   WithdrawAgendaItem,
+  WithdrawApology,
 } from './session.commands.ts';
 import { droppedProposalIds, loadAdmissions, proposalIdsFor, loadWasAttended } from './session.context.ts';
 import { findActiveSession, sessions, SESSIONS_STREAM, type Sessions } from './session.events.ts';
@@ -98,11 +101,16 @@ export class WithdrawAgendaItemHandler extends DeciderHandler(agendaItemDecider,
 @CommandHandler(CloseSession)
 export class CloseSessionHandler extends DeciderHandler(sessionDecider, CloseSession, sessionStreams) {}
 
+const loadSessionsAndMembership = (load: Load, { actor }: Act) => ({
+  sessions: load(sessions, SESSIONS_STREAM),
+  membership: load(membership, memberStream(actor)),
+});
+
 const checkInStreams: StreamsOf<typeof checkInDecider> = {
   stream: ({ session }, { actor }) => presenceStream(session, actor),
-  context: (_, load, { actor }) => ({
-    sessions: load(sessions, SESSIONS_STREAM),
-    membership: load(membership, memberStream(actor)),
+  context: ({ session }, load, act) => ({
+    ...loadSessionsAndMembership(load, act),
+    hasCheckedIn: load(ownCheckIn, presenceStream(session, act.actor)),
   }),
 };
 
@@ -111,6 +119,17 @@ export class CheckInHandler extends DeciderHandler(checkInDecider, CheckIn, chec
 
 @CommandHandler(CheckOut)
 export class CheckOutHandler extends DeciderHandler(checkInDecider, CheckOut, checkInStreams) {}
+
+const apologyStreams: StreamsOf<typeof apologyDecider> = {
+  stream: ({ session }, { actor }) => apologyStream(session, actor),
+  context: (_, load, act) => loadSessionsAndMembership(load, act),
+};
+
+@CommandHandler(SendApology)
+export class SendApologyHandler extends DeciderHandler(apologyDecider, SendApology, apologyStreams) {}
+
+@CommandHandler(WithdrawApology)
+export class WithdrawApologyHandler extends DeciderHandler(apologyDecider, WithdrawApology, apologyStreams) {}
 
 @CommandHandler(PutToVote)
 export class PutToVoteHandler extends DeciderHandler(emergencyVoteDecider, PutToVote, {

@@ -1,6 +1,7 @@
 // The API's types for sessions, minutes and agreements.
 import { makeNullable, objectOf, rowOf, text } from '#http';
 import { AGREEMENT_STATES, MINUTES_STATES } from './minutes/minutes.rows.ts';
+import { SHORTFALLS } from './minutes/shortfall.ts';
 import { RHYTHMS, type Series } from './series.ts';
 import { SESSION_KINDS } from './session.events.ts';
 import { SESSION_STATES } from './sessions.tables.ts';
@@ -8,11 +9,17 @@ import { sessionsView } from './sessions.view.ts';
 
 const { tables } = sessionsView;
 
+const id = {
+  ...text('The item’s id. Items from before 1.1 have one only in `GET /sessions/{session}`.'),
+  format: 'uuid',
+};
+
 const item = {
   oneOf: [
     {
       type: 'object',
       properties: {
+        id,
         proposal: { ...text(), format: 'uuid' },
         textRevision: {
           type: 'integer',
@@ -24,7 +31,7 @@ const item = {
     },
     {
       type: 'object',
-      properties: { words: text('The subject to discuss.'), by: text('Id of the member who added it.') },
+      properties: { id, words: text('The subject to discuss.'), by: text('Id of the member who added it.') },
       required: ['words'],
     },
   ],
@@ -62,6 +69,7 @@ export const sessionRow = rowOf(
     movedAt: 'When its time or place was last changed, if ever.',
     movedBy: 'Id of the steward who last changed them.',
     enteredAt: 'Set if it was entered afterwards: when that was. It then has only a day, which begins at `beginsAt`.',
+    secretary: 'Id of the member who was named to take the minutes, if one was.',
   },
   { present: { type: 'integer', minimum: 0, description: 'How many members are present, or were when it ended.' } },
 );
@@ -69,13 +77,19 @@ export const sessionRow = rowOf(
 const approval = {
   approvedIn: 'Id of the later session that approved the minutes, if one has.',
   approvedBy: 'Id of the member who confirmed that.',
+  approvalLacks: {
+    type: 'array',
+    items: { enum: SHORTFALLS },
+    description:
+      'Where the approval falls short of what pages ask: it was on the `same-day`, or `too-few` (under two) had checked in themselves.',
+  },
 };
 
 export const minutesRow = rowOf(tables.minutes, {
   key: { format: 'uuid', description: 'The session’s id.' },
   state: { enum: MINUTES_STATES, description: '`open` while the session is, then `unapproved`, then `approved`.' },
-  enteredAfterwards: 'Whether the session was entered afterwards.',
-  revision: 'Counts the changes to notes and agreements.',
+  enteredAfterwards: 'Whether the minutes were entered after the session.',
+  revision: 'Counts the changes to notes, agreements, their items and the list of those present.',
   writers: { type: 'array', items: text(), description: 'Ids of those who wrote any. They cannot confirm approval.' },
   agreements: { type: 'array', items: text(), description: 'Ids of the agreements, in order.' },
   ...approval,
@@ -98,6 +112,8 @@ export const agreementRow = rowOf(
   {
     approvedIn: makeNullable(text(approval.approvedIn)),
     approvedBy: makeNullable(text(approval.approvedBy)),
-    enteredAt: makeNullable(text('Set if its session was entered afterwards: when that was.')),
+    approvalLacks: approval.approvalLacks,
+    enteredAt: makeNullable(text('Set if its minutes were entered afterwards: when that was.')),
+    changedAt: makeNullable(text('When it was last changed or added after its session’s end, if ever.')),
   },
 );

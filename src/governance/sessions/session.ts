@@ -17,6 +17,7 @@ import {
   communityRejections,
   holdsRole,
   isInForce,
+  isMember,
   type Charter,
   type CharterInForce,
   type EmergencyRule,
@@ -26,7 +27,7 @@ import {
 import { commandToRun, process } from '#runtime';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
-import { checkEmergencyMeasure } from '../enactment/emergency-limits.ts';
+import { buildAgenda, withId } from './agenda.ts';
 import type {
   CallOffSession,
   CloseSession,
@@ -38,7 +39,6 @@ import type {
 import {
   findActiveSession,
   sessions,
-  type AgendaItem,
   type Session,
   type SessionEvent,
   type SessionKind,
@@ -87,16 +87,27 @@ export const chairRolesFor = (kind: SessionKind, charter: Pick<CharterInForce, '
 export const mayChair = (kind: SessionKind, charter: CharterInForce, membership: Membership): boolean =>
   chairRolesFor(kind, charter).some((role) => holdsRole(membership, role));
 
-/** Runs `decide` if the session is upcoming or open and the actor may chair it; otherwise refuses. */
+export const isSecretaryOf = (
+  { secretary }: { readonly secretary?: string | null | undefined },
+  { actor, membership }: Pick<SessionContext, 'actor' | 'membership'>,
+): boolean => secretary === actor && isMember(membership);
+
+/**
+ * Runs `decide` if the session is upcoming or open and the actor may chair it; otherwise refuses. With `orSecretary`,
+ * so may the secretary of an ordinary session.
+ */
 export function withChairedSession(
   state: Sessions,
   id: string,
-  { charter, membership, onBehalfOf }: SessionContext,
+  context: SessionContext,
   decide: (session: Session, charter: CharterInForce) => Decision<SessionEvent>,
+  { orSecretary = false } = {},
 ): Decision<SessionEvent> {
+  const { charter, membership, onBehalfOf } = context;
   const session = findActiveSession(state, id);
   if (!session) return refuse(sessionRejections.NoSuchSession());
-  if (!isInForce(charter) || onBehalfOf !== undefined || !mayChair(session.kind, charter, membership))
+  const standsIn = orSecretary && session.kind === 'ordinary' && isSecretaryOf(session, context);
+  if (!isInForce(charter) || onBehalfOf !== undefined || !(standsIn || mayChair(session.kind, charter, membership)))
     return refuse(sessionRejections.MayNotConvene());
   return decide(session, charter);
 }
@@ -131,40 +142,6 @@ function checkEmergencyInterval(
     .map((last) => (last === undefined ? beginsAt : after(last, every)))
     .reduce((a, b) => (a > b ? a : b));
   return beginsAt < earliest ? sessionRejections.EmergencyTooSoon({ earliest }) : undefined;
-}
-
-export const findItem = (agenda: readonly AgendaItem[], words: string) =>
-  agenda.filter((item) => 'words' in item).find((item) => item.words === words);
-
-/**
- * Builds the agenda from the proposals' current revisions, or returns a rejection. An emergency agenda needs admitted
- * proposals within the emergency limits.
- */
-function buildAgenda(
-  kind: SessionKind,
-  { items }: Pick<ConveneSession, 'items'>,
-  proposals: readonly Proposal[],
-  charter: CharterInForce,
-  before: readonly AgendaItem[] = [],
-): readonly AgendaItem[] | Rejection {
-  const listed: AgendaItem[] = [];
-  for (const proposal of proposals) {
-    if (proposal.status === 'absent') return proposalRejections.NoSuchProposal();
-    if (kind === 'emergency') {
-      if (proposal.status !== 'deliberation')
-        return proposalRejections.WrongPhase({
-          proposal: proposal.proposal,
-          phase: proposal.status,
-          needed: 'deliberation',
-        });
-      const fault = checkEmergencyMeasure(proposal.text.measure, charter);
-      if (fault) return fault;
-    }
-    listed.push({ proposal: proposal.proposal, textRevision: proposal.textRevision });
-  }
-  if (kind === 'emergency' && listed.length === 0) return sessionRejections.NothingToDecide();
-  // An item that stays keeps the member who added it, and so its notes.
-  return [...listed, ...items.map(({ words }) => findItem(before, words) ?? { words })];
 }
 
 export const isRejection = (found: object): found is Rejection => found instanceof Error;
@@ -213,7 +190,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
   name: 'convening',
   decide: {
     ConveneSession(command: ConveneSession, state, context: SessionContext): Decision<SessionEvent> {
-      const { charter, membership, proposals, actor, now, newId, onBehalfOf } = context;
+      const { charter, membership, actor, now, newId, onBehalfOf } = context;
       const { kind, title, place, reasons, repeats } = command;
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
       const limits = kind === 'emergency' ? emergencyRuleOf(charter) : undefined;
@@ -228,7 +205,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
       const another =
         limits && checkEmergencyInterval(state, { by: actor, ...time }, limits, ({ open, by }) => open || by === actor);
       if (another) return refuse(another);
-      const agenda = buildAgenda(kind, command, proposals, charter);
+      const agenda = buildAgenda({ kind }, command.items, context, charter);
       if (isRejection(agenda)) return refuse(agenda);
       return accept({
         type: 'SessionConvened',
@@ -249,14 +226,15 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
     /** Only an ordinary session's agenda can change. An emergency session decides exactly what it was called for. */
     ReviseAgenda(command: ReviseAgenda, state, context: SessionContext): Decision<SessionEvent> {
       const { session: id } = command;
-      const { proposals, dropped = [], actor } = context;
-      return withChairedSession(state, id, context, ({ kind, agenda: before }, charter) => {
-        if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
+      const { dropped = [], actor } = context;
+      return withChairedSession(state, id, context, (session, charter) => {
+        if (session.kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
         const { undecided } = proposalsAwaitingHands(id, dropped);
         if (undecided) return refuse(sessionRejections.AwaitsShowOfHands({ proposals: undecided }));
-        const agenda = buildAgenda(kind, command, proposals, charter, before);
+        const agenda = buildAgenda(session, command.items, context, charter);
         if (isRejection(agenda)) return refuse(agenda);
-        if (contentHash(agenda) === contentHash(before)) return refuse(sessionRejections.AgendaUnchanged());
+        if (contentHash(agenda) === contentHash(session.agenda.map(withId)))
+          return refuse(sessionRejections.AgendaUnchanged());
         return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda } });
       });
     },
@@ -285,26 +263,30 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
     },
 
     OpenSession({ session: id }: OpenSession, state, context: SessionContext): Decision<SessionEvent> {
-      return withChairedSession(state, id, context, (session, charter) => {
-        const { kind, open, beginsAt, endsAt } = session;
-        if (open) return refuse(sessionRejections.SessionIsOpen());
+      function open(session: Session, charter: CharterInForce): Decision<SessionEvent> {
+        const { kind, beginsAt, endsAt } = session;
+        if (session.open) return refuse(sessionRejections.SessionIsOpen());
         if (context.now < beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt }));
         if (context.now >= endsAt) return refuse(sessionRejections.NoSuchSession({ endsAt }));
         const limits = kind === 'emergency' ? emergencyRuleOf(charter) : undefined;
         const another = limits && checkEmergencyInterval(state, session, limits, (one) => one.open);
         if (another) return refuse(another);
         return accept({ type: 'SessionOpened', data: { session: id, by: context.actor } });
-      });
+      }
+      return withChairedSession(state, id, context, open, { orSecretary: true });
     },
 
+    /** Closing ends a show of hands that is still to be counted, so a secretary cannot do that. */
     CloseSession({ session: id }: CloseSession, state, context: SessionContext): Decision<SessionEvent> {
-      const { actor, proposals } = context;
-      return withChairedSession(state, id, context, (session) => {
+      const { actor, membership, proposals } = context;
+      function close(session: Session, charter: CharterInForce): Decision<SessionEvent> {
         if (isSomeoneElsesEmergency(session, actor)) return refuse(sessionRejections.NotTheConvener());
-        return session.open
-          ? decideClose(session, proposals, { reason: 'Closed', by: actor })
-          : refuse(sessionRejections.SessionNotOpen());
-      });
+        if (!session.open) return refuse(sessionRejections.SessionNotOpen());
+        if (proposalsAwaitingHands(id, proposals).undecided && !mayChair(session.kind, charter, membership))
+          return refuse(sessionRejections.OnlyStewardClosesNow());
+        return decideClose(session, proposals, { reason: 'Closed', by: actor });
+      }
+      return withChairedSession(state, id, context, close, { orSecretary: true });
     },
 
     EndSession({ session: id }: EndSession, state, { proposals, actor, now }: SessionContext): Decision<SessionEvent> {

@@ -15,6 +15,7 @@ import { closingForm } from './pages/closing.forms.tsx';
 import { earlyCloseForm } from './pages/early-close.page.tsx';
 import { agreementForms } from './pages/minutes/agreement.forms.tsx';
 import { MinutesPages } from './pages/minutes/minutes.controller.ts';
+import { minutesForms } from './pages/minutes/minutes.forms.tsx';
 import { moveForm, stopRepeatingForm } from './pages/schedule.forms.tsx';
 import { SessionPages } from './pages/sessions.controller.ts';
 import { sessionsTasks } from './pages/tasks.ts';
@@ -34,6 +35,7 @@ import { sessionsTasks } from './pages/tasks.ts';
       moveForm,
       stopRepeatingForm,
       ...agreementForms,
+      ...minutesForms,
     ],
     providers: [SessionDocuments, provideFinder(finder), provideTasks(sessionsTasks)],
   }),

@@ -1,6 +1,6 @@
 // The tables of sessions, which the rows of their minutes also read.
-import { contentHash } from '#kernel';
 import { json, nullable, oneOf, temporal } from '#runtime';
+import { itemIdOf } from './agenda.ts';
 import type { Series } from './series.ts';
 import type { AgendaItem, SessionKind } from './session.events.ts';
 
@@ -34,14 +34,23 @@ export const sessionTables = {
       movedBy: 'text?',
       /** Set for a past session that was entered afterwards. */
       enteredAt: 'instant?',
+      secretary: 'text?',
     },
     [['state'], ['kind'], ['state', 'kind']],
     { ordered: ['beginsAt'], text: ['title', 'place'] },
   ),
-  /** Keyed by SessionId. A separate table, so that each check-in does not rewrite the large session row. */
-  attendance: temporal({ present: 'integer' }),
+  /** Keyed by SessionId, apart from the large session row. `checkedIn` counts those who checked in themselves. */
+  attendance: temporal({ present: 'integer', checkedIn: 'integer' }),
+  /** Keyed by `presenceKey`. */
+  attendee: temporal(
+    { session: 'text', person: 'text', isListed: 'boolean', hasCheckedIn: 'boolean', hasApologised: 'boolean' },
+    [
+      ['session', 'isListed'],
+      ['session', 'isListed', 'hasApologised'],
+    ],
+  ),
   /** The agendas' items, for searching. Keyed by `noteKey`. */
   item: temporal({ session: 'text', proposal: 'text?', words: 'text?' }, [['proposal']], { text: ['words'] }),
 };
 
-export const noteKey = (session: string, item: AgendaItem): string => `${session}/${contentHash(item)}`;
+export const noteKey = (session: string, item: AgendaItem): string => `${session}/${itemIdOf(item)}`;

@@ -1,9 +1,11 @@
 // The view of council sessions: time, place, agenda, attendance and minutes.
+import type { CharterEvent } from '#community';
 import { defined, instantOf } from '#kernel';
 import { view, type RowsOf } from '#runtime';
-import type { PresenceEvent } from '../voting/presence.ts';
+import { presenceKey } from '../voting/presence.rows.ts';
+import { evolveAttendee, STRANGER, type AttendeeEvent } from './minutes/attendee.ts';
 import type { MinutesEvent } from './minutes/minutes.events.ts';
-import { minutesProjection, minutesTables } from './minutes/minutes.rows.ts';
+import { minutesProjection, minutesTables, textProjection } from './minutes/minutes.rows.ts';
 import type { AgendaItem, SessionEvent } from './session.events.ts';
 import { noteKey, sessionTables } from './sessions.tables.ts';
 
@@ -13,19 +15,29 @@ const tables = { ...sessionTables, ...minutesTables };
 function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: readonly AgendaItem[]): void {
   const before = rows.session.cell(session, 'agenda') ?? [];
   const items = new Map(agenda.map((item) => [noteKey(session, item), item]));
-  for (const key of new Set(before.map((item) => noteKey(session, item)))) if (!items.delete(key)) rows.item.close(key);
+  for (const key of new Set(before.map((item) => noteKey(session, item)))) if (!items.has(key)) rows.item.close(key);
   for (const [key, item] of items)
-    rows.item.open(key, {
+    rows.item.put(key, {
       session,
       proposal: 'proposal' in item ? item.proposal : null,
       words: 'words' in item ? item.words : null,
     });
 }
 
-const adjustAttendance =
-  (by: 1 | -1) =>
-  ({ data: { session } }: PresenceEvent, { attendance }: RowsOf<typeof tables>) =>
-    attendance.change(session, { present: attendance.require(session).present + by });
+/** `arrivals` is the change in the number of those who are present now. */
+const projectAttendee =
+  (arrivals: 1 | 0 | -1) =>
+  (event: AttendeeEvent, rows: RowsOf<typeof tables>): void => {
+    const { session, person } = event.data;
+    const key = presenceKey(session, person);
+    const before = rows.attendee.current(key) ?? STRANGER;
+    const attendee = evolveAttendee(before, event, rows.session.cell(session, 'openedAt') !== null);
+    rows.attendee.put(key, { ...attendee, session, person });
+    const checkIns = Number(attendee.hasCheckedIn) - Number(before.hasCheckedIn);
+    if (arrivals === 0 && checkIns === 0) return;
+    const { present, checkedIn } = rows.attendance.require(session);
+    rows.attendance.change(session, { present: present + arrivals, checkedIn: checkedIn + checkIns });
+  };
 
 const NOTHING_YET = {
   reasons: null,
@@ -39,20 +51,21 @@ const NOTHING_YET = {
   movedAt: null,
   movedBy: null,
   enteredAt: null,
+  secretary: null,
 };
 
-export const sessionsView = view<SessionEvent | MinutesEvent | PresenceEvent>()({
+export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent>()({
   name: 'sessions',
-  version: 5,
+  version: 6,
   tables,
-  parts: [minutesProjection],
+  parts: [textProjection, minutesProjection],
   project: {
     SessionConvened({ data, time }, rows) {
-      const { session, by, kind, title, place, reasons, beginsAt, endsAt, agenda, series, follows } = data;
+      const { session, by, kind, title, place, reasons, beginsAt, endsAt, agenda, series, follows, secretary } = data;
       replaceItems(rows, session, agenda);
       rows.session.open(session, {
         ...NOTHING_YET,
-        ...defined({ reasons, series }),
+        ...defined({ reasons, series, secretary }),
         state: 'convened',
         kind,
         title,
@@ -63,7 +76,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | PresenceEvent>()(
         endsAt,
         agenda,
       });
-      rows.attendance.open(session, { present: 0 });
+      rows.attendance.open(session, { present: 0, checkedIn: 0 });
       if (follows !== undefined) rows.session.change(follows, { followedBy: session });
     },
     PastSessionEntered: ({ data: { session, by, title, place = '', beginsAt }, time }, rows) =>
@@ -104,9 +117,15 @@ export const sessionsView = view<SessionEvent | MinutesEvent | PresenceEvent>()(
         session,
         reason === 'NeverOpened' ? { state: 'never-opened' } : { state: 'closed', closedAt: instantOf(time), idle },
       ),
-    CheckedIn: adjustAttendance(1),
-    CheckedOut: adjustAttendance(-1),
-    MarkedPresent: adjustAttendance(1),
-    MarkedAbsent: adjustAttendance(-1),
+    SecretaryNamed: ({ data: { session, secretary = null } }, rows) => rows.session.change(session, { secretary }),
+    MinutesBegunAfterwards: ({ data: { session } }, rows) => rows.session.change(session, { state: 'closed' }),
+    CheckedIn: projectAttendee(1),
+    CheckedOut: projectAttendee(-1),
+    MarkedPresent: projectAttendee(1),
+    MarkedAbsent: projectAttendee(-1),
+    PresenceConfirmed: projectAttendee(0),
+    ApologySent: projectAttendee(0),
+    ApologyWithdrawn: projectAttendee(0),
+    AttendanceCorrected: projectAttendee(0),
   },
 });

@@ -25,7 +25,7 @@ export const sessions = {
   state: {
     waits: 'It is due to begin, but a steward has yet to open it.',
     open: message<{ since: string }>('Under way since {since}'),
-    closed: message<{ when: string }>('It ended {when}'),
+    closed: message<{ when: string | undefined }>('{hasWhen, select, true {It ended {when}} other {It is over}}'),
     'called-off': 'Called off',
     'never-opened': 'It was called, but never opened',
   },
@@ -33,7 +33,7 @@ export const sessions = {
     '{count, plural, =0 {Nobody has checked in.} =1 {{formatted} person has checked in.} other {{formatted} people have checked in.}}',
   ),
   wereThere: message<{ count: number; formatted: string }>(
-    '{count, plural, =0 {Nobody checked in.} =1 {{formatted} person was there.} other {{formatted} people were there.}}',
+    '{count, plural, =0 {Nobody is recorded as present.} =1 {{formatted} person was there.} other {{formatted} people were there.}}',
   ),
 
   calendar: 'Add it to your calendar',
@@ -45,16 +45,25 @@ export const sessions = {
   changed: 'Its text has changed since the meeting was called, so this meeting cannot decide it.',
   print: 'Print',
   source: message<{ address: string; entry: string }>('{address}, as of entry {entry} in the record'),
+  key: message<{ key: string }>('Key: {key}'),
 
   checkIn: {
     title: 'Are you at the meeting?',
     hint: 'Check in, so that the minutes count you.',
     emergency: 'Check in, because only members who are present can vote.',
+    ticked: 'A steward has ticked you off. Check in yourself too: approving minutes takes two who have.',
     act: 'I am here',
+  },
+  apology: {
+    send: 'I cannot come',
+    withdraw: 'I can come after all',
+    list: message<{ count: number; names: string }>(
+      '{hasNames, select, true {Apologies: {names}.} other {{count, plural, =1 {One member} other {{count} members}} cannot come.}}',
+    ),
   },
   checkedIn: 'You are checked in.',
   checkOut: 'I am leaving',
-  open: { act: 'Open the meeting', hint: 'Once the meeting is open, you can note what it agrees.' },
+  open: { act: 'Open the meeting', hint: 'This checks you in. You can then note what the meeting agrees.' },
   close: {
     act: 'Close the meeting',
     undecided: message<{ title: string }>(
@@ -67,7 +76,7 @@ export const sessions = {
       title: 'Close the meeting?',
       fields: {},
       consequence:
-        'Attendance and votes are then final. You can correct notes and agreements until a later meeting approves the minutes.',
+        'Votes are then final. You can correct the minutes until a later meeting approves them, and each change is marked.',
       submit: 'Yes, close the meeting',
     },
   },
@@ -97,6 +106,9 @@ export const sessions = {
     add: 'Put it on the agenda',
     by: message<{ name: string }>('Added by {name}'),
     withdraw: 'Take it back',
+    retitled: message<{ title: string }>('It is now called “{title}”.'),
+    takenOff: 'Taken off the agenda',
+    notReached: 'Not reached last time',
   },
   series: {
     every: message<{ rhythm: Rhythm; weekday: string; week: number }>(
@@ -163,6 +175,13 @@ export const sessions = {
       'An emergency meeting can decide only a barrier, a call for help or a protocol with an end date. One has to be proposed and admitted first.',
     items: 'What else is there to talk about?',
     itemsHint: 'One item on each line.',
+    listed: {
+      legend: 'Items on the agenda',
+      hint: 'Change a number to move an item, or delete its words to take it off. Its note and agreements stay with it.',
+      place: message<{ item: string }>('Place of “{item}”'),
+      words: message<{ number: number }>('Item {number}'),
+    },
+    closesPoll: 'Calling the meeting closes the poll.',
     rules: 'What the charter says',
     ordinary:
       'You can call it for any time within a year, even for right now. Members see it on Today as soon as you call it. Any member can add to the agenda.',
@@ -208,21 +227,7 @@ export const sessions = {
   minutes: {
     title: 'Minutes',
     read: 'Read the minutes',
-    of: 'Minutes of',
-    soFar: 'The meeting is still open. These are the minutes so far.',
     none: 'There are no minutes: nobody has opened this meeting.',
-    lasted: message<{ start: string; end: string }>('{start} to {end}'),
-    since: message<{ from: string }>('since {from}'),
-    openedBy: message<{ name: string }>('Opened by {name}'),
-    closedBy: message<{ name: string }>('closed by {name}'),
-    present: 'Who was there',
-    nobody: 'Nobody checked in.',
-    counted: message<{ count: number }>(
-      '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {member was} other {members were}} there.',
-    ),
-    nothing: 'Nothing was on the agenda.',
-    besides: 'Also decided during the meeting',
-    entry: message<{ entry: string }>('Entry {entry}'),
     chair: 'Chair',
     writer: 'Minutes taken by',
   },
@@ -236,7 +241,7 @@ export const sessions = {
     checkedIn: message<{ names: string }>('Checked in already: {names}.'),
     save: 'Save the list',
     notYours:
-      'Stewards can mark people as present while a meeting is under way. For an emergency meeting, the charter must allow it.',
+      'Stewards and whoever takes the minutes keep this list, from the start of the meeting until its minutes are approved.',
   },
   hands: {
     offer: 'Decide it at a meeting',

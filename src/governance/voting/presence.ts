@@ -9,6 +9,8 @@ export const presenceStream = (session: string, person: string): string => `pres
 export type PresenceEvent =
   | Event<'CheckedIn', { readonly session: string; readonly person: string }>
   | Event<'CheckedOut', { readonly session: string; readonly person: string }>
+  /** Somebody whom a steward had ticked off also checked in themselves. */
+  | Event<'PresenceConfirmed', { readonly session: string; readonly person: string }>
   | Event<'MarkedPresent', Marked>
   /** Corrects a mistaken attendance record. The person is left out of the minutes, unlike somebody who checked out. */
   | Event<'MarkedAbsent', Marked>;
@@ -19,6 +21,7 @@ type Marked = { readonly session: string; readonly person: string; readonly by: 
 export const presenceEvents = describeEvents<PresenceEvent>({
   CheckedIn: { wire: 'governance.checked-in.v1', visibility: 'community' },
   CheckedOut: { wire: 'governance.checked-out.v1', visibility: 'community' },
+  PresenceConfirmed: { wire: 'governance.presence-confirmed.v1', visibility: 'community' },
   MarkedPresent: { wire: 'governance.marked-present.v1', visibility: 'community' },
   MarkedAbsent: { wire: 'governance.marked-absent.v1', visibility: 'community' },
 });
@@ -35,10 +38,12 @@ export const wasPresentAt = (turns: Presence, position: number): boolean =>
 export const presence: Fold<PresenceEvent, Presence> = {
   name: 'presence',
   initial: [],
-  evolve: (turns, { type, position }) =>
-    type === 'CheckedIn' || type === 'CheckedOut' || type === 'MarkedPresent' || type === 'MarkedAbsent'
+  evolve(turns, { type, position }) {
+    if (type === 'PresenceConfirmed') return turns;
+    return type === 'CheckedIn' || type === 'CheckedOut' || type === 'MarkedPresent' || type === 'MarkedAbsent'
       ? [...turns, position]
-      : ignoreUnknown(turns, type),
+      : ignoreUnknown(turns, type);
+  },
 };
 
 /** Whether a person is present by their own check-in, rather than by a steward's mark. */
@@ -47,7 +52,7 @@ export const ownCheckIn: Fold<PresenceEvent, boolean> = {
   initial: false,
   evolve(isCheckedIn, { type }) {
     if (type === 'CheckedOut' || type === 'MarkedPresent' || type === 'MarkedAbsent') return false;
-    return type === 'CheckedIn' ? true : ignoreUnknown(isCheckedIn, type);
+    return type === 'CheckedIn' || type === 'PresenceConfirmed' ? true : ignoreUnknown(isCheckedIn, type);
   },
 };
 

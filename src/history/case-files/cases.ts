@@ -1,9 +1,9 @@
 // Finds the cases about a lot, a handover or a refusal, so that its file can include them.
 import { caseStream, docketStream, type CaseEvent } from '../cases/index.ts';
 import type { Recorded } from '#kernel';
-import type { WholeLog } from '#runtime';
+import { readStreamEvents, type WholeLog } from '#runtime';
 import { lotEventsOf } from './material.ts';
-import { filterEventsByType, readStreamEvents } from './partial-log.ts';
+import { filterEventsByType } from './partial-log.ts';
 import type { Subject } from './subject.ts';
 
 export type CaseOpening = Recorded<Extract<CaseEvent, { type: 'CaseOpened' }>>;

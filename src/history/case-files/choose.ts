@@ -2,12 +2,13 @@
 // recompute the outcome. Entries that the reader may not see are left out.
 import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
-import type { Inquiry } from '#runtime';
+import { readStreamEvents, type Inquiry } from '#runtime';
 import { listCaseOpenings, readCaseEvents } from './cases.ts';
 import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
-import { readStreamEvents, filterLog, limitLog, ReadTooMuch } from './partial-log.ts';
+import { filterLog, limitLog, ReadTooMuch } from './partial-log.ts';
 import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts, Subject } from './subject.ts';
+import { chooseMeetingEntries } from './meeting.ts';
 import { caseFileRejections, MAX_ENTRIES } from './rejections.ts';
 import { listRoster } from './roster.ts';
 import { chooseVoteEntries } from './vote.ts';
@@ -65,6 +66,8 @@ function chooseEntries({ kind, id, lot = '' }: Subject, choosing: SelectionConte
       return chooseHandoverEntries(id, lot, choosing);
     case 'refusal':
       return chooseRefusalEntries(id, choosing);
+    case 'meeting':
+      return chooseMeetingEntries(id, choosing);
     case 'case': {
       const subject = subjectOfCase(filterLog(choosing.whole, choosing.maySee), id);
       if (!subject) return { story: [] };
@@ -76,7 +79,7 @@ function chooseEntries({ kind, id, lot = '' }: Subject, choosing: SelectionConte
 
 /** Adds the cases about the subject. A lot's file also gets each disputed handover, which may be that of a part. */
 function chooseEntriesWithCases(subject: Subject, choosing: SelectionContext): ChosenEntries {
-  const { story, stated } = chooseEntries(subject, choosing);
+  const { story, support = [], stated } = chooseEntries(subject, choosing);
   const cases = story.some(choosing.maySee) ? listCaseOpenings(choosing.whole, subject).filter(choosing.maySee) : [];
   const disputed = new Map(
     cases.filter(({ data }) => data.subject !== subject.id).map(({ data }) => [data.subject, data]),
@@ -85,6 +88,7 @@ function chooseEntriesWithCases(subject: Subject, choosing: SelectionContext): C
   const offers = handovers.flatMap((one) => (one.stated?.offered ? [[one.id, one.stated.offered] as const] : []));
   return {
     story: [...story, ...handovers.flatMap((one) => one.story), ...readCaseEvents(choosing.whole, cases)],
+    support,
     stated: { ...stated, ...(offers.length > 0 && { offers: Object.fromEntries(offers) }) },
   };
 }
@@ -109,6 +113,7 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
     const chosen = chooseEntriesWithCases(subject, { whole, view, maySee: isShown, support: includeSupportingEntries });
     const story = new Set(chosen.story.filter(includeIfVisible).map(({ position }) => position));
     if (story.size === 0) return undefined;
+    for (const event of chosen.support ?? []) includeIfVisible(event);
     const entries = [...taken.values()].toSorted((a, b) => a.position - b.position);
     const stated: StatedFacts = { view, ...chosen.stated };
     return {
@@ -137,7 +142,7 @@ export const smallCaseFileEntries: Inquiry<CaseFileRequest, Selection | 'large' 
   },
 };
 
-/** The ids in the history of the lot, refusal or vote, in an order that is the same for every reader and every copy. */
+/** The ids in the history of the lot, refusal, vote or meeting, in an order that is the same for every reader and every copy. */
 export const caseFileRoster: Inquiry<Subject, string[]> = {
   name: 'case-file-roster',
   answer(whole, subject) {

@@ -1,6 +1,7 @@
 // Works out what a case file's entries show, such as a vote's result or a lot's owner. The service prints these
 // findings in the file, and a verifier recomputes them.
 import { caseFold, caseStream } from '../cases/index.ts';
+import { buildMinutes, createSourceReader, type Minutes } from '#governance';
 import { defined, type EventCatalogue, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { listCaseOpenings } from './cases.ts';
@@ -23,6 +24,7 @@ export interface Findings {
   readonly handover?: HandoverFound;
   readonly refusal?: RefusalFound;
   readonly rulings?: readonly RulingFound[];
+  readonly meeting?: Minutes;
 }
 
 /** The handover, lot or refusal that a case is about. */
@@ -51,6 +53,8 @@ export function deriveFindings(
         return defined({ handover: deriveHandoverFindings(log, entries, id, stated) });
       case 'refusal':
         return defined({ refusal: deriveRefusalFindings(log, id, stated) });
+      case 'meeting':
+        return defined({ meeting: buildMinutes(createSourceReader(log)(id), id) });
       case 'case': {
         const [matter, ruling] = [subjectOfCase(log, id), deriveCaseRulingFindings(log, id)];
         return matter && ruling ? { ...deriveFindingsAbout(matter), rulings: [ruling] } : {};

@@ -10,6 +10,7 @@ export { listHandoversFound, type Findings } from './findings.ts';
 export * from './format.ts';
 export { listPeopleHeard, type Hearing, type StatementFound } from './hearing.ts';
 export type { HandoverFound, LotFound, RefusalFound } from './material.ts';
+export { listIdsInMinutes } from './meeting.ts';
 export * from './rejections.ts';
 export type { RulingFound } from './rulings.ts';
 export { FILE_KINDS, type FileKind, type Subject } from './subject.ts';

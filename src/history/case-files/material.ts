@@ -11,8 +11,8 @@ import {
   type Lot,
 } from '#custody';
 import { contentHash, defined, type Quantity, type Recorded } from '#kernel';
-import type { WholeLog } from '#runtime';
-import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
+import { readStreamEvents, type WholeLog } from '#runtime';
+import { filterEventsByType, logUpTo } from './partial-log.ts';
 import type { SelectionContext, ChosenEntries, Holding, StatedFacts } from './subject.ts';
 
 type OnLot = Recorded<AnyLotEvent | DifferenceEvent>;

@@ -1,6 +1,6 @@
 // Wraps a subset of the log as a `WholeLog`, so that folds and vote counts can run on it.
 import type { Event, EventCatalogue, Fold, Recorded } from '#kernel';
-import type { WholeLog } from '#runtime';
+import { readStreamEvents, type WholeLog } from '#runtime';
 
 type Read = (types: readonly string[], after: number, upTo: number) => Iterable<Recorded>;
 
@@ -12,13 +12,6 @@ function createLog(catalogue: EventCatalogue, ofStream: (stream: string) => read
     events: read as WholeLog['events'],
     facts: read as WholeLog['facts'],
   };
-}
-
-/** A stream's own events, plus the events of other streams that also affect it, in log order. */
-export function readStreamEvents<E extends Event = Event>(log: WholeLog, stream: string): Recorded<E>[] {
-  const events: Recorded<E>[] = [];
-  log.fold<E, undefined>({ name: 'events', initial: undefined, evolve: (_, event) => void events.push(event) }, stream);
-  return events;
 }
 
 export const filterLog = (log: WholeLog, keep: (event: Recorded) => boolean): WholeLog =>

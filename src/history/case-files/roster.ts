@@ -3,10 +3,11 @@ import { subjectsMentionedIn } from '../record/index.ts';
 import { attemptStream, lotStream } from '#custody';
 import { disputesStream, proposalStream } from '#governance';
 import type { Recorded } from '#kernel';
-import type { WholeLog } from '#runtime';
+import { readStreamEvents, type WholeLog } from '#runtime';
 import { readCaseEvents, readDockets } from './cases.ts';
 import { lotEventsOf, withCorrections } from './material.ts';
-import { filterEventsByType, readStreamEvents } from './partial-log.ts';
+import { readMeetingHistory } from './meeting.ts';
+import { filterEventsByType } from './partial-log.ts';
 import type { Subject } from './subject.ts';
 
 /** The lot from which this one was split off in order to be offered. That offer is in the stream of the whole lot. */
@@ -37,6 +38,7 @@ function readFamilyHistory(log: WholeLog, lot: string): Recorded[] {
 function readHistory(log: WholeLog, { kind, id, lot = id }: Subject): Recorded[] {
   if (kind === 'vote')
     return [proposalStream(id), disputesStream(id)].flatMap((stream) => readStreamEvents(log, stream));
+  if (kind === 'meeting') return readMeetingHistory(log, id);
   if (kind !== 'refusal') return readFamilyHistory(log, lot);
   return [...readStreamEvents(log, attemptStream(id)), ...readCaseEvents(log, readDockets(log, [id]))];
 }

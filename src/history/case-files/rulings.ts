@@ -9,11 +9,11 @@ import {
 } from '../cases/index.ts';
 import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
 import { defined, type Recorded } from '#kernel';
-import type { WholeLog } from '#runtime';
+import { readStreamEvents, type WholeLog } from '#runtime';
 import { areDrawsRight } from './draws.ts';
 import { deriveCaseHearing, deriveVoteHearing, type Hearing } from './hearing.ts';
 import type { HandoverFound } from './material.ts';
-import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
+import { filterEventsByType, logUpTo } from './partial-log.ts';
 import type { StatedFacts } from './subject.ts';
 
 export interface RulingFound {

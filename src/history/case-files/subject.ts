@@ -2,12 +2,12 @@
 import type { Quantity, Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 
-export const FILE_KINDS = ['vote', 'lot', 'handover', 'refusal', 'case'] as const;
+export const FILE_KINDS = ['vote', 'lot', 'handover', 'refusal', 'case', 'meeting'] as const;
 export type FileKind = (typeof FILE_KINDS)[number];
 
 export interface Subject {
   readonly kind: FileKind;
-  /** The id of the proposal, lot, transfer, refused attempt or case. */
+  /** The id of the proposal, lot, transfer, refused attempt, case or session. */
   readonly id: string;
   /** The lot's id. Set only for a handover. */
   readonly lot?: string;
@@ -38,6 +38,8 @@ export interface StatedFacts {
   readonly offered?: Quantity;
   /** The same for each disputed handover in a lot's file, by the id of its transfer. */
   readonly offers?: Readonly<Record<string, Quantity>>;
+  /** How many members the community had when a meeting began. */
+  readonly members?: number;
 }
 
 /** The context passed to each function that selects a case file's entries. */
@@ -56,5 +58,7 @@ export interface SelectionContext {
 export interface ChosenEntries {
   /** The entries that show what happened, including those that the reader may not see. */
   readonly story: readonly Recorded[];
+  /** Entries that are only needed to recompute the outcome, if they are known without `SelectionContext.support`. */
+  readonly support?: readonly Recorded[];
   readonly stated?: Omit<StatedFacts, 'view'>;
 }

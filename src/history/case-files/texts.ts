@@ -11,6 +11,8 @@ export const caseFiles = {
       'Only the parties and judges of a dispute can include names, statements and evidence, from the dispute’s own page.',
     mayInclude:
       'You have a part in this dispute, so you can include the names and statements that you see on its page. Without them, a mediator cannot read what each side said.',
+    ofMeeting:
+      'The file has the minutes, every change to them, the objections and the approval. Without names, it calls people “person A”, and leaves out what objectors wrote.',
     evidence: message<{ size: string }>(
       'That copy also holds the evidence that you can open. Photos go without their GPS position, and documents unchanged. It stays under {size}, and says what it leaves out.',
     ),
@@ -39,6 +41,7 @@ export const caseFiles = {
       'The return of a loan of {goods} from {giver} to {receiver}',
     ),
     refusal: message<{ material: string; party: string }>('A refusal to give {material} to {party}'),
+    meeting: message<{ title: string; day: string }>('The meeting “{title}” on {day}'),
     case: message<{ matter: string }>('Dispute: {matter}'),
   },
   asOf: message<{ moment: string; position: string }>('As of {moment}, when the record had {position} entries.'),
@@ -160,6 +163,7 @@ export const caseFiles = {
     ),
     ballots: message<{ day: string }>('Counted again, the votes give the result certified on {day}.'),
     turnout: message<{ day: string }>('The roll and the number of votes match the result certified on {day}.'),
+    minutes: 'The entries give these minutes, with their changes, objections and approval.',
     lot: 'The entries give this amount, owner and holder.',
     handover: 'The entries give this outcome of the handover.',
     offered: 'The lot’s history gives the amount that was offered.',
@@ -176,6 +180,8 @@ export const caseFiles = {
   word: {
     disclosed:
       'People’s names, and the words of the complaint and the answers. The entries hold these only in encrypted form.',
+    objections: 'People’s names, and the words of objections. The entries hold these only in encrypted form.',
+    members: 'How many members the community had, and the counts of votes. Each vote has a case file of its own.',
     complete: 'That no entry has been left out. A signed proof of a missing entry would show otherwise.',
     actors: 'Who made each entry, and when.',
     inEffect: 'That each entry took effect, and was not overtaken by another made at the same moment.',
@@ -194,6 +200,8 @@ export const caseFiles = {
   },
   notShown: {
     truth: 'Whether weights, counts of paper or hands, entered ballots, and statements are true.',
+    minutes: 'Whether the minutes tell truly who was there and what was said.',
+    objections: 'People’s names, and the words of objections. Any member can download a copy that has them.',
     oneHistory: 'Whether everybody is shown this same history.',
     personal:
       'People’s names and statements, and attached files. The parties and judges of a dispute can download a copy that has them.',

@@ -19,8 +19,8 @@ import {
   type UnsealingEvent,
 } from '#governance';
 import { contentHash, defined, type Recorded } from '#kernel';
-import type { WholeLog } from '#runtime';
-import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
+import { readStreamEvents, type WholeLog } from '#runtime';
+import { filterEventsByType, logUpTo } from './partial-log.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts } from './subject.ts';
 
 export interface VoteFound {

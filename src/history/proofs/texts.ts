@@ -18,7 +18,4 @@ export const proofs = {
   witness:
     'Run this command on another computer, in the folder where you saved the checkpoint. It warns you if the past has changed. Ask somebody independent, such as a neighbouring community, to run it every day.',
   limits: 'Restoring an older backup also sets off the warning. A checkpoint cannot show that an entry is true.',
-  onPaper: message<{ address: string }>(
-    'Keep this page. If {address} ever shows another key or checkpoint, the record or its key has changed.',
-  ),
 };

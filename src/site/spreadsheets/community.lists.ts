@@ -1,6 +1,6 @@
 // Spreadsheet columns for the lists of people and decisions.
 import type { Clause, RepresentativeShown } from '#community';
-import { findVisibleProposal, type AgendaItem, type DecidedVote, type ProposalRow } from '#governance';
+import { findVisibleProposal, type DecidedVote, type ProposalRow } from '#governance';
 import { optionTitleLookup } from '#governance/counting/pages/count.ts';
 import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
 import { INSTANT, type Role } from '#kernel';
@@ -71,30 +71,10 @@ function proposalOrVoteColumns(make: Columns): Column[] {
   const ofVote = decidedVoteColumns(make);
   if (ofVote.length === 0) return proposalColumns(make);
   const outcome: Readonly<Record<string, string>> = make.visit.words.decisions.outcome;
-  return [make.text('title'), ...ofVote, make.text('outcome', (row) => outcome[decidedVoteOf(row).outcome])];
-}
-
-function agendaColumn(make: Columns): Column {
-  const { visit, lookups } = make;
-  const agendaItemTitleOf = (item: AgendaItem): string | undefined =>
-    'words' in item ? item.words : findVisibleProposal(lookups.governance, visit.viewer, item.proposal)?.title;
-  return make.text('agenda', ({ agenda }) =>
-    (agenda as readonly AgendaItem[]).flatMap((item) => agendaItemTitleOf(item) ?? []).join('; '),
-  );
-}
-
-function sessionColumns(make: Columns): Column[] {
-  const { visit } = make;
   return [
-    make.date('beginsAt'),
-    make.text('title'),
-    make.choice('kind', visit.words.sessions.kind),
-    make.text('location', ({ place }) => place),
-    make.choice('state', visit.words.spreadsheets.sessions),
-    make.date('closedAt'),
-    make.number('present'),
-    make.name('convenedBy'),
-    agendaColumn(make),
+    make.text('title', (row) => decidedVoteOf(row).title),
+    ...ofVote,
+    make.text('outcome', (row) => outcome[decidedVoteOf(row).outcome]),
   ];
 }
 
@@ -132,7 +112,6 @@ export const COMMUNITY_LISTS: ListSheets = {
     columns: proposalOrVoteColumns,
     nested: (make) => [...voteColumns(make), ...decidedVoteColumns(make), winnerColumn(make)],
   },
-  '/sessions': { title: 'sessions', columns: sessionColumns, nested: (make) => [agendaColumn(make)] },
   '/protocols': {
     title: 'protocols',
     columns: (make) => [

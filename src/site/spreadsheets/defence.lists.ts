@@ -2,6 +2,7 @@
 import type { DecidingBarrier, DecidingClause } from '#custody';
 import type { Tally } from '#defence/calls-for-help';
 import type { IncidentKind } from '#defence/incidents';
+import { createRuleLinker } from '#web/kit/rules.ts';
 import { Remembered } from '#web/remembered.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
@@ -15,12 +16,12 @@ const refusingRulesOf = ({ clauses, barriers }: Row) => [
 const joinRules = (describe: (rule: ReturnType<typeof refusingRulesOf>[number]) => string) => (row: Row) =>
   [...new Set(refusingRulesOf(row).map(describe))].join('; ');
 
-function ruleTitleColumn({ text, visit }: Columns): Column {
-  const titles = new Remembered<string>(Infinity);
-  return text(
-    'rule',
-    joinRules(({ code }) => titles.get(code, () => visit.protocolTitle(code) ?? code)),
-  );
+/** Each rule has the title that it had when it refused. */
+function ruleTitleColumn({ text, lookups }: Columns): Column {
+  const linkers = new Remembered<ReturnType<typeof createRuleLinker>>(Infinity);
+  const titleAt = (code: string, position: number): string =>
+    linkers.get(code, () => createRuleLinker(lookups.governance, code))(position)?.title ?? code;
+  return text('rule', (row) => joinRules(({ code }) => titleAt(code, Number(row['since'])))(row));
 }
 
 const ruleColumns = (make: Columns): Column[] => [

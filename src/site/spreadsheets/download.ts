@@ -1,6 +1,7 @@
 // Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
 import { heapsView, loansView, materialCustodyView } from '#custody';
-import { protocolStatusView } from '#governance';
+import { protocolStatusView, type CountedMinutes } from '#governance';
+import type { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { compressFile, type SheetFile, type WholeList } from '#http';
 import { DEFENCE_LISTS } from './defence.lists.ts';
 import { isMaterialRow, withMaterialNamed } from './material-rows.ts';
@@ -18,10 +19,11 @@ import {
   type ListSheet,
   type ListSheets,
 } from './list.ts';
+import { MEETING_LISTS } from './meetings.lists.ts';
 import { sampleRows } from './survey.ts';
 import { buildWorkbook, type Workbook } from './workbook.ts';
 
-const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...DEFENCE_LISTS, ...FIGURE_LISTS };
+const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...MEETING_LISTS, ...DEFENCE_LISTS, ...FIGURE_LISTS };
 
 export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
 
@@ -30,14 +32,37 @@ async function sampleList(visit: Visit, { pages, schema }: WholeList): Promise<R
   return samples.length === 0 && schema ? [blankValueFor(schema) as Row] : samples;
 }
 
-async function createColumnBuilder(visit: Visit, samples: readonly Row[], headings: Words): Promise<Columns> {
+interface Export {
+  readonly visit: Visit;
+  readonly list: WholeList;
+  readonly documents: SessionDocuments;
+}
+
+async function readMinutes({ visit, list, documents }: Export): Promise<Map<string, CountedMinutes>> {
+  const minutes = new Map<string, CountedMinutes>();
+  if (!findSheetSettings(list.route).needsMinutes) return minutes;
+  for await (const page of list.pages) {
+    const sessions = page.map(({ key }) => String(key));
+    for (const one of await documents.readMinutes(sessions, visit.position, visit.viewer))
+      minutes.set(one.text.session, one);
+  }
+  return minutes;
+}
+
+async function createColumnBuilder(asked: Export, samples: readonly Row[], headings: Words): Promise<Columns> {
+  const { visit } = asked;
   const [custody, heaps, loans, governance] = await Promise.all([
     visit.read(materialCustodyView),
     visit.read(heapsView),
     visit.read(loansView),
     visit.read(protocolStatusView),
   ]);
-  return new Columns(visit, { custody, heaps, loans, governance }, samples, headings);
+  return new Columns(
+    visit,
+    { custody, heaps, loans, governance, minutes: await readMinutes(asked) },
+    samples,
+    headings,
+  );
 }
 
 function layOutList(make: Columns, { route, pages }: WholeList): Workbook {
@@ -48,14 +73,16 @@ function layOutList(make: Columns, { route, pages }: WholeList): Workbook {
     name: `${title} ${say.local(now).slice(0, 10)}`,
     tables: [
       { title, columns: [...(sheet.leading?.(make) ?? []), ...chooseWorkbookColumns(make, sheet)], rows: pages },
+      ...(sheet.moreTables?.(make) ?? []),
     ],
   };
 }
 
-export async function exportAsWorkbook(visit: Visit, list: WholeList): Promise<SheetFile> {
+export async function exportAsWorkbook(asked: Export): Promise<SheetFile> {
+  const { visit, list } = asked;
   const { workbook: layOut = layOutList, columns } = findSheetSettings(list.route);
   const samples = columns ? [] : await sampleList(visit, list);
-  const { name, tables } = layOut(await createColumnBuilder(visit, samples, visit.words), list);
+  const { name, tables } = layOut(await createColumnBuilder(asked, samples, visit.words), list);
   return { name, content: await buildWorkbook(visit, tables) };
 }
 
@@ -68,9 +95,10 @@ async function choosePlainColumns(make: Columns, { pages }: WholeList): Promise<
 }
 
 /** Exports the list as CSV. The headings are always in English. */
-export async function exportAsCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
+export async function exportAsCsv(asked: Export): Promise<SheetFile> {
+  const { visit, list } = asked;
   const sheet = findSheetSettings(list.route);
-  const make = await createColumnBuilder(visit, await sampleList(visit, list), wordsIn('en'));
+  const make = await createColumnBuilder(asked, await sampleList(visit, list), wordsIn('en'));
   const parts =
     (sheet.rowsIn ?? sheet.workbook)
       ? { columns: chooseWorkbookColumns(make, sheet) }

@@ -3,7 +3,7 @@ import type { JsonSchema, WholeList } from '#http';
 import { INSTANT, isUuid } from '#kernel';
 import type { Words } from '#web/visit.ts';
 import { isQuantity, type Column, type Columns, type Row } from './columns.ts';
-import type { Workbook } from './workbook.ts';
+import type { Table, Workbook } from './workbook.ts';
 
 export interface ListSheet {
   readonly title?: keyof Words['spreadsheets']['titles'];
@@ -13,6 +13,10 @@ export interface ListSheet {
   readonly leading?: (make: Columns) => readonly Column[];
   /** Extra columns for values that are nested inside the rows. In a CSV file they come last. */
   readonly nested?: (make: Columns) => readonly Column[];
+  /** Further sheets of the workbook. */
+  readonly moreTables?: (make: Columns) => readonly Table[];
+  /** Set if the rows are sessions, whose minutes the columns look up. */
+  readonly needsMinutes?: true;
   /** Extracts rows from a response that is not a page of rows. The CSV then has exactly the list's `columns`. */
   readonly rowsIn?: (body: unknown) => readonly Row[];
   /** Lays out a workbook that is more than one table of the rows. `columns` are then exactly those of the CSV. */

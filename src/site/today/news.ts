@@ -1,9 +1,9 @@
 // What happened since a member's last visit.
 import { listPublishedStories, storiesView } from '#chronicle/stories';
 import { listActsOfPerson, OFFICES, type ActsTables, type CommunityTables } from '#community';
-import { COMMENTS_PER_PAGE, findVisibleProposal, listRepliesTo, listUnanswered } from '#governance';
+import { COMMENTS_PER_PAGE, findVisibleProposal, listRepliesTo, listUnanswered, presenceKey } from '#governance';
 import { listSharedIdeas } from '#governance/proposals/pages/ideas/shared.ts';
-import { after, type Instant } from '#kernel';
+import { after, instantOf, type Instant } from '#kernel';
 import type { MyPageTables } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { decidedSince } from '#governance/proposals/pages/decided.ts';
@@ -90,13 +90,32 @@ const listNewProposals = (visit: Visit, { governance }: MyPageTables, since: Ins
     );
 
 const listNewMinutes = ({ words, say }: Visit, { sessions }: MyPageTables, since: Instant): DatedEntry[] =>
+  sessions.session.list({ where: { state: 'closed' }, ...LATEST }).rows.flatMap(({ key, title, beginsAt }) => {
+    const { closed, entered } = sessions.text.require(key).text;
+    const at = closed && instantOf((entered ?? closed).time);
+    return at && at > since
+      ? entryAt(`/sessions/${key}/minutes`, at, title, words.today.news.minutes({ day: say.day(beginsAt) }))
+      : [];
+  });
+
+/** Changes after a meeting's end are news to those who were there, and to anybody whom they took off its list. */
+function listChangedMinutes(visit: Visit, { sessions }: MyPageTables, since: Instant): DatedEntry[] {
+  const { person = '' } = visit.viewer;
+  return sessions.text.laterThan('changedAt', since).flatMap(({ key, text: { title, beginsAt, changes } }) => {
+    const last = changes.findLast(({ isLate, by, time }) => isLate && by !== person && instantOf(time) > since);
+    const wasThere =
+      sessions.attendee.get(presenceKey(key, person))?.isListed || changes.some(({ subject }) => subject === person);
+    if (!last || !wasThere) return [];
+    const detail = visit.words.today.news.minutesChanged({ name: visit.name(last.by), day: visit.say.day(beginsAt) });
+    return entryAt(`/sessions/${key}/minutes`, instantOf(last.time), title, detail);
+  });
+}
+
+const listAbandonedSeries = ({ words }: Visit, { sessions }: MyPageTables, since: Instant): DatedEntry[] =>
   sessions.session
-    .list({ where: { state: 'closed' }, ...LATEST })
-    .rows.flatMap(({ key, title, beginsAt, closedAt }) =>
-      closedAt !== null && closedAt > since
-        ? entryAt(`/sessions/${key}/minutes`, closedAt, title, words.today.news.minutes({ day: say.day(beginsAt) }))
-        : [],
-    );
+    .list({ where: { state: 'never-opened' }, ...LATEST })
+    .rows.filter(({ seriesEnded, endsAt }) => seriesEnded === 'abandoned' && endsAt > since)
+    .map(({ key, title, endsAt }) => entryAt(`/sessions/${key}`, endsAt, title, words.sessions.series.abandoned));
 
 /** A meeting that was called off is news until the time when people would have come. */
 function listChangedMeetings({ words, say, now }: Visit, { sessions }: MyPageTables, since: Instant): DatedEntry[] {
@@ -162,12 +181,15 @@ export async function listNews(
 ): Promise<DatedEntry[]> {
   const decided = decidedSince(visit, tables.governance, since, LATEST.limit);
   const offices = listChangesOfOffice(visit, before, since, decided);
+  const changed = listChangedMinutes(visit, tables, since);
   return [
     ...offices,
     ...decided.filter(({ subject }) => !offices.some((office) => office.subject === subject)),
     ...listNewIdeas(visit, tables, since),
     ...listNewProposals(visit, tables, since),
-    ...listNewMinutes(visit, tables, since),
+    ...changed,
+    ...listNewMinutes(visit, tables, since).filter(({ subject }) => !changed.some((one) => one.subject === subject)),
+    ...listAbandonedSeries(visit, tables, since),
     ...listChangedMeetings(visit, tables, since),
     ...(await listNewStories(visit, since)),
   ].toSorted((a, b) => b.at.localeCompare(a.at));

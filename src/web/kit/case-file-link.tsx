@@ -4,7 +4,7 @@ import type { Visit } from '../visit.ts';
 interface Props {
   readonly visit: Visit;
   readonly kind: FileKind;
-  /** The id of the proposal, lot, transfer, attempt or case. A vote's file covers all its rounds and disputes. */
+  /** The id of the proposal, lot, transfer, attempt, case or session. A vote's file covers all its rounds and disputes. */
   readonly id: string;
 }
 

@@ -6,18 +6,22 @@ export interface RuleLink {
   readonly to: string;
 }
 
-/**
- * @param ruleId a protocol's code or a barrier's id
- * @param position the title is the one that the rule had there, or its latest if it came later
- */
-export function findRuleLink(
-  { milestone }: Pick<GovernanceTables, 'milestone'>,
+type Milestones = Pick<GovernanceTables, 'milestone'>;
+
+/** Reads a rule's history once. The function gives the title that it had at a position, or its latest if it came later. */
+export function createRuleLinker(
+  { milestone }: Milestones,
   ruleId: string,
-  position = Infinity,
-): RuleLink | undefined {
+): (position: number) => RuleLink | undefined {
   const milestones = [...milestone.scan({ about: ruleId })];
   const last = milestones.at(-1);
-  if (!last) return undefined;
-  const { title } = milestones.findLast(({ since }) => since <= position) ?? last;
-  return { title, to: last.what === 'barrier-raised' ? `/barriers/${ruleId}` : `/protocols/${ruleId}` };
+  return (position) =>
+    last && {
+      title: (milestones.findLast(({ since }) => since <= position) ?? last).title,
+      to: last.what === 'barrier-raised' ? `/barriers/${ruleId}` : `/protocols/${ruleId}`,
+    };
 }
+
+/** @param ruleId a protocol's code or a barrier's id */
+export const findRuleLink = (tables: Milestones, ruleId: string, position = Infinity): RuleLink | undefined =>
+  createRuleLinker(tables, ruleId)(position);

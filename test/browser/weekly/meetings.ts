@@ -62,8 +62,8 @@ export async function holdFirstMeeting({ zara, mara, passes }: Group): Promise<v
   await passes({ days: 6, hours: 10 });
   await home(zara);
   await follow(zara, MEETING);
-  await submit(zara, 'I am here');
   await submit(zara, 'Open the meeting');
+  await sees(zara, 'You are checked in.');
 
   // Three taps from Today. The cursor is already in the text.
   await home(zara);
@@ -76,7 +76,7 @@ export async function holdFirstMeeting({ zara, mara, passes }: Group): Promise<v
   await zara.getByLabel('By when?').fill('2147-03-13');
   expect(await barriers(zara)).toEqual([]);
   await submit(zara, 'Record the agreement');
-  await sees(zara, 'Mara, by Monday 13 March');
+  await sees(zara, 'responsible: Mara, by 13 March 2147');
   expect(await barriers(zara)).toEqual([]);
 
   await follow(zara, 'Close the meeting');

@@ -2,9 +2,10 @@
 import { describe, expect, test } from '@jest/globals';
 import { minutesStream, type MinutesEvent } from '#governance/sessions/minutes/minutes.events.ts';
 import { minutesInquiry } from '#governance/sessions/minutes/minutes.inquiry.ts';
-import { agreementsUnder, minutesBefore } from '#governance/sessions/minutes/minutes.queries.ts';
+import { minutesBefore, textOf } from '#governance/sessions/minutes/minutes.queries.ts';
 import { minutesDecider } from '#governance/sessions/minutes/minutes.ts';
-import { SESSIONS_STREAM, type SessionEvent } from '#governance/sessions/session.events.ts';
+import { itemsInMinutes } from '#governance/sessions/minutes/text.ts';
+import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from '#governance/sessions/session.events.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
 import { derivedId, msOf, type Role } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -18,7 +19,7 @@ import { as, CHARTER, closed, convened, inDays, opened } from './meetings.ts';
 type History = readonly Past<SessionEvent | MinutesEvent>[];
 
 const NEW = derivedId(COMMAND);
-const SOUP = { words: 'Soup' };
+const SOUP = { words: 'Soup', id: 'soup' };
 const BY_NOOR = { session: 's', by: NOOR };
 const underWay: History = [convened('s', inDays(-7), { agenda: [SOUP] }), opened('s')];
 const ended = at(closed('s'), { time: msOf(NOON) + 1 });
@@ -44,20 +45,26 @@ const approved = (session = 's'): MinutesEvent => ({
   type: 'MinutesApproved',
   data: { session, by: ZARA, approvedIn: 'later' },
 });
+const revised = (...agenda: AgendaItem[]): SessionEvent => ({
+  type: 'AgendaRevised',
+  data: { session: 's', by: ILMARI, agenda },
+});
 
-const tablesOf = (history: History) => tablesAfter(sessionsView, recorded(history));
+/** The session `later`, which approves minutes, is always called. */
+const tablesOf = (history: History) => tablesAfter(sessionsView, recorded([convened('later', NOON), ...history]));
 
 /** The minutes of the session `s` after this history, as somebody with this role meets them. */
 function minutesAfter(history: History, role: Role = 'steward', more: object = {}) {
-  const { session, minutes, agreement } = tablesOf(history);
+  const { session, minutes, agreement, text } = tablesOf(history);
   return given(minutesDecider, [], {
     charter: CHARTER,
     membership: as(role),
     session: session.get('s'),
+    items: text.get('s')?.text.items,
     minutes: minutes.get('s'),
     agreement: agreement.get('a'),
     replaced: agreement.get('old'),
-    isDoerMember: true,
+    isMemberNamed: true,
     ...more,
   });
 }
@@ -79,15 +86,48 @@ describe('a note', () => {
     note([...underWay, ended, approved()]).thenRefused('MinutesAreApproved');
   });
 
+  test('reaches its item by id, even if a colleague has just moved that or taken it off the agenda', () => {
+    for (const agenda of [[{ words: 'Bread', id: 'bread' }, SOUP], []])
+      minutesAfter([...underWay, revised(...agenda)])
+        .when('NoteItem', { session: 's', itemId: 'soup', note: 'Hot' }, { actor: NOOR })
+        .then(noted('Hot'));
+  });
+
+  test('that 1.0 stored belongs to the item as it stood then, however the agenda changed', () => {
+    const on = (item: AgendaItem, note: string): MinutesEvent => ({
+      type: 'ItemNoted',
+      data: { ...BY_NOOR, item, note },
+    });
+    const [typo, first, second] = [
+      { words: 'Cash reprot' },
+      { proposal: 'p', textRevision: 1 },
+      { proposal: 'p', textRevision: 2 },
+    ];
+    const history = [
+      convened('s', NOON, { agenda: [first, typo] }),
+      opened('s'),
+      on(first, 'Too dear.'),
+      on(typo, '200 euros are missing.'),
+      revised(second, { words: 'Cash report' }),
+      on(second, 'Better.'),
+    ];
+    expect(itemsInMinutes(textOf(tablesOf(history), 's'))).toMatchObject([
+      { ...second, note: { text: 'Better.' } },
+      { words: 'Cash report' },
+      { ...first, isTakenOff: true, note: { text: 'Too dear.' } },
+      { ...typo, isTakenOff: true, note: { text: '200 euros are missing.' } },
+    ]);
+  });
+
   test('replaces the earlier one, also one that an earlier version wrote to the stream of sessions', async () => {
     const log = await logOf(...[...underWay, noted('Nobody does.')].map((event) => [SESSIONS_STREAM, event] as const), [
       minutesStream('s'),
       noted('Oren brings it.'),
     ]);
     const notesAt = (position: number) =>
-      minutesInquiry.answer(readLogAsOf(log, catalogue, position), { session: 's' })?.notes;
-    expect(notesAt(4)).toMatchObject([{ item: SOUP, note: 'Nobody does.' }]);
-    expect(notesAt(5)).toMatchObject([{ item: SOUP, note: 'Oren brings it.' }]);
+      minutesInquiry.answer(readLogAsOf(log, catalogue, position), { sessions: ['s'] })[0]?.text.items;
+    expect(notesAt(4)).toMatchObject([{ ...SOUP, note: { text: 'Nobody does.' } }]);
+    expect(notesAt(5)).toMatchObject([{ ...SOUP, note: { text: 'Oren brings it.' } }]);
     await log.shutdown();
   });
 });
@@ -118,18 +158,14 @@ describe('an agreement', () => {
     );
     record(underWay, { due: '2026-06-13' }).thenRefused('DueBeforeSession');
     record(underWay, { item: 2 }).thenRefused('NoSuchItem');
-    record(underWay, { who: ZARA }, { isDoerMember: false }).thenRefused('DoerIsNoMember');
+    record(underWay, { who: ZARA }, { isMemberNamed: false }).thenRefused('DoerIsNoMember');
     record([...underWay, ...Array.from({ length: 100 }, (_, n) => agreed(`${n}`))]).thenRefused('TooManyAgreements');
   });
 
-  test('moves to “Anything else” if its item is taken off the agenda', () => {
-    const under = (history: History) => {
-      const tables = tablesOf(history);
-      return [SOUP, undefined].map((item) => agreementsUnder(tables, tables.session.require('s'), item).length);
-    };
-    const history = [...underWay, agreed('a', { item: SOUP })];
-    expect(under(history)).toEqual([1, 0]);
-    expect(under([...history, { type: 'AgendaRevised', data: { ...BY_NOOR, agenda: [] } }])[1]).toBe(1);
+  test('keeps its item in the minutes if that is taken off the agenda', () => {
+    const itemsAfter = (...history: History) => itemsInMinutes(textOf(tablesOf([...underWay, ...history]), 's'));
+    expect(itemsAfter(agreed('a', { item: SOUP }), revised())).toMatchObject([{ ...SOUP, isTakenOff: true }]);
+    expect(itemsAfter(agreed('a'), revised())).toEqual([]);
   });
 
   test('can be corrected or struck out until the minutes are approved', () => {
@@ -142,7 +178,7 @@ describe('an agreement', () => {
   });
 
   test('can keep, in a correction, a member who has since left', () => {
-    correct(task, { text: 'Beans', who: ZARA }, { isDoerMember: false }).then(corrected({ text: 'Beans', who: ZARA }));
+    correct(task, { text: 'Beans', who: ZARA }, { isMemberNamed: false }).then(corrected({ text: 'Beans', who: ZARA }));
   });
 
   test('leaves every change in the minutes’ history, and every addition after the session', () => {
@@ -155,12 +191,12 @@ describe('an agreement', () => {
       corrected({ text: 'Beans' }),
       struck,
     ];
-    const rows = [...tablesOf([...history, agreed('b')]).correction.scan({ session: 's' })];
-    expect(rows.map(({ before, after }) => [before?.text, after?.text])).toEqual([
-      ['Hot', 'Cold'],
-      ['Lentils', 'Beans'],
-      ['Beans', undefined],
-      [undefined, 'Lentils'],
+    const rows = textOf(tablesOf([...history, agreed('b')]), 's').changes;
+    expect(rows.map(({ before, after, isLate }) => [before?.text, after?.text, isLate])).toEqual([
+      ['Hot', 'Cold', false],
+      ['Lentils', 'Beans', true],
+      ['Beans', undefined, true],
+      [undefined, 'Lentils', true],
     ]);
   });
 
@@ -238,13 +274,21 @@ describe('minutes', () => {
     approve([...written, ticked(ZARA)]).then(approved());
   });
 
+  test('count rewording or removing an item that has an outcome as writing, but not moving it', () => {
+    const after = (...agenda: AgendaItem[]) =>
+      tablesOf([...underWay, noted('Hot'), revised(...agenda)]).minutes.get('s');
+    for (const agenda of [[{ ...SOUP, words: 'Stew' }], []])
+      expect(after(...agenda)).toMatchObject({ revision: 2, writers: [NOOR, ILMARI] });
+    expect(after({ words: 'Bread', id: 'bread' }, SOUP)).toMatchObject({ revision: 1, writers: [NOOR] });
+  });
+
   test('are approved only as the member saw them', () => {
     approve([...written, struck]).thenRefused('MinutesChanged');
   });
 
   test('are put before each later session until one approves them', () => {
     const offered = (history: History, session: string) => {
-      const tables = tablesOf([convened('later', NOON), convened('last', inDays(7)), ...history]);
+      const tables = tablesOf([convened('last', inDays(7)), ...history]);
       return minutesBefore(tables, tables.session.require(session)).map(({ row }) => row.key);
     };
     expect([offered(written, 's'), offered(written, 'later'), offered(written, 'last')]).toEqual([[], ['s'], ['s']]);
@@ -276,14 +320,14 @@ describe('a past session', () => {
   test('does not hide last week’s minutes from the next session, however many are entered', () => {
     const [{ type, data }] = entered;
     const many = Array.from({ length: 30 }, (_, n) => ({ type, data: { ...data, session: `${n}` } }) as MinutesEvent);
-    const tables = tablesOf([...underWay, ended, convened('later', NOON), ...many]);
+    const tables = tablesOf([...underWay, ended, ...many]);
     expect(minutesBefore(tables, tables.session.require('later'))[0]?.row.key).toBe('s');
   });
 
   test('is marked with when it was entered, has no attendance, and waits for approval without a correction', () => {
-    const { session, minutes, attendance, correction } = tablesOf(entered);
+    const { session, minutes, attendance, text } = tablesOf(entered);
     expect(session.get(NEW)).toMatchObject({ state: 'closed', enteredAt: NOON, closedAt: null });
     expect(minutes.get(NEW)).toMatchObject({ state: 'unapproved', writers: [NOOR] });
-    expect([attendance.get(NEW), [...correction.scan()]]).toEqual([undefined, []]);
+    expect([attendance.get(NEW), text.require(NEW).text.changes]).toEqual([undefined, []]);
   });
 });

@@ -85,10 +85,10 @@ function possible(
 
 describe('with a session', () => {
   test('members can check in while it runs, and check out after checking in', () => {
-    expect(possible([called('s')], { now: after(NOON, { minutes: -1 }) })).toEqual(['addItem']);
-    expect(possible([called('s')])).toEqual(['checkIn', 'addItem']);
+    expect(possible([called('s')], { now: after(NOON, { minutes: -1 }) })).toEqual(['apologise', 'addItem']);
+    expect(possible([called('s')])).toEqual(['checkIn', 'apologise', 'addItem']);
     expect(possible([called('s'), came])).toEqual(['checkOut', 'addItem']);
-    expect(possible([called('s')], { now: ENDS })).toEqual(['addItem']);
+    expect(possible([called('s')], { now: ENDS })).toEqual(['apologise', 'addItem']);
     expect(possible([called('s')], { admissions: [] })).not.toContain('checkIn');
     expect(possible([called('s'), opened('s'), came, closed('s')])).toEqual([]);
   });
@@ -96,6 +96,8 @@ describe('with a session', () => {
   test('stewards can open it when it begins, then minute and close it; before that they can move it or call it off', () => {
     const roles = ['steward'] as const;
     expect(possible([called('s')], { roles, now: after(NOON, { days: -1 }) })).toEqual([
+      'apologise',
+      'nameSecretary',
       'revise',
       'addItem',
       'move',
@@ -103,6 +105,8 @@ describe('with a session', () => {
     ]);
     expect(possible([called('s')], { roles })).toEqual([
       'checkIn',
+      'apologise',
+      'nameSecretary',
       'attendance',
       'open',
       'revise',
@@ -111,29 +115,32 @@ describe('with a session', () => {
     ]);
     expect(possible([called('s'), opened('s')], { roles })).toEqual([
       'checkIn',
+      'apologise',
+      'nameSecretary',
       'attendance',
       'note',
       'revise',
       'addItem',
       'close',
     ]);
-    expect(possible([called('s'), opened('s'), closed('s')], { roles })).toEqual(['note']);
+    expect(possible([called('s'), opened('s'), closed('s')], { roles })).toEqual(['nameSecretary', 'note']);
   });
 
   test('in an emergency, people the charter names can lead it and call its votes, and can end only their own session', () => {
     const roles = ['guardian'] as const;
     const held = [called('s', 'emergency'), opened('s')];
-    expect(possible(held, { roles: ['steward'] })).toEqual(['checkIn']);
-    expect(possible(held, { roles })).toEqual(['checkIn', 'note', 'vote', 'close']);
-    expect(possible(held, { roles, person: ZARA })).toEqual(['checkIn', 'note', 'vote']);
+    expect(possible(held, { roles: ['steward'] })).toEqual(['checkIn', 'apologise', 'nameSecretary']);
+    expect(possible(held, { roles })).toEqual(['checkIn', 'apologise', 'note', 'vote', 'close']);
+    expect(possible(held, { roles, person: ZARA })).toEqual(['checkIn', 'apologise', 'note', 'vote']);
     expect(possible([...held, { type: 'ProposalWithdrawn', data: { proposal: P } }], { roles })).toEqual([
       'checkIn',
+      'apologise',
       'note',
       'close',
     ]);
     expect(
       possible([called('s', 'emergency'), called('other', 'emergency', ZARA), opened('other')], { roles }),
-    ).toEqual(['checkIn', 'callOff']);
+    ).toEqual(['checkIn', 'apologise', 'callOff']);
   });
 });
 

@@ -18,7 +18,7 @@ import { frozen, inDeliberation, NOOR, P, ZARA } from '../village.ts';
 import { as, CHARTER, closed, convened, inDays, lasting, opened, weeklyFrom } from './meetings.ts';
 
 const NEXT = derivedId(COMMAND);
-const SOUP = { words: 'Soup', by: ZARA };
+const SOUP = { words: 'Soup', by: ZARA, id: derivedId(COMMAND, 'item') };
 const weekly = (more: object = {}) => convened('s', inDays(1), { series: weeklyFrom(inDays(1)), ...more });
 const chair = (role: Role = 'steward', more: object = {}) => ({
   charter: CHARTER,
@@ -184,7 +184,7 @@ describe('moving a session', () => {
 });
 
 describe('an item from a member', () => {
-  const revised = (...agenda: { words: string; by?: string }[]): SessionEvent => ({
+  const revised = (...agenda: { words: string; by?: string; id?: string }[]): SessionEvent => ({
     type: 'AgendaRevised',
     data: { session: 's', by: ZARA, agenda },
   });
@@ -222,6 +222,48 @@ describe('an item from a member', () => {
         { session: 's', proposals: [], items: [{ words: 'Keys' }, { words: 'Soup' }] },
         { actor: ZARA },
       )
-      .then(revised({ words: 'Keys' }, SOUP));
+      .then(revised({ words: 'Keys', id: derivedId(COMMAND, 'item 0') }, SOUP));
+  });
+
+  const revise = (past: readonly SessionEvent[], ...items: { words: string; id?: string }[]) =>
+    given(sessionDecider, [weekly({ agenda: [SOUP] }), ...past], chair()).when(
+      'ReviseAgenda',
+      { session: 's', proposals: [], items },
+      { actor: ZARA },
+    );
+
+  test('keeps its id when it is reworded by that id, and rewording is never guessed', () => {
+    revise([], { words: 'Stew', id: SOUP.id }).then(revised({ ...SOUP, words: 'Stew' }));
+    revise([], { words: 'Soups' }).then(revised({ words: 'Soups', id: derivedId(COMMAND, 'item 0') }));
+    revise([], { words: 'Stew', id: NEXT }).thenRefused('NoSuchItem');
+    revise([], { words: 'Stew', id: SOUP.id }, { words: 'Broth', id: SOUP.id }).thenRefused('NoSuchItem');
+  });
+
+  test('is the same item when it is taken off by mistake and put back', () => {
+    revise([opened('s'), revised()], { words: 'Soup' }).then(revised(SOUP));
+  });
+});
+
+describe('a secretary', () => {
+  const named = (more: object = {}): SessionEvent => ({
+    type: 'SecretaryNamed',
+    data: { session: 's', by: ZARA, secretary: NOOR, ...more },
+  });
+  const does = (command: 'OpenSession' | 'CloseSession', past: readonly SessionEvent[], more: object = {}) =>
+    given(sessionDecider, past, chair('keeper', more)).when(command, { session: 's' }, { actor: NOOR, now: inDays(1) });
+
+  test('opens and closes an ordinary session while they are a member, but no emergency session', () => {
+    does('OpenSession', [weekly()]).thenRefused('MayNotConvene');
+    does('OpenSession', [weekly(), named()]).then(opened('s'));
+    does('CloseSession', [weekly(), named(), opened('s')]).then(closed('s', { repeats: true }));
+    does('OpenSession', [weekly(), named()], { membership: membership.initial }).thenRefused('MayNotConvene');
+    does('OpenSession', [weekly({ kind: 'emergency' }), named()]).thenRefused('MayNotConvene');
+  });
+
+  test('leaves the closing to a steward while a show of hands is pending', () => {
+    const waiting = { ...folded(proposalFold, ...inDeliberation), status: 'frozen', frozen: { meeting: 's' } };
+    does('CloseSession', [weekly(), named(), opened('s')], { proposals: [waiting] }).thenRefused(
+      'OnlyStewardClosesNow',
+    );
   });
 });

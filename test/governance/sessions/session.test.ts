@@ -11,8 +11,11 @@ import { protocolStatusView } from '#governance/protocol-status/protocol-status.
 import { checkInDecider } from '#governance/sessions/attendance.ts';
 import { toCalendarEntries } from '#governance/calendar/deadline.words.ts';
 import { emergencyVoteDecider } from '#governance/sessions/emergency-vote.ts';
-import type { Entry } from '#governance/sessions/minutes/minutes.inquiry.ts';
-import { renderAgenda, renderMinutes, type SessionDocument } from '#governance/sessions/record.ts';
+import { NO_TEXT } from '#governance/sessions/minutes/text.ts';
+import type { Entry } from '#governance/sessions/minutes/votes.ts';
+import { createVoice } from '#governance/sessions/paper/line.ts';
+import { composePaper } from '#governance/sessions/paper/paper.ts';
+import { renderAgenda, renderMinutes } from '#governance/sessions/paper/record.ts';
 import { sessions, type SessionEvent, type SessionKind } from '#governance/sessions/session.events.ts';
 import { sessionDecider, sessionEndProcess } from '#governance/sessions/session.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
@@ -49,6 +52,7 @@ import {
 } from '../village.ts';
 
 const S = derivedId(COMMAND);
+const SOUP = { words: 'Soup', id: derivedId(COMMAND, 'item 0') };
 const LIMITS: EmergencyRule = {
   conveners: ['guardian'],
   notice: { minutes: 30 },
@@ -89,7 +93,7 @@ const convened = (kind: SessionKind = 'ordinary', more: object = {}, session = S
       place: 'Main hall',
       beginsAt,
       endsAt: after(beginsAt, { hours: 12 }),
-      agenda: kind === 'ordinary' ? [] : [{ proposal: P, textRevision: 1 }],
+      agenda: kind === 'ordinary' ? [] : [{ proposal: P, textRevision: 1, id: P }],
       ...more,
     },
   };
@@ -160,13 +164,13 @@ describe('a session', () => {
       );
     const revised: SessionEvent = {
       type: 'AgendaRevised',
-      data: { session: S, by: NOOR, agenda: [{ words: 'Soup' }] },
+      data: { session: S, by: NOOR, agenda: [SOUP] },
     };
     revise('ordinary', 'Soup').then(revised);
     revise('ordinary', 'Soup', [revised]).thenRefused('AgendaUnchanged');
     revise('ordinary', 'Soup', [opened, closed('Closed')]).thenRefused('NoSuchSession');
     revise('emergency', 'Soup').thenRefused('AgendaIsCalled');
-    given(sessionsView, convened(), revised).thenRow('session', S, { agenda: [{ words: 'Soup' }] });
+    given(sessionsView, convened(), revised).thenRow('session', S, { agenda: [SOUP] });
   });
 
   test('in an emergency cannot be called while another is pending or under way, or too soon after one', () => {
@@ -501,33 +505,41 @@ test('members are told of a session, and when it is called off, unless it is ove
 });
 
 describe('a session’s papers', () => {
-  const paper: SessionDocument = {
-    language: 'en',
-    community: 'Mossgate',
-    kind: 'ordinary',
-    title: '*Spring*\n# <script>',
-    place: 'Main hall',
-    reasons: '- [soup](javascript:x)',
-    agenda: [{ words: 'Who | brings `soup`?' }, { proposal: P, textRevision: 2 }],
-    titleOf: () => undefined,
-    nameOf: (person) => (person === NOOR ? 'Noor' : undefined),
-    when: (time) => `T${time}`,
-    day: (time) => `D${time}`,
-    agreements: [],
-  };
+  const voiceIn = (language: 'en' | 'de') =>
+    createVoice({
+      language,
+      timeZone: 'UTC',
+      isMember: true,
+      nameOf: (person) => (person === NOOR ? 'Noor' : undefined),
+      statementOf: () => undefined,
+    });
+  const agendaOf = (more: object = {}) =>
+    renderAgenda(
+      voiceIn('en'),
+      'Mossgate',
+      {
+        kind: 'ordinary',
+        title: '*Spring*\n# <script>',
+        place: 'Main hall',
+        reasons: '- [soup](javascript:x)',
+        agenda: [{ words: 'Who | brings `soup`?' }, { proposal: P, textRevision: 2 }],
+        convenedBy: NOOR,
+        convenedAt: '2147-03-01T09:00:00.000Z',
+        beginsAt: '2147-03-07T19:00:00.000Z',
+        endsAt: '2147-03-07T21:00:00.000Z',
+        ...more,
+      },
+      [],
+    ).split('\n');
 
   test('show what people wrote as plain text, and never reveal the title of a non-public proposal', () => {
-    expect(
-      renderAgenda(paper, { convened: 1, begins: 2, ends: 3, convenedBy: NOOR })
-        .split('\n')
-        .filter((line) => line !== ''),
-    ).toEqual([
+    expect(agendaOf().filter((line) => line !== '')).toEqual([
       '# Agenda: \\*Spring\\* # \\<script\\>',
       'Meeting of Mossgate, Main hall.',
       'Why: \\- \\[soup\\](javascript:x)',
-      '- Begins: T2',
-      '- Ends at the latest: T3',
-      '- Convened: T1 by Noor',
+      '- Begins: 7 March 2147, 19:00',
+      '- Ends at the latest: 7 March 2147, 21:00',
+      '- Convened: 1 March 2147, 09:00 by Noor',
       '## Agenda',
       '1. Who \\| brings \\`soup\\`?',
       `2. **A proposal that is not public yet** (proposal \`${P}\`, text 2)`,
@@ -544,10 +556,7 @@ describe('a session’s papers', () => {
       '1998 budget',
       '---',
     ];
-    const told = renderAgenda(
-      { ...paper, title: 'Room #', agenda: items.map((words) => ({ words })) },
-      { convened: 1, begins: 2, ends: 3, convenedBy: NOOR },
-    ).split('\n');
+    const told = agendaOf({ title: 'Room #', agenda: items.map((words) => ({ words })) });
     expect(told[0]).toBe(String.raw`# Agenda: Room \#`);
     expect(told.filter((line) => /^\d/.test(line))).toEqual([
       String.raw`1. \- 5 % on the waste fee`,
@@ -561,40 +570,55 @@ describe('a session’s papers', () => {
   });
 
   test('are in the community’s language, if they are translated into it', () => {
+    const time = Date.parse('2147-03-07T19:00:00Z');
     const happened = (position: number, type: string, data: object) =>
-      ({ position, time: position, what: { type, data } }) as Entry;
+      ({ position, time, what: { type, data } }) as Entry;
+    const counts = { yes: 5, no: 1, abstain: 1, roll: 7, rule: LIMITS.decision };
     const entries = [
       happened(5, 'ProposalFrozen', { emergency: {} }),
-      happened(8, 'ProposalCertified', { outcome: 'passed', yes: 5, no: 1, abstain: 0, roll: 6 }),
+      happened(8, 'ProposalCertified', { outcome: 'passed', ...counts }),
       happened(9, 'ProposalEnacted', {}),
     ];
-    const found = {
-      opened: { position: 4, time: 4, by: NOOR },
+    const note = { position: 6, time, text: 'Noor *bringt* sie.' };
+    const paper = composePaper(voiceIn('de'), {
+      text: {
+        ...NO_TEXT,
+        title: 'Frühling',
+        place: 'Main hall',
+        began: 4,
+        opened: { position: 4, time, by: NOOR },
+        items: [{ id: 'spoons', since: 3, words: 'Löffel', note }],
+      },
+      members: 7,
+      titles: {},
       present: [NOOR],
-      agenda: [],
-      notes: [{ position: 6, time: 6, item: { words: 'Löffel' }, note: 'Noor *bringt* sie.' }],
-      handled: [{ proposal: P, title: 'Suppe', entries }],
-    };
-    const lines = renderMinutes({ ...paper, language: 'de', title: 'Frühling', reasons: null, agenda: [] }, found)
-      .split('\n')
-      .filter((line) => line !== '');
-    expect(lines).toEqual([
+      excused: [],
+      approvedHere: [],
+      votes: [{ proposal: P, wording: { ...text, title: 'Suppe', prose: 'Für alle.' }, entries, later: [] }],
+      objections: [],
+      sequels: [],
+    });
+    expect(renderMinutes(voiceIn('de'), 'Mossgate', 'ordinary', paper).split(/\n+/)).toEqual([
       '# Protokoll: Frühling',
       'Sitzung von Mossgate, Main hall.',
-      '- Eröffnet: T4 durch Noor. (Position 4)',
-      '- Sie dauert noch an.',
+      'Abgehalten: 7. März 2147',
+      '## Die Sitzung',
+      '- Eröffnet von Noor. (Position 4)',
+      '- Sie dauert noch an. Das Protokoll ist vorläufig.',
       '## Anwesend',
-      '1 Person war anwesend: Noor.',
+      '- 1 von 7 Mitgliedern war anwesend: Noor.',
       '## Tagesordnung',
-      'Es stand nichts auf der Tagesordnung.',
-      '## Ergebnisse',
-      '- Löffel: Noor \\*bringt\\* sie. (Position 6)',
-      '## Behandelt',
+      '### 1. Löffel',
+      '- Noor \\*bringt\\* sie. (Position 6)',
+      '## In dieser Zeit außerdem entschieden',
       '### Suppe',
       `(Antrag \`${P}\`)`,
-      '- T5: Den Anwesenden zur Abstimmung gestellt. (Position 5)',
-      '- T8: Ergebnis: **angenommen** (5 Ja, 1 Nein, 0 Enthaltungen; 6 Stimmberechtigte). (Position 8)',
-      '- T9: In Kraft gesetzt. (Position 9)',
+      '- 7\\. März 2147, 19:00: Den Anwesenden zur Abstimmung gestellt. (Position 5)',
+      '- Zur Abstimmung gestellt: „Suppe“. Für alle.',
+      '- Quorum: 4 von 7 mussten abstimmen, Enthaltungen nicht gezählt. Es waren 6.',
+      '- 7\\. März 2147, 19:00: Ergebnis: **angenommen** (5 Ja, 1 Nein, 1 Enthaltung; 7 Stimmberechtigte). (Position 8)',
+      '- 7\\. März 2147, 19:00: In Kraft gesetzt. (Position 9)',
+      '',
     ]);
   });
 });

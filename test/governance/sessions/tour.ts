@@ -27,6 +27,14 @@ export const sessions: CastTour = {
     AgreementTicked: DECISION_READERS,
     PastSessionEntered: DECISION_READERS,
     MinutesApproved: DECISION_READERS,
+    SecretaryNamed: DECISION_READERS,
+    MinutesBegunAfterwards: DECISION_READERS,
+    AttendanceCorrected: MEMBERS,
+    MinutesObjectedTo: MEMBERS,
+    MinutesObjectionWithdrawn: MEMBERS,
+    ApologySent: MEMBERS,
+    ApologyWithdrawn: MEMBERS,
+    PresenceConfirmed: MEMBERS,
     CheckedIn: MEMBERS,
     CheckedOut: MEMBERS,
     ProposalReturned: DECISION_READERS,
@@ -38,6 +46,7 @@ export const sessions: CastTour = {
     await town.addsMaterial('linen');
     await calledOff(town);
     await weekly(town);
+    await neverOpened(town);
     await barriers(town);
     await emergency(town);
     await guardiansBarrier(town);
@@ -107,6 +116,31 @@ async function weekly(town: WatchedTown): Promise<void> {
   await does(zara, `POST /sessions/${String(followedBy)}/cancellation`, { reason: 'It rains.' });
   await readsAll(iva, `${path}/minutes`, `/sessions/${past}/minutes`, `/sessions/${past}`);
   await readsAll(anybody, '/agreements', '/agreements?state=done', `/agreements/${agreement}`);
+}
+
+/** The secretary writes the minutes of a session that nobody opened, and a member objects. */
+async function neverOpened(town: WatchedTown): Promise<void> {
+  const { zara, oren, iva, mira, anybody, does, makes, refuses, readsAll } = town;
+  const path = `/sessions/${await makes(zara, 'POST /sessions', { ...SPRING, endsAt: town.in({ minutes: 1 }) })}`;
+  const objection = { statement: town.personal('Nobody mentioned soup.') };
+  await refuses('SecretaryIsNoMember', zara, `PUT ${path}/secretary`, { who: randomUUID() });
+  await does(zara, `PUT ${path}/secretary`, { who: mira.id });
+  await does(oren, `PUT ${path}/apology`);
+  await does(oren, `DELETE ${path}/apology`);
+  await does(zara, `PUT ${path}/attendance/${iva.id}`);
+  await does(iva, `PUT ${path}/presence`);
+  await refuses('WasNotLeftUnopened', mira, `POST ${path}/late-minutes`);
+  await refuses('HasNoMinutes', iva, `POST ${path}/objections`, objection);
+  await town.passes({ minutes: 1 });
+
+  await does(mira, `POST ${path}/late-minutes`);
+  await does(mira, `PUT ${path}/attendees/${oren.id}`, { present: true });
+  await refuses('WasNeverAMember', mira, `PUT ${path}/attendees/${randomUUID()}`, { present: true });
+  const id = await makes(iva, `POST ${path}/objections`, objection);
+  await refuses('ObjectionStands', iva, `POST ${path}/objections`, objection);
+  await refuses('NotYourObjection', oren, `DELETE ${path}/objections/${id}`);
+  for (const reader of [anybody, iva]) await readsAll(reader, `${path}/minutes`);
+  await does(iva, `DELETE ${path}/objections/${id}`);
 }
 
 /** One is lifted, and one ends by itself. */

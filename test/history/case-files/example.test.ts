@@ -57,6 +57,7 @@ const subjects = (): Record<FileKind, string[]> => ({
   handover: idsIn('transfer', 'CustodyOffered'),
   refusal: idsIn('attempt', 'SiphonAttempted', 'OfferDenied'),
   case: idsIn('case', 'CaseOpened'),
+  meeting: idsIn('session', 'SessionOpened'),
 });
 const viewerFor = (person: string | undefined): Viewer => ({
   ...loadViewer(person, (fold, stream) => log.fold(fold, stream), instantOf(reader.head().time)),
@@ -95,6 +96,15 @@ describe('a member’s file verifies', () => {
       rulings: [expect.objectContaining({ status: 'upheld', isChecked: true, recount: 'same' })],
     });
   }, 120_000);
+
+  test('for every meeting, with the votes that it held', async () => {
+    const meetings = await findingsOfEvery('meeting');
+    expect(meetings.length).toBeGreaterThan(2);
+    const entries = meetings.flatMap(({ meeting }) => meeting!.votes).flatMap((vote) => vote.entries);
+    expect(entries).toContainEqual(
+      expect.objectContaining({ what: { type: 'ProposalCertified', data: expect.objectContaining({ yes: 39 }) } }),
+    );
+  });
 
   test('for every lot', async () => {
     const lots = await findingsOfEvery('lot');

@@ -38,6 +38,13 @@ export interface WholeLog {
 /** An event with only its position, revision and time. */
 type Fact<E extends Event> = E extends Event ? E & Pick<Place, 'position' | 'revision' | 'time'> : never;
 
+/** A stream's own events, plus the events of other streams that also affect it, in log order. */
+export function readStreamEvents<E extends Event = Event>(log: WholeLog, stream: string): Recorded<E>[] {
+  const events: Recorded<E>[] = [];
+  log.fold<E, undefined>({ name: 'events', initial: undefined, evolve: (_, event) => void events.push(event) }, stream);
+  return events;
+}
+
 /** How many positions one SQL statement reads, so that no statement stays open while events are processed. */
 const SPAN = 4_096;
 

@@ -88,7 +88,7 @@ function BestDates({ visit, poll, isMain }: Props & { readonly isMain: boolean }
     <Section title={words.polls.bestDates({ count: dates.length })} class="no-print">
       <div class="acts">
         {dates.map((date) => (
-          <ButtonLink variant={variant} href={`/sessions/new?beginsAt=${say.local(date)}`}>
+          <ButtonLink variant={variant} href={`/sessions/new?beginsAt=${say.local(date)}&poll=${poll.key}`}>
             {words.polls.callMeeting({ when: say.moment(date) })}
           </ButtonLink>
         ))}

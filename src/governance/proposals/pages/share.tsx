@@ -1,4 +1,4 @@
-// A ready message about a vote, a poll or a meeting, for the group's chat. Its times are absolute, because it is read later.
+// A ready message about a vote, a poll, a meeting or its minutes, for the group's chat. Its times are absolute, because it is read later.
 import { Copyable } from '#community/people/pages/copyable.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -8,6 +8,9 @@ import { isPollOpen } from '../../polls/poll.ts';
 import type { PollRow } from '../../polls/polls.queries.ts';
 import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
 import { isVotingOpen, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
+import { lineAsText, type Line } from '../../sessions/paper/line.ts';
+import type { Paper } from '../../sessions/paper/paper.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
 
 /** A page that shows a message must list these scripts. Without them, the reader selects the text. */
@@ -39,12 +42,40 @@ export function composePollMessage(visit: Visit, row: PollRow, origin: string): 
 }
 
 /** Undefined unless people could still come to the meeting, and the reader may share it. */
-export function composeMeetingMessage(visit: Visit, row: SessionRow, url: string): ChatMessage | undefined {
+export function composeMeetingMessage(
+  visit: Visit,
+  row: SessionRow,
+  url: string,
+  items: readonly Pick<AgendaItemOnPage, 'title' | 'isTakenOff'>[],
+): ChatMessage | undefined {
   const { state, kind, title, beginsAt, place } = row;
   if (!mayShare(visit) || state === 'closed' || row.endsAt <= visit.now) return undefined;
   const what = kind === 'emergency' ? 'emergency' : row.movedAt === null ? 'meeting' : 'moved';
   const heading = visit.words.sharing[state === 'called-off' ? 'calledOff' : what]({ title });
-  return { lines: [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place], url };
+  const listed = state === 'called-off' ? [] : items.filter(({ isTakenOff }) => !isTakenOff);
+  const agenda = listed.map((item, index) => `${index + 1}. ${item.title}`);
+  const lines = [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place];
+  return { lines: agenda.length > 0 ? [...lines, '', `${visit.words.sessions.agenda}:`, ...agenda, ''] : lines, url };
+}
+
+/** What was agreed and decided, with the changes to it and how the minutes stand. Notes and objections stay behind the link. */
+export function composeMinutesMessage(
+  visit: Visit,
+  { title, held, parts }: Paper,
+  url: string,
+): ChatMessage | undefined {
+  if (!mayShare(visit)) return undefined;
+  const isShared = ({ kind, agreement }: Line): boolean =>
+    kind === 'result' || (agreement !== undefined && kind !== 'objection');
+  const blocks = parts.flatMap(({ kind, passages }) =>
+    passages.map(({ title: item, lines }) => {
+      if (kind === 'approval') return lines.map(lineAsText);
+      const shared = kind === 'agenda' || kind === 'besides' ? lines.filter(isShared) : [];
+      return [...(item && shared.length > 0 ? [item] : []), ...shared.map((line) => `- ${lineAsText(line)}`)];
+    }),
+  );
+  const body = blocks.filter((block) => block.length > 0).flatMap((block) => ['', ...block]);
+  return { lines: [`${visit.words.sessions.minutes.title}: ${title}`, held, ...body], url };
 }
 
 interface Props {

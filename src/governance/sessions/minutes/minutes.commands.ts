@@ -1,17 +1,24 @@
 // Commands for taking, correcting and approving minutes.
 import { ArrayMinSize, IsBoolean, IsInt, IsUUID, Max, Min } from 'class-validator';
+import { Personal } from '#runtime';
 import { Doc, IsDay, IsText, ListOf, Nested, Optional, PublicText } from '#validation';
-import { OnSession } from '../session.commands.ts';
+import { OnAttendee, OnSession } from '../session.commands.ts';
 import { MAX_AGREEMENTS } from './minutes.ts';
 
 export const MAX_AGREEMENT_LENGTH = 2_000;
 
 export class NoteItem extends OnSession {
-  @Doc('Number of the item on the agenda, from 1.')
+  @Doc('Number of the item on the agenda, from 1. Give this or `itemId`.')
+  @Optional()
   @IsInt()
   @Min(1)
   @Max(200)
-  readonly item!: number;
+  readonly item?: number;
+
+  @Doc('Id of the item. Unlike its number, it stays the same when the agenda changes.')
+  @Optional()
+  @IsUUID()
+  readonly itemId?: string;
 
   @Doc('The outcome, for the minutes.')
   @IsText(5_000)
@@ -53,12 +60,17 @@ class ReplacingAgreement extends StatedAgreement {
 }
 
 export class RecordAgreement extends ReplacingAgreement {
-  @Doc('Number of the item on the agenda, from 1. Leave it out for anything else.')
+  @Doc('Number of the item on the agenda, from 1. Leave out both this and `itemId` for anything else.')
   @Optional()
   @IsInt()
   @Min(1)
   @Max(200)
   readonly item?: number;
+
+  @Doc('Id of the item. Unlike its number, it stays the same when the agenda changes.')
+  @Optional()
+  @IsUUID()
+  readonly itemId?: string;
 }
 
 /** Replaces all of the agreement's terms. */
@@ -122,3 +134,40 @@ export class ApproveMinutes extends OnSession {
   @Min(0)
   readonly revision!: number;
 }
+
+export class CorrectAttendance extends OnAttendee {
+  @Doc('Whether the minutes are to list the person as present.')
+  @IsBoolean()
+  readonly present!: boolean;
+}
+
+export class ObjectToMinutes extends OnSession {
+  @Doc('Id of the agreement that you object to. Leave it out to object to the minutes as a whole.')
+  @Optional()
+  @IsUUID()
+  readonly agreement?: string;
+
+  @Doc('What is wrong, in a sentence. Only members can read it.')
+  @IsText(1_000)
+  @Personal()
+  readonly statement!: string;
+}
+
+export class WithdrawMinutesObjection extends OnSession {
+  @IsUUID()
+  readonly objection!: string;
+}
+
+export class NameSecretary extends OnSession {
+  @Doc('Id of the member who takes the minutes. Leave it out to name nobody.')
+  @Optional()
+  @IsUUID()
+  readonly who?: string;
+
+  @Doc('Whether that also holds for the following sessions, if it repeats. Default: false.')
+  @Optional()
+  @IsBoolean()
+  readonly following?: boolean;
+}
+
+export class BeginMinutesAfterwards extends OnSession {}

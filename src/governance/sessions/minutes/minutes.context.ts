@@ -9,6 +9,7 @@ import {
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
+import { presenceKey } from '../../voting/presence.rows.ts';
 import { isPresent, presence, presenceStream } from '../../voting/presence.ts';
 import { findActiveSession, sessions, SESSIONS_STREAM } from '../session.events.ts';
 import { sessionsView } from '../sessions.view.ts';
@@ -20,6 +21,7 @@ interface Asked {
   readonly session: string;
   readonly agreement?: string;
   readonly who?: string;
+  readonly person?: string;
   readonly replaces?: EarlierAgreement;
   readonly approvedIn?: string;
 }
@@ -29,9 +31,9 @@ const lastPositionOf = (load: Load, ...streams: readonly string[]): number =>
   Math.max(...streams.map((stream) => load(lastPosition, stream)));
 
 /** Somebody from a register has no admission on their own stream, so this asks the community view. */
-const loadIsMember = (person: string, load: Load): Promise<boolean> =>
+const loadAdmissions = (person: string, load: Load) =>
   load.closedSet(communityView, lastPositionOf(load, memberStream(person), REGISTER_STREAM), (tables) =>
-    isEligibleForNewRolls(admissionsOf(tables, person)),
+    admissionsOf(tables, person),
   );
 
 function loadLaterSession(id: string, person: string, load: Load): MinutesContext['later'] {
@@ -44,20 +46,28 @@ function loadLaterSession(id: string, person: string, load: Load): MinutesContex
  * and its minutes come from the view, as of the last event that could have changed them.
  */
 export async function loadMinutesContext(
-  { session, agreement, who, replaces, approvedIn }: Asked,
+  { session, agreement, who, person, replaces, approvedIn }: Asked,
   load: Load,
   act: Act,
-  ownPosition: number,
 ): Promise<Omit<MinutesContext, keyof Act>> {
-  const others = lastPositionOf(load, SESSIONS_STREAM, ...(replaces ? [minutesStream(replaces.session)] : []));
-  const rows = await load.closedSet(sessionsView, Math.max(ownPosition, others), (tables) => {
+  const others = lastPositionOf(
+    load,
+    SESSIONS_STREAM,
+    minutesStream(session),
+    ...(replaces ? [minutesStream(replaces.session)] : []),
+    ...(person ? [presenceStream(session, person)] : []),
+  );
+  const { isListed, ...rows } = await load.closedSet(sessionsView, others, (tables) => {
     const findAgreement = (of: string, key: string | undefined) => {
       const row = key === undefined ? undefined : tables.agreement.get(key);
       return row?.session === of ? row : undefined;
     };
     return {
       session: tables.session.get(session),
+      items: tables.text.get(session)?.text.items,
       minutes: tables.minutes.get(session),
+      ownObjections: [...tables.objection.scan({ session, by: act.actor })],
+      isListed: person !== undefined && tables.attendee.get(presenceKey(session, person))?.isListed === true,
       agreement: findAgreement(session, agreement),
       replaced: replaces && findAgreement(replaces.session, replaces.agreement),
     };
@@ -65,7 +75,8 @@ export async function loadMinutesContext(
   return {
     ...loadCharterAndMembership(load, act),
     ...rows,
-    isDoerMember: who !== undefined && (await loadIsMember(who, load)),
+    isMemberNamed: who !== undefined && isEligibleForNewRolls(await loadAdmissions(who, load)),
+    attendee: person ? { isListed, wasEverMember: (await loadAdmissions(person, load)).length > 0 } : undefined,
     later: approvedIn === undefined ? undefined : loadLaterSession(approvedIn, act.actor, load),
   };
 }

@@ -1,4 +1,4 @@
-// Routes for agreements, for past sessions that are entered afterwards, and for approving minutes.
+// Routes for agreements, and for writing minutes, approving them and objecting to them.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import {
@@ -25,11 +25,16 @@ import { agreementRow, minutesRow } from '../session.schemas.ts';
 import { sessionsView } from '../sessions.view.ts';
 import {
   ApproveMinutes,
+  BeginMinutesAfterwards,
   CorrectAgreement,
+  CorrectAttendance,
   EnterPastSession,
+  NameSecretary,
+  ObjectToMinutes,
   RecordAgreement,
   StrikeAgreement,
   TickAgreement,
+  WithdrawMinutesObjection,
 } from './minutes.commands.ts';
 import { withStanding } from './minutes.queries.ts';
 import { AGREEMENT_STATES, type AgreementState } from './minutes.rows.ts';
@@ -55,7 +60,7 @@ export class MinutesController {
   @ForLinkedPersons()
   @Describes(
     'Record what a session agreed',
-    'For anyone who may chair the session, from its opening until its minutes are approved. An agreement is on ' +
+    'For its chairs and its secretary, from its opening until its minutes are approved. An agreement is on ' +
       'record, but nothing is enforced by it.',
   )
   @Creates()
@@ -100,12 +105,66 @@ export class MinutesController {
     return this.commands.run(command, acting);
   }
 
+  @Put('sessions/:session/secretary')
+  @ForLinkedPersons()
+  @Describes(
+    'Name the member who takes the minutes',
+    'For stewards. The secretary writes the minutes, and can open and close an ordinary session.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'MinutesAreApproved', 'SecretaryIsNoMember', 'DoesNotRepeat')
+  nameSecretary(@Command(NameSecretary) command: NameSecretary, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('sessions/:session/late-minutes')
+  @ForLinkedPersons()
+  @Describes(
+    'Begin the minutes of a session that nobody opened',
+    'For its chairs and its secretary. The session becomes `closed`, and its minutes are marked as entered afterwards.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'WasNotLeftUnopened')
+  beginAfterwards(@Command(BeginMinutesAfterwards) command: BeginMinutesAfterwards, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('sessions/:session/attendees/:person')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct the minutes’ list of those present',
+    'For its chairs and its secretary, until the minutes are approved. It changes no roll, quorum or count.',
+  )
+  @Rejects(...NOT_WRITING, 'WasNeverAMember')
+  correctAttendance(@Command(CorrectAttendance) command: CorrectAttendance, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('sessions/:session/objections')
+  @ForLinkedPersons()
+  @Describes(
+    'Object to minutes, or to one agreement',
+    'For any member, before or after approval. It blocks nothing, and stands beside the text until it is withdrawn.',
+  )
+  @Creates()
+  @Rejects('MembersOnly', 'HasNoMinutes', 'NoSuchAgreement', 'ObjectionStands')
+  object(@Command(ObjectToMinutes) command: ObjectToMinutes, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete('sessions/:session/objections/:objection')
+  @ForLinkedPersons()
+  @Describes('Withdraw your objection to minutes')
+  @Rejects('NotYourObjection')
+  withdrawObjection(@Command(WithdrawMinutesObjection) command: WithdrawMinutesObjection, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
   @Post('sessions/:session/approval')
   @ForLinkedPersons()
   @Describes(
     'Confirm that a later session approved the minutes',
     'For a member who is present at the later session, and who wrote none of the notes and agreements. ' +
-      'The minutes cannot be corrected afterwards.',
+      'The minutes cannot be corrected afterwards. Every copy marks an approval on the same day, or before two members ' +
+      'had checked in themselves.',
   )
   @Rejects(
     'NoSuchSession',

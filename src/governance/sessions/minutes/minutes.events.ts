@@ -1,6 +1,7 @@
-// The events of a session's minutes: its notes, its agreements and their approval. Each session's minutes have their own
+// The events of a session's minutes: its notes, its agreements, their approval and objections. Each session's minutes have their own
 // stream, because they can be corrected long after it has ended.
 import { describeEvents, type Day, type Event, type Instant } from '#kernel';
+import type { Encrypted } from '#runtime';
 import { sessionReaders, type AgendaItem } from '../session.events.ts';
 
 export const minutesStream = (session: string): string => `minutes-${session}`;
@@ -50,6 +51,26 @@ export type MinutesEvent =
         readonly beginsAt: Instant;
       }
     >
+  /** Corrects the minutes' list of those present. It changes no roll, quorum or count. */
+  | Event<
+      'AttendanceCorrected',
+      InMinutes & {
+        readonly person: string;
+        /** Whether the minutes list the person from now on. */
+        readonly present: boolean;
+      }
+    >
+  /** Without `agreement`, the objection is to the minutes as a whole. */
+  | Event<
+      'MinutesObjectedTo',
+      InMinutes & {
+        readonly objection: string;
+        readonly agreement?: string;
+        /** What is wrong. */
+        readonly statement: Encrypted;
+      }
+    >
+  | Event<'MinutesObjectionWithdrawn', InMinutes & { readonly objection: string }>
   /** `by` confirms that a later session approved the minutes as they stood. */
   | Event<
       'MinutesApproved',
@@ -66,5 +87,8 @@ export const minutesEvents = describeEvents<MinutesEvent>({
   AgreementStruck: { wire: 'governance.agreement-struck.v1', visibility: sessionReaders },
   AgreementTicked: { wire: 'governance.agreement-ticked.v1', visibility: sessionReaders },
   PastSessionEntered: { wire: 'governance.past-session-entered.v1', visibility: sessionReaders },
+  AttendanceCorrected: { wire: 'governance.attendance-corrected.v1', visibility: 'community' },
+  MinutesObjectedTo: { wire: 'governance.minutes-objected-to.v1', visibility: 'community' },
+  MinutesObjectionWithdrawn: { wire: 'governance.minutes-objection-withdrawn.v1', visibility: 'community' },
   MinutesApproved: { wire: 'governance.minutes-approved.v1', visibility: sessionReaders },
 });

@@ -1,167 +1,101 @@
-// Builds a session's minutes from the log: what happened while it was open, and the outcome of the votes that it
-// started.
-import { contentHash, type Recorded } from '#kernel';
-import type { Inquiry, WholeLog } from '#runtime';
-import { withoutNames } from '../../proposal-state/generated-titles.ts';
-import type { PollingEvent } from '../../paper-votes/paper-votes.events.ts';
+// Reads from the log the events that a session's minutes are built from.
+import type { Event, Recorded } from '#kernel';
+import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
-import { proposalFold, proposalStream } from '../../proposal-state/proposal.ts';
-import { readAttendeesAt, type PresenceEvent } from '../../voting/presence.ts';
-import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from '../session.events.ts';
+import { proposalStream } from '../../proposal-state/proposal.ts';
+import { SESSIONS_STREAM, type SessionEvent } from '../session.events.ts';
+import type { AttendeeEvent } from './attendee.ts';
+import { buildMinutes, foldText, type Minutes, type SourceEvent } from './document.ts';
 import { minutesStream, type MinutesEvent } from './minutes.events.ts';
+import type { MinutesText, TextEvent } from './text.ts';
+import { concernsMinutes, spanOf } from './votes.ts';
 
-/** One event in the minutes, with its log position and its time in milliseconds. */
-export interface Entry {
-  readonly position: number;
-  readonly time: number;
-  readonly what: MinutedEvent;
-}
+const PRESENCE = ['CheckedIn', 'CheckedOut', 'MarkedPresent', 'MarkedAbsent', 'PresenceConfirmed'] as const;
 
-/** The proposal events that appear in the minutes. */
-const MINUTED_EVENTS = [
-  'ProposalAdmitted',
-  'ProposalFrozen',
-  'ProposalReturned',
-  'VotingExtended',
-  'ProposalCertified',
-  'ProposalEnacted',
-  'EnactmentFailed',
-  'ProposalNeedsRebase',
-  'ProposalSuperseded',
-  'ProposalExpired',
-] as const;
-/** After one of these events, the minutes record nothing more about a vote. */
-const FINAL_EVENTS: readonly MinutedEvent['type'][] = [
-  'ProposalEnacted',
-  'EnactmentFailed',
-  'ProposalNeedsRebase',
-  'ProposalReturned',
-  'ProposalSuperseded',
-  'ProposalExpired',
+/** What says when and under which title another session was held, and whether its minutes are approved. */
+const OUTLINE: readonly TextEvent['type'][] = [
+  'SessionConvened',
+  'PastSessionEntered',
+  'SessionMoved',
+  'SessionOpened',
+  'MinutesApproved',
 ];
 
-export type MinutedEvent = Extract<ProposalEvent, { type: (typeof MINUTED_EVENTS)[number] }>;
+const WORDING: readonly TextEvent['type'][] = ['AgreementRecorded', 'AgreementCorrected', 'AgreementStruck'];
 
-export interface MinutedProposal {
-  readonly proposal: string;
-  readonly title: string;
-  readonly entries: readonly Entry[];
-}
+const outlineOf = (events: readonly Recorded<TextEvent>[]) => events.filter(({ type }) => OUTLINE.includes(type));
 
-type At = Pick<Entry, 'position' | 'time'>;
+const inLogOrder = <E extends Recorded>(events: readonly E[]): E[] =>
+  [...new Map(events.map((event) => [event.position, event])).values()].toSorted((a, b) => a.position - b.position);
 
-/** The latest note on an agenda item's outcome. */
-interface Note extends At {
-  readonly item: AgendaItem;
-  readonly note: string;
-}
+/** Returns a function that chooses a session's events. What all sessions need is read only once. */
+export function createSourceReader(log: WholeLog): (session: string) => SourceEvent[] {
+  // Earlier versions wrote notes to this stream too.
+  const bySession = Map.groupBy(readStreamEvents<SessionEvent>(log, SESSIONS_STREAM), ({ data }) => data.session);
+  const between = <E extends Event>(types: readonly E['type'][], from: number, to: number) => [
+    ...log.events<E>(types, from, to),
+  ];
+  let replacing: Recorded<MinutesEvent>[] | undefined;
 
-export interface Minutes {
-  readonly opened: At & { readonly by: string };
-  /** Unset while the session is still open. */
-  readonly closed?: At & { readonly by?: string };
-  /** The PersonIds of everyone who attended at any point. */
-  readonly present: readonly string[];
-  readonly agenda: readonly AgendaItem[];
-  readonly notes: readonly Note[];
-  readonly handled: readonly MinutedProposal[];
-}
+  const readOwn = (session: string): Recorded<TextEvent>[] =>
+    inLogOrder([...(bySession.get(session) ?? []), ...readStreamEvents<MinutesEvent>(log, minutesStream(session))]);
 
-const positionAndTimeOf = ({ position, time }: Recorded): At => ({ position, time });
+  const readAttendance = (types: readonly AttendeeEvent['type'][], { session, called }: MinutesText, upTo: number) =>
+    called ? between<AttendeeEvent>(types, called.position, upTo).filter(({ data }) => data.session === session) : [];
 
-/** When the session was opened and closed, and what was on its agenda. */
-function readSessionHistory(log: WholeLog, id: string) {
-  interface Course {
-    readonly agenda: readonly AgendaItem[];
-    readonly notes: readonly Note[];
-    readonly opened?: Minutes['opened'];
-    readonly closed?: NonNullable<Minutes['closed']>;
-    /** The proposals that were still waiting for a show of hands when the session closed. */
-    readonly undecided?: readonly string[] | undefined;
+  function readApproving({ approved }: MinutesText): SourceEvent[] {
+    if (!approved) return [];
+    const later = readOwn(approved.approvedIn).filter(({ position }) => position < approved.position);
+    return [...outlineOf(later), ...readAttendance(PRESENCE, foldText(later, approved.approvedIn), approved.position)];
   }
-  const evolve = (state: Course, event: Recorded<SessionEvent | MinutesEvent>): Course => {
-    if (event.data.session !== id) return state;
-    if (event.type === 'SessionConvened' || event.type === 'AgendaRevised')
-      return { ...state, agenda: event.data.agenda };
-    if (event.type === 'ItemNoted') {
-      const { item, note } = event.data;
-      return {
-        ...state,
-        notes: [
-          ...state.notes.filter((one) => contentHash(one.item) !== contentHash(item)),
-          { ...positionAndTimeOf(event), item, note },
-        ],
-      };
-    }
-    if (event.type === 'SessionOpened') return { ...state, opened: { ...positionAndTimeOf(event), by: event.data.by } };
-    return event.type === 'SessionClosed'
-      ? {
-          ...state,
-          undecided: event.data.undecided,
-          closed: { ...positionAndTimeOf(event), ...(event.data.by === undefined ? {} : { by: event.data.by }) },
-        }
-      : state;
-  };
-  const course = { name: 'course', initial: { agenda: [], notes: [] }, evolve };
-  // Earlier versions wrote notes to the stream of sessions.
-  return log.fold({ ...course, initial: log.fold<SessionEvent, Course>(course, SESSIONS_STREAM) }, minutesStream(id));
-}
 
-/** Everyone who was present at the opening or arrived later. */
-function readAttendees(log: WholeLog, session: string, from: number, upTo: number): string[] {
-  const present = new Set(readAttendeesAt(session, from, log));
-  for (const { type, data } of log.events<PresenceEvent>(['CheckedIn', 'MarkedPresent', 'MarkedAbsent'], from, upTo)) {
-    if (data.session !== session) continue;
-    if (type === 'MarkedAbsent') present.delete(data.person);
-    else present.add(data.person);
+  const readApprovedHere = (text: MinutesText): SourceEvent[] =>
+    between<MinutesEvent>(['MinutesApproved'], ...spanOf(text)).flatMap(({ data }) =>
+      'approvedIn' in data && data.approvedIn === text.session ? outlineOf(readOwn(data.session)) : [],
+    );
+
+  function readProposals(text: MinutesText): SourceEvent[] {
+    const decided = between<ProposalEvent>(['ProposalCertified'], ...spanOf(text)).map(({ data }) => data.proposal);
+    const ids = new Set([...text.items.flatMap((item) => ('proposal' in item ? item.proposal : [])), ...decided]);
+    return [...ids].flatMap((id) => readStreamEvents<ProposalEvent>(log, proposalStream(id)).filter(concernsMinutes));
   }
-  return [...present].toSorted();
-}
 
-/** The proposals on which a show of hands was counted at the session. */
-const proposalsCountedByHands = (log: WholeLog, session: string, from: number, upTo: number): string[] =>
-  [...log.events<PollingEvent>(['BatchAgreed'], from, upTo)].flatMap(({ type, data }) =>
-    type === 'BatchAgreed' && data.hands?.session === session ? data.proposal : [],
-  );
-
-/** Builds a session's minutes. Returns undefined if the session has not been opened. */
-export const minutesInquiry: Inquiry<{ readonly session: string }, Minutes | undefined> = {
-  name: 'minutes',
-  answer(log, { session }) {
-    const { agenda, notes, opened, closed, undecided = [] } = readSessionHistory(log, session);
-    if (!opened) return undefined;
-    const upTo = closed?.position ?? Infinity;
-    const [entries, voted] = [
-      new Map<string, Entry[]>(),
-      new Set([...undecided, ...proposalsCountedByHands(log, session, opened.position, upTo)]),
-    ];
-    for (const event of log.events<MinutedEvent>(MINUTED_EVENTS, opened.position, Infinity)) {
-      const { position, time, type, data } = event;
-      if (position > upTo && voted.size === 0) break;
-      // Skip proposals that expired before admission, as they were never public.
-      if (type === 'ProposalExpired' && !data.admitted) continue;
-      const { proposal } = data;
-      if (type === 'ProposalFrozen' && position <= upTo && data.emergency?.session === session) voted.add(proposal);
-      // A vote that the session started may end after the session has closed.
-      if (position > upTo && !voted.has(proposal)) continue;
-      entries.set(proposal, [
-        ...(entries.get(proposal) ?? []),
-        { position, time, what: { type, data } as MinutedEvent },
-      ]);
-      const isOver = type === 'ProposalCertified' ? data.outcome !== 'passed' : FINAL_EVENTS.includes(type);
-      if (isOver) voted.delete(proposal);
-    }
-    const handled = [...entries].map(([proposal, told]): MinutedProposal => {
-      const state = log.fold(proposalFold, proposalStream(proposal));
-      return { proposal, title: state.status === 'absent' ? '' : withoutNames(state.text).title, entries: told };
+  /** The later agreements that have ever named one of these as the one that they replace. */
+  function readReplacing({ agreements }: MinutesText): SourceEvent[] {
+    if (agreements.length === 0) return [];
+    replacing ??= between<MinutesEvent>(['AgreementRecorded', 'AgreementCorrected'], 0, Infinity).filter(
+      ({ data }) => 'replaces' in data,
+    );
+    return replacing.flatMap(({ data }) => {
+      if (!('replaces' in data) || !agreements.some(({ agreement }) => agreement === data.replaces)) return [];
+      return readOwn(data.session).filter(({ type, data: other }) =>
+        'agreement' in other
+          ? WORDING.includes(type) && other.agreement === data.agreement
+          : type === 'MinutesApproved',
+      );
     });
-    return {
-      opened,
-      ...(closed ? { closed } : {}),
-      agenda,
-      notes,
-      present: readAttendees(log, session, opened.position, upTo),
-      handled,
-    };
+  }
+
+  return (session) => {
+    const own = readOwn(session);
+    const text = foldText(own, session);
+    if (text.began === undefined) return [];
+    return inLogOrder([
+      ...own,
+      ...readAttendance([...PRESENCE, 'ApologySent', 'ApologyWithdrawn'], text, text.closed?.position ?? Infinity),
+      ...readApproving(text),
+      ...readApprovedHere(text),
+      ...readProposals(text),
+      ...readReplacing(text),
+    ]);
+  };
+}
+
+/** Builds the minutes of those of the sessions that have any. */
+export const minutesInquiry: Inquiry<{ readonly sessions: readonly string[] }, Minutes[]> = {
+  name: 'minutes',
+  answer(log, { sessions }) {
+    const readSources = createSourceReader(log);
+    return sessions.flatMap((session) => buildMinutes(readSources(session), session) ?? []);
   },
 };

@@ -1,9 +1,12 @@
 // Queries for minutes and agreements.
-import { contentHash } from '#kernel';
+import type { CommunityTables } from '#community';
+import { instantOf, msOf } from '#kernel';
 import type { Read } from '#runtime';
 import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
+import type { Minutes, Objection } from './document.ts';
 import type { minutesTables } from './minutes.rows.ts';
+import { hasOutcome, type MinutesItem, type MinutesText, type Stamp } from './text.ts';
 
 export type MinutesRow = Read<typeof minutesTables.minutes.columns>;
 export type AgreementRow = Read<typeof minutesTables.agreement.columns>;
@@ -11,20 +14,52 @@ export type AgreementRow = Read<typeof minutesTables.agreement.columns>;
 /** How many unapproved minutes of each kind a session is offered. */
 const MAX_TO_APPROVE = 20;
 
-export const agreementsOf = ({ minutes, agreement }: SessionTables, session: string): AgreementRow[] =>
-  (minutes.get(session)?.agreements ?? []).map((key) => agreement.require(key));
+/** Those who may attend a meeting. */
+export const countMembers = ({ member }: CommunityTables): number =>
+  member.count({ status: 'member' }) + member.count({ status: 'suspended' });
 
-/** The agreements under an agenda item. Without `item`: those that have none, or whose item was removed. */
-export function agreementsUnder(tables: SessionTables, row: SessionRow, item: AgendaItem | undefined): AgreementRow[] {
-  const listed = (item ? [item] : row.agenda).map((one) => contentHash(one));
-  const isListed = (one: AgreementRow): boolean => one.item !== null && listed.includes(contentHash(one.item));
-  return agreementsOf(tables, row.key).filter((one) => isListed(one) === (item !== undefined));
-}
+export const textOf = ({ text }: SessionTables, session: string): MinutesText => text.require(session).text;
+
+export const toObjection = (row: Read<typeof minutesTables.objection.columns>): Objection => ({
+  objection: row.key,
+  agreement: row.agreement ?? undefined,
+  by: row.by,
+  statement: row.statement,
+  position: row.since,
+  time: msOf(row.at),
+});
+
+/** The part of a session's minutes that the view has. */
+export const writtenOf = (tables: SessionTables, session: string): Pick<Minutes, 'text' | 'objections'> => ({
+  text: textOf(tables, session),
+  objections: [...tables.objection.scan({ session })].map(toObjection),
+});
 
 /** An agreement with what a reader needs to weigh it: whether its minutes are approved, and how it came on record. */
-export function withStanding({ session, minutes }: SessionTables, row: AgreementRow) {
-  const { approvedIn, approvedBy } = minutes.require(row.session);
-  return { ...row, approvedIn, approvedBy, enteredAt: session.require(row.session).enteredAt };
+export function withStanding(tables: SessionTables, row: AgreementRow) {
+  const { approvedIn, approvedBy, approvalLacks } = tables.minutes.require(row.session);
+  const { entered, changes } = textOf(tables, row.session);
+  const changed = changes.findLast(({ subject, isLate }) => subject === row.key && isLate);
+  const instantOrNull = (stamp: Stamp | undefined) => (stamp ? instantOf(stamp.time) : null);
+  const dates = { enteredAt: instantOrNull(entered), changedAt: instantOrNull(changed) };
+  return { ...row, approvedIn, approvedBy, approvalLacks, ...dates };
+}
+
+/**
+ * The items of the last meeting that got neither a note nor an agreement, unless this one has them already. The last
+ * meeting is the latest of the same title, or else the latest that does not repeat.
+ */
+export function listItemsNotReached(tables: SessionTables, row: SessionRow): MinutesItem[] {
+  const held = tables.session
+    .list({ where: { state: 'closed', kind: 'ordinary' }, order: 'newest' })
+    .rows.filter(({ openedAt, beginsAt }) => openedAt !== null && beginsAt < row.beginsAt)
+    .toSorted((a, b) => b.beginsAt.localeCompare(a.beginsAt));
+  const last = held.find(({ title }) => title === row.title) ?? held.find(({ series }) => series === null);
+  if (!last) return [];
+  const text = textOf(tables, last.key);
+  const subjectOf = (item: AgendaItem): string => ('words' in item ? item.words : item.proposal);
+  const listed = new Set(row.agenda.map(subjectOf));
+  return text.items.filter((item) => !item.isTakenOff && !hasOutcome(text, item) && !listed.has(subjectOf(item)));
 }
 
 export interface EarlierMinutes {

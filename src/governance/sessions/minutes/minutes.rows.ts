@@ -1,9 +1,12 @@
-// Minutes, their agreements and their corrections, as rows of the sessions view.
+// Minutes, their agreements and objections, as rows of the sessions view.
+import type { CharterEvent } from '#community';
 import { defined, instantOf, type Recorded } from '#kernel';
-import { facts, json, nullable, oneOf, temporal, type Projection, type Row, type RowsOf } from '#runtime';
-import type { AgendaItem, SessionEvent } from '../session.events.ts';
+import { json, nullable, oneOf, temporal, type Projection, type Row, type RowsOf } from '#runtime';
+import type { AgendaItem } from '../session.events.ts';
 import { noteKey, type sessionTables } from '../sessions.tables.ts';
-import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
+import type { AgreementTerms } from './minutes.events.ts';
+import { approvingOf, listShortfalls, type Shortfall } from './shortfall.ts';
+import { evolveText, NO_TEXT, type MinutesText, type TextEvent } from './text.ts';
 
 export const MINUTES_STATES = ['open', 'unapproved', 'approved'] as const;
 
@@ -17,12 +20,12 @@ export const minutesTables = {
     {
       state: oneOf<(typeof MINUTES_STATES)[number]>(),
       enteredAfterwards: 'boolean',
-      /** Counts the changes to notes and agreements. */
       revision: 'integer',
       writers: json<readonly string[]>(),
       agreements: json<readonly string[]>(),
       approvedIn: 'text?',
       approvedBy: 'text?',
+      approvalLacks: json<readonly Shortfall[]>(),
     },
     [['state', 'enteredAfterwards'], ['approvedIn']],
   ),
@@ -44,24 +47,20 @@ export const minutesTables = {
     [['state'], ['who', 'state']],
     { text: ['text'] },
   ),
-  /** What was changed or struck out at any time, and what was added after the session. A note has only a text. */
-  correction: facts(
-    {
-      session: 'text',
-      by: 'text',
-      at: 'instant',
-      before: nullable(json<AgreementTerms>()),
-      after: nullable(json<AgreementTerms>()),
-    },
-    [['session']],
-  ),
+  /** Keyed by SessionId, from when the session is called. `changedAt` is that of the last change after its end. */
+  text: temporal({ text: json<MinutesText>(), changedAt: 'instant?' }, [], { ordered: ['changedAt'] }),
+  /** The objections that stand, by their id. The statement is encrypted. */
+  objection: temporal({ session: 'text', agreement: 'text?', by: 'text', statement: 'text', at: 'instant' }, [
+    ['session'],
+    ['session', 'by'],
+    ['agreement'],
+  ]),
+  /** One row, with the key `self`. */
+  community: temporal({ timeZone: 'text' }),
 };
 
 type Rows = RowsOf<typeof minutesTables & typeof sessionTables>;
 type Agreement = Row<typeof minutesTables.agreement.columns>;
-type Written = Pick<Recorded, 'time'> & {
-  readonly data: { readonly session: string; readonly by: string; readonly withSession?: true };
-};
 
 export const termsOf = ({ text, who, due, replaces }: Agreement): AgreementTerms => ({
   text,
@@ -84,60 +83,76 @@ const columnsOf = ({ text, who, due, replaces }: AgreementTerms) => ({
   replaces: replaces ?? null,
 });
 
-const BLANK = { revision: 0, writers: [], agreements: [], approvedIn: null, approvedBy: null };
+const BLANK = { revision: 0, writers: [], agreements: [], approvedIn: null, approvedBy: null, approvalLacks: [] };
 
-function recordChange(rows: Rows, event: Written, before: AgreementTerms | null, after: AgreementTerms | null): void {
-  const { session, by, withSession } = event.data;
-  const at = instantOf(event.time);
-  const { state, revision, writers } = rows.minutes.require(session);
-  rows.minutes.change(session, { revision: revision + 1, writers: writers.includes(by) ? writers : [...writers, by] });
-  if (before || (state !== 'open' && !withSession)) rows.correction.add({ session, by, at, before, after });
+function projectText(event: Recorded<TextEvent>, rows: Rows): void {
+  const { session } = event.data;
+  const before = rows.text.cell(session, 'text') ?? NO_TEXT;
+  const text = evolveText(before, event);
+  const last = text.changes.at(-1);
+  rows.text.put(session, { text, changedAt: last?.isLate ? instantOf(last.time) : null });
+  if (text.revision === before.revision) return;
+  const agreements = text.agreements.flatMap(({ agreement, isStruck }) => (isStruck ? [] : agreement));
+  rows.minutes.change(session, { revision: text.revision, writers: text.writers, agreements });
 }
 
-export const minutesProjection: Projection<MinutesEvent | SessionEvent, typeof minutesTables & typeof sessionTables> = {
+type Tables = typeof minutesTables & typeof sessionTables;
+
+export const textProjection: Projection<TextEvent, Tables> = {
+  SessionConvened: projectText,
+  PastSessionEntered: projectText,
+  SessionMoved: projectText,
+  AgendaRevised: projectText,
+  SessionOpened: projectText,
+  SessionClosed: projectText,
+  MinutesBegunAfterwards: projectText,
+  ItemNoted: projectText,
+  AgreementRecorded: projectText,
+  AgreementCorrected: projectText,
+  AgreementStruck: projectText,
+  AttendanceCorrected: projectText,
+  MinutesApproved: projectText,
+};
+
+const enterAfterwards = ({ data }: { readonly data: { readonly session: string } }, rows: Rows): void =>
+  rows.minutes.open(data.session, { ...BLANK, state: 'unapproved', enteredAfterwards: true });
+
+function listApprovalLacks(rows: Rows, session: string, approvedIn: string): Shortfall[] {
+  const { checkedIn } = rows.attendance.require(approvedIn);
+  const approving = approvingOf(rows.text.require(session).text, rows.text.require(approvedIn).text, checkedIn);
+  return listShortfalls(approving, rows.community.cell('self', 'timeZone') ?? 'UTC');
+}
+
+export const minutesProjection: Projection<TextEvent | CharterEvent, Tables> = {
+  CommunityFounded: ({ data: { timeZone } }, rows) => rows.community.put('self', { timeZone }),
   SessionOpened: ({ data }, rows) =>
     rows.minutes.open(data.session, { ...BLANK, state: 'open', enteredAfterwards: false }),
   SessionClosed({ data: { session, reason } }, rows) {
     if (reason !== 'NeverOpened') rows.minutes.change(session, { state: 'unapproved' });
   },
-  PastSessionEntered: ({ data }, rows) =>
-    rows.minutes.open(data.session, { ...BLANK, state: 'unapproved', enteredAfterwards: true }),
-  ItemNoted(event, rows) {
-    const { session, item, note } = event.data;
-    const key = noteKey(session, item);
-    const before = rows.note.cell(key, 'note');
-    rows.note.put(key, { session, note });
-    if (before !== note) recordChange(rows, event, before === undefined ? null : { text: before }, { text: note });
-  },
-  AgreementRecorded(event, rows) {
-    const { session, agreement, item = null } = event.data;
+  PastSessionEntered: enterAfterwards,
+  MinutesBegunAfterwards: enterAfterwards,
+  ItemNoted: ({ data: { session, item, note } }, rows) => rows.note.put(noteKey(session, item), { session, note }),
+  AgreementRecorded({ data }, rows) {
+    const { session, agreement, item = null } = data;
     const { beginsAt: agreedAt } = rows.session.require(session);
-    const row = withState({ session, ...columnsOf(event.data), item, agreedAt, tickedBy: null, replacedBy: null });
+    const row = withState({ session, ...columnsOf(data), item, agreedAt, tickedBy: null, replacedBy: null });
     rows.agreement.open(agreement, row);
-    rows.minutes.change(session, { agreements: [...rows.minutes.require(session).agreements, agreement] });
-    recordChange(rows, event, null, termsOf(row));
   },
-  AgreementCorrected(event, rows) {
-    const { agreement } = event.data;
-    const before = termsOf(rows.agreement.require(agreement));
+  AgreementCorrected({ data }, rows) {
     // A task that passes to another member is to do again.
-    changeAgreement(rows, agreement, {
-      ...columnsOf(event.data),
-      ...(before.who !== event.data.who && { tickedBy: null }),
-    });
-    recordChange(rows, event, before, termsOf(rows.agreement.require(agreement)));
+    const isPassedOn = rows.agreement.cell(data.agreement, 'who') !== (data.who ?? null);
+    changeAgreement(rows, data.agreement, { ...columnsOf(data), ...(isPassedOn && { tickedBy: null }) });
   },
-  AgreementStruck(event, rows) {
-    const { session, agreement } = event.data;
-    recordChange(rows, event, termsOf(rows.agreement.require(agreement)), null);
-    rows.agreement.close(agreement);
-    const agreements = rows.minutes.require(session).agreements.filter((one) => one !== agreement);
-    rows.minutes.change(session, { agreements });
-  },
+  AgreementStruck: ({ data }, rows) => rows.agreement.close(data.agreement),
   AgreementTicked: ({ data: { agreement, by, done } }, rows) =>
     changeAgreement(rows, agreement, { tickedBy: done ? by : null }),
+  MinutesObjectedTo: ({ data: { objection, agreement = null, ...data }, time }, rows) =>
+    rows.objection.open(objection, { ...data, agreement, at: instantOf(time) }),
+  MinutesObjectionWithdrawn: ({ data }, rows) => rows.objection.close(data.objection),
   MinutesApproved({ data: { session, by, approvedIn } }, rows) {
-    rows.minutes.change(session, { state: 'approved', approvedIn, approvedBy: by });
+    const approvalLacks = listApprovalLacks(rows, session, approvedIn);
+    rows.minutes.change(session, { state: 'approved', approvedIn, approvedBy: by, approvalLacks });
     for (const replacedBy of rows.minutes.require(session).agreements) {
       const { replaces } = rows.agreement.require(replacedBy);
       // The earlier agreement may have been struck out, or replaced by another, in the meantime.

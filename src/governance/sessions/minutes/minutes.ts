@@ -1,5 +1,5 @@
-// Rules for minutes. The chair can correct notes and agreements until a later session approves them, but never votes or
-// attendance. Nothing here changes a protocol, a role or the charter.
+// Rules for minutes. The chair and the secretary can correct them until a later session approves them, but never their
+// votes. Nothing here changes a protocol, a role or the charter.
 import {
   accept,
   boundsOfDay,
@@ -12,6 +12,7 @@ import {
   refuse,
   type Act,
   type Decision,
+  type Event,
   type Fold,
   type Instant,
   type Rejection,
@@ -19,11 +20,12 @@ import {
 import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership } from '#community';
 import { sessionRejections } from '../rejections.ts';
 import type { Session } from '../session.events.ts';
-import { isRejection, mayChair } from '../session.ts';
+import { isRejection, isSecretaryOf, mayChair } from '../session.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import type {
   ApproveMinutes,
   CorrectAgreement,
+  CorrectAttendance,
   EnterPastSession,
   NoteItem,
   RecordAgreement,
@@ -34,21 +36,30 @@ import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
 import type { AgreementRow, MinutesRow } from './minutes.queries.ts';
 import { termsOf } from './minutes.rows.ts';
 import { minutesRejections } from './rejections.ts';
+import type { MinutesItem } from './text.ts';
 
 export const MAX_AGREEMENTS = 100;
 
 export interface MinutesContext extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
-  readonly session?: Pick<SessionRow, 'state' | 'kind' | 'beginsAt' | 'agenda'> | undefined;
+  readonly session?:
+    | Pick<SessionRow, 'state' | 'kind' | 'beginsAt' | 'series' | 'followedBy' | 'secretary'>
+    | undefined;
+  /** The agenda, and what was taken off it. */
+  readonly items?: readonly MinutesItem[] | undefined;
   /** Unset until the session is opened. */
   readonly minutes?: MinutesRow | undefined;
   /** The agreement that the command is about, if these minutes have it. */
   readonly agreement?: AgreementRow | undefined;
   /** The agreement that the command would replace. */
   readonly replaced?: AgreementRow | undefined;
-  /** Whether the person who is named to do it is a member. */
-  readonly isDoerMember?: boolean;
+  /** Whether the person whom the command names is a member. */
+  readonly isMemberNamed?: boolean;
+  /** The person whose attendance is corrected. */
+  readonly attendee?: { readonly isListed: boolean; readonly wasEverMember: boolean } | undefined;
+  /** The actor's objections to these minutes that still stand. */
+  readonly ownObjections?: readonly { readonly key: string; readonly agreement: string | null }[];
   /** The upcoming or open session that would approve the minutes, and whether the actor is present there. */
   readonly later?: (Pick<Session, 'kind' | 'beginsAt' | 'open'> & { readonly isPresent: boolean }) | undefined;
 }
@@ -58,14 +69,20 @@ interface Editable {
   readonly minutes: MinutesRow;
 }
 
+export function mayWrite(session: Editable['session'], context: MinutesContext): boolean {
+  const { charter, membership, onBehalfOf } = context;
+  if (!isInForce(charter) || onBehalfOf !== undefined) return false;
+  return mayChair(session.kind, charter, membership) || isSecretaryOf(session, context);
+}
+
 /** Runs `decide` if the actor may write in these minutes now; otherwise refuses. */
 function withEditableMinutes(
-  { session, minutes, charter, membership, onBehalfOf }: MinutesContext,
+  context: MinutesContext,
   decide: (found: Editable) => Decision<MinutesEvent>,
 ): Decision<MinutesEvent> {
+  const { session, minutes } = context;
   if (!session || (!minutes && session.state !== 'convened')) return refuse(sessionRejections.NoSuchSession());
-  if (!isInForce(charter) || onBehalfOf !== undefined || !mayChair(session.kind, charter, membership))
-    return refuse(sessionRejections.MayNotConvene());
+  if (!mayWrite(session, context)) return refuse(sessionRejections.MayNotConvene());
   if (!minutes) return refuse(sessionRejections.SessionNotOpen());
   return minutes.state === 'approved' ? refuse(minutesRejections.MinutesAreApproved()) : decide({ session, minutes });
 }
@@ -74,19 +91,28 @@ function withEditableMinutes(
 function checkTerms(
   { text, who, due, replaces }: RecordAgreement | CorrectAgreement,
   beginsAt: Instant,
-  { agreement: before, replaced, isDoerMember, charter }: MinutesContext,
+  { agreement: before, replaced, isMemberNamed, charter }: MinutesContext,
 ): AgreementTerms | Rejection {
   if (due && isInForce(charter) && due < dayOf(msOf(beginsAt), charter.timeZone))
     return minutesRejections.DueBeforeSession();
-  if (who !== undefined && who !== before?.who && !isDoerMember) return minutesRejections.DoerIsNoMember();
+  if (who !== undefined && who !== before?.who && !isMemberNamed) return minutesRejections.DoerIsNoMember();
   const isReplaceable = replaced && replaced.agreedAt < beginsAt && replaced.state !== 'replaced';
   if (replaces && replaces.agreement !== before?.replaces && !isReplaceable)
     return minutesRejections.NotAnEarlierAgreement();
   return { text, ...defined({ who, due, replaces: replaces?.agreement }) };
 }
 
+/** By its id, an item is found even if a colleague has just taken it off the agenda, so that no note is lost. */
+function findNamedItem({ item: number, itemId }: Pick<NoteItem, 'item' | 'itemId'>, { items = [] }: MinutesContext) {
+  const agenda = items.filter(({ isTakenOff }) => !isTakenOff);
+  const found = itemId === undefined ? agenda[(number ?? 0) - 1] : items.find(({ id }) => id === itemId);
+  if (!found) return sessionRejections.NoSuchItem({ items: agenda.length });
+  const { since: _, isTakenOff: __, note: ___, ...item } = found;
+  return item;
+}
+
 /** The position of a stream's last event. */
-export const lastPosition: Fold<MinutesEvent, number> = {
+export const lastPosition: Fold<Event, number> = {
   name: 'last-position',
   initial: 0,
   evolve: (_, { position }) => position,
@@ -97,19 +123,20 @@ export const minutesDecider = decider<MinutesEvent, number>()({
   name: 'minutes',
   decide: {
     /** Votes reach the minutes automatically. For an item that was only discussed, this note is the only record. */
-    NoteItem({ session, item: number, note }: NoteItem, _, context: MinutesContext): Decision<MinutesEvent> {
-      return withEditableMinutes(context, ({ session: { agenda } }) => {
-        const item = agenda[number - 1];
-        return item
-          ? accept({ type: 'ItemNoted', data: { session, by: context.actor, item, note } })
-          : refuse(sessionRejections.NoSuchItem({ items: agenda.length }));
+    NoteItem(command: NoteItem, _, context: MinutesContext): Decision<MinutesEvent> {
+      const { session, note } = command;
+      return withEditableMinutes(context, () => {
+        const item = findNamedItem(command, context);
+        return isRejection(item)
+          ? refuse(item)
+          : accept({ type: 'ItemNoted', data: { session, by: context.actor, item, note } });
       });
     },
 
     RecordAgreement(command: RecordAgreement, _, context: MinutesContext): Decision<MinutesEvent> {
-      return withEditableMinutes(context, ({ session: { agenda, beginsAt }, minutes }) => {
-        const item = command.item === undefined ? undefined : agenda[command.item - 1];
-        if (command.item !== undefined && !item) return refuse(sessionRejections.NoSuchItem({ items: agenda.length }));
+      return withEditableMinutes(context, ({ session: { beginsAt }, minutes }) => {
+        const item = (command.itemId ?? command.item) === undefined ? undefined : findNamedItem(command, context);
+        if (item && isRejection(item)) return refuse(item);
         if (minutes.agreements.length >= MAX_AGREEMENTS) return refuse(minutesRejections.TooManyAgreements());
         const terms = checkTerms(command, beginsAt, context);
         if (isRejection(terms)) return refuse(terms);
@@ -136,6 +163,15 @@ export const minutesDecider = decider<MinutesEvent, number>()({
           ? accept({ type: 'AgreementStruck', data: { session, agreement, by: context.actor } })
           : refuse(minutesRejections.NoSuchAgreement()),
       );
+    },
+
+    CorrectAttendance(command: CorrectAttendance, _, context: MinutesContext): Decision<MinutesEvent> {
+      const { session, person, present } = command;
+      return withEditableMinutes(context, () => {
+        if (!context.attendee?.wasEverMember) return refuse(minutesRejections.WasNeverAMember());
+        if (context.attendee.isListed === present) return accept();
+        return accept({ type: 'AttendanceCorrected', data: { session, by: context.actor, person, present } });
+      });
     },
 
     /** A tick is not part of the minutes, so it is possible after their approval. Two people may tick at once. */

@@ -2,7 +2,6 @@
 import { message, pair } from '#messages';
 
 export const minutes = {
-  agreed: 'We agreed:',
   orNote: 'An agreement is also listed under Decided. A note stays in the minutes.',
   other: 'Anything else',
   under: message<{ item: string }>('On the agenda: {item}'),
@@ -11,9 +10,12 @@ export const minutes = {
   agreedOn: message<{ day: string }>('Agreed on {day}'),
   enteredOn: message<{ day: string }>('Entered afterwards on {day}'),
   enteredBy: message<{ day: string; name: string }>('Entered afterwards on {day}, by {name}.'),
+  changedOn: message<{ day: string }>('Changed on {day}'),
+  fallsShort: 'Its approval falls short',
+  isObjectedTo: 'A member objects',
   notApproved: 'Minutes not yet approved',
   headline: pair<{ day: string }>('We agreed', 'on {day}:'),
-  notEnforced: 'This is an agreement, not a vote. It is on record, but Biolithic enforces nothing by it.',
+  notEnforced: 'This is an agreement, not a vote. It is on record, but only a vote makes it a protocol.',
   toProtocol: 'Make it a protocol',
   asProtocol: message<{ day: string; text: string }>('Our meeting of {day} agreed: {text}'),
   tick: 'It is done',
@@ -31,7 +33,7 @@ export const minutes = {
     voted: 'Decided by vote',
     headline: ['What meetings', 'have agreed.'],
     none: ['No agreement', 'is on record yet.'],
-    means: 'Agreements are on record, but Biolithic enforces nothing by them.',
+    means: 'An agreement is on record, but only a vote makes it a protocol.',
     link: 'All agreements',
   },
   task: {
@@ -48,18 +50,47 @@ export const minutes = {
     toDo: 'Still to do',
   },
   approval: {
-    title: 'Approval',
     waits: 'The minutes are not approved yet. A later meeting can approve them.',
     done: message<{ day: string; name: string }>('The meeting of {day} approved the minutes, as {name} confirmed.'),
     act: 'We approved these minutes',
     byAnother: 'You wrote them, so another member who is here confirms that the meeting approved them.',
+    laterDay: 'They can be approved at a meeting on a later day.',
+    twoCheckIns: 'They can be approved once two members have checked themselves in.',
     checkInFirst: 'Once you have checked in, you can confirm that the meeting approved them.',
   },
-  corrections: {
-    title: message<{ count: number }>('{count, plural, =1 {One correction} other {{count} corrections}}'),
-    change: message<{ before: string | undefined; after: string | undefined }>(
-      '{hasBefore, select, true {{hasAfter, select, true {Changed “{before}” to “{after}”} other {Struck out “{before}”}}} other {Added “{after}”}}',
-    ),
+  object: {
+    act: 'Object',
+    withdraw: 'Withdraw my objection',
+    standing: 'Objections to earlier minutes',
+    form: {
+      title: 'Object to the minutes',
+      fields: { statement: { label: 'What is wrong?', hint: 'One sentence is enough.' } },
+      consequence:
+        'Members see it beside the text and at the next meeting, with your name, until you withdraw it. It blocks nothing.',
+      submit: 'Record my objection',
+    },
+  },
+  attendance: {
+    title: 'Correct who was there',
+    legend: 'Who was there?',
+    hint: 'This changes only the list in the minutes, never a vote or its quorum.',
+  },
+  secretary: {
+    act: 'Name who takes the minutes',
+    is: message<{ name: string }>('{name} takes the minutes.'),
+    form: {
+      title: 'Who takes the minutes?',
+      fields: { who: { label: 'Which member?' }, following: { label: 'Which meetings?' } },
+      consequence: 'They write the minutes, and can open and close an ordinary meeting. Stewards still can too.',
+      submit: 'Save',
+    },
+  },
+  afterwards: {
+    title: 'Did you meet after all?',
+    fields: {},
+    consequence:
+      'You can then tick who was there, and write notes and agreements. The minutes are marked as entered afterwards.',
+    submit: 'Write the minutes',
   },
   record: {
     title: 'We agreed …',
@@ -74,13 +105,13 @@ export const minutes = {
   },
   correct: {
     title: 'Correct it',
-    consequence: 'The minutes keep the earlier wording among their corrections.',
+    consequence: 'The minutes keep the earlier words, and say who changed them and when.',
     submit: 'Save the correction',
   },
   strike: {
     title: 'Strike out this agreement?',
     fields: {},
-    consequence: 'This is for one that was recorded by mistake. The minutes keep it among their corrections.',
+    consequence: 'This is for one that was recorded by mistake. The minutes keep its words, and say who struck it out.',
     submit: 'Strike it out',
   },
   enter: {

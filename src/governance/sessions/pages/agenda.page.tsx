@@ -8,16 +8,19 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
-import { agreementsUnder } from '../minutes/minutes.queries.ts';
+import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
+import { writtenOf } from '../minutes/minutes.queries.ts';
+import { describeOutcome } from '../paper/outcomes.ts';
 import type { AllowedSessionActions } from '../possible.ts';
 import { emergencyRuleOf } from '../session.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { AgendaItemOnPage } from './agenda.ts';
-import { Agreed } from './minutes/agreed.tsx';
+import { Lines, voiceOf } from './minutes/lines.tsx';
 
 export interface SessionPageData {
   readonly row: SessionRow;
   readonly tables: SessionTables;
+  readonly governance: GovernanceTables;
   readonly present: number;
   readonly items: readonly AgendaItemOnPage[];
   readonly possible: AllowedSessionActions;
@@ -52,17 +55,16 @@ const AgreeLink = ({
 );
 
 /** The form on which the session's chair notes an item's outcome until the minutes are approved. */
-function NoteForm({ visit, seen: { row }, item: { number, note, proposal } }: ItemProps) {
+function NoteForm({ visit, seen: { row }, item: { id: itemId, note, proposal } }: ItemProps) {
   const { note: words } = visit.words.sessions;
-  const typed =
-    visit.refused?.typed.get('item:number') === String(number) ? visit.refused.typed.get('note') : undefined;
+  const typed = visit.refused?.typed.get('itemId') === itemId ? visit.refused?.typed.get('note') : undefined;
   // The error summary links to a field by its name, so the field in a refused form gets the id `note`.
-  const id = typed === undefined ? `note-${number}` : 'note';
+  const id = typed === undefined ? `note-${itemId}` : 'note';
   return (
     <details class="reply no-print" open={typed !== undefined}>
       <summary>{note === undefined ? words.write : words.change}</summary>
       <PostForm action={`/sessions/${row.key}/notes`}>
-        <input type="hidden" name="item:number" value={number} />
+        <input type="hidden" name="itemId" value={itemId} />
         <ConcurrentEditGuard visit={visit} saved={note} cameBack={typed !== undefined}>
           <UserText>{note}</UserText>
         </ConcurrentEditGuard>
@@ -119,18 +121,20 @@ function AgendaListItem({ visit, seen, item }: ItemProps) {
   const { isPast } = visit;
   const { sessions, decisions } = visit.words;
   const { row, possible } = seen;
-  const { proposal, words, note, hasChanged, wasRejected, isUnratified, isAwaited, number, by, agreements } = item;
+  const { id, title, proposal, words, hasChanged, wasRejected, isUnratified, isAwaited, by, lines } = item;
   const at = `/sessions/${row.key}`;
   return (
-    <li id={`item-${number}`}>
+    <li id={`item-${id}`} class={item.isTakenOff ? 'unnumbered' : undefined}>
       {proposal ? (
         <>
-          <a href={visit.to(`/proposals/${proposal.key}`)}>{proposal.title}</a>
+          <a href={visit.to(`/proposals/${proposal.key}`)}>{title ?? sessions.unseen}</a>
+          {title !== proposal.title && <span>{sessions.item.retitled({ title: proposal.title })}</span>}
           <span>{item.line}</span>
         </>
       ) : (
         <b>{words ?? sessions.unseen}</b>
       )}
+      {item.isTakenOff && <span>{sessions.item.takenOff}</span>}
       {by !== undefined && <span>{sessions.item.by({ name: visit.name(by) })}</span>}
       {hasChanged && <span>{sessions.changed}</span>}
       {wasRejected && <p>{sessions.rejected}</p>}
@@ -145,8 +149,7 @@ function AgendaListItem({ visit, seen, item }: ItemProps) {
         </ButtonLink>
       )}
       <ItemShowOfHandsStatus visit={visit} seen={seen} item={item} />
-      {note !== undefined && <UserText class="noted">{note}</UserText>}
-      <Agreed visit={visit} rows={agreements} />
+      <Lines visit={visit} session={row.key} lines={lines} />
       {!isPast && proposal && isAwaited && (
         <p class="no-print">
           <ButtonLink href={`/proposals/${proposal.key}`}>{decisions.vote}</ButtonLink>
@@ -157,7 +160,7 @@ function AgendaListItem({ visit, seen, item }: ItemProps) {
       )}
       {!isPast && possible.note && (
         <>
-          <AgreeLink visit={visit} href={`${at}/agreements?item=${number}`} about={proposal?.title ?? words ?? ''} />
+          <AgreeLink visit={visit} href={`${at}/agreements?item=${id}`} about={title ?? ''} />
           <NoteForm visit={visit} seen={seen} item={item} />
         </>
       )}
@@ -184,7 +187,7 @@ export function AgendaSection({ visit, seen }: SessionProps) {
   const { isPast } = visit;
   const { sessions, minutes } = visit.words;
   const { row, tables, items, possible } = seen;
-  const others = agreementsUnder(tables, row, undefined);
+  const others = describeOutcome(voiceOf(visit), writtenOf(tables, row.key));
   const mayNote = possible.note && !isPast;
   const hasOther = mayNote || others.length > 0;
   return (
@@ -198,9 +201,9 @@ export function AgendaSection({ visit, seen }: SessionProps) {
             <AgendaListItem visit={visit} seen={seen} item={item} />
           ))}
           {hasOther && (
-            <li id="item-other">
+            <li id="item-other" class="unnumbered">
               <b>{minutes.other}</b>
-              <Agreed visit={visit} rows={others} />
+              <Lines visit={visit} session={row.key} lines={others} />
               {mayNote && <AgreeLink visit={visit} href={`/sessions/${row.key}/agreements`} about={minutes.other} />}
             </li>
           )}

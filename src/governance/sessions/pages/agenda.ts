@@ -1,5 +1,6 @@
 // Loads a session's agenda as the reader may see it.
 import { admissionsOf } from '#community';
+import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { awaitsBallot } from '../../protocol-status/awaiting.queries.ts';
 import {
@@ -9,7 +10,10 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
-import { agreementsUnder, type AgreementRow } from '../minutes/minutes.queries.ts';
+import { writtenOf } from '../minutes/minutes.queries.ts';
+import { hasOutcome, itemsInMinutes, titlePositionOf, type MinutesItem, type MinutesText } from '../minutes/text.ts';
+import type { Line } from '../paper/line.ts';
+import { describeOutcome } from '../paper/outcomes.ts';
 import { wasDecidedAt } from '../possible.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/meeting.queries.ts';
@@ -20,16 +24,20 @@ import {
   hasEnoughNoticeForHands,
   type ShowOfHandsOnPage,
 } from '../../show-of-hands/pages/hands.ts';
-import { noteKey } from '../sessions.tables.ts';
+import { voiceOf } from './minutes/lines.tsx';
 
 export interface AgendaItemOnPage {
-  /** The item's number on the agenda, starting at 1. */
-  readonly number: number;
+  readonly id: string;
+  readonly isTakenOff: boolean;
+  /** Its words, or the title that its proposal had at the session. Undefined if the reader may not see that. */
+  readonly title: string | undefined;
   /** The text of an item that is for discussion only. */
   readonly words?: string;
   /** The member who added it. */
   readonly by?: string;
-  readonly agreements: readonly AgreementRow[];
+  /** Its note and agreements, with their changes and objections. */
+  readonly lines: readonly Line[];
+  readonly hasOutcome: boolean;
   /** The item's proposal. Undefined for a discussion item, or if the reader may not see the proposal yet. */
   readonly proposal?: ProposalRow;
   /** The proposal's status, in one line. */
@@ -80,6 +88,16 @@ async function proposalStatusAtSession(
     : {};
 }
 
+/** A visitor never gets a title that was replaced before the proposal became public. */
+function findTitle({ viewer, position }: Visit, governance: GovernanceTables, text: MinutesText, item: MinutesItem) {
+  if ('words' in item) return item.words;
+  const then = governance.proposal.getAt(item.proposal, titlePositionOf(text, item) ?? position);
+  const now = findVisibleProposal(governance, viewer, item.proposal);
+  return now && (viewer.member || then?.shown === 'public' || then?.textRevision === now.textRevision)
+    ? then?.title
+    : undefined;
+}
+
 export function loadAgendaItems(
   visit: Visit,
   row: SessionRow,
@@ -88,13 +106,17 @@ export function loadAgendaItems(
 ): Promise<AgendaItemOnPage[]> {
   const { viewer, people } = visit;
   const { person } = viewer;
-  const items = row.agenda.map(async (item, index): Promise<AgendaItemOnPage> => {
+  const [voice, written] = [voiceOf(visit), writtenOf(sessions, row.key)];
+  const items = itemsInMinutes(written.text).map(async (item): Promise<AgendaItemOnPage> => {
     const common = {
-      number: index + 1,
-      note: sessions.note.get(noteKey(row.key, item))?.note,
-      agreements: agreementsUnder(sessions, row, item),
+      id: item.id,
+      isTakenOff: item.isTakenOff === true,
+      title: findTitle(visit, governance, written.text, item),
+      note: item.note?.text,
+      lines: describeOutcome(voice, written, item),
+      hasOutcome: hasOutcome(written.text, item),
     };
-    if ('words' in item) return { ...common, ...item };
+    if ('words' in item) return { ...common, ...defined({ words: item.words, by: item.by }) };
     const proposal = findVisibleProposal(governance, viewer, item.proposal);
     if (!proposal) return common;
     return {

@@ -1,6 +1,7 @@
-// Serves the page on which a steward records who is present.
+// Serves the page on which a steward records who is present. For the secretary, and once the session is over, it
+// corrects only the list in the minutes.
 import { Controller } from '@nestjs/common';
-import { IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
+import { IsBoolean, IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
 import {
   Acting,
   Command,
@@ -12,14 +13,15 @@ import {
   type Acknowledgement,
   type Html,
 } from '#http';
-import { derivedId } from '#kernel';
+import { derivedId, Rejection } from '#kernel';
 import { Optional } from '#validation';
-import { searchMembers } from '#web/kit/members.ts';
+import { findPeople, searchMembers } from '#web/kit/members.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { readOwnCheckIn } from '../../voting/presence.ts';
+import { CorrectAttendance } from '../minutes/minutes.commands.ts';
 import { MarkAbsent, MarkPresent } from '../session.commands.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { sessionActionsFor } from '../possible.ts';
@@ -53,15 +55,25 @@ class FilledAttendance {
   @IsObject()
   @IsKeyedByPersonId()
   readonly before?: Ticked;
+
+  @Optional()
+  @IsBoolean()
+  readonly inMinutes?: boolean;
 }
 
-function toAttendanceCommands({ session, present = {}, before = {} }: FilledAttendance): (MarkPresent | MarkAbsent)[] {
-  const tickedOnlyIn = (these: Ticked, others: Ticked): string[] =>
-    Object.keys(these).filter((id) => these[id] && !others[id]);
-  return [
-    ...tickedOnlyIn(present, before).map((person) => Object.assign(new MarkPresent(), { session, person })),
-    ...tickedOnlyIn(before, present).map((person) => Object.assign(new MarkAbsent(), { session, person })),
-  ];
+function toAttendanceCommands({ session, present = {}, before = {}, inMinutes }: FilledAttendance) {
+  return Object.keys({ ...present, ...before })
+    .filter((person) => Boolean(present[person]) !== Boolean(before[person]))
+    .map((person) =>
+      inMinutes
+        ? Object.assign(new CorrectAttendance(), { session, person, present: Boolean(present[person]) })
+        : Object.assign(present[person] ? new MarkPresent() : new MarkAbsent(), { session, person }),
+    );
+}
+
+/** Somebody who has just checked in must not stop the ticks that follow. */
+function ignoreNothingToDo(error: unknown): undefined {
+  if (!(error instanceof Rejection && error.name === 'NothingToDo')) throw error;
 }
 
 @Controller('sessions/:session/attendance')
@@ -80,13 +92,26 @@ export class AttendancePages {
     const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
     const row = requireSession(visit, sessions);
     const { rules } = community ?? notFound('community', 'self');
-    const isPossible =
-      !visit.isPast && sessionActionsFor({ sessions, governance, rules }, viewer, row, [], now).attendance;
-    const members = isPossible ? await searchMembers(visit, query['search']) : [];
-    const present = attendeesAt(governance, row.key, visit.position);
+    const { attendance, note } = sessionActionsFor({ sessions, governance, rules }, viewer, row, [], now);
+    const [isPossible, inMinutes] = [!visit.isPast && (attendance || note), !attendance];
+    const present = inMinutes
+      ? new Set([...sessions.attendee.scan({ session: row.key, isListed: true })].map(({ person }) => person))
+      : attendeesAt(governance, row.key, visit.position);
+    const findMembers = () =>
+      inMinutes
+        ? findPeople(
+            visit,
+            query['search'],
+            ({ admissions, endedAt }) => admissions.length > 0 && (endedAt ?? now) >= row.beginsAt,
+          )
+        : searchMembers(visit, query['search']);
     const isFixed = (person: string): boolean =>
-      row.kind === 'emergency' && present.has(person) && readOwnCheckIn(this.log, row.key, person, visit.position);
-    const seen = { row, isPossible, present, members: members.map((one) => ({ ...one, isFixed: isFixed(one.id) })) };
+      !inMinutes &&
+      row.kind === 'emergency' &&
+      present.has(person) &&
+      readOwnCheckIn(this.log, row.key, person, visit.position);
+    const members = (isPossible ? await findMembers() : []).map((one) => ({ ...one, isFixed: isFixed(one.id) }));
+    const seen = { row, isPossible, inMinutes, present, members };
     return this.pages.show(visit, {
       title: visit.words.sessions.attendance.title,
       alone: true,
@@ -98,8 +123,10 @@ export class AttendancePages {
   @ForLinkedPersons()
   async save(@Command(FilledAttendance) filled: FilledAttendance, @Acting() acting: Acting): Promise<SeeOther> {
     let done: Acknowledgement | undefined;
-    for (const change of toAttendanceCommands(filled))
-      done = await this.commands.run(change, { ...acting, commandId: derivedId(acting.commandId, change.person) });
+    for (const change of toAttendanceCommands(filled)) {
+      const commandId = derivedId(acting.commandId, change.person);
+      done = (await this.commands.run(change, { ...acting, commandId }).catch(ignoreNothingToDo)) ?? done;
+    }
     if (done) await this.visits.waitForViews(done);
     return new SeeOther(`/sessions/${filled.session}`);
   }

@@ -9,22 +9,29 @@ interface Props {
   readonly seen: {
     readonly row: SessionRow;
     readonly isPossible: boolean;
+    /** Whether the ticks change only the list in the minutes. */
+    readonly inMinutes: boolean;
     /** `isFixed` marks a member's own check-in at an emergency meeting, which no steward can take back. */
     readonly members: readonly (Named & { readonly isFixed: boolean })[];
     readonly present: ReadonlySet<string>;
   };
 }
 
-function AttendanceForm({ visit, seen: { row, members, present } }: Props) {
+const wordsFor = ({ words }: Visit, { state }: SessionRow) =>
+  words[state === 'closed' ? 'minutes' : 'sessions'].attendance;
+
+function AttendanceForm({ visit, seen: { row, members, present, inMinutes } }: Props) {
   const { attendance } = visit.words.sessions;
+  const usual = row.kind === 'emergency' ? attendance.emergencyHint : attendance.hint;
   const checkedIn = members.flatMap(({ name, isFixed }) => (isFixed ? name : []));
   const isTicked = (id: string): boolean =>
     present.has(id) || visit.refused?.typed.has(`present.${id}:boolean`) === true;
   return (
     <PostForm action={`/sessions/${row.key}/attendance`}>
+      {inMinutes && <input type="hidden" name="inMinutes:boolean" value="true" />}
       <fieldset class="field">
-        <legend>{attendance.legend}</legend>
-        <p class="hint">{row.kind === 'emergency' ? attendance.emergencyHint : attendance.hint}</p>
+        <legend>{wordsFor(visit, row).legend}</legend>
+        <p class="hint">{inMinutes ? visit.words.minutes.attendance.hint : usual}</p>
         {members
           .filter(({ isFixed }) => !isFixed)
           .map(({ id, name }) => (
@@ -52,7 +59,7 @@ export function AttendancePage({ visit, seen }: Props) {
         {seen.row.title}
       </a>
       <h1>
-        <b>{sessions.attendance.title}</b>
+        <b>{wordsFor(visit, seen.row).title}</b>
       </h1>
       <ErrorSummary visit={visit} labels={{ present: sessions.attendance.legend }} />
       {seen.isPossible && areManyMembers(visit) && (

@@ -1,10 +1,20 @@
 // Serves the pages for calling a session and changing its agenda.
 import { Controller } from '@nestjs/common';
-import { Acting, Command, ForLinkedPersons, notFound, ServiceClock, type Html, type SeeOther } from '#http';
+import {
+  Acting,
+  Command,
+  ForLinkedPersons,
+  notFound,
+  ServiceClock,
+  type Acknowledgement,
+  type Html,
+  type SeeOther,
+} from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { EndPoll } from '../../polls/poll.commands.ts';
 import type { ProposalState } from '../../proposal-state/machine.ts';
 import {
   admittedFilter,
@@ -86,11 +96,12 @@ export class CallingPages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    return this.forms.carryOut(
-      toConveneSession(filled, visit.say.timeZone, this.clock.now()),
-      acting,
-      ({ id }) => `/sessions/${id as string}`,
-    );
+    const { poll } = filled;
+    const command = toConveneSession(filled, visit.say.timeZone, this.clock.now());
+    const next = ({ id }: Acknowledgement): string => `/sessions/${id as string}`;
+    return poll === undefined
+      ? this.forms.carryOut(command, acting, next)
+      : this.forms.carryOutWith(command, Object.assign(new EndPoll(), { poll }), acting, next);
   }
 
   @Page(':session/agenda/revision')
@@ -122,6 +133,6 @@ export class CallingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const saved = (await visit.read(sessionsView)).session.get(filled.session)?.agenda;
-    return this.forms.edit(toReviseAgenda(filled), acting, `/sessions/${filled.session}`, { visit, saved });
+    return this.forms.edit(await toReviseAgenda(filled), acting, `/sessions/${filled.session}`, { visit, saved });
   }
 }

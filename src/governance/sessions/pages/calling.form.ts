@@ -1,5 +1,6 @@
 // The fields of the session and agenda forms, and their conversion to commands.
 import { IsIn, IsISO8601, IsObject, IsUUID, Matches, ValidateIf } from 'class-validator';
+import { toValidatedCommand } from '#http';
 import { instantOf, defined } from '#kernel';
 import { IsText, Optional, IsLines, nonEmptyLinesOf } from '#validation';
 import { parseLocalTime } from '#web/formats.ts';
@@ -24,6 +25,16 @@ class FilledItems {
 export class FilledAgenda extends FilledItems {
   @IsUUID()
   readonly session!: string;
+
+  /** The items that it had, keyed by their ids. One without words is taken off. */
+  @Optional()
+  @IsObject()
+  readonly words?: Readonly<Record<string, unknown>>;
+
+  /** Their places on the agenda. */
+  @Optional()
+  @IsObject()
+  readonly places?: Readonly<Record<string, unknown>>;
 }
 
 export class FilledSession extends FilledItems {
@@ -54,6 +65,11 @@ export class FilledSession extends FilledItems {
   @Optional()
   @IsIn(RHYTHMS)
   readonly repeats?: Rhythm;
+
+  /** The poll that found the date. */
+  @Optional()
+  @IsUUID()
+  readonly poll?: string;
 }
 
 const parseAgenda = ({ proposals = {}, items = '' }: FilledItems) => ({
@@ -84,5 +100,24 @@ export function toConveneSession(filled: FilledSession, timeZone: string, now: n
   });
 }
 
-export const toReviseAgenda = (filled: FilledAgenda): ReviseAgenda =>
-  Object.assign(new ReviseAgenda(), { session: filled.session, ...parseAgenda(filled) });
+/**
+ * Each item has a field of its own, so that a reworded one is known for the same. Of two that are given one place, the
+ * one that was moved there gets it.
+ * @throws Rejection MalformedRequest
+ */
+export function toReviseAgenda({ session, words = {}, places = {}, ...filled }: FilledAgenda): Promise<ReviseAgenda> {
+  const kept = Object.entries(words)
+    .map(([id, typed], index) => {
+      const place = Number(places[id]) || index + 1;
+      return {
+        id,
+        words: typeof typed === 'string' ? typed.trim() : '',
+        rank: place + Math.sign(place - index - 1) / 2,
+      };
+    })
+    .filter((item) => item.words !== '')
+    .toSorted((a, b) => a.rank - b.rank)
+    .map((item) => ({ id: item.id, words: item.words }));
+  const { proposals, items } = parseAgenda(filled);
+  return toValidatedCommand(ReviseAgenda, { session, proposals, items: [...kept, ...items] });
+}

@@ -10,6 +10,7 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { withId } from '../agenda.ts';
 import type { EmergencyObstacles } from '../possible.ts';
 import { RHYTHMS } from '../series.ts';
 import type { AgendaItem, SessionKind } from '../session.events.ts';
@@ -36,6 +37,43 @@ interface Props {
 }
 
 const MINUTE = 60_000;
+
+/** A field for each item's words, and one for its place. */
+function ListedItems({
+  visit,
+  items,
+}: {
+  readonly visit: Visit;
+  readonly items: readonly { id: string; words: string }[];
+}) {
+  const { listed } = visit.words.sessions.calling;
+  const typed = visit.refused?.typed;
+  return items.length === 0 ? null : (
+    <fieldset class="field">
+      <legend>{listed.legend}</legend>
+      <p class="hint">{listed.hint}</p>
+      {items.map(({ id, words }, index) => (
+        <p class="listed-item">
+          <input
+            class="f"
+            name={`places.${id}`}
+            inputMode="numeric"
+            pattern="[0-9]*"
+            aria-label={listed.place({ item: words })}
+            value={typed?.get(`places.${id}`) ?? index + 1}
+          />
+          <input
+            class="f"
+            name={`words.${id}`}
+            aria-label={listed.words({ number: index + 1 })}
+            value={typed?.get(`words.${id}`) ?? words.replaceAll('\n', ' ')}
+            autocomplete="off"
+          />
+        </p>
+      ))}
+    </fieldset>
+  );
+}
 
 function AgendaFields({
   visit,
@@ -71,14 +109,8 @@ function AgendaFields({
           </div>
         </fieldset>
       )}
-      <Field
-        visit={visit}
-        name="items"
-        label={words.items}
-        hint={words.itemsHint}
-        value={before.flatMap((item) => ('words' in item ? item.words.replaceAll('\n', ' ') : [])).join('\n')}
-        rows={4}
-      />
+      <ListedItems visit={visit} items={before.filter((item) => 'words' in item).map(withId)} />
+      <Field visit={visit} name="items" label={words.items} hint={words.itemsHint} rows={4} />
     </>
   );
 }
@@ -143,10 +175,12 @@ function CallSessionForm({ visit, calling }: Props) {
   const urgent = kind === 'emergency' ? proposals.find(({ key }) => key === visit.query['proposal']) : undefined;
   // A date from a poll needs no more typing.
   const title = urgent?.title ?? (visit.query['beginsAt'] && visit.words.sessions.kind.ordinary);
+  const poll = visit.submittedField('poll') ?? visit.query['poll'];
   const rhythms = [['', words.once] as const, ...RHYTHMS.map((one) => [one, words.rhythms[one]] as const)];
   return (
     <PostForm action="/sessions" class="proposing">
       <input type="hidden" name="kind" value={kind} />
+      {poll && <input type="hidden" name="poll" value={poll} />}
       <PublicNote visit={visit} when="decision" />
       <Field visit={visit} name="title" label={words.title} value={title} required autocomplete="off" />
       <StartTimeField visit={visit} calling={calling} />
@@ -157,6 +191,7 @@ function CallSessionForm({ visit, calling }: Props) {
       <AgendaFields visit={visit} kind={kind} proposals={proposals} />
       <div class="lead">
         <SessionRules visit={visit} calling={calling} />
+        {poll && <p class="soft">{words.closesPoll}</p>}
       </div>
       <div class="acts">
         <button class="btn">{words.act[kind]}</button>

@@ -13,12 +13,12 @@ async function loadSessionToClose(visit: Visit) {
   const { close } = visit.words.sessions;
   const governance = await visit.read(protocolStatusView);
   const items = await loadAgendaItems(visit, row, sessions, governance);
-  const undone = items.flatMap(({ hands, proposal, words, note, agreements, isUnput }) => {
+  const undone = items.flatMap(({ hands, proposal, words, hasOutcome, isTakenOff, isUnput }) => {
     if (proposal && (hands || isUnput)) return close.undecided({ title: proposal.title });
-    return words !== undefined && note === undefined && agreements.length === 0 ? close.unnoted({ item: words }) : [];
+    return words !== undefined && !hasOutcome && !isTakenOff ? close.unnoted({ item: words }) : [];
   });
-  if (sessions.attendance.get(id)?.present === 0) undone.push(close.nobody);
-  else if (!governance.presence.get(presenceKey(id, visit.viewer.person ?? ''))) undone.push(close.notYou);
+  if (sessions.attendee.count({ session: id, isListed: true }) === 0) undone.push(close.nobody);
+  else if (!sessions.attendee.get(presenceKey(id, visit.viewer.person ?? ''))?.isListed) undone.push(close.notYou);
   const details = undone.length > 0 && (
     <ul class="ways">
       {undone.map((text) => (

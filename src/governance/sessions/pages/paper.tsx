@@ -8,7 +8,17 @@ export const PaperHead = ({ visit, what }: { readonly visit: Visit; readonly wha
   </p>
 );
 
-/** The footer of a printed document, which says where to find it online. `address` is the page's public URL. */
-export const PaperFoot = ({ visit, address }: { readonly visit: Visit; readonly address: string }) => (
-  <p class="on-paper source">{visit.words.sessions.source({ address, entry: visit.say.number(visit.position) })}</p>
+interface FootProps {
+  readonly visit: Visit;
+  /** The page's public URL. */
+  readonly address: string;
+  readonly publicKey?: string;
+}
+
+/** The footer of a printed document, which says where to find it online. */
+export const PaperFoot = ({ visit: { words, say, position }, address, publicKey }: FootProps) => (
+  <p class="on-paper source">
+    {words.sessions.source({ address, entry: say.number(position) })}
+    {publicKey && <small translate={false}>{words.sessions.key({ key: publicKey })}</small>}
+  </p>
 );

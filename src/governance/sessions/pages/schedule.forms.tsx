@@ -7,7 +7,7 @@ import { MoveSession, StopRepeating } from '../session.commands.ts';
 import { loadSession } from './subject.ts';
 
 /** Asked only of a session that repeats, which is when `initial` is set. */
-const whichKind: FieldKind = {
+export const whichMeetingsKind: FieldKind = {
   Input({ field, initial }) {
     const { one, all } = field.visit.words.sessions.move;
     const options = [['false', one] as const, ['true', all] as const];
@@ -20,7 +20,7 @@ export const moveForm = commandForm(MoveSession, {
   path: 'sessions/:session/move',
   subject: loadSession,
   text: (words) => words.sessions.move.form,
-  lists: { place: lineKind, following: whichKind },
+  lists: { place: lineKind, following: whichMeetingsKind },
   initial: ({ row: { beginsAt, place, series } }) => ({ beginsAt, place, ...(series && { following: false }) }),
   sample: ({ row }, { now }) => ({ beginsAt: after(now, { days: 1 }), place: `${row.place}…` }),
 });

@@ -1,4 +1,5 @@
-import { after } from '#kernel';
+import { after, instantOf } from '#kernel';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -6,11 +7,14 @@ import { UserText } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
+import { presenceKey } from '../../voting/presence.rows.ts';
+import { textOf } from '../minutes/minutes.queries.ts';
 import { announcedEndOf } from '../session.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import { composeMeetingMessage, ShareSection } from '../../proposals/pages/share.tsx';
 import { AgendaSection, type SessionPageData, type SessionProps as Props } from './agenda.page.tsx';
 import { LastTime } from './minutes/approval.tsx';
+import { NotReached } from './not-reached.page.tsx';
 import { PaperFoot, PaperHead } from './paper.tsx';
 import { describeSeries, WhatFollows } from './series.page.tsx';
 
@@ -21,15 +25,22 @@ export function describeRunningSince({ words: { sessions }, say }: Visit, { open
 }
 
 /** Says whether the session is under way, and how many people are present. */
-function describeStateAndAttendance(visit: Visit, { row, present }: SessionPageData): string | undefined {
+function describeStateAndAttendance(visit: Visit, { row, tables, present }: SessionPageData): string | undefined {
   const { say, now } = visit;
   const { sessions } = visit.words;
-  const { state, beginsAt, closedAt } = row;
+  const { key: session, state, beginsAt } = row;
   const shown = say.number(present);
   if (state === 'open')
     return `${describeRunningSince(visit, row)}. ${sessions.there({ count: present, formatted: shown })}`;
-  if (state === 'closed')
-    return `${sessions.state.closed({ when: visit.formatDayAndTime(closedAt ?? beginsAt) })}. ${sessions.wereThere({ count: present, formatted: shown })}`;
+  if (state === 'closed') {
+    const { closed, entered } = textOf(tables, session);
+    const when = closed?.by === undefined ? undefined : visit.formatDayAndTime(instantOf(closed.time));
+    const end = entered
+      ? visit.words.minutes.enteredOn({ day: say.day(entered.time) })
+      : sessions.state.closed({ when });
+    const count = tables.attendee.count({ session, isListed: true });
+    return `${end}. ${sessions.wereThere({ count, formatted: say.number(count) })}`;
+  }
   if (state === 'convened')
     return now < beginsAt
       ? undefined
@@ -37,9 +48,39 @@ function describeStateAndAttendance(visit: Visit, { row, present }: SessionPageD
   return `${sessions.state[state]}.`;
 }
 
+const MAX_APOLOGIES_NAMED = 100;
+
+const ownAttendance = ({ viewer }: Visit, { row, tables }: SessionPageData) =>
+  tables.attendee.get(presenceKey(row.key, viewer.person ?? ''));
+
+const hasApologised = (visit: Visit, seen: SessionPageData): boolean =>
+  ownAttendance(visit, seen)?.hasApologised === true;
+
+/** Who cannot come. Once the session is over, its minutes say so. */
+function Apologies({ visit, seen }: Props) {
+  const { row, tables, possible } = seen;
+  const { apology } = visit.words.sessions;
+  const where = { session: row.key, isListed: false, hasApologised: true };
+  const count = row.state === 'convened' || row.state === 'open' ? tables.attendee.count(where) : 0;
+  if (count === 0) return null;
+  const listed = count > MAX_APOLOGIES_NAMED ? [] : [...tables.attendee.scan(where)];
+  return (
+    <div class="no-print">
+      <p>
+        {apology.list({ count, names: visit.say.list(listed.flatMap(({ person }) => visit.nameOf(person) ?? [])) })}
+      </p>
+      {possible.apologise && !visit.isPast && hasApologised(visit, seen) && (
+        <ActionButton action={`/sessions/${row.key}/apology/withdrawal`} variant="link">
+          {apology.withdraw}
+        </ActionButton>
+      )}
+    </div>
+  );
+}
+
 function SessionHeader({ visit, seen }: Props) {
   const { say } = visit;
-  const { sessions } = visit.words;
+  const { sessions, minutes } = visit.words;
   const { row, possible } = seen;
   const at = `/sessions/${row.key}`;
   const status = describeStateAndAttendance(visit, seen);
@@ -62,6 +103,14 @@ function SessionHeader({ visit, seen }: Props) {
                 {sessions.calendar}
               </ButtonLink>
             )}
+            {possible.beginAfterwards && !visit.isPast && (
+              <ButtonLink href={`${at}/late-minutes`}>{minutes.afterwards.submit}</ButtonLink>
+            )}
+            {possible.apologise && !visit.isPast && !hasApologised(visit, seen) && (
+              <ActionButton action={`${at}/apology`} variant="secondary">
+                {sessions.apology.send}
+              </ActionButton>
+            )}
             {possible.move && !visit.isPast && (
               <ButtonLink variant="secondary" href={`${at}/move`}>
                 {sessions.move.form.title}
@@ -69,6 +118,7 @@ function SessionHeader({ visit, seen }: Props) {
             )}
             <More visit={visit}>
               {mayRevise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
+              {possible.nameSecretary && !visit.isPast && <a href={`${at}/secretary`}>{minutes.secretary.act}</a>}
               {mayRevise && row.series && <a href={`${at}/last`}>{sessions.series.stop.submit}</a>}
               <PrintButton text={visit.words.sessions.print} />
             </More>
@@ -95,6 +145,10 @@ function SessionHeader({ visit, seen }: Props) {
           <b>{sessions.move.done({ name: visit.capitalisedName(row.movedBy ?? ''), day: say.day(row.movedAt) })}</b>
         </p>
       )}
+      {row.secretary !== null && visit.viewer.member && (
+        <p>{minutes.secretary.is({ name: visit.nameNotingIfLeft(row.secretary) })}</p>
+      )}
+      <Apologies visit={visit} seen={seen} />
       <WhatFollows visit={visit} tables={seen.tables} row={row} />
       {row.reasons !== null && <UserText>{row.reasons}</UserText>}
     </>
@@ -102,16 +156,18 @@ function SessionHeader({ visit, seen }: Props) {
 }
 
 /** The session's buttons that the reader can use now, such as checking in or opening the session. */
-function SessionActions({ visit, seen: { row, possible } }: Props) {
+function SessionActions({ visit, seen }: Props) {
+  const { row, possible } = seen;
   const { sessions } = visit.words;
   const at = `/sessions/${row.key}`;
   const { checkIn } = sessions;
+  const isOnlyTicked = possible.checkOut && row.kind === 'ordinary' && !ownAttendance(visit, seen)?.hasCheckedIn;
   return (
     <>
-      {possible.checkIn && (
+      {(possible.checkIn || isOnlyTicked) && (
         <PostForm action={`${at}/presence`} class="yours">
           <h2>{checkIn.title}</h2>
-          <p>{row.kind === 'emergency' ? checkIn.emergency : checkIn.hint}</p>
+          <p>{row.kind === 'emergency' ? checkIn.emergency : isOnlyTicked ? checkIn.ticked : checkIn.hint}</p>
           <div class="acts">
             <button class="btn">{checkIn.act}</button>
           </div>
@@ -125,12 +181,12 @@ function SessionActions({ visit, seen: { row, possible } }: Props) {
           </div>
         </PostForm>
       )}
-      {possible.attendance && (
+      {(possible.attendance || possible.note) && (
         <section class="no-print">
-          <p>{sessions.attendance.why}</p>
+          {row.state !== 'closed' && <p>{sessions.attendance.why}</p>}
           <div class="acts">
             <ButtonLink variant="secondary" href={`${at}/attendance`}>
-              {sessions.attendance.title}
+              {row.state === 'closed' ? visit.words.minutes.attendance.title : sessions.attendance.title}
             </ButtonLink>
           </div>
         </section>
@@ -138,7 +194,7 @@ function SessionActions({ visit, seen: { row, possible } }: Props) {
       {possible.checkOut && (
         <section class="no-print">
           <PostForm action={`${at}/departure`}>
-            <p>{sessions.checkedIn}</p>
+            {!isOnlyTicked && <p>{sessions.checkedIn}</p>}
             <div class="acts">
               <button class="btn line">{sessions.checkOut}</button>
             </div>
@@ -187,8 +243,9 @@ export function SessionPage({ visit, seen }: Props) {
   const { sessions } = visit.words;
   const { row, tables, possible, address } = seen;
   const isAhead = row.state === 'convened' || row.state === 'open';
-  const hasActions = !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance);
-  const message = composeMeetingMessage(visit, row, address);
+  const hasActions =
+    !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance || possible.note);
+  const message = composeMeetingMessage(visit, row, address, seen.items);
   const sharesFirst = hasJustCalled(visit, row);
   return (
     <div class="paper">
@@ -210,6 +267,7 @@ export function SessionPage({ visit, seen }: Props) {
             <LastTime visit={visit} tables={tables} row={row} isPresent={possible.checkOut} />
           )}
           <AgendaSection visit={visit} seen={seen} />
+          <NotReached visit={visit} {...seen} />
           {possible.close && !isPast && (
             <section class="no-print">
               <ButtonLink variant="secondary" href={`/sessions/${row.key}/close`}>

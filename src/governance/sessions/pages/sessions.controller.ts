@@ -11,7 +11,6 @@ import { protocolStatusView } from '../../protocol-status/protocol-status.view.t
 import { NoteItem } from '../minutes/minutes.commands.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
 import { upcomingSessions, pastSessions } from '../sessions.queries.ts';
-import { noteKey } from '../sessions.tables.ts';
 import { sessionsView } from '../sessions.view.ts';
 import {
   CallOffSession,
@@ -20,7 +19,9 @@ import {
   OpenSession,
   PutToVote,
   AddAgendaItem,
+  SendApology,
   WithdrawAgendaItem,
+  WithdrawApology,
 } from '../session.commands.ts';
 import { SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
 import { loadAgendaItems } from './agenda.ts';
@@ -69,6 +70,7 @@ export class SessionPages {
     const seen = {
       row,
       tables: sessions,
+      governance,
       present: sessions.attendance.get(row.key)?.present ?? 0,
       items: await loadAgendaItems(visit, row, sessions, governance),
       address: `${shareableOriginOf(visit.origin, this.site)}/sessions/${row.key}`,
@@ -104,6 +106,19 @@ export class SessionPages {
   @Form(':session/opening', 'session')
   @ForLinkedPersons()
   open(@Command(OpenSession) command: OpenSession, @Acting() acting: Acting): Promise<SeeOther> {
+    const { session } = command;
+    return this.forms.carryOutWith(command, Object.assign(new CheckIn(), { session }), acting, `/sessions/${session}`);
+  }
+
+  @Form(':session/apology', 'session')
+  @ForLinkedPersons()
+  apologise(@Command(SendApology) command: SendApology, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.runAndReturnToSession(command, acting);
+  }
+
+  @Form(':session/apology/withdrawal', 'session')
+  @ForLinkedPersons()
+  withdrawApology(@Command(WithdrawApology) command: WithdrawApology, @Acting() acting: Acting): Promise<SeeOther> {
     return this.runAndReturnToSession(command, acting);
   }
 
@@ -114,10 +129,10 @@ export class SessionPages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const { session, note } = await visit.read(sessionsView);
-    const item = session.get(command.session)?.agenda[command.item - 1];
-    const saved = item && note.get(noteKey(command.session, item))?.note;
-    return this.forms.edit(command, acting, `/sessions/${command.session}#item-${command.item}`, { visit, saved });
+    const { session, itemId } = command;
+    const items = (await visit.read(sessionsView)).text.get(session)?.text.items;
+    const saved = items?.find(({ id }) => id === itemId)?.note?.text;
+    return this.forms.edit(command, acting, `/sessions/${session}#item-${itemId}`, { visit, saved });
   }
 
   @Form(':session/items', 'session')

@@ -1,5 +1,5 @@
 // The reader's tasks that come from sessions.
-import { addDays, after, instantOf, msOfLocalTime } from '#kernel';
+import { addDays, after, instantOf, msOfLocalTime, type Instant } from '#kernel';
 import type { Waiting } from '#personal/my-page';
 import type { JoinableTask, Task } from '#web/task.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -7,7 +7,8 @@ import type { ReadTasks } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { earlyCloseTasks } from './early-close.page.tsx';
 import { handsTasks } from '../../show-of-hands/pages/hands.ts';
-import { sessionKindsCallableBy } from '../possible.ts';
+import { presenceKey } from '../../voting/presence.rows.ts';
+import { mayWriteMinutes } from '../possible.ts';
 import type { SessionTables } from '../sessions.queries.ts';
 import { sessionsView } from '../sessions.view.ts';
 
@@ -15,29 +16,29 @@ const MAX_TASKS = 50;
 
 /**
  * A task for each upcoming session. An emergency session is always urgent, and an ordinary one becomes urgent a day
- * before it begins.
+ * before it begins, unless the reader cannot come.
  */
-const upcomingSessionTasks = ({ words: { today, sharing }, now }: Visit, { sessions }: Waiting): Task[] =>
-  sessions.map(({ session, kind, title, place, beginsAt }) => ({
+function upcomingSessionTasks(visit: Visit, { attendee }: SessionTables, { sessions }: Waiting): Task[] {
+  const { today, sharing } = visit.words;
+  const isSoon = (session: string, beginsAt: Instant): boolean =>
+    beginsAt <= after(visit.now, { days: 1 }) &&
+    !attendee.get(presenceKey(session, visit.viewer.person ?? ''))?.hasApologised;
+  return sessions.map(({ session, kind, title, place, beginsAt }) => ({
     kind: 'sessions',
-    urgency: kind === 'emergency' || beginsAt <= after(now, { days: 1 }) ? 'high' : 'normal',
+    urgency: kind === 'emergency' || isSoon(session, beginsAt) ? 'high' : 'normal',
     title: today.waits.sessions.title({ title: kind === 'emergency' ? sharing.emergency({ title }) : title, place }),
     action: today.waits.sessions.act,
     href: `/sessions/${session}`,
     deadline: beginsAt,
   }));
+}
 
-/** An open session stays on the chair's Today after they have checked in, with the way to record an agreement. */
-function minutesTasks(
-  { viewer, community, words }: Visit,
-  { session }: SessionTables,
-  waiting: Waiting,
-): JoinableTask[] {
-  const kinds = community ? sessionKindsCallableBy(viewer, community.rules) : [];
-  const open = kinds.length === 0 ? [] : session.list({ where: { state: 'open' }, limit: MAX_TASKS }).rows;
+/** An open session stays on the chair's and the secretary's Today after they have checked in, with the way to record an agreement. */
+function minutesTasks({ viewer, community, words }: Visit, tables: SessionTables, waiting: Waiting): JoinableTask[] {
+  const open = tables.session.list({ where: { state: 'open' }, limit: MAX_TASKS }).rows;
   const { task, record } = words.minutes;
   return open
-    .filter(({ kind }) => kinds.includes(kind))
+    .filter((row) => community && mayWriteMinutes(tables, viewer, community.rules, row))
     .flatMap(({ key, title }) => {
       const at = `/sessions/${key}`;
       const common = { urgency: 'high', action: task.take, partOf: at } as const;
@@ -66,7 +67,7 @@ function agreementTasks(
 export const sessionsTasks: ReadTasks = async (visit, waiting) => {
   const tables = await visit.read(sessionsView);
   return [
-    ...upcomingSessionTasks(visit, waiting),
+    ...upcomingSessionTasks(visit, tables, waiting),
     ...minutesTasks(visit, tables, waiting),
     ...agreementTasks(visit, tables),
     ...(await earlyCloseTasks(visit)),

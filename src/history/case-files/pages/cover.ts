@@ -1,6 +1,7 @@
 // The names and labels in a case file.
 import {
   listHandoversFound,
+  listIdsInMinutes,
   listPeopleHeard,
   type Cover,
   type Findings,
@@ -57,6 +58,10 @@ export function labelPeople(
 
 /** The labels that a verifier needs. The others would tell of people whom the reader's entries may not mention. */
 export function keepLabelsInFindings(labels: Wording['labels'], findings: Findings): Wording['labels'] {
-  const needed = new Set([...listParties(findings), ...listHearings(findings).flatMap(listPeopleHeard)]);
+  const needed = new Set([
+    ...listParties(findings),
+    ...listHearings(findings).flatMap(listPeopleHeard),
+    ...listIdsInMinutes(findings.meeting),
+  ]);
   return Object.fromEntries(Object.entries(labels).filter(([id]) => needed.has(id)));
 }

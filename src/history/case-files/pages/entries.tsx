@@ -20,6 +20,7 @@ const QUOTED: Readonly<Record<string, string>> = {
   DifferenceExplained: 'explanation',
   CorrectionMade: 'reason',
   OfferAccepted: 'reason',
+  ItemNoted: 'note',
 };
 
 interface Telling {

@@ -28,7 +28,8 @@ export function CaseFileOfferPage({ visit, subject, title, hasBallots, hasEviden
       </Headline>
       <Section title={title}>
         <p>
-          {mayDisclose ? words.mayInclude : words.anonymous} {!mayDisclose && isDisputed && words.partiesOnly}{' '}
+          {mayDisclose ? words[subject.kind === 'meeting' ? 'ofMeeting' : 'mayInclude'] : words.anonymous}{' '}
+          {!mayDisclose && isDisputed && words.partiesOnly}{' '}
           {hasBallots && (mayDisclose ? words.namedBallots : words.ballots)}
         </p>
         {mayDisclose && hasEvidence && <p>{words.evidence({ size: formatFileSize(visit, MAX_FILE_BYTES) })}</p>}

@@ -16,7 +16,8 @@ import { formatNonBreakingLotNumber } from '#custody/lots/pages/naming.ts';
 import { isPositive, subtract, type Quantity } from '#kernel';
 import { Formats } from '#web/formats.ts';
 import { wordsIn } from '#site/words.ts';
-import { tellAccount, type Chapter } from './account.ts';
+import { tellAccount, type Chapter, type Telling } from './account.ts';
+import { tellMeeting } from './meeting.ts';
 import { capitalise, CaseFileNames } from './names.ts';
 
 export interface Report {
@@ -54,12 +55,12 @@ class CaseFileReportBuilder {
   build(): Report {
     const { all, words, say, summary, names } = this;
     const { title, at, position, shown, hidden, findings, disclosed, wording } = summary;
-    const { votes = [], lot, handover, refusal, rulings = [] } = findings;
+    const { votes = [], lot, handover, refusal, rulings = [], meeting } = findings;
     const parts: Lines[] = [
       { checked: [words.checked.signed, words.checked.entries({ count: shown, formatted: say.number(shown) })] },
-      { word: [disclosed && words.word.disclosed] },
+      { word: [disclosed && words.word[meeting ? 'objections' : 'disclosed']] },
       { word: [words.word.complete, words.word.actors, words.word.inEffect] },
-      { word: [wording ? words.word.wording : words.word.names] },
+      { word: [meeting ? words.word.members : wording ? words.word.wording : words.word.names] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
       lot ? this.describeLot(lot) : {},
       { outcome: [handover && this.tellHandover(handover)] },
@@ -67,37 +68,49 @@ class CaseFileReportBuilder {
       refusal ? this.describeRefusal(refusal) : {},
       ...votes.map((one) => this.describeVote(one)),
       ...rulings.map((one) => this.describeRuling(one)),
-      { notShown: [words.notShown.truth, words.notShown.oneHistory] },
-      disclosed?.evidence
-        ? this.describeEvidence(disclosed.evidence)
-        : { notShown: [words.notShown[disclosed ? 'otherPersonal' : 'personal']] },
+      meeting ? this.describeMeeting() : this.describeLimits(),
       { notShown: [words.notShown.later] },
       { notShown: [hidden > 0 && words.notShown.hidden({ count: hidden, formatted: say.number(hidden) })] },
     ];
     const collectLines = (list: keyof Lines): string[] =>
       parts.flatMap((part) => part[list] ?? []).filter((line) => typeof line === 'string');
-    const account = tellAccount(
-      {
-        summary,
-        words: all,
-        say,
-        names,
-        formatAmount: (quantity) => this.formatAmount(quantity),
-        tellHandover: (found) => this.tellHandover(found),
-      },
-      collectLines('outcome').map(capitalise),
-    );
+    const telling: Telling = {
+      summary,
+      words: all,
+      say,
+      names,
+      formatAmount: (quantity) => this.formatAmount(quantity),
+      tellHandover: (found) => this.tellHandover(found),
+    };
+    const account = meeting
+      ? tellMeeting(telling, meeting)
+      : tellAccount(telling, collectLines('outcome').map(capitalise));
     return {
       title,
       asOf: words.asOf({ moment: `${say.full(at)}, ${say.time(at)}`, position: say.number(position) }),
       account,
       outcome: account
-        .flatMap(({ paragraphs }) => paragraphs)
+        // Minutes make no sense without their headings.
+        .flatMap(({ heading, paragraphs }) => (meeting ? [heading, ...paragraphs] : paragraphs))
         .map((one) => (typeof one === 'string' ? one : all.people.said({ text: one.quote }))),
       checked: [...new Set(collectLines('checked'))],
       word: [...new Set(collectLines('word'))],
       notShown: collectLines('notShown'),
     };
+  }
+
+  private describeLimits(): Lines {
+    const [{ notShown }, { disclosed }] = [this.words, this.summary];
+    const evidence = disclosed?.evidence
+      ? this.describeEvidence(disclosed.evidence)
+      : { notShown: [notShown[disclosed ? 'otherPersonal' : 'personal']] };
+    return { ...evidence, notShown: [notShown.truth, notShown.oneHistory, ...(evidence.notShown ?? [])] };
+  }
+
+  private describeMeeting(): Lines {
+    const { checked, notShown } = this.words;
+    const personal = notShown[this.summary.disclosed ? 'withheld' : 'objections'];
+    return { checked: [checked.minutes], notShown: [notShown.minutes, notShown.oneHistory, personal] };
   }
 
   private describeVote({ time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {

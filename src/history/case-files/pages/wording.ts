@@ -63,9 +63,10 @@ async function describeMatter(visit: Visit, things: RecordNames, { findings }: S
 export async function buildCaseFileTitle(visit: Visit, { kind, id }: Subject, selection: Selection): Promise<string> {
   const { titles } = visit.words.caseFiles;
   const things = await RecordNames.of(visit);
-  const [{ refusal }, [opening]] = [selection.findings, listOpenings(selection)];
+  const [{ refusal, meeting }, [opening]] = [selection.findings, listOpenings(selection)];
   if (kind === 'vote')
     return titles.vote({ proposal: things.proposalLink(id, selection.findings.votes?.at(-1)?.position)?.text ?? '' });
+  if (meeting) return titles.meeting({ title: meeting.text.title, day: visit.say.dayAndYear(meeting.text.beginsAt) });
   if (kind === 'case' && opening)
     return titles.case({ matter: await describeMatter(visit, things, selection, opening) });
   if (refusal) return describeRefusal(visit, things, refusal);

@@ -12,8 +12,10 @@ import {
   type Selection,
   type Subject,
 } from '../index.ts';
+import { communityView } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { timingOf } from '#custody';
+import { countMembers } from '#governance';
 import {
   compressFile,
   Inquiries,
@@ -70,7 +72,10 @@ export class CaseFileWriter {
     download: Download,
   ): Promise<CompressedFile> {
     const { position, say, words } = reader;
-    const { entries, hidden, stated, findings } = selection;
+    const { entries, hidden, findings } = selection;
+    const began = findings.meeting?.text.called && findings.meeting.text.began;
+    const then = began === undefined ? undefined : await reader.atPosition(began).read(communityView);
+    const stated = { ...selection.stated, ...(then && { members: countMembers(then) }) };
     const asking = { by: reader.viewer.person ?? 'case-files', asOf: position };
     const labels = labelPeople(reader, selection, await this.inquiries.answer(caseFileRoster, subject, asking));
     const names = collectNames(reader, await RecordNames.of(reader), findings);

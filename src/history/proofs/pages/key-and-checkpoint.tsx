@@ -1,4 +1,4 @@
-// Shows the community's public key and checkpoint, on pages and in printed minutes.
+// Shows the community's public key and checkpoint.
 import { formatPublicKey } from '../index.ts';
 import type { Proofs } from '../proofs.service.ts';
 import type { Visit } from '#web/visit.ts';
@@ -27,20 +27,3 @@ export const CopyableText = ({ children }: { readonly children: string }) => (
     {children}
   </pre>
 );
-
-/**
- * The key and checkpoint for printed documents. With a paper copy, people can tell if whoever runs the service later
- * changes the key or the history.
- */
-export function PrintedKeyAndCheckpoint({ visit, seal }: { readonly visit: Visit; readonly seal: KeyAndCheckpoint }) {
-  const { proofs: words } = visit.words;
-  return (
-    <div class="on-paper printed-seal">
-      <h2>{words.key}</h2>
-      <CopyableText>{seal.key}</CopyableText>
-      <h2>{words.checkpoint({ entries: visit.say.number(visit.position) })}</h2>
-      <CopyableText>{seal.checkpoint}</CopyableText>
-      <p>{words.onPaper({ address: `${seal.site}/record/key?asOf=${visit.position}` })}</p>
-    </div>
-  );
-}

@@ -64,9 +64,12 @@ test('an agreement is in the minutes, under Decided, in search and on the Today 
   await town.passes({ days: 2 });
   await zara.send(`${first}/opening`);
   const terms = { text: 'Copy the shed keys', who: maraId, due: local(4).slice(0, 10) };
-  expect((await fill(zara, `${first}/agreements?item=1`, terms)).location).toBe(`${first}#item-1`);
+  const [{ id }] = JSON.parse(await fetchText(first)).agenda;
+  expect((await fill(zara, `${first}/agreements?item=${id}`, terms)).location).toBe(`${first}#item-${id}`);
   agreement = linkIn((await zara.open(first)).html, 'agreements', 'Copy the shed keys');
-  expect(await textOf(mara, `${first}/minutes`)).toMatch(/keys<\/b> We agreed: Copy the shed keys Mara, by \w+day/);
+  expect(await textOf(mara, `${first}/minutes`)).toMatch(
+    /keys<\/b> We agreed: Copy the shed keys responsible: Mara, by \d+ March 2147/,
+  );
   expect(await textOf(mara, '/proposals?show=decided')).toMatch(/Agreed at meetings .*Copy the shed keys/);
   expect(await textOf(mara, '/search?q=shed')).toContain('Minutes not yet approved');
   expect(await textOf(mara, '/')).toMatch(/Yours to do: Copy the shed keys By \w+day/);
@@ -101,7 +104,7 @@ test('closing a meeting calls the next, at the regular time and place, with what
 test('minutes that were corrected after a member opened them are not approved unread', async () => {
   await town.passes({ days: 8 });
   await zara.send(`${second}/opening`);
-  expect(await textOf(mara, second)).toContain('Once you have checked in');
+  expect(await textOf(mara, second)).toContain('once two members have checked themselves in');
   await mara.send(`${second}/presence`);
   const stale = fieldsOn((await mara.open(second)).html, `${first}/approval`);
   const twice = linkIn((await zara.open(first)).html, 'agreements', 'Entered twice');
@@ -109,14 +112,18 @@ test('minutes that were corrected after a member opened them are not approved un
   await fill(zara, `${first}${agreement}/correction`, { text: 'Copy the gate keys' });
   const { status, text } = await mara.send(`${first}/approval`, stale);
   expect([status, text]).toEqual([409, expect.stringContaining('Read them again before you confirm.')]);
-  expect(text).toMatch(/2 corrections .*Struck out “Entered twice” .*Changed “Copy the shed keys · Mara/);
+  expect(text).toMatch(
+    /gate keys .*Changed by Zara on .*Before, it read: “Copy the shed keys \(responsible: Mara.*Struck out: Entered twice Struck out by Zara on/,
+  );
 });
 
 test('approved minutes say so, on the page and in Markdown, and can no longer be corrected', async () => {
   expect(await textOf(zara, second)).toContain('You wrote them');
   expect((await fill(mara, second, {}, `${first}/approval`)).location).toBe(second);
   expect(await textOf(mara, agreement)).toContain('approved the minutes, as Mara confirmed.');
-  expect(await fetchText(`${first}/minutes`)).toMatch(/- Approved at “Weekly” on [^]*## Agreed[^]*gate keys \(by /);
+  expect(await fetchText(`${first}/minutes`)).toMatch(
+    /We agreed: Copy the gate keys \(responsible: a member, by [^]*- Approved at “Weekly” on /,
+  );
   expect(await textOf(zara, `${first}${agreement}/correction`)).toContain('These minutes are approved');
   expect(await textOf(zara, first)).not.toContain('We agreed …');
 });
@@ -132,11 +139,9 @@ test('an earlier meeting is marked as entered afterwards, exists only from then,
   const position = await town.head();
   const filled = { heldOn: '1968-05-03', title: 'The first', agreements: 'No dogs\r\n\r\nNo smoking' };
   const path = (await fill(zara, '/sessions/past', filled)).location ?? '';
-  expect(await textOf(mara, path)).toMatch(
-    /3 May 1968 Entered afterwards on .*, by Zara\. .*No dogs Make it a protocol/,
-  );
+  expect(await textOf(mara, path)).toMatch(/3 May 1968 Entered afterwards on .*, by Zara\. .*We agreed: No dogs/);
   expect(await textOf(mara, '/record')).toMatch(/The first” afterwards\. It was held on Friday 3 May 1968/);
-  expect(await fetchText(path)).toMatch(/Held: 1968-05-03\n- Entered afterwards: /);
+  expect(await fetchText(path)).toMatch(/Held: 3 May 1968\n[^]*- Entered afterwards on /);
   expect((await mara.open(`${path}?asOf=${position}`)).status).toBe(404);
   expect(await fetchText('/calendar')).not.toContain('The first');
 });
@@ -154,7 +159,9 @@ test('an agreement says that it was replaced once the later minutes are approved
   const old = linkIn((await mara.open('/agreements')).html, 'agreements', 'No dogs');
   expect(await textOf(zara, `${second}/agreements`)).toContain('3 May 1968: No dogs');
   await fill(zara, `${second}/agreements`, { text: 'Dogs on a lead', replaces: old.slice(-36) });
-  expect(await textOf(zara, `${second}/close`)).toContain('the minutes will not list you');
+  expect(await textOf(await browserOf(town.service, town.oren.id), `${second}/close`)).toContain(
+    'the minutes will not list you',
+  );
   await zara.send(`${second}/close`);
   expect(await textOf(mara, old)).not.toContain('Dogs on a lead');
   const third = linkIn((await zara.open(second)).html, 'sessions', 'The following meeting');
@@ -162,6 +169,9 @@ test('an agreement says that it was replaced once the later minutes are approved
   await zara.send(`${third}/opening`);
   await mara.send(`${third}/presence`);
   await fill(mara, third, {}, `${second}/approval`);
+  expect(await textOf(mara, `/sessions/${JSON.parse(await fetchText(old)).session}/minutes`)).toMatch(
+    /Since then No dogs Replaced by a later agreement on/,
+  );
   expect(await textOf(mara, old)).toMatch(/Replaced .*It was replaced by Dogs on a lead/);
 });
 

@@ -119,9 +119,9 @@ describe('an ordinary session', () => {
     expect(calendar).toContain(`DTEND:${end.replace(/[-:]|\.\d+/g, '')}`);
   });
 
-  test('gives members a text for the chat, with its time, place and link', async () => {
+  test('gives members a text for the chat, with its time, place, agenda and link', async () => {
     const message = new RegExp(
-      `Please come to “Spring council”. .*\\d\\d:\\d\\d \\(\\w+ time\\) Main hall ${town.service.url}${at}`,
+      `Please come to “Spring council”. .*\\d\\d:\\d\\d \\(\\w+ time\\) Main hall Agenda: 1. .* 3. # 12 of last year ${town.service.url}${at}`,
     );
     expect((await (member as Browser).open(at)).text).toMatch(message);
     expect((await (passer as Browser).open(at)).text).not.toMatch(message);
@@ -129,7 +129,7 @@ describe('an ordinary session', () => {
 
   test('lets a steward change its agenda, but no other member', async () => {
     const { html } = await (steward as Browser).open(`${at}/agenda/revision`);
-    expect(html).toContain('- 5 % on the waste fee\n# 12 of last year</textarea>');
+    expect(html).toMatch(/value="- 5 % on the waste fee".*value="# 12 of last year"/);
     expect((await (member as Browser).open(`${at}/agenda/revision`)).text).toContain(
       'Only stewards can change the agenda',
     );
@@ -150,11 +150,12 @@ describe('an ordinary session', () => {
     expect((await (member as Browser).send(`${at}/presence`)).location).toBe(at);
     expect((await (member as Browser).open(at)).text).toContain('You are checked in.');
     expect((await (steward as Browser).send(`${at}/opening`)).location).toBe(at);
-    expect(
-      (await (steward as Browser).send(`${at}/notes`, { 'item:number': '4', note: 'Oren brings it.' })).location,
-    ).toBe(`${at}#item-4`);
+    const itemId = (await town.anybody.reads(at)).body.agenda[3].id;
+    expect((await (steward as Browser).send(`${at}/notes`, { itemId, note: 'Oren brings it.' })).location).toBe(
+      `${at}#item-${itemId}`,
+    );
     const { text } = await (passer as Browser).open(at);
-    expect(text).toContain('1 person has checked in.');
+    expect(text).toContain('2 people have checked in.');
     expect(text).toContain('Soup Oren brings it.');
     expect(text).not.toContain('Note the outcome');
   });
@@ -168,11 +169,10 @@ describe('an ordinary session', () => {
       await (member as Browser).open(`${at}/minutes`),
       await (passer as Browser).open(`${at}/minutes`),
     ];
-    expect(own.text).toContain('One member was there. Mara');
-    expect(others.text).toContain('One member was there.');
+    expect(own.text).toContain('2 of 4 members were present: Mara, Zara.');
+    expect(others.text).toContain('2 of 4 members were present.');
     expect(others.text).not.toContain('Mara');
-    expect(others.text).toMatch(/public key biolithic\/\S+ Checkpoint at entry (\d+) biolithic\/\S+ \1 /);
-    expect(others.text).toMatch(/Minutes taken by .*\/minutes, as of entry \d+ in the record/);
+    expect(others.text).toMatch(/Minutes taken by .*\/minutes, as of entry \d+ in the record Key: biolithic\/\S+/);
     expect((await (passer as Browser).open('/sessions')).text).toMatch(/Past meetings Spring council .* Minutes/);
     expect((await (member as Browser).open(at)).html).not.toContain('<form method="post"');
   });

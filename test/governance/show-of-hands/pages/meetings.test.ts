@@ -169,7 +169,7 @@ describe('a show of hands', () => {
     expect((await iva.send(`${at}/hands`, count(3, 1, [...founders(), mara]))).text).toContain('is not on the roll');
 
     await zara.send(`${session}/attendance`, ticks('before', [mara], ':boolean'));
-    expect((await zara.open(`${session}/minutes`)).text).toContain('Three members were there. Iva, Oren');
+    expect((await zara.open(`${session}/minutes`)).text).toContain('3 of 3 members were present: Iva, Oren, Zara.');
     expect((await zara.send(`${session}/attendance`, { 'present.nobody:boolean': 'true' })).status).toBe(400);
   });
 
@@ -194,7 +194,7 @@ describe('a show of hands', () => {
 
     await town.passes({ days: 2 });
     expect((await oren.open(`${session}/minutes`)).text).toMatch(
-      /Result: passed \(by a show of hands: 3 yes, 0 no, 0 abstentions; 3 present; 3 on the roll\) Tellers: Iva and Zara\..* Enacted/,
+      /Result: passed \(by a show of hands: 3 yes, 0 no, 0 abstentions; 3 present; 3 on the roll\)\. Tellers: Iva, Zara\..* Enacted/,
     );
   });
 

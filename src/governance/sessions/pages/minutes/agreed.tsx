@@ -1,8 +1,8 @@
-// Agreements as they appear in agendas, minutes and lists.
+// Agreements as they appear in lists.
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgreementTerms } from '../../minutes/minutes.events.ts';
-import type { AgreementRow } from '../../minutes/minutes.queries.ts';
+import { withStanding, type AgreementRow } from '../../minutes/minutes.queries.ts';
 import { termsOf } from '../../minutes/minutes.rows.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
 
@@ -23,27 +23,18 @@ export const AgreementBadge = ({ visit, row: { state } }: { readonly visit: Visi
     </Badge>
   );
 
-/** The agreements under an agenda item. */
-export const Agreed = ({ visit, rows }: { readonly visit: Visit; readonly rows: readonly AgreementRow[] }) => (
-  <>
-    {rows.map((row) => (
-      <p class="noted agreed">
-        <b>{visit.words.minutes.agreed}</b> <a href={visit.to(`/agreements/${row.key}`)}>{row.text}</a>{' '}
-        <span>{[describeTask(visit, termsOf(row)), describeState(visit, row)].filter(Boolean).join(' · ')}</span>
-      </p>
-    ))}
-  </>
-);
-
-/** The day of an agreement's session, and whether that was entered afterwards or its minutes wait for approval. */
+/** The day of an agreement's session, and whatever else a reader needs to weigh it. */
 export function describeOrigin({ say, words }: Visit, tables: SessionTables, row: AgreementRow): string[] {
-  const { enteredAt } = tables.session.require(row.session);
-  const { agreedOn, enteredOn, notApproved } = words.minutes;
+  const { enteredAt, changedAt, approvedIn, approvalLacks } = withStanding(tables, row);
+  const { agreedOn, enteredOn, changedOn, notApproved, fallsShort, isObjectedTo } = words.minutes;
   return [
     agreedOn({ day: say.day(row.agreedAt) }),
-    ...(enteredAt === null ? [] : [enteredOn({ day: say.day(enteredAt) })]),
-    ...(tables.minutes.require(row.session).state === 'approved' ? [] : [notApproved]),
-  ];
+    enteredAt !== null && enteredOn({ day: say.day(enteredAt) }),
+    changedAt !== null && changedOn({ day: say.day(changedAt) }),
+    approvedIn === null && notApproved,
+    approvalLacks.length > 0 && fallsShort,
+    tables.objection.count({ agreement: row.key }) > 0 && isObjectedTo,
+  ].filter((one) => one !== false);
 }
 
 interface ListProps {

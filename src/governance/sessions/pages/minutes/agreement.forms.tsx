@@ -1,5 +1,5 @@
 // The forms for recording, correcting and striking out an agreement, and for entering a past session.
-import { IsInt, IsUUID } from 'class-validator';
+import { IsUUID } from 'class-validator';
 import { notFound } from '#http';
 import { defined } from '#kernel';
 import { IsText, Optional, PublicText, IsLines, nonEmptyLinesOf } from '#validation';
@@ -19,6 +19,7 @@ import {
   StatedAgreement,
   StrikeAgreement,
 } from '../../minutes/minutes.commands.ts';
+import { textOf } from '../../minutes/minutes.queries.ts';
 import { termsOf } from '../../minutes/minutes.rows.ts';
 import { MAX_AGREEMENTS } from '../../minutes/minutes.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
@@ -32,8 +33,8 @@ class FilledAgreement extends StatedAgreement {
 
 class FilledNewAgreement extends FilledAgreement {
   @Optional()
-  @IsInt()
-  readonly item?: number;
+  @IsUUID()
+  readonly itemId?: string;
 }
 
 class FilledCorrection extends FilledAgreement {
@@ -59,12 +60,12 @@ async function loadAgreement(visit: Visit) {
 /** The session, and the item that the agreement comes under, if any. */
 async function loadItem(visit: Visit) {
   const subject = await loadSession(visit);
-  const item = Number(visit.submittedField('hidden.item:number') ?? visit.query['item']);
-  const listed = subject.row.agenda[item - 1];
+  const itemId = visit.submittedField('hidden.itemId') ?? visit.query['item'];
+  const listed = textOf(subject.tables, subject.row.key).items.find(({ id }) => id === itemId);
   const details = listed && 'words' in listed && (
     <p class="soft">{visit.words.minutes.under({ item: listed.words })}</p>
   );
-  return { ...subject, details, item: listed && item };
+  return { ...subject, details, itemId };
 }
 
 type SessionSubject = Awaited<ReturnType<typeof loadSession>>;
@@ -95,13 +96,13 @@ const withEarlierSession = <T extends FilledAgreement>({ replaces, ...filled }: 
 const agreementForm = commandForm(FilledNewAgreement, {
   path: 'sessions/:session/agreements',
   subject: loadItem,
-  hidden: ({ item }) => defined({ item }),
+  hidden: ({ itemId }) => defined({ itemId }),
   text: (words) => words.minutes.record,
   pickers,
   lists: { text: focusedText, due: dayKind },
   sample: () => ({ text: '…' }),
   sends: (filled, { tables }) => Object.assign(new RecordAgreement(), withEarlierSession(filled, tables)),
-  next: ({ session, item }) => `/sessions/${session}#item-${item ?? 'other'}`,
+  next: ({ session, itemId }) => `/sessions/${session}#item-${itemId ?? 'other'}`,
 });
 
 const correctionForm = commandForm(FilledCorrection, {

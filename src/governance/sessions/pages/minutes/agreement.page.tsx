@@ -10,13 +10,15 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { AgreementRow } from '../../minutes/minutes.queries.ts';
+import { writtenOf, type AgreementRow } from '../../minutes/minutes.queries.ts';
 import { termsOf } from '../../minutes/minutes.rows.ts';
+import { describeChange, describeObjections } from '../../paper/outcomes.ts';
 import { mayWriteMinutes } from '../../possible.ts';
 import type { SessionTables } from '../../sessions.queries.ts';
 import { sessionsView } from '../../sessions.view.ts';
 import { AgreementBadge, AgreementList, describeTask } from './agreed.tsx';
-import { ApprovalStatus, EnteredAfterwards, mayTick } from './approval.tsx';
+import { ApprovalStatus, mayTick } from './approval.tsx';
+import { Lines, voiceOf } from './lines.tsx';
 
 const MAX_UNDER_DECIDED = 5;
 
@@ -61,6 +63,9 @@ function AgreementActions({ visit, tables, row }: Props & { readonly row: Agreem
           {words.correct.title}
         </ButtonLink>
       )}
+      <ButtonLink variant="secondary" href={`/sessions/${session}/objections?agreement=${key}`}>
+        {words.object.act}
+      </ButtonLink>
       <More visit={visit}>
         {state === 'done' && mayTick(visit, row) && (
           <ActionButton {...tick(false)} variant="link">
@@ -74,7 +79,7 @@ function AgreementActions({ visit, tables, row }: Props & { readonly row: Agreem
 }
 
 /** Only a vote makes a protocol, so this opens a proposal with the agreement's words. */
-export const ProtocolLink = ({ visit, row }: { readonly visit: Visit; readonly row: AgreementRow }) => (
+const ProtocolLink = ({ visit, row }: { readonly visit: Visit; readonly row: AgreementRow }) => (
   <ButtonLink variant="secondary" class="no-print" href={`/proposals/new?kind=adopt-protocol&agreement=${row.key}`}>
     {visit.words.minutes.toProtocol}
   </ButtonLink>
@@ -85,6 +90,14 @@ export function AgreementPage({ visit, tables, row }: Props & { readonly row: Ag
   const words = visit.words.minutes;
   const session = tables.session.require(row.session);
   const [first, rest] = words.headline({ day: say.day(row.agreedAt) });
+  const [voice, { text, objections }] = [voiceOf(visit), writtenOf(tables, row.session)];
+  const marks = [
+    ...text.changes.filter(({ subject }) => subject === row.key).map((one) => describeChange(voice, one, true)),
+    ...describeObjections(
+      voice,
+      objections.filter(({ agreement }) => agreement === row.key),
+    ),
+  ];
   return (
     <div class="slim">
       <p class="when">
@@ -100,6 +113,7 @@ export function AgreementPage({ visit, tables, row }: Props & { readonly row: Ag
           {describeTask(visit, termsOf(row))} <AgreementBadge visit={visit} row={row} />
         </p>
       )}
+      <Lines visit={visit} session={row.session} lines={marks} />
       {visit.viewer.member && !visit.isPast && (
         <div class="acts">
           <AgreementActions visit={visit} tables={tables} row={row} />
@@ -107,7 +121,9 @@ export function AgreementPage({ visit, tables, row }: Props & { readonly row: Ag
       )}
       <section class="lead">
         <p>{words.notEnforced}</p>
-        <EnteredAfterwards visit={visit} row={session} />
+        {text.entered && (
+          <p>{words.enteredBy({ day: say.dayAndYear(text.entered.time), name: visit.name(text.entered.by) })}</p>
+        )}
         <ApprovalStatus visit={visit} tables={tables} session={session.key} />
       </section>
       <Replacement visit={visit} tables={tables} row={row} />

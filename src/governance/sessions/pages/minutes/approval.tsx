@@ -1,14 +1,28 @@
-// What a session starts with: the earlier minutes, their approval, and what is still to do.
+// What a session starts with: the earlier minutes, their approval, the objections to them, and what is still to do.
+import { hasLeft } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { minutesBefore, type AgreementRow, type EarlierMinutes } from '../../minutes/minutes.queries.ts';
+import {
+  minutesBefore,
+  textOf,
+  toObjection,
+  type AgreementRow,
+  type EarlierMinutes,
+} from '../../minutes/minutes.queries.ts';
 import { termsOf } from '../../minutes/minutes.rows.ts';
+import { approvingOf, listShortfalls } from '../../minutes/shortfall.ts';
+import { heldAtOf } from '../../minutes/text.ts';
+import { describeObjections } from '../../paper/outcomes.ts';
+import { describeShortfalls } from '../../paper/paper.ts';
 import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { describeTask } from './agreed.tsx';
+import { Lines, voiceOf } from './lines.tsx';
 
 const MAX_TO_DO = 30;
+const MAX_OBJECTIONS = 30;
 
 interface Props {
   readonly visit: Visit;
@@ -18,19 +32,17 @@ interface Props {
 export const mayTick = ({ viewer, isPast }: Visit, { who }: AgreementRow): boolean =>
   !isPast && viewer.member && (who === viewer.person || viewer.roles.includes('steward'));
 
-export const EnteredAfterwards = ({ visit, row }: { readonly visit: Visit; readonly row: SessionRow }) =>
-  row.enteredAt === null ? null : (
-    <p>
-      {visit.words.minutes.enteredBy({ day: visit.say.dayAndYear(row.enteredAt), name: visit.name(row.convenedBy) })}
-    </p>
-  );
-
 export function ApprovalStatus({ visit, tables, session }: Props & { readonly session: string }) {
   const words = visit.words.minutes.approval;
-  const { approvedIn, approvedBy } = tables.minutes.require(session);
+  const { approvedIn, approvedBy, approvalLacks } = tables.minutes.require(session);
   if (approvedIn === null || approvedBy === null) return <p>{words.waits}</p>;
-  const day = visit.say.day(tables.session.require(approvedIn).beginsAt);
-  return <p>{words.done({ day, name: visit.name(approvedBy) })}</p>;
+  const day = visit.say.day(heldAtOf(textOf(tables, approvedIn)));
+  return (
+    <>
+      <p>{words.done({ day, name: visit.name(approvedBy) })}</p>
+      <Lines visit={visit} session={session} lines={describeShortfalls(voiceOf(visit), approvalLacks)} />
+    </>
+  );
 }
 
 interface LastTimeProps extends Props {
@@ -40,13 +52,18 @@ interface LastTimeProps extends Props {
 }
 
 /** The button that confirms the approval, or why the reader cannot. */
-function Approval({ visit, row, isPresent, minutes }: LastTimeProps & Pick<EarlierMinutes, 'minutes'>) {
+function Approval({ visit, tables, row, isPresent, minutes }: LastTimeProps & Pick<EarlierMinutes, 'minutes'>) {
   const { key, state, revision, writers } = minutes;
-  const { viewer, isPast } = visit;
+  const { viewer, isPast, say } = visit;
   const words = visit.words.minutes.approval;
   if (state !== 'unapproved' || row.state !== 'open' || !viewer.member || isPast) return null;
-  if (writers.includes(viewer.person ?? '')) return <p class="soft no-print">{words.byAnother}</p>;
-  if (!isPresent) return <p class="soft no-print">{words.checkInFirst}</p>;
+  const hint = (text: string) => <p class="soft no-print">{text}</p>;
+  const { checkedIn } = tables.attendance.require(row.key);
+  const lacks = listShortfalls(approvingOf(textOf(tables, key), textOf(tables, row.key), checkedIn), say.timeZone);
+  if (lacks.includes('same-day')) return hint(words.laterDay);
+  if (lacks.includes('too-few')) return hint(words.twoCheckIns);
+  if (writers.includes(viewer.person ?? '')) return hint(words.byAnother);
+  if (!isPresent) return hint(words.checkInFirst);
   return (
     <ActionButton
       action={`/sessions/${key}/approval`}
@@ -59,15 +76,46 @@ function Approval({ visit, row, isPresent, minutes }: LastTimeProps & Pick<Earli
   );
 }
 
+/** Whoever has left would be heard at every meeting for ever, so their objections stay only beside the text. */
+function StandingObjections({ visit, tables, row }: LastTimeProps) {
+  const standing = tables.objection
+    .list({ order: 'newest', limit: MAX_OBJECTIONS })
+    .rows.filter(
+      ({ session, by }) => tables.session.require(session).beginsAt < row.beginsAt && !hasLeft(visit.people, by),
+    );
+  const voice = voiceOf(visit);
+  return standing.length === 0 ? null : (
+    <Section title={visit.words.minutes.object.standing}>
+      <ul class="news">
+        {[...Map.groupBy(standing, ({ session, agreement }) => agreement ?? session).values()].map((all) =>
+          all.slice(0, 1).map(({ session, agreement }) => (
+            <li>
+              <MinutesLink visit={visit} row={tables.session.require(session)} />
+              <UserText>
+                {textOf(tables, session).agreements.find((one) => one.agreement === agreement)?.terms.text}
+              </UserText>
+              <Lines visit={visit} session={session} lines={describeObjections(voice, all.map(toObjection))} />
+            </li>
+          )),
+        )}
+      </ul>
+    </Section>
+  );
+}
+
+const MinutesLink = ({ visit, row }: { readonly visit: Visit; readonly row: SessionRow }) => (
+  <a href={visit.to(`/sessions/${row.key}/minutes`)}>
+    {row.title}, {visit.say.day(row.beginsAt)}
+  </a>
+);
+
 function EarlierMinutesList({ list, ...props }: LastTimeProps & { readonly list: readonly EarlierMinutes[] }) {
   const { visit, tables } = props;
   return (
     <ul class="news last-time">
       {list.map(({ row, minutes }) => (
         <li>
-          <a href={visit.to(`/sessions/${row.key}/minutes`)}>
-            {row.title}, {visit.say.day(row.beginsAt)}
-          </a>
+          <MinutesLink visit={visit} row={row} />
           {minutes.state === 'approved' && <ApprovalStatus visit={visit} tables={tables} session={row.key} />}
           <Approval {...props} minutes={minutes} />
         </li>
@@ -95,6 +143,7 @@ export function LastTime(props: LastTimeProps) {
           )}
         </Section>
       )}
+      <StandingObjections {...props} />
       {toDo.length > 0 && (
         <Section title={words.toDo} id="to-do">
           <List>

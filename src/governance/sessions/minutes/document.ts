@@ -1,0 +1,178 @@
+// Builds a session's minutes from its events. Every copy of them is a rendering of this one value.
+import { defined, type Recorded } from '#kernel';
+import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
+import { evolveAttendee, STRANGER, type Attendee, type AttendeeEvent } from './attendee.ts';
+import type { MinutesEvent } from './minutes.events.ts';
+import { approvingOf, type Approving } from './shortfall.ts';
+import {
+  evolveText,
+  itemsInMinutes,
+  NO_TEXT,
+  titlePositionOf,
+  type MinutesText,
+  type Signed,
+  type Stamp,
+  type TextEvent,
+} from './text.ts';
+import { listVotes, wasPublic, wordingAt, type MinutedVote, type Wording } from './votes.ts';
+
+export type SourceEvent = Recorded<TextEvent | AttendeeEvent | ProposalEvent>;
+
+export interface Objection extends Signed {
+  readonly objection: string;
+  /** Unset if it is to the minutes as a whole. */
+  readonly agreement?: string | undefined;
+  /** Encrypted. */
+  readonly statement: string;
+  readonly withdrawn?: Stamp;
+}
+
+/** What became of an agreement. */
+export interface Sequel extends Stamp {
+  readonly what: 'done' | 'replaced';
+  readonly agreement: string;
+}
+
+/** `title` is that of the other session. */
+type Approval = Approving & { readonly title: string };
+
+export type ProposalTitle = Omit<Wording, 'prose'> & { readonly isPublic: boolean };
+
+export interface Minutes {
+  readonly text: MinutesText;
+  /** The proposals' titles at the session, by the id of their item. */
+  readonly titles: Readonly<Record<string, ProposalTitle>>;
+  readonly present: readonly string[];
+  readonly excused: readonly string[];
+  /** The earlier minutes that this session approved. */
+  readonly approvedHere: readonly Approval[];
+  readonly approval?: Approval & Signed;
+  readonly votes: readonly MinutedVote[];
+  readonly objections: readonly Objection[];
+  readonly sequels: readonly Sequel[];
+}
+
+const ATTENDEE_EVENTS: readonly AttendeeEvent['type'][] = [
+  'CheckedIn',
+  'CheckedOut',
+  'MarkedPresent',
+  'MarkedAbsent',
+  'PresenceConfirmed',
+  'ApologySent',
+  'ApologyWithdrawn',
+  'AttendanceCorrected',
+];
+
+const isOfAttendee = (event: SourceEvent): event is Recorded<AttendeeEvent> =>
+  ATTENDEE_EVENTS.some((type) => type === event.type);
+
+const eventsOfSession = (events: readonly SourceEvent[], session: string) =>
+  events.filter(({ data }) => !('proposal' in data) && data.session === session) as Recorded<
+    TextEvent | AttendeeEvent
+  >[];
+
+export const foldText = (events: readonly SourceEvent[], session: string): MinutesText =>
+  eventsOfSession(events, session).reduce((text, event) => evolveText(text, event as Recorded<TextEvent>), NO_TEXT);
+
+function listAttendees(events: readonly SourceEvent[], { session, opened }: MinutesText, upTo = Infinity) {
+  const attendees = new Map<string, Attendee>();
+  for (const event of eventsOfSession(events, session).filter(isOfAttendee)) {
+    if (event.position > upTo) break;
+    const { person } = event.data;
+    const wasOpened = opened !== undefined && opened.position < event.position;
+    attendees.set(person, evolveAttendee(attendees.get(person) ?? STRANGER, event, wasOpened));
+  }
+  return [...attendees].map(([person, attendee]) => ({ person, ...attendee }));
+}
+
+function describeApproving(events: readonly SourceEvent[], earlier: MinutesText, later: MinutesText): Approving {
+  const attendees = listAttendees(events, later, earlier.approved?.position);
+  return approvingOf(earlier, later, attendees.filter(({ hasCheckedIn }) => hasCheckedIn).length);
+}
+
+const eventsOfType = <T extends MinutesEvent['type']>(events: readonly SourceEvent[], type: T) =>
+  events.filter((event): event is Recorded<Extract<MinutesEvent, { type: T }>> => event.type === type);
+
+function listObjections(own: readonly SourceEvent[]): Objection[] {
+  const withdrawals = new Map(
+    eventsOfType(own, 'MinutesObjectionWithdrawn').map(({ position, time, data }) => [
+      data.objection,
+      { position, time },
+    ]),
+  );
+  return eventsOfType(own, 'MinutesObjectedTo').map(
+    ({ position, time, data: { objection, by, agreement, statement } }) => ({
+      position,
+      time,
+      objection,
+      by,
+      agreement,
+      statement,
+      ...defined({ withdrawn: withdrawals.get(objection) }),
+    }),
+  );
+}
+
+/** An agreement is replaced when the first minutes that replace it are approved. */
+function listSequels(events: readonly SourceEvent[], text: MinutesText): Sequel[] {
+  const own = eventsOfSession(events, text.session);
+  const approvals = eventsOfType(events, 'MinutesApproved').map(({ position, time, data }) => ({
+    position,
+    time,
+    replaced: foldText(events, data.session).agreements.map(({ terms, isStruck }) => !isStruck && terms.replaces),
+  }));
+  return text.agreements.flatMap(({ agreement, isStruck }) => {
+    if (isStruck) return [];
+    const tick = eventsOfType(own, 'AgreementTicked').findLast(({ data }) => data.agreement === agreement);
+    // A task that passes to another member is to do again.
+    const isDone =
+      tick?.data.done &&
+      !text.changes.some(
+        ({ subject, position, before, after }) =>
+          subject === agreement && position > tick.position && before?.who !== after?.who,
+      );
+    const replacing = approvals.find(({ replaced }) => replaced.includes(agreement));
+    const sequel = (what: Sequel['what'], { position, time }: Stamp): Sequel => ({ what, agreement, position, time });
+    return [...(isDone ? [sequel('done', tick)] : []), ...(replacing ? [sequel('replaced', replacing)] : [])];
+  });
+}
+
+function describeProposals(events: readonly SourceEvent[], text: MinutesText): Pick<Minutes, 'titles' | 'votes'> {
+  const ofProposals = events.filter((event): event is Recorded<ProposalEvent> => 'proposal' in event.data);
+  const histories = Map.groupBy(ofProposals, ({ data }) => data.proposal);
+  const items = itemsInMinutes(text).filter((item) => 'proposal' in item);
+  const titles = items.flatMap((item) => {
+    const [history, position] = [histories.get(item.proposal) ?? [], titlePositionOf(text, item) ?? Infinity];
+    const wording = wordingAt(history, position);
+    const isPublic = wasPublic(history, position, text.approved?.position ?? Infinity);
+    return wording ? [[item.id, { title: wording.title, measure: wording.measure, isPublic }] as const] : [];
+  });
+  const onAgenda = new Set(items.map(({ proposal }) => proposal));
+  const votes = [...histories].flatMap(([id, history]) => listVotes(text, id, history, onAgenda.has(id)));
+  return { titles: Object.fromEntries(titles), votes };
+}
+
+/**
+ * Returns undefined if the session has no minutes.
+ * @param events those that `createSourceReader` chooses, in log order
+ */
+export function buildMinutes(events: readonly SourceEvent[], session: string): Minutes | undefined {
+  const text = foldText(events, session);
+  if (text.began === undefined) return undefined;
+  const attendees = listAttendees(events, text);
+  const approvedHere = eventsOfType(events, 'MinutesApproved')
+    .filter(({ data }) => data.approvedIn === session)
+    .map(({ data }) => foldText(events, data.session))
+    .map((earlier) => ({ title: earlier.title, ...describeApproving(events, earlier, text) }));
+  const later = text.approved && foldText(events, text.approved.approvedIn);
+  return {
+    text,
+    present: attendees.filter(({ isListed }) => isListed).map(({ person }) => person),
+    excused: attendees.filter(({ isListed, hasApologised }) => hasApologised && !isListed).map(({ person }) => person),
+    approvedHere,
+    ...(later && { approval: { ...text.approved, title: later.title, ...describeApproving(events, text, later) } }),
+    ...describeProposals(events, text),
+    objections: listObjections(eventsOfSession(events, session)),
+    sequels: listSequels(events, text),
+  };
+}

@@ -1,0 +1,28 @@
+// What pages ask of a meeting before they offer it an approval. The API asks for less, so copies say what was missing.
+import { dayOf } from '#kernel';
+import { heldAtOf, type MinutesText } from './text.ts';
+
+export const SHORTFALLS = ['same-day', 'too-few'] as const;
+export type Shortfall = (typeof SHORTFALLS)[number];
+
+const MIN_CHECKED_IN = 2;
+
+export interface Approving {
+  /** When the minutes' own session was held, in milliseconds. */
+  readonly heldAt: number;
+  /** When the approving session was held. */
+  readonly laterAt: number;
+  /** How many members had checked themselves in there. */
+  readonly checkedIn: number;
+}
+
+export const listShortfalls = ({ heldAt, laterAt, checkedIn }: Approving, timeZone: string): Shortfall[] => [
+  ...(dayOf(laterAt, timeZone) > dayOf(heldAt, timeZone) ? [] : (['same-day'] as const)),
+  ...(checkedIn >= MIN_CHECKED_IN ? [] : (['too-few'] as const)),
+];
+
+export const approvingOf = (earlier: MinutesText, later: MinutesText, checkedIn: number): Approving => ({
+  heldAt: heldAtOf(earlier),
+  laterAt: heldAtOf(later),
+  checkedIn,
+});

@@ -1,0 +1,216 @@
+// What a session's minutes say: its items, notes and agreements, and every change to them. The view keeps this fold's
+// state, and documents and case files fold it from the log, so all of them say the same.
+import { after, defined, ignoreUnknown, instantOf, msOf, type Instant, type Recorded } from '#kernel';
+import { itemIdOf, withId } from '../agenda.ts';
+import type { AgendaItem, SessionEvent, SessionKind } from '../session.events.ts';
+import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
+
+/** A log position, and its time in milliseconds. */
+export interface Stamp {
+  readonly position: number;
+  readonly time: number;
+}
+
+export type Signed = Stamp & { readonly by: string };
+
+export type MinutesItem = AgendaItem & {
+  readonly id: string;
+  /** The log position at which it came on the agenda. */
+  readonly since: number;
+  readonly isTakenOff?: boolean;
+  readonly note?: Stamp & { readonly text: string };
+};
+
+export interface Agreed {
+  readonly agreement: string;
+  /** The id of its item, unless it was agreed outside the agenda. */
+  readonly item?: string;
+  readonly terms: AgreementTerms;
+  readonly isStruck?: true;
+}
+
+/** Without `before`, something was added. Without `after`, it was removed. */
+export interface Change extends Signed {
+  readonly of: 'item' | 'note' | 'agreement' | 'attendance';
+  /** The id of the item, agreement or person. */
+  readonly subject: string;
+  readonly before?: AgreementTerms;
+  readonly after?: AgreementTerms;
+  /** Whether it was made after the session's end. */
+  readonly isLate: boolean;
+}
+
+export interface MinutesText {
+  readonly session: string;
+  readonly kind: SessionKind;
+  readonly title: string;
+  readonly place: string;
+  readonly reasons?: string;
+  readonly beginsAt: Instant;
+  /** Unset for a session that was held without the service. */
+  readonly called?: Signed;
+  readonly moved?: Signed;
+  /** The log position at which the session began. Unset as long as it has no minutes. */
+  readonly began?: number;
+  readonly opened?: Signed;
+  /** Without `by`, its time ran out. */
+  readonly closed?: Stamp & { readonly by?: string };
+  /** Set if the minutes were begun after the session. */
+  readonly entered?: Signed;
+  readonly approved?: Signed & { readonly approvedIn: string };
+  /** The agenda, followed by what was taken off it while the session was open. */
+  readonly items: readonly MinutesItem[];
+  readonly agreements: readonly Agreed[];
+  /** All but what was added during the session. */
+  readonly changes: readonly Change[];
+  readonly revision: number;
+  readonly writers: readonly string[];
+}
+
+export type TextEvent = SessionEvent | MinutesEvent;
+
+export const NO_TEXT: MinutesText = {
+  session: '',
+  kind: 'ordinary',
+  title: '',
+  place: '',
+  beginsAt: instantOf(0),
+  items: [],
+  agreements: [],
+  changes: [],
+  revision: 0,
+  writers: [],
+};
+
+/** Minutes that are entered afterwards say so once. For this long, what is added to them needs no mark of its own. */
+const FIRST_DRAFT = { hours: 3 };
+
+type Written = Stamp & { readonly data: { readonly by: string } };
+
+const signed = ({ position, time, data: { by } }: Written): Signed => ({ position, time, by });
+
+export const heldAtOf = ({ opened, beginsAt }: MinutesText): number => opened?.time ?? msOf(beginsAt);
+
+export const hasOutcome = ({ agreements }: MinutesText, { id, note }: MinutesItem): boolean =>
+  note !== undefined || agreements.some(({ item, isStruck }) => item === id && !isStruck);
+
+/** The agenda, and the items taken off it under which anything was ever written. */
+export const itemsInMinutes = ({ items, agreements }: MinutesText): MinutesItem[] =>
+  items.filter(({ id, isTakenOff, note }) => !isTakenOff || note || agreements.some(({ item }) => item === id));
+
+/** The log position whose title a proposal has in the minutes. Undefined as long as there are none. */
+export const titlePositionOf = ({ began }: MinutesText, { since }: MinutesItem): number | undefined =>
+  began === undefined ? undefined : Math.max(began, since);
+
+function withChange(text: MinutesText, event: Written, change: Omit<Change, keyof Signed | 'isLate'>): MinutesText {
+  const { closed, entered, changes, revision, writers } = text;
+  const { by } = event.data;
+  const isFirstDraft = entered ? instantOf(event.time) < after(instantOf(entered.time), FIRST_DRAFT) : !closed;
+  const isMarked = change.before !== undefined || !isFirstDraft;
+  return {
+    ...text,
+    changes: isMarked ? [...changes, { ...signed(event), ...change, isLate: Boolean(closed ?? entered) }] : changes,
+    revision: revision + 1,
+    writers: writers.includes(by) ? writers : [...writers, by],
+  };
+}
+
+const wordingOf = (item: AgendaItem | undefined) => item && { text: 'words' in item ? item.words : '' };
+
+function reviseAgenda(text: MinutesText, event: Written, agenda: readonly AgendaItem[]): MinutesText {
+  const known = new Map(text.items.map((item) => [item.id, item]));
+  const listed = agenda.map(withId).map((item) => ({
+    since: event.position,
+    ...known.get(item.id),
+    ...item,
+    isTakenOff: false,
+  }));
+  const now = new Map(listed.map((item) => [item.id, item]));
+  const takenOff = text.opened ? text.items.filter(({ id }) => !now.has(id)) : [];
+  let revised: MinutesText = {
+    ...text,
+    items: [...listed, ...takenOff.map((item) => ({ ...item, isTakenOff: true }))],
+  };
+  for (const item of known.values()) {
+    const [before, later] = [wordingOf(item), wordingOf(now.get(item.id))];
+    const isChanged = later ? later.text !== before?.text : !item.isTakenOff;
+    if (isChanged && hasOutcome(text, item))
+      revised = withChange(revised, event, { of: 'item', subject: item.id, ...defined({ before, after: later }) });
+  }
+  return revised;
+}
+
+function noteItem(text: MinutesText, event: Written, subject: string, note: string): MinutesText {
+  const before = text.items.find(({ id }) => id === subject)?.note?.text;
+  if (before === note) return text;
+  const { position, time } = event;
+  const items = text.items.map((one) => (one.id === subject ? { ...one, note: { position, time, text: note } } : one));
+  const earlier = before !== undefined && { before: { text: before } };
+  return withChange({ ...text, items }, event, { of: 'note', subject, ...earlier, after: { text: note } });
+}
+
+const termsIn = ({ text, who, due, replaces }: AgreementTerms): AgreementTerms => ({
+  text,
+  ...defined({ who, due, replaces }),
+});
+
+/** Without `terms`, the agreement is struck out. */
+function correctAgreement(text: MinutesText, event: Written, subject: string, terms?: AgreementTerms): MinutesText {
+  const before = text.agreements.find(({ agreement }) => agreement === subject)?.terms;
+  const patch = terms ? { terms } : { isStruck: true as const };
+  const agreements = text.agreements.map((one) => (one.agreement === subject ? { ...one, ...patch } : one));
+  return withChange({ ...text, agreements }, event, { of: 'agreement', subject, ...defined({ before, after: terms }) });
+}
+
+/** Takes the events of one session. */
+export function evolveText(text: MinutesText, event: Recorded<TextEvent>): MinutesText {
+  const { position, time } = event;
+  switch (event.type) {
+    case 'SessionConvened': {
+      const { session, kind, title, place, reasons, beginsAt, agenda } = event.data;
+      const called = { session, kind, title, place, ...defined({ reasons }), beginsAt, called: signed(event) };
+      return reviseAgenda({ ...text, ...called }, event, agenda);
+    }
+    case 'PastSessionEntered': {
+      const { session, title, place = '', beginsAt } = event.data;
+      return { ...text, session, title, place, beginsAt, began: position, entered: signed(event) };
+    }
+    case 'SessionMoved':
+      return { ...text, place: event.data.place, beginsAt: event.data.beginsAt, moved: signed(event) };
+    case 'AgendaRevised':
+      return reviseAgenda(text, event, event.data.agenda);
+    case 'SessionOpened':
+      return { ...text, began: position, opened: signed(event) };
+    case 'SessionClosed':
+      return { ...text, closed: { position, time, ...defined({ by: event.data.by }) } };
+    case 'MinutesBegunAfterwards':
+      return { ...text, began: event.data.began, entered: signed(event) };
+    case 'ItemNoted':
+      return noteItem(text, event, itemIdOf(event.data.item), event.data.note);
+    case 'AgreementRecorded': {
+      const { agreement, item } = event.data;
+      const agreed = { agreement, ...(item && { item: itemIdOf(item) }), terms: termsIn(event.data) };
+      const added = { of: 'agreement', subject: agreement, after: agreed.terms } as const;
+      return withChange({ ...text, agreements: [...text.agreements, agreed] }, event, added);
+    }
+    case 'AgreementCorrected':
+      return correctAgreement(text, event, event.data.agreement, termsIn(event.data));
+    case 'AgreementStruck':
+      return correctAgreement(text, event, event.data.agreement);
+    case 'AttendanceCorrected': {
+      const { person: subject, present } = event.data;
+      return withChange(text, event, { of: 'attendance', subject, [present ? 'after' : 'before']: { text: '' } });
+    }
+    case 'MinutesApproved':
+      return { ...text, approved: { ...signed(event), approvedIn: event.data.approvedIn } };
+    case 'SessionCalledOff':
+    case 'RepeatingStopped':
+    case 'SecretaryNamed':
+    case 'AgreementTicked':
+    case 'MinutesObjectedTo':
+    case 'MinutesObjectionWithdrawn':
+      return text;
+    default:
+      return ignoreUnknown(text, event);
+  }
+}

@@ -1,0 +1,108 @@
+// What minutes say about a proposal: its title at the meeting, and its votes.
+import type { Recorded } from '#kernel';
+import { withoutNames } from '../../proposal-state/generated-titles.ts';
+import type { ProposedText } from '../../proposal-state/measure.ts';
+import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
+import type { MinutesText, Stamp } from './text.ts';
+
+const MINUTED_EVENTS = [
+  'ProposalFrozen',
+  'ProposalReturned',
+  'VotingExtended',
+  'ProposalCertified',
+  'ProposalEnacted',
+  'EnactmentFailed',
+  'ProposalNeedsRebase',
+  'ProposalSuperseded',
+  'ProposalExpired',
+  'ProposalAnnulled',
+] as const;
+
+export type MinutedEvent = Extract<ProposalEvent, { type: (typeof MINUTED_EVENTS)[number] }>;
+
+export type Wording = Pick<ProposedText, 'title' | 'prose' | 'measure'>;
+
+export interface Entry extends Stamp {
+  readonly what: MinutedEvent;
+}
+
+export interface MinutedVote {
+  readonly proposal: string;
+  /** The text that was put to the vote. */
+  readonly wording: Wording;
+  readonly entries: readonly Entry[];
+  /** What followed, and is no part of the minutes. */
+  readonly later: readonly Entry[];
+}
+
+type History = readonly Recorded<ProposalEvent>[];
+
+const isMinuted = (event: Recorded<ProposalEvent>): event is Recorded<MinutedEvent> =>
+  MINUTED_EVENTS.some((type) => type === event.type);
+
+const isWording = (event: Recorded<ProposalEvent>) =>
+  event.type === 'ProposalDrafted' || event.type === 'ProposalRevised' || event.type === 'ProposalRebased';
+
+/** Whether the functions here read this event. */
+export const concernsMinutes = (event: Recorded<ProposalEvent>): boolean =>
+  isMinuted(event) || isWording(event) || event.type === 'ProposalAdmitted';
+
+export function wordingAt(history: History, position: number): Wording | undefined {
+  const last = history.filter(isWording).findLast((event) => event.position <= position);
+  if (!last) return undefined;
+  const { title, prose, measure } = last.data;
+  return withoutNames({ title, prose, measure });
+}
+
+/** Whether the wording at `position` had become public by `upTo`. One that was replaced before admission never does. */
+export function wasPublic(history: History, position: number, upTo: number): boolean {
+  const admitted = history.find(({ type }) => type === 'ProposalAdmitted')?.position ?? Infinity;
+  const isReplaced = history.some((one) => isWording(one) && one.position > position && one.position < admitted);
+  return admitted < upTo && !isReplaced;
+}
+
+/** Each round of voting, from its freeze until the next. */
+function splitIntoRounds(history: History): Recorded<MinutedEvent>[][] {
+  const rounds: Recorded<MinutedEvent>[][] = [];
+  for (const event of history.filter(isMinuted))
+    if (event.type === 'ProposalFrozen') rounds.push([event]);
+    else rounds.at(-1)?.push(event);
+  return rounds;
+}
+
+const toEntry = ({ position, time, type, data }: Recorded<MinutedEvent>): Entry => ({
+  position,
+  time,
+  what: { type, data } as MinutedEvent,
+});
+
+/** The log positions between which a session was held. */
+export const spanOf = ({ began = Infinity, opened, closed }: MinutesText): readonly [from: number, to: number] => [
+  began,
+  opened ? (closed?.position ?? Infinity) : began,
+];
+
+/**
+ * The votes that the session held, those that ended while it was open and, for a proposal on its agenda, the last one
+ * called before its end. The minutes follow the session's own votes until they are approved.
+ */
+export function listVotes(text: MinutesText, proposal: string, history: History, isOnAgenda: boolean): MinutedVote[] {
+  const [from, to] = spanOf(text);
+  const rounds = splitIntoRounds(history).filter(([frozen]) => frozen && frozen.position <= to);
+  return rounds.flatMap((round) => {
+    const [frozen] = round;
+    const wording = frozen && wordingAt(history, frozen.position);
+    if (frozen?.type !== 'ProposalFrozen' || !wording) return [];
+    const isOwn = (frozen.data.emergency?.session ?? frozen.data.meeting) === text.session;
+    const isDecidedMeanwhile = round.some(
+      ({ type, position }) => type === 'ProposalCertified' && position > from && position <= to,
+    );
+    if (!isOwn && !isDecidedMeanwhile && !(isOnAgenda && round === rounds.at(-1))) return [];
+    const last = isOwn ? (text.approved?.position ?? Infinity) : to;
+    const told = round
+      .filter(({ type, position }) => position > from || type === 'ProposalCertified' || type === 'ProposalAnnulled')
+      .map(toEntry);
+    const entries = told.filter(({ position }) => position <= last);
+    return { proposal, wording, entries, later: told.slice(entries.length) };
+  });
+}

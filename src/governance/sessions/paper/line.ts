@@ -1,0 +1,67 @@
+// What minutes are made of once they are put into words, and what the words depend on.
+import { localTimeOf, offsetIfAmbiguous } from '#kernel';
+import { LOCALES, type Language } from '#messages';
+import type { Objection } from '../minutes/document.ts';
+import { paperWordsIn } from './paper.words.ts';
+
+export interface Line {
+  /** A `fact` is the service's sentence, a `quote` is a text that was voted on, and a `struck` agreement is void. */
+  readonly kind: 'fact' | 'note' | 'agreement' | 'struck' | 'quote' | 'result' | 'change' | 'objection';
+  /** Stands before the text. */
+  readonly label?: string;
+  readonly text: string;
+  /** Stands after the text. */
+  readonly detail?: string;
+  /** The part of the text to emphasise. */
+  readonly strong?: string;
+  /** The id of the agreement that the line is about. */
+  readonly agreement?: string | undefined;
+  readonly objection?: Pick<Objection, 'objection' | 'by'>;
+  /** The log position of its entry. */
+  readonly position?: number;
+}
+
+export const fact = (text: string, position?: number): Line => ({
+  kind: 'fact',
+  text,
+  ...(position !== undefined && { position }),
+});
+
+export const lineAsText = ({ label, text, detail }: Line): string =>
+  [label, text, detail && `(${detail})`].filter(Boolean).join(' ');
+
+export interface Reader {
+  readonly language: Language;
+  readonly timeZone: string;
+  /** Anybody else gets counts instead of names and objections. */
+  readonly isMember: boolean;
+  /** Undefined if the reader may not see the name, or it was erased. */
+  readonly nameOf: (person: string) => string | undefined;
+  readonly statementOf: (objection: Objection) => string | undefined;
+}
+
+/** Dates always have their year, so that minutes read the same whenever they are read. */
+export function createVoice(reader: Reader) {
+  const { language, timeZone, nameOf } = reader;
+  const [words, locale] = [paperWordsIn(language), LOCALES[language]];
+  const day = (time: number): string => new Date(time).toLocaleDateString(locale, { dateStyle: 'long', timeZone });
+  const clock = (time: number): string => localTimeOf(time, timeZone).slice(11) + offsetIfAmbiguous(time, timeZone);
+  return {
+    ...reader,
+    words,
+    day,
+    clock,
+    when: (time: number): string => `${day(time)}, ${clock(time)}`,
+    calendarDay: (date: string): string =>
+      new Date(date).toLocaleDateString(locale, { dateStyle: 'long', timeZone: 'UTC' }),
+    name: (person: string): string => nameOf(person) ?? words.member,
+    /** In alphabetical order, without those whose names the reader lacks. */
+    names: (people: readonly string[]): string =>
+      people
+        .flatMap((person) => nameOf(person) ?? [])
+        .toSorted((a, b) => a.localeCompare(b, locale))
+        .join(', '),
+  };
+}
+
+export type Voice = ReturnType<typeof createVoice>;

@@ -1,0 +1,218 @@
+// Puts minutes into words. The page, the printout, Markdown, the workbook, a shared message and the case file only lay
+// these lines out.
+import { localTimeOf, msOf } from '#kernel';
+import type { Minutes } from '../minutes/document.ts';
+import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
+import { heldAtOf, itemsInMinutes, type MinutesItem, type MinutesText } from '../minutes/text.ts';
+import { fact, type Line, type Voice } from './line.ts';
+import { describeChange, describeObjections, describeOutcome } from './outcomes.ts';
+import { describeEntry, describeVote, withNames } from './results.ts';
+
+export interface Passage {
+  readonly title?: string;
+  /** Its number on the agenda. */
+  readonly number?: number;
+  /** The id of its proposal, if the reader may see that. */
+  readonly proposal?: string;
+  readonly lines: readonly Line[];
+}
+
+export interface Part {
+  /** `objections` and `since` are no part of the approved text. */
+  readonly kind:
+    | 'course'
+    | 'present'
+    | 'last'
+    | 'agenda'
+    | 'besides'
+    | 'approval'
+    | 'corrections'
+    | 'objections'
+    | 'since';
+  readonly heading: string;
+  readonly passages: readonly Passage[];
+}
+
+export interface Paper {
+  readonly title: string;
+  /** When the meeting was held. */
+  readonly held: string;
+  readonly place: string;
+  readonly parts: readonly Part[];
+}
+
+/** `members` is how many the community had when the meeting began. It is unknown for one held without the service. */
+export type CountedMinutes = Minutes & { readonly members?: number | undefined };
+
+/** A meeting that nobody closed has no end time: it only ran out. */
+function describeHeld({ words, day, clock, when }: Voice, text: MinutesText): string {
+  const { called, closed } = text;
+  const start = heldAtOf(text);
+  if (!called) return day(start);
+  if (closed?.by === undefined) return when(start);
+  return words.lasted({
+    start: when(start),
+    end: day(closed.time) === day(start) ? clock(closed.time) : when(closed.time),
+  });
+}
+
+function describeCourse(voice: Voice, text: MinutesText): Line[] {
+  const { words, when, day, nameOf, names } = voice;
+  const { kind, reasons, called, moved, opened, closed, entered, writers, beginsAt } = text;
+  const [opener, closer, written] = [opened && nameOf(opened.by), closed?.by && nameOf(closed.by), names(writers)];
+  const { course } = words;
+  const lines = [
+    called &&
+      fact(
+        course.called({
+          isEmergency: kind === 'emergency',
+          when: when(called.time),
+          name: nameOf(called.by),
+          begins: when(msOf(beginsAt)),
+        }),
+        called.position,
+      ),
+    moved && fact(course.moved({ day: day(moved.time) }), moved.position),
+    reasons && fact(`${words.why}: ${reasons}`),
+    opener && fact(course.opened({ name: opener }), opened?.position),
+    closer && fact(course.closed({ name: closer }), closed?.position),
+    entered && fact(course.entered({ day: day(entered.time), name: nameOf(entered.by) }), entered.position),
+    written && fact(course.written({ names: written })),
+    opened && !closed && fact(course.stillOpen),
+  ];
+  return lines.filter((line) => typeof line === 'object');
+}
+
+/** Saving the list makes one change for each person, which read as one. */
+function describeAttendanceChanges(voice: Voice, { changes }: MinutesText, isLate: boolean): Line[] {
+  const own = changes.filter((one) => one.of === 'attendance' && one.isLate === isLate);
+  const saves = Map.groupBy(own, ({ by, time, after }) => `${by} ${localTimeOf(time, 'UTC')} ${Boolean(after)}`);
+  return [...saves.values()].flatMap((all) =>
+    all.slice(0, 1).map(({ by, time, position, after }): Line => {
+      const people = { count: all.length, names: voice.names(all.map(({ subject }) => subject)) };
+      const text = voice.words.change[after ? 'listed' : 'unlisted']({
+        ...people,
+        when: voice.when(time),
+        name: voice.name(by),
+      });
+      return { kind: 'change', text, position };
+    }),
+  );
+}
+
+function describeAttendance(voice: Voice, { text, present, excused, members }: CountedMinutes): Line[] {
+  const { words, names } = voice;
+  const counted = { count: present.length, names: names(present) };
+  const lines = [
+    members === undefined
+      ? present.length > 0 && fact(words.present(counted))
+      : fact(words.presentOf({ ...counted, members: Math.max(members, present.length) })),
+    excused.length > 0 && fact(words.excused({ count: excused.length, names: names(excused) })),
+  ];
+  return [...lines.filter((line) => line !== false), ...describeAttendanceChanges(voice, text, true)];
+}
+
+export const describeShortfalls = ({ words }: Voice, shortfalls: readonly Shortfall[]): Line[] =>
+  shortfalls.map((one) => ({ kind: 'change', text: words.shortfalls[one] }));
+
+function describeApproval(voice: Voice, { text: { opened, closed }, approval }: Minutes): Line[] {
+  const { words, day, nameOf, timeZone } = voice;
+  if (!approval) return opened && !closed ? [] : [fact(words.unapproved)];
+  const { title, laterAt, by, position } = approval;
+  return [
+    fact(words.approved({ title, day: day(laterAt), name: nameOf(by) }), position),
+    ...describeShortfalls(voice, listShortfalls(approval, timeZone)),
+  ];
+}
+
+export function titleOfItem(voice: Voice, { titles }: Pick<Minutes, 'titles'>, item: MinutesItem) {
+  if ('words' in item) return { title: item.words };
+  const known = titles[item.id];
+  return known && (known.isPublic || voice.isMember)
+    ? { title: withNames(voice, known).title, proposal: item.proposal }
+    : { title: voice.words.unseen };
+}
+
+function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
+  const { text, votes } = minutes;
+  const items = itemsInMinutes(text);
+  const listed = items.map((item, index): Passage => {
+    // Minutes from before 1.1 can have a proposal twice, once for each of its revisions.
+    const isFirst =
+      'proposal' in item && item === items.find((one) => 'proposal' in one && one.proposal === item.proposal);
+    const own = isFirst ? votes.filter(({ proposal }) => proposal === item.proposal) : [];
+    const lines = [
+      ...(item.isTakenOff ? [fact(voice.words.takenOff)] : []),
+      ...describeOutcome(voice, minutes, item),
+      ...own.flatMap((vote) => describeVote(voice, vote, text.began ?? 0)),
+    ];
+    return { ...titleOfItem(voice, minutes, item), ...(!item.isTakenOff && { number: index + 1 }), lines };
+  });
+  const other = describeOutcome(voice, minutes);
+  if (other.length === 0) return listed.length > 0 ? listed : [{ lines: [fact(voice.words.emptyMinutes)] }];
+  return [...listed, { ...(listed.length > 0 && { title: voice.words.other }), lines: other }];
+}
+
+function describeVotesBesides(voice: Voice, { text, votes }: Minutes): Passage[] {
+  const onAgenda = itemsInMinutes(text).flatMap((item) => ('proposal' in item ? item.proposal : []));
+  return votes
+    .filter(({ proposal }) => !onAgenda.includes(proposal))
+    .map((vote) => ({
+      title: withNames(voice, vote.wording).title,
+      proposal: vote.proposal,
+      lines: describeVote(voice, vote, text.began ?? 0),
+    }));
+}
+
+function describeSequels(voice: Voice, { text, sequels, votes }: Minutes): Passage[] {
+  const ofAgreements = text.agreements.map(({ agreement, terms }) => ({
+    title: terms.text,
+    lines: sequels
+      .filter((one) => one.agreement === agreement)
+      .map(({ what, time, position }) => fact(voice.words.sequels[what]({ day: voice.day(time) }), position)),
+  }));
+  const ofVotes = votes.map((vote) => ({
+    title: withNames(voice, vote.wording).title,
+    lines: vote.later.map((entry) => describeEntry(voice, vote, entry)),
+  }));
+  return [...ofAgreements, ...ofVotes];
+}
+
+/** Only a case file asks for the objections that were withdrawn. */
+export function composePaper(voice: Voice, all: CountedMinutes, { withWithdrawn = false } = {}): Paper {
+  const minutes = { ...all, objections: all.objections.filter(({ withdrawn }) => withWithdrawn || !withdrawn) };
+  const { text, approvedHere, objections } = minutes;
+  const { words, day, timeZone } = voice;
+  const last = approvedHere.flatMap((one) => [
+    fact(words.approvedHere({ title: one.title, day: day(one.heldAt) })),
+    ...describeShortfalls(voice, listShortfalls(one, timeZone)),
+  ]);
+  const corrections = [
+    ...text.changes
+      .filter(({ of, isLate }) => of !== 'attendance' && !isLate)
+      .map((one) => describeChange(voice, one, false)),
+    ...describeAttendanceChanges(voice, text, false),
+  ];
+  const general = objections.filter(({ agreement }) => agreement === undefined);
+  const part = (kind: Part['kind'], passages: readonly Passage[]): Part => ({
+    kind,
+    heading: words.parts[kind],
+    passages: passages.filter(({ title, lines }) => lines.length > 0 || (kind === 'agenda' && title)),
+  });
+  const parts = [
+    part('course', [{ lines: describeCourse(voice, text) }]),
+    part('present', [{ lines: describeAttendance(voice, minutes) }]),
+    part('last', [{ lines: last }]),
+    part('agenda', describeAgenda(voice, minutes)),
+    part('besides', describeVotesBesides(voice, minutes)),
+    part('approval', [{ lines: describeApproval(voice, minutes) }]),
+    part('corrections', [{ lines: corrections }]),
+    part('objections', [{ lines: describeObjections(voice, general) }]),
+    part('since', describeSequels(voice, minutes)),
+  ];
+  const { title, place } = text;
+  return { title, held: describeHeld(voice, text), place, parts: parts.filter(({ passages }) => passages.length > 0) };
+}
+
+export const titleOfPassage = ({ number, title }: Passage): string | undefined =>
+  number === undefined ? title : `${number}. ${title}`;

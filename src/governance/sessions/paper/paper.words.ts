@@ -1,0 +1,151 @@
+// The wording of agendas and minutes.
+import { message, translatable } from '#messages';
+import { outcomeWordsIn } from '../../proposal-state/outcome.words.ts';
+import type { MinutedEvent } from '../minutes/votes.ts';
+
+export const paperWordsIn = translatable('papers', {
+  minutes: 'Minutes',
+  session: 'Meeting',
+  emergency: 'Emergency meeting',
+  why: 'Why',
+  /** A proposal that the reader may not see. */
+  unseen: 'A proposal that is not public yet',
+  proposal: 'proposal',
+  text: 'text',
+  position: 'position',
+  of: 'of',
+  by: 'by',
+  begins: 'Begins',
+  ends: 'Ends at the latest',
+  convened: 'Convened',
+  held: 'Held',
+  member: 'a member',
+  lasted: message<{ start: string; end: string }>('{start} to {end}'),
+  parts: {
+    course: 'The meeting',
+    present: 'Present',
+    last: 'The last minutes',
+    agenda: 'Agenda',
+    besides: 'Also decided during the meeting',
+    approval: 'Approval',
+    corrections: 'Corrected during the meeting',
+    objections: 'Objections',
+    since: 'Since then',
+  },
+  course: {
+    called: message<{ isEmergency: boolean; when: string; name: string | undefined; begins: string }>(
+      'Called{isEmergency, select, true { as an emergency meeting} other {}} on {when}{hasName, select, true { by {name}} other {}}, for {begins}.',
+    ),
+    moved: message<{ day: string }>('Its time or place was changed on {day}.'),
+    opened: message<{ name: string }>('Opened by {name}.'),
+    closed: message<{ name: string }>('Closed by {name}.'),
+    entered: message<{ day: string; name: string | undefined }>(
+      'Entered afterwards on {day}{hasName, select, true {, by {name}} other {}}.',
+    ),
+    written: message<{ names: string }>('Minutes taken by {names}.'),
+    stillOpen: 'It is still open. These are the minutes so far.',
+  },
+  present: message<{ count: number; names: string }>(
+    '{count, plural, =1 {1 member was} other {{count} members were}} present{hasNames, select, true {: {names}} other {}}.',
+  ),
+  presentOf: message<{ count: number; members: number; names: string }>(
+    '{count, plural, =0 {Nobody is recorded as present} other {{count} of {members, plural, =1 {1 member} other {{members} members}} {count, plural, =1 {was} other {were}} present}}{hasNames, select, true {: {names}} other {}}.',
+  ),
+  excused: message<{ count: number; names: string }>(
+    '{count, plural, =1 {1 member} other {{count} members}} sent apologies{hasNames, select, true {: {names}} other {}}.',
+  ),
+  approvedHere: message<{ title: string; day: string }>('The minutes of “{title}” on {day} were approved.'),
+  other: 'Anything else',
+  takenOff: 'This item was taken off the agenda during the meeting.',
+  agreed: 'We agreed:',
+  struck: 'Struck out:',
+  doer: message<{ name: string }>('responsible: {name}'),
+  due: message<{ day: string }>('by {day}'),
+  replaces: 'replaces an earlier agreement',
+  change: {
+    added: message<{ when: string; name: string }>('Added by {name} on {when}.'),
+    changed: message<{ when: string; name: string; before: string | undefined; after: string | undefined }>(
+      'Changed by {name} on {when}{hasAfter, select, true {, from “{before}” to “{after}”.} other {. Before, it read: “{before}”}}',
+    ),
+    struck: message<{ when: string; name: string; before: string | undefined }>(
+      'Struck out by {name} on {when}{hasBefore, select, true {: “{before}”} other {.}}',
+    ),
+    takenOff: message<{ when: string; name: string; before: string | undefined }>(
+      'An item was taken off the agenda by {name} on {when}{hasBefore, select, true {: “{before}”} other {.}}',
+    ),
+    listed: message<{ count: number; names: string; when: string; name: string }>(
+      'Added to those present by {name} on {when}: {hasNames, select, true {{names}} other {{count, plural, =1 {1 member} other {{count} members}}}}.',
+    ),
+    unlisted: message<{ count: number; names: string; when: string; name: string }>(
+      'Removed from those present by {name} on {when}: {hasNames, select, true {{names}} other {{count, plural, =1 {1 member} other {{count} members}}}}.',
+    ),
+  },
+  objections: {
+    by: message<{ name: string; day: string }>('<capital>{name}</capital> objected on {day}:'),
+    unread: 'What they wrote is not in this copy.',
+    withdrawn: message<{ day: string }>('withdrawn on {day}'),
+    count: message<{ count: number }>('{count, plural, =1 {1 member objects} other {{count} members object}}.'),
+  },
+  unapproved: 'These minutes are not approved yet.',
+  approved: message<{ title: string; day: string; name: string | undefined }>(
+    'Approved at “{title}” on {day}{hasName, select, true {, confirmed by {name}} other {}}.',
+  ),
+  shortfalls: {
+    'same-day': 'This approval falls short: it was given on the day of the meeting, not at a later one.',
+    'too-few': 'This approval falls short: fewer than two members had checked themselves in when it was given.',
+  },
+  sequels: {
+    done: message<{ day: string }>('Marked as done on {day}.'),
+    replaced: message<{ day: string }>('Replaced by a later agreement on {day}.'),
+  },
+  votedOn: message<{ title: string; isEarlier: boolean }>(
+    '{isEarlier, select, true {Voted on before the meeting} other {Put to the vote}}: “{title}”.',
+  ),
+  quorum: message<{ needed: number; roll: number; cast: number }>(
+    'Quorum: {needed} of {roll} had to vote, not counting abstentions, and {cast} did.',
+  ),
+  turnout: message<{ needed: number; cast: number }>('Counting abstentions, {needed} had to vote, and {cast} did.'),
+  tellers: message<{ names: string }>('Tellers: {names}.'),
+  emptyAgenda: 'Nothing is on the agenda yet.',
+  emptyMinutes: 'Nothing was on the agenda.',
+  /** Shared with the calendar, and translated like the other texts here. */
+  outcome: outcomeWordsIn('en'),
+  counts: {
+    election: message<{ ballots: number; abstain: number; elected?: string | undefined }>(
+      '{ballots, plural, =1 {1 ballot} other {{ballots} ballots}}, {abstain, plural, =1 {1 abstention} other {{abstain} abstentions}}; elected: {hasElected, select, true {{elected}} other {nothing}}',
+    ),
+    plain: message<{ yes: number; no: number; abstain: number }>(
+      '{yes} yes, {no} no, {abstain, plural, =1 {1 abstention} other {{abstain} abstentions}}',
+    ),
+    hands: message<{ counts: string; present: number }>('by a show of hands: {counts}; {present} present'),
+    none: 'nothing was counted',
+  },
+  partlyEnacted: 'Passed, and partly carried out',
+  /** A phrase for each type of event in the minutes. */
+  done: {
+    ProposalFrozen: message<{ isEmergency: boolean }>(
+      '{isEmergency, select, true {Put to the vote of those present} other {Vote called}}',
+    ),
+    ProposalReturned: message<{
+      reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted';
+      present?: number | undefined;
+      eligible?: number | undefined;
+    }>(
+      '{reason, select, TooFewPresent {Not voted on: only {present} of {eligible} were present} NotOpenedInTime {Not voted on: it was not opened in time} NotCounted {Back in discussion: no show of hands was counted} other {Back in discussion}}',
+    ),
+    VotingExtended: message<{ reason: 'LateSwing' | 'Outage' }>(
+      '{reason, select, Outage {Vote extended, because people could not vote for a while} other {Vote extended, because the result changed shortly before the deadline}}',
+    ),
+    ProposalCertified: message<{ outcome: string; counts: string; roll: number }>(
+      'Result: {outcome} ({counts}; {roll} on the roll)',
+    ),
+    ProposalEnacted: message('Enacted'),
+    EnactmentFailed: message<{ cause: string }>('Passed, but could not be carried out: {cause}'),
+    ProposalSuperseded: message('Passed, but another decision had already settled it'),
+    ProposalAnnulled: message('Annulled after a dispute'),
+    ProposalExpired: message('Expired: it did not take effect in time'),
+    ProposalNeedsRebase: message('Passed, but must be rewritten: another decision overtook it'),
+  } satisfies Record<MinutedEvent['type'], unknown>,
+});
+
+export type PaperWords = ReturnType<typeof paperWordsIn>;
