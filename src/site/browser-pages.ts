@@ -65,7 +65,7 @@ export class PlainPages extends BrowserPages {
   }
 
   async sheet(request: FastifyRequest, format: SheetFormat, list: WholeList): Promise<SheetFile> {
-    const asked = { visit: await this.visits.begin(request), list, documents: this.documents };
-    return format === 'xlsx' ? exportAsWorkbook(asked) : exportAsCsv(asked);
+    const visit = await this.visits.begin(request);
+    return format === 'xlsx' ? exportAsWorkbook(visit, list, this.documents) : exportAsCsv(visit, list);
   }
 }

@@ -20,7 +20,10 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     ...['recount', 'outlook', 'tally-over-time', 'delegates', 'preview', 'disputes/:'].map(
       (one) => `/proposals/:/${one}`,
     ),
-    ...['case', 'refusal', 'vote'].flatMap((kind) => [`/case-files/${kind}/:`, `/case-files/${kind}/:/about`]),
+    ...['case', 'meeting', 'refusal', 'vote'].flatMap((kind) => [
+      `/case-files/${kind}/:`,
+      `/case-files/${kind}/:/about`,
+    ]),
     '/sessions/:/minutes',
     '/network/gate',
   ],

@@ -10,7 +10,9 @@
 // `co2e-factors.json.br` has the first CO₂e factors, one of them removed.
 // `event-format-2.json.br` is that log after 1.0.0 first wrote to it.
 // `open-election.json.br` has an election that 1.0.0 called, and one of whose winners has left.
+// `edited-minutes.json.br` has minutes that 1.0.0 wrote and approved while their agenda and a proposal were edited.
 // `event-format-3.json.br` has the first freed ration, and the first election that replaced a board with a seat left empty.
+// `objected-minutes.json.br` has the first items with ids, secretary, apology, corrected attendance and objection.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -24,6 +26,7 @@ import { EVENT_FORMAT, FORMAT_RAISED_TYPE } from '#engine/event-log/event-format
 import { instantOf, msOfDuration, SimulatedClock, VERSION, type Duration } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
+import { Person } from '../support/person.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
@@ -250,7 +253,8 @@ async function openedAsFounder(sample: string, later?: Duration) {
     (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
   const rows = async (path: string) => (await read(path))['rows'] as { key: string; title?: string }[];
   const addParty = (name: string) => done(url, 'POST', '/parties', { token, body: { kind: 'external', name } });
-  return { read, rows, addParty, log };
+  const text = async (path: string) => (await new Person(url, { token: token! }).reads(path, log.head().position)).text;
+  return { read, rows, text, addParty, log };
 }
 
 test('attachments, a loan, corrected texts and a changed charter read as before', async () => {
@@ -347,4 +351,36 @@ test('a freed ration and a partly enacted election read as before', async () => 
   expect((await rows('/proposals'))[0]).toMatchObject({ orders: [{ cause: 'NotAMember' }, made, made, made, made] });
   const { tables } = await service!.service.stores.views.read(accountsView, { waitFor: log.head().position });
   expect([...tables.taking.scan()]).toMatchObject([{ quantity: { amount: '1' } }]);
+});
+
+test('minutes that 1.0 stored have every note, under the item as it stood, and their approval is marked', async () => {
+  const { rows, text } = await openedAsFounder('edited-minutes.json.br');
+  const [, round] = await rows('/sessions');
+  const lines = (await text(`/sessions/${round!.key}/minutes`))
+    .split(/\n+/)
+    .map((line) => line.replace(/ \(position \d+\)$/, ''));
+  expect(lines.slice(lines.indexOf('## Agenda') + 1, -1)).toEqual([
+    '### 1. Buy a kettle',
+    expect.stringContaining('(proposal '),
+    '- Too dear.',
+    '- Everybody is in favour.',
+    '### 2. Cash report',
+    '- No outcome was noted.',
+    '### Cash reprot',
+    '- This item was taken off the agenda by Zara on 2 March 2026, 10:00.',
+    '- 200 euros are missing.',
+    '- We agreed: Count the cash once',
+    '- Changed by Zara on 3 March 2026, 10:00. Before, it read: “Count the cash twice”',
+    '## Approval',
+    '- Approved at “Quick one” on 3 March 2026, confirmed by Oren.',
+    expect.stringContaining('fewer than two members had checked themselves in'),
+  ]);
+});
+
+test('minutes with a secretary, an apology and an objection read as before', async () => {
+  const { rows, text } = await openedAsFounder('objected-minutes.json.br');
+  const [, round] = await rows('/sessions');
+  expect(await text(`/sessions/${round!.key}/minutes`)).toMatch(
+    /taken by Iva.*present: Iva, Zara.*apologies: Oren.*Cash report.*200 euros are missing.*We said twice.*Approved at/s,
+  );
 });

@@ -11,6 +11,9 @@ export const sharing = {
   localTime: message<{ when: string; place: string }>('{when} ({place} time)'),
   nobodyTold: 'Nobody has been told yet, because this service cannot send email.',
   meeting: message<{ title: string }>('Please come to “{title}”.'),
+  fullMinutes: message<{ objections: number }>(
+    '{objections, plural, =0 {The full minutes:} =1 {The full minutes, with one objection:} other {The full minutes, with {objections} objections:}}',
+  ),
   calledOff: message<{ title: string }>('“{title}” is called off.'),
   moved: message<{ title: string }>('“{title}” has a new time or place.'),
   emergency: message<{ title: string }>('Emergency meeting: {title}'),

@@ -10,8 +10,9 @@ import type { AgendaItem, Session } from './session.events.ts';
 
 const ITEMS_WITHOUT_ID = '5d0c1f0e-7a54-5b1e-9c43-2f6f3b8a61d7';
 
-/** Versions before 1.1 gave items no id, and told them apart by their content. */
-export const itemIdOf = (item: AgendaItem): string => item.id ?? derivedId(ITEMS_WITHOUT_ID, contentHash(item));
+/** A proposal's item has the proposal's id. Versions before 1.1 gave none, and told subjects apart by their content. */
+export const itemIdOf = (item: AgendaItem): string =>
+  'proposal' in item ? item.proposal : (item.id ?? derivedId(ITEMS_WITHOUT_ID, contentHash(item)));
 
 export const withId = <T extends AgendaItem>(item: T): T & { readonly id: string } => ({ ...item, id: itemIdOf(item) });
 
@@ -36,8 +37,10 @@ function matchItems(stated: readonly StatedItem[], before: readonly AgendaItem[]
   const named = stated.map(({ id }) => (id === undefined ? undefined : take(id)));
   if (stated.some(({ id }, index) => id !== undefined && !named[index])) return undefined;
   return stated.map(({ words }, index) => {
-    const same = named[index] ? undefined : findItem([...free.values()], words);
-    return { id: newId(`item ${index}`), ...named[index], ...(same && take(itemIdOf(same))), words };
+    const found = named[index] ? undefined : findItem([...free.values()], words);
+    const same = named[index] ?? (found && take(itemIdOf(found)));
+    // A member answers only for their own words.
+    return same?.words === words ? same : { words, id: same?.id ?? newId(`item ${index}`) };
   });
 }
 
@@ -48,17 +51,14 @@ export function buildAgenda(
   { proposals, newId }: { readonly proposals: readonly Proposal[] } & Pick<Act, 'newId'>,
   charter: CharterInForce,
 ): readonly AgendaItem[] | Rejection {
-  const before = [...agenda, ...takenOff];
   const listed: AgendaItem[] = [];
   for (const one of proposals) {
     if (one.status === 'absent') return proposalRejections.NoSuchProposal();
     const fault = kind === 'emergency' && checkForEmergency(one, charter);
     if (fault) return fault;
-    const { proposal, textRevision } = one;
-    const same = before.find((item) => 'proposal' in item && item.proposal === proposal);
-    listed.push({ proposal, textRevision, id: same ? itemIdOf(same) : proposal });
+    listed.push({ proposal: one.proposal, textRevision: one.textRevision, id: one.proposal });
   }
   if (kind === 'emergency' && listed.length === 0) return sessionRejections.NothingToDecide();
-  const items = matchItems(stated, before, newId);
+  const items = matchItems(stated, [...agenda, ...takenOff], newId);
   return items ? [...listed, ...items] : sessionRejections.NoSuchItem();
 }

@@ -3,12 +3,11 @@ import { Injectable } from '@nestjs/common';
 import { communityView, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
 import { Inquiries, NOBODY, notFound, Secrets, Views, type Reading } from '#http';
 import { maySee, type Viewer } from '#kernel';
-import { findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { minutesInquiry } from './minutes/minutes.inquiry.ts';
-import { countMembers } from './minutes/minutes.queries.ts';
+import { countMembers, listAgendaTitles } from './minutes/minutes.queries.ts';
 import { createVoice } from './paper/line.ts';
-import { composePaper, titleOfItem, type CountedMinutes } from './paper/paper.ts';
+import { composePaper, type CountedMinutes } from './paper/paper.ts';
 import { renderAgenda, renderMinutes } from './paper/record.ts';
 import { sessionsView } from './sessions.view.ts';
 
@@ -33,12 +32,9 @@ export class SessionDocuments {
   }
 
   async agendaAsMarkdown(session: string, at: Reading, viewer: Viewer) {
-    const { position, row, community, voice } = await this.load(session, at, viewer);
-    const { tables } = await this.views.read(protocolStatusView, { asOf: position, waitFor: position });
-    const [minutes] = await this.readMinutes([session], position, viewer);
-    const titles =
-      minutes?.text.items.map((item) => titleOfItem(voice, minutes, item).title) ??
-      row.agenda.map((item) => ('proposal' in item ? findVisibleProposal(tables, viewer, item.proposal)?.title : ''));
+    const { position, tables, row, community, voice } = await this.load(session, at, viewer);
+    const governance = await this.views.read(protocolStatusView, { asOf: position, waitFor: position });
+    const titles = listAgendaTitles(tables, governance.tables, viewer, session);
     return { position, markdown: renderAgenda(voice, community, row, titles) };
   }
 
@@ -62,6 +58,6 @@ export class SessionDocuments {
       nameOf: (person) => readPersonName(people, person, viewer, open) ?? undefined,
       statementOf: ({ statement }) => open(statement),
     });
-    return { position, row, community: name, voice };
+    return { position, tables, row, community: name, voice };
   }
 }

@@ -13,7 +13,9 @@ export class StatedItem {
   @IsText(MAX_ITEM_LENGTH)
   readonly words!: string;
 
-  @Doc('Id of the item that this one rewords, so that its note and agreements stay with it.')
+  @Doc(
+    'When revising an agenda: the id of the item that this one rewords, so that its note and agreements stay with it.',
+  )
   @Optional()
   @IsUUID()
   readonly id?: string;

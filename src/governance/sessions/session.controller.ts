@@ -103,7 +103,6 @@ export class SessionController {
     'NoticeTooShort',
     'InvalidSessionTime',
     'NoSuchProposal',
-    'NoSuchItem',
     'NoEmergencySessions',
     'EmergencyIsFixed',
     'EmergencyTooSoon',
@@ -341,7 +340,6 @@ export class SessionController {
   @Public()
   @Describes('Get a session’s agenda as Markdown')
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
-  @Rejects('TooMuchContention', 'ShuttingDown')
   async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, markdown } = await this.documents.agendaAsMarkdown(session, at, viewer);
     return answer(position, markdown, MARKDOWN);

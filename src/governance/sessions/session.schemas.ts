@@ -71,7 +71,13 @@ export const sessionRow = rowOf(
     enteredAt: 'Set if it was entered afterwards: when that was. It then has only a day, which begins at `beginsAt`.',
     secretary: 'Id of the member who was named to take the minutes, if one was.',
   },
-  { present: { type: 'integer', minimum: 0, description: 'How many members are present, or were when it ended.' } },
+  {
+    present: {
+      type: 'integer',
+      minimum: 0,
+      description: 'How many members are present, or were when it ended. Corrections in the minutes do not count.',
+    },
+  },
 );
 
 const approval = {

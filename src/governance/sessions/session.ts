@@ -205,7 +205,9 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
       const another =
         limits && checkEmergencyInterval(state, { by: actor, ...time }, limits, ({ open, by }) => open || by === actor);
       if (another) return refuse(another);
-      const agenda = buildAgenda({ kind }, command.items, context, charter);
+      // Items that were copied from another session are new here.
+      const items = command.items.map(({ words }) => ({ words }));
+      const agenda = buildAgenda({ kind }, items, context, charter);
       if (isRejection(agenda)) return refuse(agenda);
       return accept({
         type: 'SessionConvened',

@@ -43,10 +43,10 @@ export const sessionTables = {
   attendance: temporal({ present: 'integer', checkedIn: 'integer' }),
   /** Keyed by `presenceKey`. */
   attendee: temporal(
-    { session: 'text', person: 'text', isListed: 'boolean', hasCheckedIn: 'boolean', hasApologised: 'boolean' },
+    { session: 'text', person: 'text', isListed: 'boolean', hasCheckedIn: 'boolean', apologisedFor: 'text?' },
     [
       ['session', 'isListed'],
-      ['session', 'isListed', 'hasApologised'],
+      ['session', 'isListed', 'apologisedFor'],
     ],
   ),
   /** The agendas' items, for searching. Keyed by `noteKey`. */

@@ -23,7 +23,7 @@ export const sessions = {
   kind: { ordinary: 'Meeting', emergency: 'Emergency meeting' },
   calledBy: message<{ name: string; day: string }>('Called by {name}, {day}'),
   state: {
-    waits: 'It is due to begin, but a steward has yet to open it.',
+    waits: 'It is due to begin, but nobody has opened it yet.',
     open: message<{ since: string }>('Under way since {since}'),
     closed: message<{ when: string | undefined }>('{hasWhen, select, true {It ended {when}} other {It is over}}'),
     'called-off': 'Called off',
@@ -51,7 +51,8 @@ export const sessions = {
     title: 'Are you at the meeting?',
     hint: 'Check in, so that the minutes count you.',
     emergency: 'Check in, because only members who are present can vote.',
-    ticked: 'A steward has ticked you off. Check in yourself too: approving minutes takes two who have.',
+    ticked:
+      'A steward has ticked you off. Check in yourself too, because two members must do so before minutes can be approved.',
     act: 'I am here',
   },
   apology: {
@@ -76,7 +77,7 @@ export const sessions = {
       title: 'Close the meeting?',
       fields: {},
       consequence:
-        'Votes are then final. You can correct the minutes until a later meeting approves them, and each change is marked.',
+        'No more votes can be held then. You can correct the minutes until a later meeting approves them, and each change is marked.',
       submit: 'Yes, close the meeting',
     },
   },
@@ -107,7 +108,6 @@ export const sessions = {
     by: message<{ name: string }>('Added by {name}'),
     withdraw: 'Take it back',
     retitled: message<{ title: string }>('It is now called “{title}”.'),
-    takenOff: 'Taken off the agenda',
     notReached: 'Not reached last time',
   },
   series: {

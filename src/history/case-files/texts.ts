@@ -200,7 +200,7 @@ export const caseFiles = {
   },
   notShown: {
     truth: 'Whether weights, counts of paper or hands, entered ballots, and statements are true.',
-    minutes: 'Whether the minutes tell truly who was there and what was said.',
+    minutes: 'Whether the minutes are right about who was there and what was said.',
     objections: 'People’s names, and the words of objections. Any member can download a copy that has them.',
     oneHistory: 'Whether everybody is shown this same history.',
     personal:

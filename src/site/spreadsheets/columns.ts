@@ -1,6 +1,6 @@
 // Builds spreadsheet columns from the rows that the API returns to the viewer.
 import { lotNumberOf, type CustodyTables, type HeapTables, type LoanTables, type MaterialRow } from '#custody';
-import type { CountedMinutes, GovernanceTables } from '#governance';
+import type { CountedMinutes, GovernanceTables, SessionTables } from '#governance';
 import type { Row } from '#http';
 import { dimensionOf, inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
 import { formatLotNumber } from '#custody/lots/pages/naming.ts';
@@ -27,7 +27,8 @@ export interface Lookups {
   readonly heaps: HeapTables;
   readonly loans: LoanTables;
   readonly governance: GovernanceTables;
-  /** By session. Empty unless the list needs them. */
+  readonly sessions: SessionTables;
+  /** By session. Empty except in a workbook that needs them. */
   readonly minutes: ReadonlyMap<string, CountedMinutes>;
 }
 

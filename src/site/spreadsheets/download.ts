@@ -1,13 +1,13 @@
 // Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
 import { heapsView, loansView, materialCustodyView } from '#custody';
-import { protocolStatusView, type CountedMinutes } from '#governance';
+import { protocolStatusView, sessionsView, type CountedMinutes } from '#governance';
 import type { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { compressFile, type SheetFile, type WholeList } from '#http';
 import { DEFENCE_LISTS } from './defence.lists.ts';
 import { isMaterialRow, withMaterialNamed } from './material-rows.ts';
 import type { Visit, Words } from '#web/visit.ts';
 import { wordsIn } from '../words.ts';
-import { Columns, type Row } from './columns.ts';
+import { Columns, type Lookups, type Row } from './columns.ts';
 import { COMMUNITY_LISTS } from './community.lists.ts';
 import { writeCsv, type CsvParts } from './csv.ts';
 import { CUSTODY_LISTS } from './custody.lists.ts';
@@ -32,13 +32,11 @@ async function sampleList(visit: Visit, { pages, schema }: WholeList): Promise<R
   return samples.length === 0 && schema ? [blankValueFor(schema) as Row] : samples;
 }
 
-interface Export {
-  readonly visit: Visit;
-  readonly list: WholeList;
-  readonly documents: SessionDocuments;
-}
-
-async function readMinutes({ visit, list, documents }: Export): Promise<Map<string, CountedMinutes>> {
+async function readMinutes(
+  visit: Visit,
+  list: WholeList,
+  documents: SessionDocuments,
+): Promise<Map<string, CountedMinutes>> {
   const minutes = new Map<string, CountedMinutes>();
   if (!findSheetSettings(list.route).needsMinutes) return minutes;
   for await (const page of list.pages) {
@@ -49,20 +47,20 @@ async function readMinutes({ visit, list, documents }: Export): Promise<Map<stri
   return minutes;
 }
 
-async function createColumnBuilder(asked: Export, samples: readonly Row[], headings: Words): Promise<Columns> {
-  const { visit } = asked;
-  const [custody, heaps, loans, governance] = await Promise.all([
+async function createColumnBuilder(
+  visit: Visit,
+  samples: readonly Row[],
+  headings: Words,
+  minutes: Lookups['minutes'] = new Map(),
+): Promise<Columns> {
+  const [custody, heaps, loans, governance, sessions] = await Promise.all([
     visit.read(materialCustodyView),
     visit.read(heapsView),
     visit.read(loansView),
     visit.read(protocolStatusView),
+    visit.read(sessionsView),
   ]);
-  return new Columns(
-    visit,
-    { custody, heaps, loans, governance, minutes: await readMinutes(asked) },
-    samples,
-    headings,
-  );
+  return new Columns(visit, { custody, heaps, loans, governance, sessions, minutes }, samples, headings);
 }
 
 function layOutList(make: Columns, { route, pages }: WholeList): Workbook {
@@ -78,11 +76,11 @@ function layOutList(make: Columns, { route, pages }: WholeList): Workbook {
   };
 }
 
-export async function exportAsWorkbook(asked: Export): Promise<SheetFile> {
-  const { visit, list } = asked;
+export async function exportAsWorkbook(visit: Visit, list: WholeList, documents: SessionDocuments): Promise<SheetFile> {
   const { workbook: layOut = layOutList, columns } = findSheetSettings(list.route);
   const samples = columns ? [] : await sampleList(visit, list);
-  const { name, tables } = layOut(await createColumnBuilder(asked, samples, visit.words), list);
+  const minutes = await readMinutes(visit, list, documents);
+  const { name, tables } = layOut(await createColumnBuilder(visit, samples, visit.words, minutes), list);
   return { name, content: await buildWorkbook(visit, tables) };
 }
 
@@ -95,10 +93,9 @@ async function choosePlainColumns(make: Columns, { pages }: WholeList): Promise<
 }
 
 /** Exports the list as CSV. The headings are always in English. */
-export async function exportAsCsv(asked: Export): Promise<SheetFile> {
-  const { visit, list } = asked;
+export async function exportAsCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
   const sheet = findSheetSettings(list.route);
-  const make = await createColumnBuilder(asked, await sampleList(visit, list), wordsIn('en'));
+  const make = await createColumnBuilder(visit, await sampleList(visit, list), wordsIn('en'));
   const parts =
     (sheet.rowsIn ?? sheet.workbook)
       ? { columns: chooseWorkbookColumns(make, sheet) }

@@ -15,7 +15,7 @@ export interface ListSheet {
   readonly nested?: (make: Columns) => readonly Column[];
   /** Further sheets of the workbook. */
   readonly moreTables?: (make: Columns) => readonly Table[];
-  /** Set if the rows are sessions, whose minutes the columns look up. */
+  /** Set if the rows are sessions, whose minutes the workbook shows. */
   readonly needsMinutes?: true;
   /** Extracts rows from a response that is not a page of rows. The CSV then has exactly the list's `columns`. */
   readonly rowsIn?: (body: unknown) => readonly Row[];

@@ -1,13 +1,6 @@
-// The meetings' spreadsheet. Its workbook has a second sheet, with a row for each line of the minutes.
-import {
-  composePaper,
-  findVisibleProposal,
-  lineAsText,
-  titleOfItem,
-  titleOfPassage,
-  type AgendaItem,
-  type CountedMinutes,
-} from '#governance';
+// The spreadsheets of meetings and agreements. The meetings' workbook has a second sheet, with a row for each line of the minutes.
+import { composePaper, lineAsText, listAgendaTitles, titleOfPassage, type CountedMinutes } from '#governance';
+import { describeOrigin } from '#governance/sessions/pages/minutes/agreed.tsx';
 import { voiceOf } from '#governance/sessions/pages/minutes/lines.tsx';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
@@ -15,18 +8,10 @@ import type { Table } from './workbook.ts';
 
 const minutesOf = ({ lookups }: Columns, { key }: Row): CountedMinutes | undefined => lookups.minutes.get(String(key));
 
-/** Once a meeting has minutes, a proposal has the title that it had there. */
-function agendaColumn(make: Columns): Column {
-  const { visit, lookups } = make;
-  const presentTitleOf = (item: AgendaItem) =>
-    'words' in item ? item.words : (findVisibleProposal(lookups.governance, visit.viewer, item.proposal)?.title ?? []);
-  return make.text('agenda', (row) => {
-    const minutes = minutesOf(make, row);
-    const listed = minutes?.text.items.filter(({ isTakenOff }) => !isTakenOff);
-    const titles = minutes && listed?.map((item) => titleOfItem(voiceOf(visit), minutes, item).title);
-    return (titles ?? (row['agenda'] as readonly AgendaItem[]).flatMap(presentTitleOf)).join('; ');
-  });
-}
+const agendaColumn = ({ text, visit, lookups: { sessions, governance } }: Columns): Column =>
+  text('agenda', ({ key }) =>
+    listAgendaTitles(sessions, governance, visit.viewer, String(key)).filter(Boolean).join('; '),
+  );
 
 const sessionColumns = (make: Columns): Column[] => [
   make.date('beginsAt'),
@@ -60,6 +45,10 @@ function minutesTables({ visit, lookups, date, text }: Columns): Table[] {
   return rows.length === 0 ? [] : [{ title: visit.words.sessions.minutes.title, columns, rows }];
 }
 
+/** Whether an agreement was changed later, is objected to, or has an approval that falls short. */
+const remarksColumn = ({ text, visit, lookups: { sessions } }: Columns): Column =>
+  text('remarks', ({ key }) => describeOrigin(visit, sessions, sessions.agreement.require(String(key))).join('; '));
+
 export const MEETING_LISTS: ListSheets = {
   '/sessions': {
     title: 'sessions',
@@ -68,4 +57,5 @@ export const MEETING_LISTS: ListSheets = {
     nested: (make) => [agendaColumn(make)],
     moreTables: minutesTables,
   },
+  '/agreements': { nested: (make) => [remarksColumn(make)] },
 };

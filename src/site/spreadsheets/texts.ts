@@ -51,6 +51,7 @@ export const spreadsheets = {
     item: 'Item',
     line: 'Text',
     part: 'Part',
+    remarks: 'Remarks',
     answers: 'Answers',
     arrived: 'Arrived',
     askedOf: 'Asked of',

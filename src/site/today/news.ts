@@ -101,13 +101,22 @@ const listNewMinutes = ({ words, say }: Visit, { sessions }: MyPageTables, since
 /** Changes after a meeting's end are news to those who were there, and to anybody whom they took off its list. */
 function listChangedMinutes(visit: Visit, { sessions }: MyPageTables, since: Instant): DatedEntry[] {
   const { person = '' } = visit.viewer;
-  return sessions.text.laterThan('changedAt', since).flatMap(({ key, text: { title, beginsAt, changes } }) => {
-    const last = changes.findLast(({ isLate, by, time }) => isLate && by !== person && instantOf(time) > since);
+  return sessions.text.laterThan('changedAt', since).flatMap(({ key: session, text: { title, beginsAt } }) => {
+    const changes = [...sessions.change.scan({ session })].map(({ change }) => change);
+    const unseen = changes.filter(({ isLate, by, time }) => isLate && by !== person && instantOf(time) > since);
+    const last = unseen.at(-1);
     const wasThere =
-      sessions.attendee.get(presenceKey(key, person))?.isListed || changes.some(({ subject }) => subject === person);
+      sessions.attendee.get(presenceKey(session, person))?.isListed ||
+      changes.some(({ subject }) => subject === person);
     if (!last || !wasThere) return [];
-    const detail = visit.words.today.news.minutesChanged({ name: visit.name(last.by), day: visit.say.day(beginsAt) });
-    return entryAt(`/sessions/${key}/minutes`, instantOf(last.time), title, detail);
+    const names = [...new Set(unseen.map(({ by }) => visit.name(by)))];
+    const said = { count: names.length, names: visit.say.list(names), day: visit.say.day(beginsAt) };
+    return entryAt(
+      `/sessions/${session}/minutes`,
+      instantOf(last.time),
+      title,
+      visit.words.today.news.minutesChanged(said),
+    );
   });
 }
 

@@ -68,7 +68,9 @@ const news = {
   idea: message<{ name: string }>('New idea from {name}'),
   proposal: message<{ name: string }>('New proposal from {name}'),
   minutes: message<{ day: string }>('Minutes of the meeting on {day}'),
-  minutesChanged: message<{ name: string; day: string }>('<capital>{name}</capital> changed the minutes of {day}'),
+  minutesChanged: message<{ count: number; names: string; day: string }>(
+    '<capital>{names}</capital> changed the minutes of {day}',
+  ),
   story: 'New story',
   tookOffice: message<{ name: string; role: string }>('{name} is now {role}'),
   leftOffice: message<{ name: string; role: string }>('{name} is no longer {role}'),

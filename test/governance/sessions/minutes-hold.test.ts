@@ -9,6 +9,7 @@ import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../../support/case-file.ts';
 import type { Townsperson } from '../../support/person.ts';
 import { Browser } from '../../support/plain-browser.ts';
+import type { Reply } from '../../support/requests.ts';
 import { SEED } from '../../support/seed.ts';
 import { THOROUGH } from '../../support/thorough.ts';
 import { openTown } from '../../support/town-builders.ts';
@@ -31,6 +32,11 @@ const wordsIn = (text: string): string[] => text.match(/\b(Item|Note|Deal|Later|
 const pick = <T>(all: readonly T[], n: number): T | undefined => all[n % all.length];
 const resolution = (title: string) => ({ title, prose: 'For tea.', measure: { kind: 'resolution' } });
 
+const REFUSALS = { closed: 'NoSuchSession', approved: 'MinutesAreApproved' };
+
+const expectAccepted = ({ status, body }: Reply, ...unless: string[]) =>
+  expect([undefined, ...unless]).toContain(status < 400 ? undefined : body['name']);
+
 /** What the minutes should say about an item. */
 interface Item {
   id: string;
@@ -39,12 +45,15 @@ interface Item {
   isListed: boolean;
   note?: string;
   deals: { id: string; text: string }[];
+  wasWrittenIn?: true;
 }
 
 class Meeting {
   path = '';
   items: Item[] = [];
+  phase: 'open' | keyof typeof REFUSALS = 'open';
   guests: Townsperson[] = [];
+  objections: string[] = [];
   /** Every note and agreement that was ever saved. */
   written: string[] = [];
 
@@ -66,21 +75,28 @@ class Meeting {
     this.items = listed.map((one) => ({ title: one.words ?? title, ...one, isListed: true, deals: [] }));
   }
 
-  /** Saves `items` as the agenda, if that is still allowed. */
+  /** Sends a request that must be refused from `phase` on, and otherwise accepted. Returns its reply if it was. */
+  async send(request: string, body: object | undefined, refusedFrom: keyof typeof REFUSALS) {
+    const reply = await town.tries(town.zara, request, body);
+    const isRefused = this.phase === refusedFrom || this.phase === 'approved';
+    if (isRefused) expect(reply.body['name']).toBe(REFUSALS[refusedFrom]);
+    else expectAccepted(reply, 'AgendaUnchanged', 'NothingToDo');
+    return isRefused ? undefined : reply;
+  }
+
   async revise(items: Item[]): Promise<void> {
     const listed = items.filter(({ isListed }) => isListed);
-    const { status } = await town.tries(town.zara, `PUT ${this.path}/agenda`, {
+    const agenda = {
       proposals: listed.flatMap(({ proposal }) => proposal ?? []),
       items: listed.filter(({ proposal }) => !proposal).map(({ id, title }) => ({ id, words: title })),
-    });
-    if (status === 200) this.items = items;
+    };
+    if (await this.send(`PUT ${this.path}/agenda`, agenda, 'closed')) this.items = items;
   }
 
   /** Runs `remember` if the request was accepted. */
   async write(request: string, text: string, body: object, remember: (id: string) => void): Promise<void> {
-    const reply = await town.tries(town.zara, request, body);
-    expect(reply.status === 200 || reply.status === 201 || reply.body['name'] === 'MinutesAreApproved').toBe(true);
-    if (reply.status >= 400) return;
+    const reply = await this.send(request, body, 'approved');
+    if (!reply) return;
     this.written.push(text);
     remember(reply.body['id'] as string);
   }
@@ -114,15 +130,28 @@ const STEPS: Record<string, (meeting: Meeting, item: Item, n: number) => Promise
     if (deal)
       await meeting.write(`PUT ${meeting.path}/agreements/${deal.id}`, text, { text }, () => (deal.text = text));
   },
+  async strike(meeting, item, n) {
+    const deal = pick(item.deals, n);
+    if (!deal || !(await meeting.send(`DELETE ${meeting.path}/agreements/${deal.id}`, undefined, 'approved'))) return;
+    item.deals.splice(item.deals.indexOf(deal), 1);
+    item.wasWrittenIn = true;
+  },
   async tick(meeting, item, n) {
     const deal = pick(item.deals, n);
-    if (deal) await town.tries(town.zara, `PUT ${meeting.path}/agreements/${deal.id}/done`, { done: true });
+    const request = `PUT ${meeting.path}/agreements/${deal?.id}/done`;
+    if (deal) expectAccepted(await town.tries(town.zara, request, { done: true }), 'NothingToTick', 'NothingToDo');
   },
-  object: (meeting, item, n) =>
-    town.tries(town.iva, `POST ${meeting.path}/objections`, {
-      agreement: pick(item.deals, n)?.id,
-      statement: fresh('Doubt'),
-    }),
+  async object({ path, objections }, item, n) {
+    const objection = { agreement: pick(item.deals, n)?.id, statement: fresh('Doubt') };
+    const reply = await town.tries(town.iva, `POST ${path}/objections`, objection);
+    expectAccepted(reply, 'ObjectionStands');
+    if (reply.status < 400) objections.push(reply.body['id'] as string);
+  },
+  async withdraw({ path, objections }) {
+    if (objections.length > 0) await town.does(town.iva, `DELETE ${path}/objections/${objections.shift()}`);
+  },
+  correctAttendance: (meeting, _, n) =>
+    meeting.send(`PUT ${meeting.path}/attendees/${town.iva.id}`, { present: n % 2 === 0 }, 'approved'),
   reword: (meeting, item) =>
     meeting.revise(meeting.change(item, item.proposal || !item.isListed ? {} : { title: fresh('Item') })),
   reorder: (meeting, item) => meeting.revise([item, ...meeting.items.filter((one) => one !== item)]),
@@ -136,7 +165,7 @@ const STEPS: Record<string, (meeting: Meeting, item: Item, n: number) => Promise
   async join(meeting) {
     const guest = await town.member(`Guest ${++words}`);
     meeting.guests.push(guest);
-    await town.tries(guest, `PUT ${meeting.path}/presence`);
+    if (meeting.phase === 'open') await town.does(guest, `PUT ${meeting.path}/presence`);
   },
   async leave({ guests }) {
     const guest = guests.pop();
@@ -144,10 +173,13 @@ const STEPS: Record<string, (meeting: Meeting, item: Item, n: number) => Promise
   },
 };
 
-const steps = fc.array(fc.tuple(fc.constantFrom('note', 'agree', ...Object.keys(STEPS)), fc.nat(99), fc.nat(99)), {
-  minLength: 8,
-  maxLength: 16,
-});
+const steps = fc.array(
+  fc.tuple(fc.constantFrom('note', 'agree', 'agree', ...Object.keys(STEPS)), fc.nat(99), fc.nat(99)),
+  {
+    minLength: 12,
+    maxLength: 20,
+  },
+);
 
 async function play(meeting: Meeting, script: readonly [string, number, number][]): Promise<void> {
   for (const [step, which, n] of script) await STEPS[step]!(meeting, pick(meeting.items, which)!, n);
@@ -161,6 +193,8 @@ async function readEveryCopy({ path }: Meeting) {
   const sheets = await readWorkbook(Buffer.from(await (await fetchAs('/sessions.xlsx')).arrayBuffer()));
   const begins = sheets[0]!.data.slice(1).find((row) => row[1] === 'Round')![0];
   return {
+    ofVisitor: (await town.anybody.reads(`${path}/minutes`)).text,
+    ofMeeting: (await new Browser(town.url).open(path)).text.split(' Agenda ').at(-1)!,
     markdown: await (await fetchAs(`${path}/minutes`)).text(),
     page: html.slice(html.indexOf('<main'), html.indexOf('<section class="fold share')),
     file: buildCaseFileReport(verifyCaseFile(Buffer.from(file.html), key, catalogue).summary, 'en').outcome.join('\n'),
@@ -169,13 +203,15 @@ async function readEveryCopy({ path }: Meeting) {
 }
 
 async function expectFaithfulCopies(meeting: Meeting): Promise<string> {
-  const { markdown, page, file, rows } = await readEveryCopy(meeting);
+  const { markdown, ofVisitor, ofMeeting, page, file, rows } = await readEveryCopy(meeting);
   const passages = markdown
     .split(/^## /m)
     .find((part) => part.startsWith('Agenda'))!
     .split(/^### /m)
     .slice(1);
-  const kept = meeting.items.filter(({ isListed, note, deals }) => !isListed && (note ?? deals[0]));
+  const kept = meeting.items.filter(
+    ({ isListed, note, deals, wasWrittenIn }) => !isListed && (note ?? deals[0] ?? wasWrittenIn),
+  );
   const found = passages.map((passage) => [
     wordsIn(passage)[0],
     ...[...passage.matchAll(/^- (?:We agreed: )?((?:Note|Deal)\d+)/gm)].map(([, word]) => word),
@@ -191,7 +227,13 @@ async function expectFaithfulCopies(meeting: Meeting): Promise<string> {
   expect(wordsIn(markdown)).toEqual(expect.arrayContaining(meeting.written));
 
   expect(wordsIn(page)).toEqual(wordsIn(markdown));
-  expect(wordsIn(file)).toEqual(wordsIn(markdown));
+  // Only the case file keeps objections that were withdrawn, and only members read any.
+  expect(wordsIn(file.replaceAll(/^Objections: Struck out.*/gm, ''))).toEqual(
+    wordsIn(markdown.replaceAll(/^### Struck out.*/gm, '')),
+  );
+  const publicWordsIn = (text: string) => wordsIn(text).filter((word) => !word.startsWith('Doubt'));
+  expect(wordsIn(ofVisitor)).toEqual(publicWordsIn(markdown));
+  expect(wordsIn(ofMeeting).filter((word) => !word.startsWith('Later'))).toEqual(publicWordsIn(passages.join()));
   const lines = markdown.match(/^- .*/gm)!.map((line) =>
     line
       .slice(2)
@@ -220,6 +262,7 @@ test(
         await play(meeting, during);
         await expectFaithfulCopies(meeting);
         await does(zara, `POST ${meeting.path}/close`);
+        meeting.phase = 'closed';
         await play(meeting, afterwards);
 
         await town.passes({ days: 1 });
@@ -228,6 +271,7 @@ test(
         for (const one of [oren, iva]) await does(one, `PUT /sessions/${approvedIn}/presence`);
         const { revision } = await reads(oren, `${meeting.path}/approval`);
         await does(oren, `POST ${meeting.path}/approval`, { approvedIn, revision });
+        meeting.phase = 'approved';
         await town.passes({});
         const approved = approvedTextOf(await expectFaithfulCopies(meeting));
         expect(approved).toContain('Approved at “Next”');

@@ -7,7 +7,7 @@ import { minutesDecider } from '#governance/sessions/minutes/minutes.ts';
 import { itemsInMinutes } from '#governance/sessions/minutes/text.ts';
 import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from '#governance/sessions/session.events.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
-import { derivedId, msOf, type Role } from '#kernel';
+import { after, derivedId, msOf, type Role } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';
 import { at, COMMAND, given, NOON, recorded, type Past } from '../../support/given.ts';
@@ -112,9 +112,8 @@ describe('a note', () => {
       on(second, 'Better.'),
     ];
     expect(itemsInMinutes(textOf(tablesOf(history), 's'))).toMatchObject([
-      { ...second, note: { text: 'Better.' } },
+      { ...second, note: { text: 'Better.' }, earlierNotes: [{ text: 'Too dear.' }] },
       { words: 'Cash report' },
-      { ...first, isTakenOff: true, note: { text: 'Too dear.' } },
       { ...typo, isTakenOff: true, note: { text: '200 euros are missing.' } },
     ]);
   });
@@ -200,6 +199,16 @@ describe('an agreement', () => {
     ]);
   });
 
+  test('is marked as a late change if nobody has closed the session for hours, unless it has an announced end', () => {
+    const isLateIn = (endsAt: string, hours: number) => {
+      const change = at(corrected({ text: 'Beans' }), { time: msOf(after(NOON, { hours })) });
+      const history = [convened('s', NOON, { endsAt }), opened('s'), agreed('a'), change];
+      return textOf(tablesOf(history), 's').changes[0]?.isLate;
+    };
+    const [unannounced, announced] = [after(NOON, { hours: 12 }), after(NOON, { hours: 8 })];
+    expect([isLateIn(unannounced, 3), isLateIn(unannounced, 7), isLateIn(announced, 7)]).toEqual([false, true, false]);
+  });
+
   test('is ticked by the member who does it or by a steward, also after approval, and a tick can be taken back', () => {
     tick([...task, ended, approved()], ZARA).then(ticked(ZARA));
     tick(task, NOOR, 'steward').then(ticked(NOOR));
@@ -275,11 +284,11 @@ describe('minutes', () => {
   });
 
   test('count rewording or removing an item that has an outcome as writing, but not moving it', () => {
-    const after = (...agenda: AgendaItem[]) =>
+    const minutesOn = (...agenda: AgendaItem[]) =>
       tablesOf([...underWay, noted('Hot'), revised(...agenda)]).minutes.get('s');
     for (const agenda of [[{ ...SOUP, words: 'Stew' }], []])
-      expect(after(...agenda)).toMatchObject({ revision: 2, writers: [NOOR, ILMARI] });
-    expect(after({ words: 'Bread', id: 'bread' }, SOUP)).toMatchObject({ revision: 1, writers: [NOOR] });
+      expect(minutesOn(...agenda)).toMatchObject({ revision: 2, writers: [NOOR, ILMARI] });
+    expect(minutesOn({ words: 'Bread', id: 'bread' }, SOUP)).toMatchObject({ revision: 1, writers: [NOOR] });
   });
 
   test('are approved only as the member saw them', () => {
@@ -325,9 +334,9 @@ describe('a past session', () => {
   });
 
   test('is marked with when it was entered, has no attendance, and waits for approval without a correction', () => {
-    const { session, minutes, attendance, text } = tablesOf(entered);
+    const { session, minutes, attendance, change } = tablesOf(entered);
     expect(session.get(NEW)).toMatchObject({ state: 'closed', enteredAt: NOON, closedAt: null });
     expect(minutes.get(NEW)).toMatchObject({ state: 'unapproved', writers: [NOOR] });
-    expect([attendance.get(NEW), text.require(NEW).text.changes]).toEqual([undefined, []]);
+    expect([attendance.get(NEW), [...change.scan()]]).toEqual([undefined, []]);
   });
 });

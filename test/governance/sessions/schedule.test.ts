@@ -232,8 +232,8 @@ describe('an item from a member', () => {
       { actor: ZARA },
     );
 
-  test('keeps its id when it is reworded by that id, and rewording is never guessed', () => {
-    revise([], { words: 'Stew', id: SOUP.id }).then(revised({ ...SOUP, words: 'Stew' }));
+  test('keeps its id but not its author when it is reworded by that id, and rewording is never guessed', () => {
+    revise([], { words: 'Stew', id: SOUP.id }).then(revised({ id: SOUP.id, words: 'Stew' }));
     revise([], { words: 'Soups' }).then(revised({ words: 'Soups', id: derivedId(COMMAND, 'item 0') }));
     revise([], { words: 'Stew', id: NEXT }).thenRefused('NoSuchItem');
     revise([], { words: 'Stew', id: SOUP.id }, { words: 'Broth', id: SOUP.id }).thenRefused('NoSuchItem');

@@ -12,10 +12,11 @@ import { checkInDecider } from '#governance/sessions/attendance.ts';
 import { toCalendarEntries } from '#governance/calendar/deadline.words.ts';
 import { emergencyVoteDecider } from '#governance/sessions/emergency-vote.ts';
 import { NO_TEXT } from '#governance/sessions/minutes/text.ts';
-import type { Entry } from '#governance/sessions/minutes/votes.ts';
-import { createVoice } from '#governance/sessions/paper/line.ts';
+import { listVotes, type Entry } from '#governance/sessions/minutes/votes.ts';
+import { createVoice, lineAsText } from '#governance/sessions/paper/line.ts';
 import { composePaper } from '#governance/sessions/paper/paper.ts';
 import { renderAgenda, renderMinutes } from '#governance/sessions/paper/record.ts';
+import { describeVote } from '#governance/sessions/paper/results.ts';
 import { sessions, type SessionEvent, type SessionKind } from '#governance/sessions/session.events.ts';
 import { sessionDecider, sessionEndProcess } from '#governance/sessions/session.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
@@ -30,7 +31,7 @@ import {
 import { after, contentHash, derivedId, SYSTEM_ACTOR, type Recorded, type Role } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent, readLogAsOf } from '#runtime';
-import { at, COMMAND, folded, given, NOON, type Past } from '../../support/given.ts';
+import { at, COMMAND, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { noticesProcess } from '#personal/notices';
 import { append, logOf } from '../../support/log-of.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
@@ -569,6 +570,22 @@ describe('a session’s papers', () => {
     ]);
   });
 
+  test('say that an earlier vote was vetoed, and which result was on overriding the veto', () => {
+    const counts = { yes: 3, no: 0, abstain: 0, roll: 3, rule: LIMITS.decision };
+    const history = recorded([
+      drafted(ILMARI, 1, text),
+      { type: 'ProposalFrozen', data: { proposal: P } },
+      { type: 'ProposalCertified', data: { proposal: P, ...counts, outcome: 'passed' } },
+      { type: 'ProposalVetoed', data: { proposal: P, guardians: [NOOR] } },
+      { type: 'ProposalCertified', data: { proposal: P, ...counts, outcome: 'NotApproved', override: true } },
+      { type: 'VetoUpheld', data: { proposal: P, outcome: 'NotApproved' } },
+    ] as ProposalEvent[]);
+    const [vote] = listVotes({ ...NO_TEXT, began: 99 }, P, history, true);
+    expect(describeVote(voiceIn('en'), vote!, 99).map(lineAsText).join(' ')).toMatch(
+      /Result: passed .*Vetoed by the guardians\. Voted on before the meeting: overriding the veto on .*not approved .*The veto stands/,
+    );
+  });
+
   test('are in the community’s language, if they are translated into it', () => {
     const time = Date.parse('2147-03-07T19:00:00Z');
     const happened = (position: number, type: string, data: object) =>
@@ -613,11 +630,11 @@ describe('a session’s papers', () => {
       '## In dieser Zeit außerdem entschieden',
       '### Suppe',
       `(Antrag \`${P}\`)`,
-      '- 7\\. März 2147, 19:00: Den Anwesenden zur Abstimmung gestellt. (Position 5)',
+      '- 7\\. März 2147, 19:00 – Den Anwesenden zur Abstimmung gestellt. (Position 5)',
       '- Zur Abstimmung gestellt: „Suppe“. Für alle.',
       '- Quorum: 4 von 7 mussten abstimmen, Enthaltungen nicht gezählt. Es waren 6.',
-      '- 7\\. März 2147, 19:00: Ergebnis: **angenommen** (5 Ja, 1 Nein, 1 Enthaltung; 7 Stimmberechtigte). (Position 8)',
-      '- 7\\. März 2147, 19:00: In Kraft gesetzt. (Position 9)',
+      '- 7\\. März 2147, 19:00 – Ergebnis: **angenommen** (5 Ja, 1 Nein, 1 Enthaltung; 7 Stimmberechtigte). (Position 8)',
+      '- 7\\. März 2147, 19:00 – In Kraft gesetzt. (Position 9)',
       '',
     ]);
   });

@@ -135,7 +135,7 @@ async function neverOpened(town: WatchedTown): Promise<void> {
 
   await does(mira, `POST ${path}/late-minutes`);
   await does(mira, `PUT ${path}/attendees/${oren.id}`, { present: true });
-  await refuses('WasNeverAMember', mira, `PUT ${path}/attendees/${randomUUID()}`, { present: true });
+  await refuses('WasNoMemberThen', mira, `PUT ${path}/attendees/${randomUUID()}`, { present: true });
   const id = await makes(iva, `POST ${path}/objections`, objection);
   await refuses('ObjectionStands', iva, `POST ${path}/objections`, objection);
   await refuses('NotYourObjection', oren, `DELETE ${path}/objections/${id}`);

@@ -16,7 +16,7 @@ import {
 } from '#history/proofs';
 import { undisclosedSpans, PartialTree } from '#history/proofs/tree.ts';
 import { catalogue } from '#registry.ts';
-import { EVIDENCE_SAMPLE, NAMED_SAMPLE, sample, SAMPLE_KEY } from './samples.ts';
+import { EVIDENCE_SAMPLE, MEETING_SAMPLE, NAMED_SAMPLE, sample, SAMPLE_KEY } from './samples.ts';
 
 function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   try {
@@ -241,4 +241,16 @@ describe('a file that a dishonest service has signed', () => {
   ])('is refused without a crash if its data has %j', (nonsense) => {
     expect(verdictOnForged(sample('vote'), { changes: () => nonsense })).toBe('NotACaseFile');
   });
+});
+
+test('a stored file of a meeting says what was first agreed, who changed it and who objected', () => {
+  const { summary } = verifyCaseFile(MEETING_SAMPLE.file, MEETING_SAMPLE.key, catalogue);
+  expect(buildCaseFileReport(summary, 'en').outcome).toEqual(
+    expect.arrayContaining([
+      'We agreed: Count the cash once',
+      'Changed by Zara on 3 March 2026, 10:00. Before, it read: “Count the cash twice”',
+      'Iva objected on 3 March 2026: We said twice.',
+      'Approved at “Next round” on 3 March 2026, confirmed by Oren.',
+    ]),
+  );
 });

@@ -20,3 +20,6 @@ export const EVIDENCE_SAMPLE = {
   ofLot: stored('disputed-lot.case-file'),
   key: String(stored('evidence.key')).trim(),
 };
+
+/** A meeting's copy with names: an agreement that was changed the next day, an objection and the approval. */
+export const MEETING_SAMPLE = { file: stored('meeting.case-file'), key: String(stored('meeting.key')).trim() };

@@ -79,12 +79,7 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
         <List>
           {listed.map((dispute) => {
             const title = words.open.fields.irregularity.options[dispute.irregularity];
-            return (
-              <DisputeListItem
-                visit={visit}
-                dispute={{ ...summariseVoteDispute(visit, dispute, vote, title), title }}
-              />
-            );
+            return <DisputeListItem visit={visit} dispute={{ ...summariseVoteDispute(visit, dispute, vote), title }} />;
           })}
         </List>
       )}

@@ -46,36 +46,46 @@ export function composeMeetingMessage(
   visit: Visit,
   row: SessionRow,
   url: string,
-  items: readonly Pick<AgendaItemOnPage, 'title' | 'isTakenOff'>[],
+  items: readonly Pick<AgendaItemOnPage, 'title' | 'isTakenOff' | 'proposal'>[],
 ): ChatMessage | undefined {
   const { state, kind, title, beginsAt, place } = row;
   if (!mayShare(visit) || state === 'closed' || row.endsAt <= visit.now) return undefined;
   const what = kind === 'emergency' ? 'emergency' : row.movedAt === null ? 'meeting' : 'moved';
   const heading = visit.words.sharing[state === 'called-off' ? 'calledOff' : what]({ title });
   const listed = state === 'called-off' ? [] : items.filter(({ isTakenOff }) => !isTakenOff);
-  const agenda = listed.map((item, index) => `${index + 1}. ${item.title}`);
+  const agenda = listed.map(
+    (item, index) => `${index + 1}. ${item.proposal?.shown === 'community' ? visit.words.sessions.unseen : item.title}`,
+  );
   const lines = [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place];
   return { lines: agenda.length > 0 ? [...lines, '', `${visit.words.sessions.agenda}:`, ...agenda, ''] : lines, url };
 }
 
-/** What was agreed and decided, with the changes to it and how the minutes stand. Notes and objections stay behind the link. */
+/** What was agreed and decided, with the changes to it. Notes, and what objectors wrote, stay behind the link. */
 export function composeMinutesMessage(
   visit: Visit,
   { title, held, parts }: Paper,
   url: string,
 ): ChatMessage | undefined {
   if (!mayShare(visit)) return undefined;
-  const isShared = ({ kind, agreement }: Line): boolean =>
-    kind === 'result' || (agreement !== undefined && kind !== 'objection');
+  const { sessions, sharing } = visit.words;
+  const isOutcome = ({ kind }: Line): boolean => kind === 'result' || kind === 'agreement' || kind === 'struck';
+  const isShared = (line: Line): boolean => isOutcome(line) || (line.kind === 'change' && line.of !== 'note');
   const blocks = parts.flatMap(({ kind, passages }) =>
-    passages.map(({ title: item, lines }) => {
+    passages.map(({ title: item, isForMembers, lines }) => {
       if (kind === 'approval') return lines.map(lineAsText);
-      const shared = kind === 'agenda' || kind === 'besides' ? lines.filter(isShared) : [];
-      return [...(item && shared.length > 0 ? [item] : []), ...shared.map((line) => `- ${lineAsText(line)}`)];
+      if (kind === 'since' || !lines.some(isOutcome)) return [];
+      return [
+        (isForMembers ? sessions.unseen : item) ?? [],
+        lines.filter(isShared).map((line) => `- ${lineAsText(line)}`),
+      ].flat();
     }),
   );
-  const body = blocks.filter((block) => block.length > 0).flatMap((block) => ['', ...block]);
-  return { lines: [`${visit.words.sessions.minutes.title}: ${title}`, held, ...body], url };
+  const lines = parts.flatMap(({ passages }) => passages.flatMap((passage) => passage.lines));
+  const objections = lines.filter(({ kind }) => kind === 'objection').length;
+  const body = [...blocks, [sharing.fullMinutes({ objections })]].flatMap((block) =>
+    block.length > 0 ? ['', ...block] : [],
+  );
+  return { lines: [`${sessions.minutes.title}: ${title}`, held, ...body], url };
 }
 
 interface Props {

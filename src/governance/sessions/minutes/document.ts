@@ -28,15 +28,16 @@ export interface Objection extends Signed {
 }
 
 /** What became of an agreement. */
-export interface Sequel extends Stamp {
-  readonly what: 'done' | 'replaced';
+interface Sequel extends Stamp {
+  /** The words of the agreement that replaced it. Without them, it was marked as done. */
+  readonly replacedBy?: string;
   readonly agreement: string;
 }
 
 /** `title` is that of the other session. */
 type Approval = Approving & { readonly title: string };
 
-export type ProposalTitle = Omit<Wording, 'prose'> & { readonly isPublic: boolean };
+type ProposalTitle = Omit<Wording, 'prose'> & { readonly isPublic: boolean };
 
 export interface Minutes {
   readonly text: MinutesText;
@@ -116,11 +117,11 @@ function listObjections(own: readonly SourceEvent[]): Objection[] {
 /** An agreement is replaced when the first minutes that replace it are approved. */
 function listSequels(events: readonly SourceEvent[], text: MinutesText): Sequel[] {
   const own = eventsOfSession(events, text.session);
-  const approvals = eventsOfType(events, 'MinutesApproved').map(({ position, time, data }) => ({
-    position,
-    time,
-    replaced: foldText(events, data.session).agreements.map(({ terms, isStruck }) => !isStruck && terms.replaces),
-  }));
+  const replacements = eventsOfType(events, 'MinutesApproved').flatMap(({ position, time, data }) =>
+    foldText(events, data.session)
+      .agreements.filter(({ isStruck }) => !isStruck)
+      .map(({ terms }) => ({ position, time, agreement: terms.replaces, replacedBy: terms.text })),
+  );
   return text.agreements.flatMap(({ agreement, isStruck }) => {
     if (isStruck) return [];
     const tick = eventsOfType(own, 'AgreementTicked').findLast(({ data }) => data.agreement === agreement);
@@ -131,9 +132,11 @@ function listSequels(events: readonly SourceEvent[], text: MinutesText): Sequel[
         ({ subject, position, before, after }) =>
           subject === agreement && position > tick.position && before?.who !== after?.who,
       );
-    const replacing = approvals.find(({ replaced }) => replaced.includes(agreement));
-    const sequel = (what: Sequel['what'], { position, time }: Stamp): Sequel => ({ what, agreement, position, time });
-    return [...(isDone ? [sequel('done', tick)] : []), ...(replacing ? [sequel('replaced', replacing)] : [])];
+    const replacement = replacements.find((one) => one.agreement === agreement);
+    return [
+      ...(isDone ? [{ agreement, position: tick.position, time: tick.time }] : []),
+      ...(replacement ? [{ ...replacement, agreement }] : []),
+    ];
   });
 }
 
@@ -168,7 +171,9 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   return {
     text,
     present: attendees.filter(({ isListed }) => isListed).map(({ person }) => person),
-    excused: attendees.filter(({ isListed, hasApologised }) => hasApologised && !isListed).map(({ person }) => person),
+    excused: attendees
+      .filter(({ isListed, apologisedFor }) => apologisedFor === text.beginsAt && !isListed)
+      .map(({ person }) => person),
     approvedHere,
     ...(later && { approval: { ...text.approved, title: later.title, ...describeApproving(events, text, later) } }),
     ...describeProposals(events, text),

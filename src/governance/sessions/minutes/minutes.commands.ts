@@ -1,5 +1,5 @@
 // Commands for taking, correcting and approving minutes.
-import { ArrayMinSize, IsBoolean, IsInt, IsUUID, Max, Min } from 'class-validator';
+import { ArrayMinSize, IsBoolean, IsInt, IsUUID, Max, Min, ValidateIf } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsDay, IsText, ListOf, Nested, Optional, PublicText } from '#validation';
 import { OnAttendee, OnSession } from '../session.commands.ts';
@@ -9,7 +9,7 @@ export const MAX_AGREEMENT_LENGTH = 2_000;
 
 export class NoteItem extends OnSession {
   @Doc('Number of the item on the agenda, from 1. Give this or `itemId`.')
-  @Optional()
+  @ValidateIf(({ itemId }: NoteItem, item) => itemId === undefined || item !== undefined)
   @IsInt()
   @Min(1)
   @Max(200)

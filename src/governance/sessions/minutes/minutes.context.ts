@@ -13,6 +13,7 @@ import { presenceKey } from '../../voting/presence.rows.ts';
 import { isPresent, presence, presenceStream } from '../../voting/presence.ts';
 import { findActiveSession, sessions, SESSIONS_STREAM } from '../session.events.ts';
 import { sessionsView } from '../sessions.view.ts';
+import { wasMemberAt } from './attendee.ts';
 import type { EarlierAgreement } from './minutes.commands.ts';
 import { minutesStream } from './minutes.events.ts';
 import { lastPosition, type MinutesContext } from './minutes.ts';
@@ -57,14 +58,14 @@ export async function loadMinutesContext(
     ...(replaces ? [minutesStream(replaces.session)] : []),
     ...(person ? [presenceStream(session, person)] : []),
   );
-  const { isListed, ...rows } = await load.closedSet(sessionsView, others, (tables) => {
+  const { isListed, text, ...rows } = await load.closedSet(sessionsView, others, (tables) => {
     const findAgreement = (of: string, key: string | undefined) => {
       const row = key === undefined ? undefined : tables.agreement.get(key);
       return row?.session === of ? row : undefined;
     };
     return {
       session: tables.session.get(session),
-      items: tables.text.get(session)?.text.items,
+      text: tables.text.get(session)?.text,
       minutes: tables.minutes.get(session),
       ownObjections: [...tables.objection.scan({ session, by: act.actor })],
       isListed: person !== undefined && tables.attendee.get(presenceKey(session, person))?.isListed === true,
@@ -75,8 +76,10 @@ export async function loadMinutesContext(
   return {
     ...loadCharterAndMembership(load, act),
     ...rows,
+    items: text?.items,
     isMemberNamed: who !== undefined && isEligibleForNewRolls(await loadAdmissions(who, load)),
-    attendee: person ? { isListed, wasEverMember: (await loadAdmissions(person, load)).length > 0 } : undefined,
+    attendee:
+      person && text ? { isListed, wasMember: wasMemberAt(text, await loadAdmissions(person, load)) } : undefined,
     later: approvedIn === undefined ? undefined : loadLaterSession(approvedIn, act.actor, load),
   };
 }

@@ -133,7 +133,7 @@ export class MinutesController {
     'Correct the minutes’ list of those present',
     'For its chairs and its secretary, until the minutes are approved. It changes no roll, quorum or count.',
   )
-  @Rejects(...NOT_WRITING, 'WasNeverAMember')
+  @Rejects(...NOT_WRITING, 'WasNoMemberThen')
   correctAttendance(@Command(CorrectAttendance) command: CorrectAttendance, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

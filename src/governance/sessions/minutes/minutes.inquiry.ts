@@ -7,8 +7,8 @@ import { SESSIONS_STREAM, type SessionEvent } from '../session.events.ts';
 import type { AttendeeEvent } from './attendee.ts';
 import { buildMinutes, foldText, type Minutes, type SourceEvent } from './document.ts';
 import { minutesStream, type MinutesEvent } from './minutes.events.ts';
-import type { MinutesText, TextEvent } from './text.ts';
-import { concernsMinutes, spanOf } from './votes.ts';
+import { spanOf, type MinutesText, type TextEvent } from './text.ts';
+import { concernsMinutes } from './votes.ts';
 
 const PRESENCE = ['CheckedIn', 'CheckedOut', 'MarkedPresent', 'MarkedAbsent', 'PresenceConfirmed'] as const;
 

@@ -1,12 +1,13 @@
 // Queries for minutes and agreements.
 import type { CommunityTables } from '#community';
-import { instantOf, msOf } from '#kernel';
+import { instantOf, msOf, type Viewer } from '#kernel';
 import type { Read } from '#runtime';
+import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { Minutes, Objection } from './document.ts';
 import type { minutesTables } from './minutes.rows.ts';
-import { hasOutcome, type MinutesItem, type MinutesText, type Stamp } from './text.ts';
+import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type Stamp } from './text.ts';
 
 export type MinutesRow = Read<typeof minutesTables.minutes.columns>;
 export type AgreementRow = Read<typeof minutesTables.agreement.columns>;
@@ -18,7 +19,32 @@ const MAX_TO_APPROVE = 20;
 export const countMembers = ({ member }: CommunityTables): number =>
   member.count({ status: 'member' }) + member.count({ status: 'suspended' });
 
-export const textOf = ({ text }: SessionTables, session: string): MinutesText => text.require(session).text;
+export const textOf = ({ text, change }: SessionTables, session: string): MinutesText => ({
+  ...text.require(session).text,
+  changes: [...change.scan({ session })].map((row) => row.change),
+});
+
+/** A proposal has its title of the meeting. A visitor never gets one that was replaced before it became public. */
+export function findItemTitle(
+  governance: GovernanceTables,
+  viewer: Viewer,
+  text: MinutesText,
+  item: MinutesItem,
+): string | undefined {
+  if ('words' in item) return item.words;
+  const [now, position] = [findVisibleProposal(governance, viewer, item.proposal), titlePositionOf(text, item)];
+  if (!now || position === undefined) return now?.title;
+  const then = governance.proposal.getAt(item.proposal, position);
+  return viewer.member || then?.shown === 'public' || then?.textRevision === now.textRevision ? then?.title : undefined;
+}
+
+/** The titles of a session's agenda, in order. */
+export function listAgendaTitles(tables: SessionTables, governance: GovernanceTables, viewer: Viewer, session: string) {
+  const text = textOf(tables, session);
+  return text.items
+    .filter(({ isTakenOff }) => !isTakenOff)
+    .map((item) => findItemTitle(governance, viewer, text, item));
+}
 
 export const toObjection = (row: Read<typeof minutesTables.objection.columns>): Objection => ({
   objection: row.key,
@@ -38,8 +64,8 @@ export const writtenOf = (tables: SessionTables, session: string): Pick<Minutes,
 /** An agreement with what a reader needs to weigh it: whether its minutes are approved, and how it came on record. */
 export function withStanding(tables: SessionTables, row: AgreementRow) {
   const { approvedIn, approvedBy, approvalLacks } = tables.minutes.require(row.session);
-  const { entered, changes } = textOf(tables, row.session);
-  const changed = changes.findLast(({ subject, isLate }) => subject === row.key && isLate);
+  const { entered } = tables.text.require(row.session).text;
+  const changed = [...tables.change.scan({ subject: row.key })].findLast(({ change }) => change.isLate)?.change;
   const instantOrNull = (stamp: Stamp | undefined) => (stamp ? instantOf(stamp.time) : null);
   const dates = { enteredAt: instantOrNull(entered), changedAt: instantOrNull(changed) };
   return { ...row, approvedIn, approvedBy, approvalLacks, ...dates };

@@ -1,12 +1,12 @@
 // Minutes, their agreements and objections, as rows of the sessions view.
 import type { CharterEvent } from '#community';
 import { defined, instantOf, type Recorded } from '#kernel';
-import { json, nullable, oneOf, temporal, type Projection, type Row, type RowsOf } from '#runtime';
+import { facts, json, nullable, oneOf, temporal, type Projection, type Row, type RowsOf } from '#runtime';
 import type { AgendaItem } from '../session.events.ts';
 import { noteKey, type sessionTables } from '../sessions.tables.ts';
 import type { AgreementTerms } from './minutes.events.ts';
 import { approvingOf, listShortfalls, type Shortfall } from './shortfall.ts';
-import { evolveText, NO_TEXT, type MinutesText, type TextEvent } from './text.ts';
+import { evolveText, NO_TEXT, type Change, type MinutesText, type TextEvent } from './text.ts';
 
 export const MINUTES_STATES = ['open', 'unapproved', 'approved'] as const;
 
@@ -48,7 +48,9 @@ export const minutesTables = {
     { text: ['text'] },
   ),
   /** Keyed by SessionId, from when the session is called. `changedAt` is that of the last change after its end. */
-  text: temporal({ text: json<MinutesText>(), changedAt: 'instant?' }, [], { ordered: ['changedAt'] }),
+  text: temporal({ text: json<Omit<MinutesText, 'changes'>>(), changedAt: 'instant?' }, [], { ordered: ['changedAt'] }),
+  /** Apart from `text`, each version of which would otherwise repeat all earlier changes. */
+  change: facts({ session: 'text', subject: 'text', change: json<Change>() }, [['session'], ['subject']]),
   /** The objections that stand, by their id. The statement is encrypted. */
   objection: temporal({ session: 'text', agreement: 'text?', by: 'text', statement: 'text', at: 'instant' }, [
     ['session'],
@@ -87,10 +89,10 @@ const BLANK = { revision: 0, writers: [], agreements: [], approvedIn: null, appr
 
 function projectText(event: Recorded<TextEvent>, rows: Rows): void {
   const { session } = event.data;
-  const before = rows.text.cell(session, 'text') ?? NO_TEXT;
-  const text = evolveText(before, event);
-  const last = text.changes.at(-1);
-  rows.text.put(session, { text, changedAt: last?.isLate ? instantOf(last.time) : null });
+  const { text: before = NO_TEXT, changedAt = null } = rows.text.current(session) ?? {};
+  const { changes, ...text } = evolveText({ ...before, changes: [] }, event);
+  for (const change of changes) rows.change.add({ session, subject: change.subject, change });
+  rows.text.put(session, { text, changedAt: changes.some(({ isLate }) => isLate) ? instantOf(event.time) : changedAt });
   if (text.revision === before.revision) return;
   const agreements = text.agreements.flatMap(({ agreement, isStruck }) => (isStruck ? [] : agreement));
   rows.minutes.change(session, { revision: text.revision, writers: text.writers, agreements });

@@ -57,7 +57,7 @@ export interface MinutesContext extends Act {
   /** Whether the person whom the command names is a member. */
   readonly isMemberNamed?: boolean;
   /** The person whose attendance is corrected. */
-  readonly attendee?: { readonly isListed: boolean; readonly wasEverMember: boolean } | undefined;
+  readonly attendee?: { readonly isListed: boolean; readonly wasMember: boolean } | undefined;
   /** The actor's objections to these minutes that still stand. */
   readonly ownObjections?: readonly { readonly key: string; readonly agreement: string | null }[];
   /** The upcoming or open session that would approve the minutes, and whether the actor is present there. */
@@ -107,8 +107,10 @@ function findNamedItem({ item: number, itemId }: Pick<NoteItem, 'item' | 'itemId
   const agenda = items.filter(({ isTakenOff }) => !isTakenOff);
   const found = itemId === undefined ? agenda[(number ?? 0) - 1] : items.find(({ id }) => id === itemId);
   if (!found) return sessionRejections.NoSuchItem({ items: agenda.length });
-  const { since: _, isTakenOff: __, note: ___, ...item } = found;
-  return item;
+  const { id } = found;
+  return 'words' in found
+    ? { words: found.words, ...defined({ by: found.by }), id }
+    : { proposal: found.proposal, textRevision: found.textRevision, id };
 }
 
 /** The position of a stream's last event. */
@@ -168,7 +170,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
     CorrectAttendance(command: CorrectAttendance, _, context: MinutesContext): Decision<MinutesEvent> {
       const { session, person, present } = command;
       return withEditableMinutes(context, () => {
-        if (!context.attendee?.wasEverMember) return refuse(minutesRejections.WasNeverAMember());
+        if (!context.attendee?.wasMember) return refuse(minutesRejections.WasNoMemberThen());
         if (context.attendee.isListed === present) return accept();
         return accept({ type: 'AttendanceCorrected', data: { session, by: context.actor, person, present } });
       });

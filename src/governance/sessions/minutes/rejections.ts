@@ -26,7 +26,7 @@ export const minutesRejections = defineRejections({
     'Wait until a steward has opened the next one.',
   ],
   SecretaryIsNoMember: [422, 'only a member can take the minutes', 'Choose a member.'],
-  WasNeverAMember: [422, 'this person has never been a member', 'Name guests in a note.'],
+  WasNoMemberThen: [422, 'this person was not a member at the time of the meeting', 'Name guests in a note.'],
   WasNotLeftUnopened: [
     409,
     'minutes are begun afterwards only for a meeting that ended without being opened',

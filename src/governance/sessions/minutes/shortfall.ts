@@ -1,6 +1,6 @@
 // What pages ask of a meeting before they offer it an approval. The API asks for less, so copies say what was missing.
 import { dayOf } from '#kernel';
-import { heldAtOf, type MinutesText } from './text.ts';
+import { heldAtOf, type Held } from './text.ts';
 
 export const SHORTFALLS = ['same-day', 'too-few'] as const;
 export type Shortfall = (typeof SHORTFALLS)[number];
@@ -21,7 +21,7 @@ export const listShortfalls = ({ heldAt, laterAt, checkedIn }: Approving, timeZo
   ...(checkedIn >= MIN_CHECKED_IN ? [] : (['too-few'] as const)),
 ];
 
-export const approvingOf = (earlier: MinutesText, later: MinutesText, checkedIn: number): Approving => ({
+export const approvingOf = (earlier: Held, later: Held, checkedIn: number): Approving => ({
   heldAt: heldAtOf(earlier),
   laterAt: heldAtOf(later),
   checkedIn,

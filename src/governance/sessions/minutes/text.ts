@@ -3,6 +3,7 @@
 import { after, defined, ignoreUnknown, instantOf, msOf, type Instant, type Recorded } from '#kernel';
 import { itemIdOf, withId } from '../agenda.ts';
 import type { AgendaItem, SessionEvent, SessionKind } from '../session.events.ts';
+import { announcedEndOf } from '../session.ts';
 import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
 
 /** A log position, and its time in milliseconds. */
@@ -13,12 +14,17 @@ export interface Stamp {
 
 export type Signed = Stamp & { readonly by: string };
 
+/** `textRevision` is set if a version before 1.1 wrote it about a proposal. */
+type Note = Stamp & { readonly text: string; readonly textRevision?: number };
+
 export type MinutesItem = AgendaItem & {
   readonly id: string;
   /** The log position at which it came on the agenda. */
   readonly since: number;
   readonly isTakenOff?: boolean;
-  readonly note?: Stamp & { readonly text: string };
+  readonly note?: Note;
+  /** Versions before 1.1 kept a note for each revision of a proposal. These are the notes on earlier ones. */
+  readonly earlierNotes?: readonly Note[];
 };
 
 export interface Agreed {
@@ -36,7 +42,7 @@ export interface Change extends Signed {
   readonly subject: string;
   readonly before?: AgreementTerms;
   readonly after?: AgreementTerms;
-  /** Whether it was made after the session's end. */
+  /** Whether it was made after the session's end, or when it must have been over. */
   readonly isLate: boolean;
 }
 
@@ -47,8 +53,9 @@ export interface MinutesText {
   readonly place: string;
   readonly reasons?: string;
   readonly beginsAt: Instant;
-  /** Unset for a session that was held without the service. */
-  readonly called?: Signed;
+  /** Unset for a session that was held without the service. Without `by`, it repeated by itself. */
+  readonly called?: Stamp & { readonly by?: string };
+  readonly hasAnnouncedEnd?: boolean;
   readonly moved?: Signed;
   /** The log position at which the session began. Unset as long as it has no minutes. */
   readonly began?: number;
@@ -61,10 +68,13 @@ export interface MinutesText {
   /** The agenda, followed by what was taken off it while the session was open. */
   readonly items: readonly MinutesItem[];
   readonly agreements: readonly Agreed[];
-  /** All but what was added during the session. */
+  /** All but the first draft. The fold only adds to this list, and never reads it. */
   readonly changes: readonly Change[];
   readonly revision: number;
+  /** Everybody who wrote or changed anything. */
   readonly writers: readonly string[];
+  /** Those who wrote notes and agreements in the first place. */
+  readonly takers: readonly string[];
 }
 
 export type TextEvent = SessionEvent | MinutesEvent;
@@ -80,16 +90,32 @@ export const NO_TEXT: MinutesText = {
   changes: [],
   revision: 0,
   writers: [],
+  takers: [],
 };
 
-/** Minutes that are entered afterwards say so once. For this long, what is added to them needs no mark of its own. */
-const FIRST_DRAFT = { hours: 3 };
+/**
+ * How long it takes at most to write minutes, during a session without an announced end or afterwards. Such a session
+ * often stays open all night, and a change on the next morning must not pass for the original.
+ */
+const SITTING = { hours: 4 };
 
 type Written = Stamp & { readonly data: { readonly by: string } };
 
 const signed = ({ position, time, data: { by } }: Written): Signed => ({ position, time, by });
 
-export const heldAtOf = ({ opened, beginsAt }: MinutesText): number => opened?.time ?? msOf(beginsAt);
+export type Held = Pick<MinutesText, 'opened' | 'beginsAt'>;
+
+export const heldAtOf = ({ opened, beginsAt }: Held): number => opened?.time ?? msOf(beginsAt);
+
+/** The log positions between which a session was held. */
+export const spanOf = ({
+  began = Infinity,
+  opened,
+  closed,
+}: Pick<MinutesText, 'began' | 'opened' | 'closed'>): readonly [from: number, to: number] => [
+  began,
+  opened ? (closed?.position ?? Infinity) : began,
+];
 
 export const hasOutcome = ({ agreements }: MinutesText, { id, note }: MinutesItem): boolean =>
   note !== undefined || agreements.some(({ item, isStruck }) => item === id && !isStruck);
@@ -103,15 +129,19 @@ export const titlePositionOf = ({ began }: MinutesText, { since }: MinutesItem):
   began === undefined ? undefined : Math.max(began, since);
 
 function withChange(text: MinutesText, event: Written, change: Omit<Change, keyof Signed | 'isLate'>): MinutesText {
-  const { closed, entered, changes, revision, writers } = text;
-  const { by } = event.data;
-  const isFirstDraft = entered ? instantOf(event.time) < after(instantOf(entered.time), FIRST_DRAFT) : !closed;
-  const isMarked = change.before !== undefined || !isFirstDraft;
+  const { opened, closed, entered, hasAnnouncedEnd, changes, revision, writers, takers } = text;
+  const including = (people: readonly string[]) => [...new Set([...people, event.data.by])];
+  const isInSitting = (since: Stamp | undefined): boolean =>
+    instantOf(event.time) < after(instantOf(since?.time ?? 0), SITTING);
+  const isLate = Boolean(closed ?? entered) || !(hasAnnouncedEnd || isInSitting(opened));
+  // Minutes that are entered afterwards say so once, so their first draft needs no marks.
+  const isFirstDraft = change.before === undefined && (entered ? isInSitting(entered) : !isLate);
   return {
     ...text,
-    changes: isMarked ? [...changes, { ...signed(event), ...change, isLate: Boolean(closed ?? entered) }] : changes,
+    changes: isFirstDraft ? changes : [...changes, { ...signed(event), ...change, isLate }],
     revision: revision + 1,
-    writers: writers.includes(by) ? writers : [...writers, by],
+    writers: including(writers),
+    takers: isFirstDraft && change.of !== 'attendance' ? including(takers) : takers,
   };
 }
 
@@ -119,12 +149,10 @@ const wordingOf = (item: AgendaItem | undefined) => item && { text: 'words' in i
 
 function reviseAgenda(text: MinutesText, event: Written, agenda: readonly AgendaItem[]): MinutesText {
   const known = new Map(text.items.map((item) => [item.id, item]));
-  const listed = agenda.map(withId).map((item) => ({
-    since: event.position,
-    ...known.get(item.id),
-    ...item,
-    isTakenOff: false,
-  }));
+  const listed = agenda.map(withId).map((item) => {
+    const { since = event.position, note, earlierNotes } = known.get(item.id) ?? {};
+    return { ...item, since, ...defined({ note, earlierNotes }) };
+  });
   const now = new Map(listed.map((item) => [item.id, item]));
   const takenOff = text.opened ? text.items.filter(({ id }) => !now.has(id)) : [];
   let revised: MinutesText = {
@@ -140,13 +168,17 @@ function reviseAgenda(text: MinutesText, event: Written, agenda: readonly Agenda
   return revised;
 }
 
-function noteItem(text: MinutesText, event: Written, subject: string, note: string): MinutesText {
-  const before = text.items.find(({ id }) => id === subject)?.note?.text;
-  if (before === note) return text;
-  const { position, time } = event;
-  const items = text.items.map((one) => (one.id === subject ? { ...one, note: { position, time, text: note } } : one));
-  const earlier = before !== undefined && { before: { text: before } };
-  return withChange({ ...text, items }, event, { of: 'note', subject, ...earlier, after: { text: note } });
+function noteItem(text: MinutesText, event: Written, item: AgendaItem, words: string): MinutesText {
+  const subject = itemIdOf(item);
+  const { note: last, earlierNotes = [] } = text.items.find(({ id }) => id === subject) ?? {};
+  const textRevision = 'proposal' in item && item.id === undefined ? item.textRevision : undefined;
+  const staysApart = last && textRevision !== undefined && textRevision !== last.textRevision;
+  if (last?.text === words) return text;
+  const note = { position: event.position, time: event.time, text: words, ...defined({ textRevision }) };
+  const patch = { note, ...(staysApart && { earlierNotes: [...earlierNotes, last] }) };
+  const items = text.items.map((one) => (one.id === subject ? { ...one, ...patch } : one));
+  const replaced = last && !staysApart && { before: { text: last.text } };
+  return withChange({ ...text, items }, event, { of: 'note', subject, ...replaced, after: { text: words } });
 }
 
 const termsIn = ({ text, who, due, replaces }: AgreementTerms): AgreementTerms => ({
@@ -167,9 +199,14 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
   const { position, time } = event;
   switch (event.type) {
     case 'SessionConvened': {
-      const { session, kind, title, place, reasons, beginsAt, agenda } = event.data;
-      const called = { session, kind, title, place, ...defined({ reasons }), beginsAt, called: signed(event) };
-      return reviseAgenda({ ...text, ...called }, event, agenda);
+      const { session, kind, title, place, reasons, beginsAt, agenda, follows } = event.data;
+      const called = follows === undefined ? signed(event) : { position, time };
+      const details = { session, kind, title, place, ...defined({ reasons }), beginsAt, called };
+      return reviseAgenda(
+        { ...text, ...details, hasAnnouncedEnd: announcedEndOf(event.data) !== undefined },
+        event,
+        agenda,
+      );
     }
     case 'PastSessionEntered': {
       const { session, title, place = '', beginsAt } = event.data;
@@ -186,7 +223,7 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
     case 'MinutesBegunAfterwards':
       return { ...text, began: event.data.began, entered: signed(event) };
     case 'ItemNoted':
-      return noteItem(text, event, itemIdOf(event.data.item), event.data.note);
+      return noteItem(text, event, event.data.item, event.data.note);
     case 'AgreementRecorded': {
       const { agreement, item } = event.data;
       const agreed = { agreement, ...(item && { item: itemIdOf(item) }), terms: termsIn(event.data) };

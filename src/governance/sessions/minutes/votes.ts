@@ -3,7 +3,7 @@ import type { Recorded } from '#kernel';
 import { withoutNames } from '../../proposal-state/generated-titles.ts';
 import type { ProposedText } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
-import type { MinutesText, Stamp } from './text.ts';
+import { spanOf, type MinutesText, type Stamp } from './text.ts';
 
 const MINUTED_EVENTS = [
   'ProposalFrozen',
@@ -16,9 +16,14 @@ const MINUTED_EVENTS = [
   'ProposalSuperseded',
   'ProposalExpired',
   'ProposalAnnulled',
+  'ProposalVetoed',
+  'VetoUpheld',
 ] as const;
 
 export type MinutedEvent = Extract<ProposalEvent, { type: (typeof MINUTED_EVENTS)[number] }>;
+
+/** What is not worth telling of the time before the meeting. */
+const PROCEDURE: readonly MinutedEvent['type'][] = ['ProposalFrozen', 'VotingExtended', 'ProposalReturned'];
 
 export type Wording = Pick<ProposedText, 'title' | 'prose' | 'measure'>;
 
@@ -76,12 +81,6 @@ const toEntry = ({ position, time, type, data }: Recorded<MinutedEvent>): Entry 
   what: { type, data } as MinutedEvent,
 });
 
-/** The log positions between which a session was held. */
-export const spanOf = ({ began = Infinity, opened, closed }: MinutesText): readonly [from: number, to: number] => [
-  began,
-  opened ? (closed?.position ?? Infinity) : began,
-];
-
 /**
  * The votes that the session held, those that ended while it was open and, for a proposal on its agenda, the last one
  * called before its end. The minutes follow the session's own votes until they are approved.
@@ -99,9 +98,7 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
     );
     if (!isOwn && !isDecidedMeanwhile && !(isOnAgenda && round === rounds.at(-1))) return [];
     const last = isOwn ? (text.approved?.position ?? Infinity) : to;
-    const told = round
-      .filter(({ type, position }) => position > from || type === 'ProposalCertified' || type === 'ProposalAnnulled')
-      .map(toEntry);
+    const told = round.filter(({ type, position }) => position > from || !PROCEDURE.includes(type)).map(toEntry);
     const entries = told.filter(({ position }) => position <= last);
     return { proposal, wording, entries, later: told.slice(entries.length) };
   });

@@ -134,7 +134,6 @@ function AgendaListItem({ visit, seen, item }: ItemProps) {
       ) : (
         <b>{words ?? sessions.unseen}</b>
       )}
-      {item.isTakenOff && <span>{sessions.item.takenOff}</span>}
       {by !== undefined && <span>{sessions.item.by({ name: visit.name(by) })}</span>}
       {hasChanged && <span>{sessions.changed}</span>}
       {wasRejected && <p>{sessions.rejected}</p>}

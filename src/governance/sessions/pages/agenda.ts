@@ -10,8 +10,8 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
-import { writtenOf } from '../minutes/minutes.queries.ts';
-import { hasOutcome, itemsInMinutes, titlePositionOf, type MinutesItem, type MinutesText } from '../minutes/text.ts';
+import { findItemTitle, writtenOf } from '../minutes/minutes.queries.ts';
+import { hasOutcome, itemsInMinutes } from '../minutes/text.ts';
 import type { Line } from '../paper/line.ts';
 import { describeOutcome } from '../paper/outcomes.ts';
 import { wasDecidedAt } from '../possible.ts';
@@ -88,16 +88,6 @@ async function proposalStatusAtSession(
     : {};
 }
 
-/** A visitor never gets a title that was replaced before the proposal became public. */
-function findTitle({ viewer, position }: Visit, governance: GovernanceTables, text: MinutesText, item: MinutesItem) {
-  if ('words' in item) return item.words;
-  const then = governance.proposal.getAt(item.proposal, titlePositionOf(text, item) ?? position);
-  const now = findVisibleProposal(governance, viewer, item.proposal);
-  return now && (viewer.member || then?.shown === 'public' || then?.textRevision === now.textRevision)
-    ? then?.title
-    : undefined;
-}
-
 export function loadAgendaItems(
   visit: Visit,
   row: SessionRow,
@@ -111,7 +101,7 @@ export function loadAgendaItems(
     const common = {
       id: item.id,
       isTakenOff: item.isTakenOff === true,
-      title: findTitle(visit, governance, written.text, item),
+      title: findItemTitle(governance, viewer, written.text, item),
       note: item.note?.text,
       lines: describeOutcome(voice, written, item),
       hasOutcome: hasOutcome(written.text, item),

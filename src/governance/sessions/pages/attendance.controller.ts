@@ -21,6 +21,8 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { readOwnCheckIn } from '../../voting/presence.ts';
+import { wasMemberAt } from '../minutes/attendee.ts';
+import { textOf } from '../minutes/minutes.queries.ts';
 import { CorrectAttendance } from '../minutes/minutes.commands.ts';
 import { MarkAbsent, MarkPresent } from '../session.commands.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -99,11 +101,7 @@ export class AttendancePages {
       : attendeesAt(governance, row.key, visit.position);
     const findMembers = () =>
       inMinutes
-        ? findPeople(
-            visit,
-            query['search'],
-            ({ admissions, endedAt }) => admissions.length > 0 && (endedAt ?? now) >= row.beginsAt,
-          )
+        ? findPeople(visit, query['search'], ({ admissions }) => wasMemberAt(textOf(sessions, row.key), admissions))
         : searchMembers(visit, query['search']);
     const isFixed = (person: string): boolean =>
       !inMinutes &&

@@ -101,7 +101,7 @@ export function toConveneSession(filled: FilledSession, timeZone: string, now: n
 }
 
 /**
- * Each item has a field of its own, so that a reworded one is known for the same. Of two that are given one place, the
+ * Each item has a field of its own, so that a reworded one keeps its id. Of two that are given one place, the
  * one that was moved there gets it.
  * @throws Rejection MalformedRequest
  */

@@ -285,6 +285,7 @@ export function ReviseAgendaPage({
   const { calling: words } = visit.words.sessions;
   const at = `/sessions/${row.key}`;
   const { agenda } = row;
+  const itemLabels = agenda.map((_, index) => [`items.${index}.words`, words.listed.words({ number: index + 1 })]);
   return (
     <>
       <a class="back" href={at}>
@@ -293,7 +294,7 @@ export function ReviseAgendaPage({
       <h1>
         {words.revising[0]} <b>{words.revising[1]}</b>
       </h1>
-      <ErrorSummary visit={visit} labels={{ items: words.items }} />
+      <ErrorSummary visit={visit} labels={{ items: words.items, ...Object.fromEntries(itemLabels) }} />
       {!isPossible ? (
         <p class="big">{words.fixed}</p>
       ) : (

@@ -54,13 +54,13 @@ const ownAttendance = ({ viewer }: Visit, { row, tables }: SessionPageData) =>
   tables.attendee.get(presenceKey(row.key, viewer.person ?? ''));
 
 const hasApologised = (visit: Visit, seen: SessionPageData): boolean =>
-  ownAttendance(visit, seen)?.hasApologised === true;
+  ownAttendance(visit, seen)?.apologisedFor === seen.row.beginsAt;
 
 /** Who cannot come. Once the session is over, its minutes say so. */
 function Apologies({ visit, seen }: Props) {
   const { row, tables, possible } = seen;
   const { apology } = visit.words.sessions;
-  const where = { session: row.key, isListed: false, hasApologised: true };
+  const where = { session: row.key, isListed: false, apologisedFor: row.beginsAt };
   const count = row.state === 'convened' || row.state === 'open' ? tables.attendee.count(where) : 0;
   if (count === 0) return null;
   const listed = count > MAX_APOLOGIES_NAMED ? [] : [...tables.attendee.scan(where)];

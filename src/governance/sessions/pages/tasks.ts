@@ -22,7 +22,7 @@ function upcomingSessionTasks(visit: Visit, { attendee }: SessionTables, { sessi
   const { today, sharing } = visit.words;
   const isSoon = (session: string, beginsAt: Instant): boolean =>
     beginsAt <= after(visit.now, { days: 1 }) &&
-    !attendee.get(presenceKey(session, visit.viewer.person ?? ''))?.hasApologised;
+    attendee.get(presenceKey(session, visit.viewer.person ?? ''))?.apologisedFor !== beginsAt;
   return sessions.map(({ session, kind, title, place, beginsAt }) => ({
     kind: 'sessions',
     urgency: kind === 'emergency' || isSoon(session, beginsAt) ? 'high' : 'normal',

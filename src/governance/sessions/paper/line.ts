@@ -2,6 +2,7 @@
 import { localTimeOf, offsetIfAmbiguous } from '#kernel';
 import { LOCALES, type Language } from '#messages';
 import type { Objection } from '../minutes/document.ts';
+import type { Change } from '../minutes/text.ts';
 import { paperWordsIn } from './paper.words.ts';
 
 export interface Line {
@@ -14,8 +15,10 @@ export interface Line {
   readonly detail?: string;
   /** The part of the text to emphasise. */
   readonly strong?: string;
-  /** The id of the agreement that the line is about. */
-  readonly agreement?: string | undefined;
+  /** The id of an agreement. */
+  readonly agreement?: string;
+  /** What a change is to. */
+  readonly of?: Change['of'];
   readonly objection?: Pick<Objection, 'objection' | 'by'>;
   /** The log position of its entry. */
   readonly position?: number;

@@ -1,7 +1,7 @@
 // Puts notes and agreements into words, each followed by its changes and by the objections to it.
 import type { Minutes, Objection } from '../minutes/document.ts';
 import type { AgreementTerms } from '../minutes/minutes.events.ts';
-import type { Agreed, Change, MinutesItem } from '../minutes/text.ts';
+import type { Agreed, Change, MinutesItem, MinutesText } from '../minutes/text.ts';
 import type { Line, Voice } from './line.ts';
 
 export type Written = Pick<Minutes, 'text' | 'objections'>;
@@ -19,8 +19,9 @@ function quoteTerms(voice: Voice, terms: AgreementTerms | undefined): string | u
 
 /** Where a change stands under its subject, it need not repeat the present words. */
 export function describeChange(voice: Voice, change: Change, isInPlace: boolean): Line {
-  const { of, subject, by, time, position, before, after } = change;
-  const how = after ? (before ? 'changed' : 'added') : of === 'item' ? 'takenOff' : 'struck';
+  const { of, by, time, position, before, after } = change;
+  const ofText = after ? (before ? 'changed' : 'added') : 'struck';
+  const how = of === 'item' ? (after ? 'reworded' : 'takenOff') : ofText;
   const said = {
     when: voice.when(time),
     name: voice.name(by),
@@ -31,7 +32,7 @@ export function describeChange(voice: Voice, change: Change, isInPlace: boolean)
     kind: 'change',
     text: voice.words.change[how](said),
     position,
-    ...(of === 'agreement' && { agreement: subject }),
+    of,
   };
 }
 
@@ -41,37 +42,59 @@ export function describeObjections(voice: Voice, objections: readonly Objection[
   if (!first) return [];
   if (!isMember) return [{ kind: 'objection', text: words.objections.count({ count: objections.length }) }];
   return objections.map((objection) => {
-    const { by, time, position, agreement, withdrawn } = objection;
+    const { by, time, position, withdrawn } = objection;
     return {
       kind: 'objection',
       label: words.objections.by({ name: name(by), day: day(time) }),
       text: statementOf(objection) ?? words.objections.unread,
       ...(withdrawn && { detail: words.objections.withdrawn({ day: day(withdrawn.time) }) }),
       objection,
-      agreement,
       position,
     };
   });
 }
 
-const lateChangesTo = (voice: Voice, { text }: Written, id: string): Line[] =>
-  text.changes.filter(({ subject, isLate }) => subject === id && isLate).map((one) => describeChange(voice, one, true));
+/** A change to an item changes what its note means, so it is marked even if it was made during the meeting. */
+export const isMarkedInPlace = ({ of, isLate }: Change): boolean => isLate || of === 'item';
 
-/** One that was struck out during the meeting is left out, unless somebody objects. */
-function describeAgreement(voice: Voice, written: Written, { agreement, terms, isStruck }: Agreed): Line[] {
+const marksOn = (voice: Voice, { changes }: MinutesText, of: Change['of'], id: string): Line[] =>
+  changes
+    .filter((one) => one.of === of && one.subject === id && isMarkedInPlace(one))
+    .map((one) => describeChange(voice, one, true));
+
+/** An agreement that was struck out during the meeting is left out. */
+export const isInMinutes = ({ changes }: MinutesText, { agreement, isStruck }: Agreed): boolean =>
+  !isStruck || changes.some(({ subject, isLate }) => subject === agreement && isLate);
+
+function describeAgreement(
+  voice: Voice,
+  { text, objections }: Written,
+  { agreement, terms, isStruck }: Agreed,
+): Line[] {
   const { words } = voice;
-  const objections = written.objections.filter((one) => one.agreement === agreement);
-  const marks = [...lateChangesTo(voice, written, agreement), ...describeObjections(voice, objections)];
-  if (isStruck && marks.length === 0) return [];
   const [kind, label] = isStruck ? (['struck', words.struck] as const) : (['agreement', words.agreed] as const);
-  return [{ kind, label, text: terms.text, detail: describeTerms(voice, terms), agreement }, ...marks];
+  return [
+    { kind, label, text: terms.text, detail: describeTerms(voice, terms), agreement },
+    ...marksOn(voice, text, 'agreement', agreement),
+    ...describeObjections(
+      voice,
+      objections.filter((one) => one.agreement === agreement),
+    ),
+  ];
 }
 
 /** Without `item`: what was agreed outside the agenda. */
 export function describeOutcome(voice: Voice, written: Written, item?: MinutesItem): Line[] {
-  const agreements = written.text.agreements.filter((one) => one.item === item?.id);
-  const noted: Line[] = item?.note
-    ? [{ kind: 'note', text: item.note.text, position: item.note.position }, ...lateChangesTo(voice, written, item.id)]
-    : [];
-  return [...noted, ...agreements.flatMap((one) => describeAgreement(voice, written, one))];
+  const { text } = written;
+  const agreed = text.agreements
+    .filter((one) => one.item === item?.id && isInMinutes(text, one))
+    .flatMap((one) => describeAgreement(voice, written, one));
+  if (!item) return agreed;
+  const notes = [...(item.earlierNotes ?? []), ...(item.note ? [item.note] : [])];
+  return [
+    ...marksOn(voice, text, 'item', item.id),
+    ...notes.map(({ text: words, position }): Line => ({ kind: 'note', text: words, position })),
+    ...marksOn(voice, text, 'note', item.id),
+    ...agreed,
+  ];
 }

@@ -3,9 +3,9 @@
 import { localTimeOf, msOf } from '#kernel';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
-import { heldAtOf, itemsInMinutes, type MinutesItem, type MinutesText } from '../minutes/text.ts';
-import { fact, type Line, type Voice } from './line.ts';
-import { describeChange, describeObjections, describeOutcome } from './outcomes.ts';
+import { heldAtOf, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
+import { createVoice, fact, type Line, type Voice } from './line.ts';
+import { describeChange, describeObjections, describeOutcome, isInMinutes, isMarkedInPlace } from './outcomes.ts';
 import { describeEntry, describeVote, withNames } from './results.ts';
 
 export interface Passage {
@@ -14,6 +14,8 @@ export interface Passage {
   readonly number?: number;
   /** The id of its proposal, if the reader may see that. */
   readonly proposal?: string;
+  /** Set if only members may read the title. */
+  readonly isForMembers?: boolean;
   readonly lines: readonly Line[];
 }
 
@@ -58,8 +60,8 @@ function describeHeld({ words, day, clock, when }: Voice, text: MinutesText): st
 
 function describeCourse(voice: Voice, text: MinutesText): Line[] {
   const { words, when, day, nameOf, names } = voice;
-  const { kind, reasons, called, moved, opened, closed, entered, writers, beginsAt } = text;
-  const [opener, closer, written] = [opened && nameOf(opened.by), closed?.by && nameOf(closed.by), names(writers)];
+  const { kind, reasons, called, moved, opened, closed, entered, takers, beginsAt } = text;
+  const [opener, closer, written] = [opened && nameOf(opened.by), closed?.by && nameOf(closed.by), names(takers)];
   const { course } = words;
   const lines = [
     called &&
@@ -67,7 +69,7 @@ function describeCourse(voice: Voice, text: MinutesText): Line[] {
         course.called({
           isEmergency: kind === 'emergency',
           when: when(called.time),
-          name: nameOf(called.by),
+          name: called.by && nameOf(called.by),
           begins: when(msOf(beginsAt)),
         }),
         called.position,
@@ -125,27 +127,23 @@ function describeApproval(voice: Voice, { text: { opened, closed }, approval }: 
   ];
 }
 
-export function titleOfItem(voice: Voice, { titles }: Pick<Minutes, 'titles'>, item: MinutesItem) {
+function titleOfItem(voice: Voice, { titles }: Minutes, item: MinutesItem) {
   if ('words' in item) return { title: item.words };
   const known = titles[item.id];
   return known && (known.isPublic || voice.isMember)
-    ? { title: withNames(voice, known).title, proposal: item.proposal }
+    ? { title: withNames(voice, known).title, proposal: item.proposal, isForMembers: !known.isPublic }
     : { title: voice.words.unseen };
 }
 
 function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
   const { text, votes } = minutes;
-  const items = itemsInMinutes(text);
-  const listed = items.map((item, index): Passage => {
-    // Minutes from before 1.1 can have a proposal twice, once for each of its revisions.
-    const isFirst =
-      'proposal' in item && item === items.find((one) => 'proposal' in one && one.proposal === item.proposal);
-    const own = isFirst ? votes.filter(({ proposal }) => proposal === item.proposal) : [];
+  const listed = itemsInMinutes(text).map((item, index): Passage => {
+    const own = votes.filter(({ proposal }) => proposal === item.id);
     const lines = [
-      ...(item.isTakenOff ? [fact(voice.words.takenOff)] : []),
       ...describeOutcome(voice, minutes, item),
       ...own.flatMap((vote) => describeVote(voice, vote, text.began ?? 0)),
     ];
+    if (lines.length === 0 && text.closed) lines.push(fact(voice.words.noOutcome));
     return { ...titleOfItem(voice, minutes, item), ...(!item.isTakenOff && { number: index + 1 }), lines };
   });
   const other = describeOutcome(voice, minutes);
@@ -169,7 +167,15 @@ function describeSequels(voice: Voice, { text, sequels, votes }: Minutes): Passa
     title: terms.text,
     lines: sequels
       .filter((one) => one.agreement === agreement)
-      .map(({ what, time, position }) => fact(voice.words.sequels[what]({ day: voice.day(time) }), position)),
+      .map(({ replacedBy, time, position }) =>
+        fact(
+          voice.words.sequels[replacedBy === undefined ? 'done' : 'replaced']({
+            day: voice.day(time),
+            text: replacedBy ?? '',
+          }),
+          position,
+        ),
+      ),
   }));
   const ofVotes = votes.map((vote) => ({
     title: withNames(voice, vote.wording).title,
@@ -178,26 +184,62 @@ function describeSequels(voice: Voice, { text, sequels, votes }: Minutes): Passa
   return [...ofAgreements, ...ofVotes];
 }
 
+/** What was changed during the meeting, under the item that it concerns. */
+function describeCorrections(voice: Voice, minutes: Minutes): Passage[] {
+  const { text } = minutes;
+  const itemOf = ({ of, subject }: Change): string | undefined =>
+    of === 'note' ? subject : text.agreements.find(({ agreement }) => agreement === subject)?.item;
+  const changes = text.changes.filter((one) => one.of !== 'attendance' && !isMarkedInPlace(one));
+  const passages = [...Map.groupBy(changes, itemOf)].map(([id, own]) => {
+    const item = text.items.find((one) => one.id === id);
+    const title = item ? titleOfItem(voice, minutes, item).title : voice.words.other;
+    return { title, lines: own.map((one) => describeChange(voice, one, false)) };
+  });
+  return [...passages, { title: voice.words.parts.present, lines: describeAttendanceChanges(voice, text, false) }];
+}
+
+/** The objections that have no place in the text: to the minutes as a whole, or to an agreement that they leave out. */
+function describeOtherObjections(voice: Voice, { text, objections }: Minutes): Passage[] {
+  const linesOn = (id?: string) =>
+    describeObjections(
+      voice,
+      objections.filter(({ agreement }) => agreement === id),
+    );
+  const leftOut = text.agreements.filter((one) => !isInMinutes(text, one));
+  return [
+    { lines: linesOn() },
+    ...leftOut.map(({ agreement, terms }) => ({
+      title: `${voice.words.struck} ${terms.text}`,
+      lines: linesOn(agreement),
+    })),
+  ];
+}
+
+/** Anybody can correct their name to somebody else's, so people of one name are told apart by the start of their ids. */
+function tellingNamesakesApart(voice: Voice, { text, present, excused }: Minutes): Voice {
+  const people = new Set([...present, ...excused, ...text.writers]);
+  const byName = Map.groupBy(people, (person) => voice.nameOf(person));
+  function nameOf(person: string): string | undefined {
+    const name = voice.nameOf(person);
+    return name && byName.get(name)?.some((other) => other !== person) ? `${name} [${person.slice(0, 4)}]` : name;
+  }
+  return createVoice({ ...voice, nameOf });
+}
+
 /** Only a case file asks for the objections that were withdrawn. */
-export function composePaper(voice: Voice, all: CountedMinutes, { withWithdrawn = false } = {}): Paper {
+export function composePaper(reader: Voice, all: CountedMinutes, { withWithdrawn = false } = {}): Paper {
+  const voice = tellingNamesakesApart(reader, all);
   const minutes = { ...all, objections: all.objections.filter(({ withdrawn }) => withWithdrawn || !withdrawn) };
-  const { text, approvedHere, objections } = minutes;
+  const { text, approvedHere } = minutes;
   const { words, day, timeZone } = voice;
   const last = approvedHere.flatMap((one) => [
     fact(words.approvedHere({ title: one.title, day: day(one.heldAt) })),
     ...describeShortfalls(voice, listShortfalls(one, timeZone)),
   ]);
-  const corrections = [
-    ...text.changes
-      .filter(({ of, isLate }) => of !== 'attendance' && !isLate)
-      .map((one) => describeChange(voice, one, false)),
-    ...describeAttendanceChanges(voice, text, false),
-  ];
-  const general = objections.filter(({ agreement }) => agreement === undefined);
   const part = (kind: Part['kind'], passages: readonly Passage[]): Part => ({
     kind,
     heading: words.parts[kind],
-    passages: passages.filter(({ title, lines }) => lines.length > 0 || (kind === 'agenda' && title)),
+    passages: passages.filter(({ lines }) => lines.length > 0 || kind === 'agenda'),
   });
   const parts = [
     part('course', [{ lines: describeCourse(voice, text) }]),
@@ -206,8 +248,8 @@ export function composePaper(voice: Voice, all: CountedMinutes, { withWithdrawn 
     part('agenda', describeAgenda(voice, minutes)),
     part('besides', describeVotesBesides(voice, minutes)),
     part('approval', [{ lines: describeApproval(voice, minutes) }]),
-    part('corrections', [{ lines: corrections }]),
-    part('objections', [{ lines: describeObjections(voice, general) }]),
+    part('corrections', describeCorrections(voice, minutes)),
+    part('objections', describeOtherObjections(voice, minutes)),
     part('since', describeSequels(voice, minutes)),
   ];
   const { title, place } = text;

@@ -56,7 +56,7 @@ export const paperWordsIn = translatable('papers', {
   ),
   approvedHere: message<{ title: string; day: string }>('The minutes of “{title}” on {day} were approved.'),
   other: 'Anything else',
-  takenOff: 'This item was taken off the agenda during the meeting.',
+  noOutcome: 'No outcome was noted.',
   agreed: 'We agreed:',
   struck: 'Struck out:',
   doer: message<{ name: string }>('responsible: {name}'),
@@ -70,19 +70,20 @@ export const paperWordsIn = translatable('papers', {
     struck: message<{ when: string; name: string; before: string | undefined }>(
       'Struck out by {name} on {when}{hasBefore, select, true {: “{before}”} other {.}}',
     ),
-    takenOff: message<{ when: string; name: string; before: string | undefined }>(
-      'An item was taken off the agenda by {name} on {when}{hasBefore, select, true {: “{before}”} other {.}}',
+    reworded: message<{ when: string; name: string; before: string | undefined }>(
+      'This item was reworded by {name} on {when}. Before, it read: “{before}”',
     ),
+    takenOff: message<{ when: string; name: string }>('This item was taken off the agenda by {name} on {when}.'),
     listed: message<{ count: number; names: string; when: string; name: string }>(
-      'Added to those present by {name} on {when}: {hasNames, select, true {{names}} other {{count, plural, =1 {1 member} other {{count} members}}}}.',
+      'On {when}, {name} added {hasNames, select, true {{names}} other {{count, plural, =1 {one person} other {{count} people}}}} to those present.',
     ),
     unlisted: message<{ count: number; names: string; when: string; name: string }>(
-      'Removed from those present by {name} on {when}: {hasNames, select, true {{names}} other {{count, plural, =1 {1 member} other {{count} members}}}}.',
+      'On {when}, {name} removed {hasNames, select, true {{names}} other {{count, plural, =1 {one person} other {{count} people}}}} from those present.',
     ),
   },
   objections: {
     by: message<{ name: string; day: string }>('<capital>{name}</capital> objected on {day}:'),
-    unread: 'What they wrote is not in this copy.',
+    unread: '(The words are not in this copy.)',
     withdrawn: message<{ day: string }>('withdrawn on {day}'),
     count: message<{ count: number }>('{count, plural, =1 {1 member objects} other {{count} members object}}.'),
   },
@@ -96,10 +97,10 @@ export const paperWordsIn = translatable('papers', {
   },
   sequels: {
     done: message<{ day: string }>('Marked as done on {day}.'),
-    replaced: message<{ day: string }>('Replaced by a later agreement on {day}.'),
+    replaced: message<{ day: string; text: string }>('Replaced on {day} by a later agreement: “{text}”'),
   },
-  votedOn: message<{ title: string; isEarlier: boolean }>(
-    '{isEarlier, select, true {Voted on before the meeting} other {Put to the vote}}: “{title}”.',
+  votedOn: message<{ title: string; isEarlier: boolean; isOverride: boolean }>(
+    '{isEarlier, select, true {Voted on before the meeting} other {Put to the vote}}: {isOverride, select, true {overriding the veto on } other {}}“{title}”.',
   ),
   quorum: message<{ needed: number; roll: number; cast: number }>(
     'Quorum: {needed} of {roll} had to vote, not counting abstentions, and {cast} did.',
@@ -142,6 +143,8 @@ export const paperWordsIn = translatable('papers', {
     ProposalEnacted: message('Enacted'),
     EnactmentFailed: message<{ cause: string }>('Passed, but could not be carried out: {cause}'),
     ProposalSuperseded: message('Passed, but another decision had already settled it'),
+    ProposalVetoed: message('Vetoed by the guardians'),
+    VetoUpheld: message('The veto stands'),
     ProposalAnnulled: message('Annulled after a dispute'),
     ProposalExpired: message('Expired: it did not take effect in time'),
     ProposalNeedsRebase: message('Passed, but must be rewritten: another decision overtook it'),

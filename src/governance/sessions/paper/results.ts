@@ -68,7 +68,7 @@ function describeQuorum({ words }: Voice, certificate: Certificate): Line[] {
 }
 
 export function describeEntry(voice: Voice, vote: MinutedVote, { position, time, what }: Entry): Line {
-  const text = `${voice.when(time)}: ${describeEvent(voice, withNames(voice, vote.wording), what)}.`;
+  const text = `${voice.when(time)} – ${describeEvent(voice, withNames(voice, vote.wording), what)}.`;
   return what.type === 'ProposalCertified'
     ? { kind: 'result', text, strong: voice.words.outcome[what.data.outcome], position }
     : fact(text, position);
@@ -83,7 +83,11 @@ export function describeVote(voice: Voice, vote: MinutedVote, began: number): Li
     if (what.type !== 'ProposalCertified') return [describeEntry(voice, vote, entry)];
     const tellers = voice.names(what.data.hands?.tellers ?? []);
     return [
-      { kind: 'quote', label: words.votedOn({ title, isEarlier: position <= began }), text: prose },
+      {
+        kind: 'quote',
+        label: words.votedOn({ title, isEarlier: position <= began, isOverride: what.data.override === true }),
+        text: prose,
+      },
       ...describeQuorum(voice, what.data),
       describeEntry(voice, vote, entry),
       ...(tellers ? [fact(words.tellers({ names: tellers }))] : []),

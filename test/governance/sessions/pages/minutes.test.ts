@@ -170,7 +170,7 @@ test('an agreement says that it was replaced once the later minutes are approved
   await mara.send(`${third}/presence`);
   await fill(mara, third, {}, `${second}/approval`);
   expect(await textOf(mara, `/sessions/${JSON.parse(await fetchText(old)).session}/minutes`)).toMatch(
-    /Since then No dogs Replaced by a later agreement on/,
+    /Since then No dogs Replaced on .* by a later agreement: “Dogs on a lead”/,
   );
   expect(await textOf(mara, old)).toMatch(/Replaced .*It was replaced by Dogs on a lead/);
 });

@@ -80,6 +80,14 @@ test('“I cannot come” is one tap and can be taken back, and a visitor sees o
   expect(await textOf(passer, first)).toContain('One member cannot come.');
 });
 
+test('an apology lapses when the meeting moves', async () => {
+  const meeting = { title: 'Picnic', place: 'The park', beginsAt: town.in({ days: 200 }) };
+  const path = `/sessions/${await town.makes(town.zara, 'POST /sessions', meeting)}`;
+  await iva.send(`${path}/apology`);
+  await fill(zara, `${path}/move`, { beginsAt: town.in({ days: 207 }).slice(0, 16) });
+  expect(await textOf(iva, path)).toMatch(/I cannot come(?!.*Apologies)/);
+});
+
 test('a secretary who is no steward opens the meeting, which checks her in, and writes its minutes', async () => {
   expect((await mara.open(`${first}/secretary`)).status).toBe(403);
   await fill(zara, `${first}/secretary`, { who: secretary.id, following: 'true' });
@@ -115,8 +123,12 @@ test('a note follows its item when a steward mends a typo and reorders the agend
   );
   await mara.send(`${first}/notes`, form);
   for (const path of [first, `${first}/minutes`])
-    expect(await textOf(passer, path)).toMatch(/A bicycle stand Cash report 200 euros are missing from the tin\./);
-  expect(await textOf(oren, `${first}/minutes`)).toMatch(/Changed by Zara on .*, from “Cash reprot” to “Cash report”/);
+    expect(await textOf(passer, path)).toMatch(
+      /A bicycle stand Cash report This item was reworded by a member on .*“Cash reprot” 200 euros are missing from the tin\./,
+    );
+  expect(await textOf(oren, `${first}/minutes`)).toMatch(
+    /Minutes taken by Mara\..*Corrected during the meeting Cash report Changed by Mara on .*, from “200 euros are missing\.” to/,
+  );
 });
 
 test('a proposal keeps the title that it had at the meeting', async () => {
@@ -171,10 +183,10 @@ test('an objection stands beside the text and at the next meeting, and a visitor
   expect(await textOf(iva, '/agreements')).toMatch(/Changed on 13 March .*A member objects/);
 });
 
-test('the message for the chat has what was agreed, who does it and the link, but no note or objection', async () => {
+test('the message for the chat has what was agreed, who does it and the link, but only the number of objections', async () => {
   const [, message] = /data-text="([^"]*)"/.exec((await iva.open(`${first}/minutes`)).html) ?? [];
   expect(message).toMatch(
-    /^Minutes: Weekly meeting\n[^]*Cash report\n- We agreed: Forget about the cash \(responsible: Oren\)\n- Changed by Zara[^]*\/minutes$/,
+    /^Minutes: Weekly meeting\n[^]*Cash report\n- This item was reworded.*\n- We agreed: Forget about the cash \(responsible: Oren\)\n- Changed by Zara[^]*with one objection:\n.*\/minutes$/,
   );
   expect(message).not.toMatch(/euros|never said/);
 });
@@ -221,10 +233,27 @@ test('a member’s case file says what was first agreed, who changed it and who 
   expect(() => verifyCaseFile(forged, key, catalogue)).toThrow();
 });
 
+test('two people of one name are told apart', async () => {
+  await town.does(town.zara, `PUT /persons/${town.zara.id}/name`, { name: 'Mara' });
+  await town.passes({});
+  expect(await textOf(oren, `${first}/minutes`)).toContain(`Changed by Mara [${town.zara.id.slice(0, 4)}] on 13 March`);
+  await town.does(town.zara, `PUT /persons/${town.zara.id}/name`, { name: 'Zara' });
+});
+
 test('a meeting that nobody closed shows no end time', async () => {
   await town.passes({ days: 1 });
   expect(await textOf(oren, `${second}/minutes`)).toMatch(/19 March 2147, 11:00 The shed/);
   expect(await textOf(oren, second)).toContain('It is over. 2 people were there.');
+});
+
+test('an agreement that is struck out afterwards leads to the minutes, and whoever joined since was not there', async () => {
+  const id = await town.makes(town.zara, `POST ${second}/agreements`, { text: 'Zara gets the cash' });
+  await town.does(town.zara, `DELETE ${second}/agreements/${id}`);
+  const newcomer = await town.member('Nils');
+  await town.refuses('WasNoMemberThen', secretary, `PUT ${second}/attendees/${newcomer.id}`, { present: true });
+  expect(await textOf(mara, `${second}/attendance`)).not.toContain('Nils');
+  await town.does(newcomer, 'POST /membership/resignation');
+  expect((await oren.open(`/agreements/${id}`)).location).toBe(`${second}/minutes`);
 });
 
 test('an approval by a steward alone, on the same day, is not offered, and every copy marks it', async () => {
@@ -252,6 +281,7 @@ test('an approval by a steward alone, on the same day, is not offered, and every
   ])
     expect(await textOf(iva, path)).toMatch(marked);
   expect((await town.anybody.reads(`${earlier}/minutes`)).text).toMatch(marked);
+  expect((await town.anybody.reads('/agreements.csv')).text).toMatch(/Oren gets the van.*Approved on the same day/);
   expect(await town.reads(town.anybody, `/agreements/${deal}`)).toMatchObject({
     approvalLacks: ['same-day', 'too-few'],
   });

@@ -10,7 +10,9 @@ import type { SessionTables } from '../../sessions.queries.ts';
 export function describeTask(visit: Visit, { who, due }: AgreementTerms): string {
   const { say, words } = visit;
   const day = due && say.date(say.noonOn(due));
-  return [who && visit.capitalisedName(who), day && words.minutes.due({ day })].filter(Boolean).join(', ');
+  return [who && visit.nameNotingIfLeft(who, visit.capitalisedName(who)), day && words.minutes.due({ day })]
+    .filter(Boolean)
+    .join(', ');
 }
 
 export const describeState = ({ words }: Visit, { state }: AgreementRow) =>

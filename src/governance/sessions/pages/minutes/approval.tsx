@@ -22,7 +22,8 @@ import { describeTask } from './agreed.tsx';
 import { Lines, voiceOf } from './lines.tsx';
 
 const MAX_TO_DO = 30;
-const MAX_OBJECTIONS = 30;
+/** For each earlier meeting. */
+const MAX_OBJECTIONS = 10;
 
 interface Props {
   readonly visit: Visit;
@@ -78,26 +79,28 @@ function Approval({ visit, tables, row, isPresent, minutes }: LastTimeProps & Pi
 
 /** Whoever has left would be heard at every meeting for ever, so their objections stay only beside the text. */
 function StandingObjections({ visit, tables, row }: LastTimeProps) {
-  const standing = tables.objection
-    .list({ order: 'newest', limit: MAX_OBJECTIONS })
-    .rows.filter(
-      ({ session, by }) => tables.session.require(session).beginsAt < row.beginsAt && !hasLeft(visit.people, by),
-    );
-  const voice = voiceOf(visit);
-  return standing.length === 0 ? null : (
-    <Section title={visit.words.minutes.object.standing}>
+  const standing = [...tables.objection.scan()]
+    .filter(({ session, by }) => tables.session.require(session).beginsAt < row.beginsAt && !hasLeft(visit.people, by))
+    .toReversed();
+  if (standing.length === 0) return null;
+  const [voice, words] = [voiceOf(visit), visit.words.minutes.object];
+  const wordsOf = (session: string, id: string | null) =>
+    tables.text.require(session).text.agreements.find(({ agreement }) => agreement === id)?.terms.text;
+  return (
+    <Section title={words.standing}>
       <ul class="news">
-        {[...Map.groupBy(standing, ({ session, agreement }) => agreement ?? session).values()].map((all) =>
-          all.slice(0, 1).map(({ session, agreement }) => (
-            <li>
-              <MinutesLink visit={visit} row={tables.session.require(session)} />
-              <UserText>
-                {textOf(tables, session).agreements.find((one) => one.agreement === agreement)?.terms.text}
-              </UserText>
-              <Lines visit={visit} session={session} lines={describeObjections(voice, all.map(toObjection))} />
-            </li>
-          )),
-        )}
+        {[...Map.groupBy(standing, ({ session }) => session)].map(([session, all]) => (
+          <li>
+            <MinutesLink visit={visit} row={tables.session.require(session)} />
+            {[...Map.groupBy(all.slice(0, MAX_OBJECTIONS), ({ agreement }) => agreement)].map(([agreement, own]) => (
+              <>
+                {agreement !== null && <UserText>{wordsOf(session, agreement)}</UserText>}
+                <Lines visit={visit} session={session} lines={describeObjections(voice, own.map(toObjection))} />
+              </>
+            ))}
+            {all.length > MAX_OBJECTIONS && <p>{words.more({ count: all.length - MAX_OBJECTIONS })}</p>}
+          </li>
+        ))}
       </ul>
     </Section>
   );

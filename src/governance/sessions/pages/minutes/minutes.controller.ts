@@ -4,7 +4,7 @@ import { IsBoolean, IsUUID } from 'class-validator';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { formatPublicKey } from '#history/proofs';
 import { Proofs } from '#history/proofs/proofs.service.ts';
-import { Acting, Command, ForLinkedPersons, LogReader, notFound, PublicUrl, type Html, type SeeOther } from '#http';
+import { Acting, Command, ForLinkedPersons, LogReader, notFound, PublicUrl, type Html, SeeOther } from '#http';
 import { defined } from '#kernel';
 import { Optional } from '#validation';
 import { Forms } from '#web/forms.ts';
@@ -96,8 +96,16 @@ export class MinutesPages {
   }
 
   @Page('agreements/:agreement')
-  async agreement(@Visiting() visit: Visit): Promise<Html> {
+  async agreement(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const tables = await visit.read(sessionsView);
+    // The minutes say who struck an agreement out, and when.
+    const [last] = tables.change.list({
+      where: { subject: visit.params['agreement'] ?? '' },
+      order: 'newest',
+      limit: 1,
+    }).rows;
+    if (last?.change.of === 'agreement' && !last.change.after)
+      return new SeeOther(visit.to(`/sessions/${last.session}/minutes`));
     const row = requireAgreement(visit, tables);
     const main = AgreementPage({ visit, tables, row });
     return this.pages.show(visit, { title: shortenToExcerpt(row.text, 70), main });

@@ -41,7 +41,7 @@ function PassageOfMinutes({ visit, row, passage }: Props & { readonly passage: P
 function PartOfMinutes({ part: { kind, heading, passages }, ...props }: Props & { readonly part: Part }) {
   const [first] = passages;
   const content =
-    first && first.title === undefined ? (
+    first && passages.length === 1 && first.title === undefined ? (
       <Lines visit={props.visit} session={props.row.key} lines={first.lines} />
     ) : (
       <ol class="news agenda">
@@ -120,10 +120,13 @@ export function MinutesPage(props: Props) {
       <ShareSection visit={visit} message={paper && composeMinutesMessage(visit, paper, address)} />
       <WhatFollows visit={visit} tables={tables} row={row} />
       {row.state === 'closed' && (
-        <p class="on-paper signing">
-          <span>{words.chair}</span>
-          <span>{words.writer}</span>
-        </p>
+        <div class="on-paper signed">
+          <p>{`${row.title}, ${paper?.held}`}</p>
+          <p class="signing">
+            <span>{words.chair}</span>
+            <span>{words.writer}</span>
+          </p>
+        </div>
       )}
       <PaperFoot visit={visit} address={address} publicKey={publicKey} />
     </div>
