@@ -9,10 +9,12 @@ import { until } from '../support/until.ts';
 
 /** As the executor does it: an unknown outcome is settled by sending the very same request again. */
 async function surely(log: EventLog, wanted: ReturnType<typeof request>): Promise<Appended> {
-  for (;;) {
+  for (const end = performance.now() + 120_000; ;) {
     const outcome = await settled(log.append(wanted));
     if (!(outcome instanceof Error)) return outcome;
     if (!(outcome instanceof LogUnavailable)) throw outcome;
+    if (performance.now() > end)
+      throw new Error(`still unavailable: ${JSON.stringify(log.status())}`, { cause: outcome });
     await sleep(50);
   }
 }

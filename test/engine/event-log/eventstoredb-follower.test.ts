@@ -149,6 +149,15 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(place.server.store.readable('grove.lot-1')).toEqual({ first: 0, last: 0 });
   });
 
+  it('a subscription that is never confirmed is given up, and the next one follows the cluster', async () => {
+    place = await Place.make();
+    const [ada, ben] = [await place.open('ada'), await place.open('ben')];
+    place.server.fault({ ignoreSubscriptions: 1 });
+    place.server.dropSubscriptions();
+    await settled(ada.append(request({ stream: 'lot-1' })));
+    await until(() => ada.head().position === 2 && ben.head().position === 2, 'both copies to have it', 30_000);
+  });
+
   it('an append whose events arrive one by one is never seen in part, and a resend elsewhere gets all of it', async () => {
     place = await Place.make();
     const [ada, ben] = [await place.open('ada'), await place.open('ben')];

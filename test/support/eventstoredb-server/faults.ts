@@ -23,6 +23,8 @@ export interface Faults {
   delay: number;
   /** Live subscriptions are dropped as too slow after this many more events. */
   dropSubscriptionAfter: number;
+  /** This many subscriptions are accepted and never confirmed. */
+  ignoreSubscriptions: number;
   /** Subscriptions stay open but deliver nothing. */
   muteSubscriptions: boolean;
   /** Subscriptions pause for this long after each event, ms. */
@@ -41,6 +43,7 @@ export const noFaults = (): Faults => ({
   hangAfterCommit: false,
   delay: 0,
   dropSubscriptionAfter: Number.MAX_SAFE_INTEGER,
+  ignoreSubscriptions: 0,
   muteSubscriptions: false,
   trickle: 0,
 });

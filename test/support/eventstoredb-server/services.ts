@@ -87,7 +87,7 @@ export function settle(host: Host, peer: string, reply: () => void): void {
   else reply();
 }
 
-function takeOne(faults: Faults, which: 'loseReplies' | 'dropBeforeCommit'): boolean {
+function takeOne(faults: Faults, which: 'loseReplies' | 'dropBeforeCommit' | 'ignoreSubscriptions'): boolean {
   if (faults[which] <= 0) return false;
   faults[which]--;
   return true;
@@ -97,7 +97,7 @@ function readOrSubscribe(host: Host, call: ReadCall): void {
   call.on('error', () => {});
   const subscribes = call.request.getOptions()!.hasSubscription();
   host.counts[subscribes ? 'subscribe' : 'read']++;
-  if (host.faults.hang) return;
+  if (host.faults.hang || (subscribes && takeOne(host.faults, 'ignoreSubscriptions'))) return;
   const isDenied = host.faults.deniesAll && call.request.getOptions()!.hasAll();
   const refused = host.refuse(call) ?? (isDenied ? wire.accessDenied() : undefined);
   // During a leader election, each call is delayed separately.

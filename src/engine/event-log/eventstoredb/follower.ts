@@ -13,6 +13,8 @@ import { toClusterPosition, START, type StreamNaming } from './wire.ts';
 /** The delay before reconnecting, in ms. It doubles each time, up to the maximum, with jitter. */
 const FIRST_PAUSE = 5;
 const MAX_PAUSE = 1_000;
+/** How long a new subscription may take to be confirmed, in ms. The call itself has no deadline. */
+const CONFIRMING = 5_000;
 /** The timeout for unsubscribing, in ms. */
 const ENDING = 1_000;
 
@@ -107,9 +109,14 @@ export class Follower {
     });
     let last = from === undefined ? -1n : BigInt(from);
     this.passed = -1n;
+    const unconfirmed = setTimeout(
+      () => this.resubscribe(new LogUnavailable('the cluster did not confirm the subscription', 'none')),
+      CONFIRMING,
+    );
     const ended = new Promise<void>((resolve, reject) => {
       this.endSubscription = (reason) => (reason ? reject(reason) : resolve());
       subscription.on('confirmation', () => {
+        clearTimeout(unconfirmed);
         this.interruption = undefined;
         onConfirmed();
       });
@@ -129,6 +136,7 @@ export class Follower {
     try {
       await ended;
     } finally {
+      clearTimeout(unconfirmed);
       this.endSubscription = undefined;
       await closeSubscription(subscription);
       await handing.finish();
