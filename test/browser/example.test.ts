@@ -347,7 +347,7 @@ inBrowser('the example', (browser) => {
     await steward.getByText('Everybody agrees.').first().waitFor();
     await steward.getByRole('link', { name: 'Close the meeting' }).click();
     await steward.getByRole('button', { name: 'Yes, close the meeting' }).click();
-    await steward.getByText('One member was there.').waitFor();
+    await steward.getByText(/2 of \d+ members were present/).waitFor();
     expect(await barriers(steward)).toEqual([]);
   });
 

@@ -135,11 +135,12 @@ inBrowser('four months', (browser) => {
     await passes({ hours: 1, minutes: 5 });
     await zara.reload();
     await submit(zara, 'Open the meeting');
-    for (const member of [oren, iva, zara]) {
+    for (const member of [oren, iva]) {
       await home(member);
       await follow(member, 'See the agenda');
       await submit(member, 'I am here');
     }
+    await zara.reload();
     await submit(zara, 'Put it to the vote');
     await vote([zara, oren, iva], 'To the quay');
     await passes({ hours: 2 });

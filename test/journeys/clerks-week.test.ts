@@ -150,7 +150,7 @@ describe('on Wednesday, the council’s session', () => {
       expect(told(await who.puts(`/sessions/${session}/presence`, {}))).toBe('200 CheckedIn');
     expect(told(await clerk.posts(`/sessions/${session}/votes`, { proposal: ferry }))).toBe('409 WrongPhase');
     const closed = await clerk.posts(`/sessions/${session}/close`);
-    expect(await papers('minutes', closed.body.position as number)).toContain('2 people were present.');
+    expect(await papers('minutes', closed.body.position as number)).toMatch(/2 of \d+ members were present\./);
     expect(told(await clerk.posts(`/sessions/${session}/close`))).toBe('409 NoSuchSession');
   });
 });

@@ -162,8 +162,8 @@ describe('given a blockade at the gate', () => {
       await (mara as Person).reads(`/sessions/${session}/minutes`, head),
       await town.anybody.reads(`/sessions/${session}/minutes`, head),
     ];
-    expect(own.text).toContain('5 people were present: Goro, Mara, Nils, Oren, Zara.');
-    expect(others.text).toContain('5 people were present.');
+    expect(own.text).toContain('5 of 6 members were present: Goro, Mara, Nils, Oren, Zara.');
+    expect(others.text).toContain('5 of 6 members were present.');
     expect(others.text).toMatch(
       /Result: \*\*passed\*\* \(3 yes, 1 no, 0 abstentions; 4 on the roll\)\. \(position \d+\)/,
     );

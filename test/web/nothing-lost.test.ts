@@ -63,7 +63,8 @@ const EDITS: Readonly<Record<string, () => Promise<Edited>>> = {
   },
   async 'an agenda'() {
     const at = await called();
-    return { by: zara, page: `${at}/agenda/revision`, action: `${at}/agenda`, field: 'items' };
+    const [{ id }] = (await town.anybody.reads(at)).body.agenda;
+    return { by: zara, page: `${at}/agenda/revision`, action: `${at}/agenda`, field: `words.${id}` };
   },
   async 'a note in the minutes'() {
     const page = await openSession();

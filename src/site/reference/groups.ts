@@ -75,15 +75,20 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
     {
       page: 'meetings',
       name: 'Meetings',
-      description: 'Convene a meeting, take attendance, vote by a show of hands and read the minutes.',
+      description: 'Convene a meeting, set its agenda, take attendance and vote by a show of hands.',
       members: [
         'SessionController.convene',
         'SessionController.list',
         'SessionController.one',
         'SessionController',
-        'MinutesController',
         'MeetingController',
       ],
+    },
+    {
+      page: 'minutes',
+      name: 'Minutes and agreements',
+      description: 'Write a meeting’s minutes, record what it agreed, approve them and object to them.',
+      members: ['SessionController.minutes', 'SessionController.note', 'MinutesController'],
     },
     {
       page: 'polling',

@@ -74,7 +74,8 @@ export async function meetInAnEmergency({ zara, oren, mara, passes }: Group): Pr
   await zara.reload();
   await submit(zara, 'Open the meeting');
   await follow(zara, 'Tick off who is here');
-  for (const name of ['Zara', 'Oren', 'Iva', 'Mara']) await zara.getByRole('checkbox', { name }).check();
+  await sees(zara, 'Checked in already: Zara.');
+  for (const name of ['Oren', 'Iva', 'Mara']) await zara.getByRole('checkbox', { name }).check();
   await submit(zara, 'Save the list');
   await sees(zara, '4 people have checked in.');
   await submit(zara, 'Put it to the vote');

@@ -19,6 +19,10 @@ interface FootProps {
 export const PaperFoot = ({ visit: { words, say, position }, address, publicKey }: FootProps) => (
   <p class="on-paper source">
     {words.sessions.source({ address, entry: say.number(position) })}
-    {publicKey && <small translate={false}>{words.sessions.key({ key: publicKey })}</small>}
+    {publicKey && (
+      <small class="public-key" translate={false}>
+        {words.sessions.key({ key: publicKey })}
+      </small>
+    )}
   </p>
 );

@@ -35,7 +35,7 @@ const ticks = (browser: Browser, poll: string, ticked: readonly number[], key = 
   ]);
 
 const meetingLinks = ({ html }: PageSeen) =>
-  [...html.matchAll(/\/sessions\/new\?beginsAt=([^"]+)/g)].map(([, at]) => at);
+  [...html.matchAll(/\/sessions\/new\?beginsAt=([^"&]+)/g)].map(([, at]) => at);
 
 describe('a poll', () => {
   test('waits on Today until it is answered, and shows who ticked what', async () => {
