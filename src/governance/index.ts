@@ -120,7 +120,13 @@ export {
 } from './proposal-state/measure.ts';
 export { winnersOf } from './proposal-state/seats.ts';
 export type { ProposalEvent } from './proposal-state/proposal.events.ts';
-export { lastCertifiedVote, proposalFold, proposalStream, type CertifiedVote } from './proposal-state/proposal.ts';
+export {
+  proposerMayFreezeFrom,
+  lastCertifiedVote,
+  proposalFold,
+  proposalStream,
+  type CertifiedVote,
+} from './proposal-state/proposal.ts';
 export { proposalRejections } from './proposal-state/rejections.ts';
 export {
   CLOCK_KINDS,
@@ -189,7 +195,12 @@ export { composePaper, titleOfPassage, type CountedMinutes } from './sessions/pa
 export { describeVoteResult } from './sessions/paper/results.ts';
 export { sessionDeadlines } from './sessions/session.deadlines.ts';
 export { SESSION_KINDS, SESSIONS_STREAM, type SessionEvent } from './sessions/session.events.ts';
-export { sessionsToAttend, type AwaitedSession, type SessionTables } from './sessions/sessions.queries.ts';
+export {
+  upcomingSessions,
+  sessionsToAttend,
+  type AwaitedSession,
+  type SessionTables,
+} from './sessions/sessions.queries.ts';
 export { sessionsView } from './sessions/sessions.view.ts';
 export { showOfHandsRegistry } from './show-of-hands/index.ts';
 export { awaitsShowOfHands } from './show-of-hands/meeting.queries.ts';

@@ -1,6 +1,7 @@
 // The bar above every page of the example community, where a visitor picks a person to sign in as.
 import type { ExamplePart } from '#http';
 import type { Visit } from '#web/visit.ts';
+import { SkipButton } from './skip.tsx';
 
 /** The choice for browsing without signing in. */
 export const VISITOR = 'visitor';
@@ -30,17 +31,7 @@ export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; reado
           </button>
         </div>
       </details>
-      {!visit.isPast && (
-        <button
-          class="later"
-          formaction="/example/skip"
-          name="about"
-          value={visit.params['proposal']}
-          title={example.skipHint}
-        >
-          {example.skip}
-        </button>
-      )}
+      {!visit.isPast && <SkipButton visit={visit} />}
     </form>
   );
 }

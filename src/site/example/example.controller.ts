@@ -1,16 +1,17 @@
-// Routes for the example community's bar: sign in as one of its people, or skip ahead in time.
+// Routes for the bar above the example or a trial: sign in as one of the example's people, or skip ahead in time.
 import { randomUUID } from 'node:crypto';
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { SignIn } from '#community/people/sign-in.commands.ts';
-import type { SignInEvent } from '#community';
-import { upcomingExpiries, mandatesView, protocolStatusView, proposalsUnderWay } from '#governance';
-import { BrowserSessions, ClockDial, Commands, ExampleCast, notFound, Public, SeeOther } from '#http';
+import { communityRejections, type SignInEvent } from '#community';
+import { BrowserSessions, ClockDial, Commands, ExampleCast, notFound, Public, SeeOther, type Html } from '#http';
 import { commandIdOfRequest, OPERATOR } from '#kernel';
-import { listUpcomingDeadlines, deadlinePathOf } from '#personal/my-page';
+import { Pages } from '#web/pages.ts';
 import { Form, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { VISITOR } from './cast.tsx';
+import { NothingToSkipPage } from './skip.tsx';
+import { findNextWait } from './waits.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
@@ -19,6 +20,7 @@ export class ExamplePages {
   constructor(
     private readonly commands: Commands,
     private readonly browsers: BrowserSessions,
+    private readonly pages: Pages,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
     @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
   ) {}
@@ -36,22 +38,22 @@ export class ExamplePages {
   }
 
   /**
-   * Advances the clock to the next deadline of the proposal being viewed, or otherwise to the next deadline of any
-   * kind. Then redirects to the page that shows the outcome.
+   * Advances a simulated clock to the end of the next wait, and redirects to the page that shows the outcome. Outside
+   * the example, only members may. A real community's clock has no dial.
    */
   @Form('skip', 'skip')
   @Public()
-  async skip(@Visiting() visit: Visit, @Body('about') about: unknown): Promise<SeeOther> {
-    const dial = (this.example && this.dial) ?? notFound('example', 'example');
-    const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
-    const running = {
-      underWay: proposalsUnderWay(governance, visit.viewer),
-      endings: upcomingExpiries(governance, mandates, visit.viewer, visit.now),
-    };
-    const clocks = listUpcomingDeadlines({ ...running, materials: String }, visit.now, Infinity);
-    const next = clocks.find((clock) => clock.about === about) ?? clocks[0];
-    if (!next) return new SeeOther('/');
-    await dial.advanceTo(next.at);
-    return new SeeOther(deadlinePathOf(next));
+  async skip(@Visiting() visit: Visit, @Body('about') about: unknown): Promise<Html | SeeOther> {
+    // A refused form is shown again by this same method, which must not move the clock then.
+    if (visit.refused) throw visit.refused.rejection;
+    const dial = this.dial ?? notFound('example', 'example');
+    if (!this.example && !visit.viewer.member) throw communityRejections.MembersOnly();
+    const next = await findNextWait(visit, about);
+    if (!next) return this.pages.show(visit, { title: visit.words.example.skip, main: NothingToSkipPage({ visit }) });
+    await dial.advanceTo(next.at).catch((error: unknown) => {
+      // Somebody else may have skipped further in the meantime.
+      if (!(error instanceof RangeError)) throw error;
+    });
+    return new SeeOther(next.path);
   }
 }

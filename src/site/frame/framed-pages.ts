@@ -1,8 +1,9 @@
 // Renders a page's content inside the site's frame.
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { renderToString } from 'preact-render-to-string';
-import { assetPath, ExampleCast, Html, Views } from '#http';
+import { assetPath, ClockDial, ExampleCast, Html, Views } from '#http';
 import { ExampleSignInBar } from '../example/cast.tsx';
+import { TrialBar } from '../example/skip.tsx';
 import type { Pages, Shown } from '#web/pages.ts';
 import { Document } from './frame.tsx';
 import { OfferedTabs } from './offered-tabs.ts';
@@ -20,6 +21,7 @@ export class FramedPages implements Pages {
     private readonly core: Core,
     private readonly views: Views,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
+    @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
   ) {}
 
   async show(visit: Visit, shown: Shown): Promise<Html> {
@@ -28,7 +30,7 @@ export class FramedPages implements Pages {
       strata: visit.isPast ? this.core.strata() : undefined,
       tabs: await this.tabs.list(visit.viewer, visit.path),
       asset: assetPath,
-      top: this.example && ExampleSignInBar({ visit, cast: this.example.cast }),
+      top: this.example ? ExampleSignInBar({ visit, cast: this.example.cast }) : this.dial && TrialBar({ visit }),
     };
     return new Html(`<!doctype html>${renderToString(Document({ visit, shown, around }))}`, status);
   }

@@ -221,6 +221,10 @@ export const example = {
   choose: 'Everybody here is made up. Choose a person, and try things out.',
   skip: 'Skip ahead',
   skipHint: 'Moves the clock to the next deadline',
+  trial: 'Simulated clock',
+  nothing: 'There is nothing to skip to.',
+  nothingWhy:
+    'No vote or meeting is waiting for time to pass, so the clock has not moved. Somebody has to act first, for example by calling a vote.',
   parts: {
     steward: 'steward',
     member: 'member',
