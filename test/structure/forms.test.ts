@@ -10,6 +10,7 @@ const WITHOUT_A_FORM: Record<string, string[]> = {
   'for operators and machines': ['OrderErasure', 'RebuildViews', 'RenewPush', 'ReturnLetter'],
   'a page sends it under another name': [
     'AcceptInvitation',
+    'AddByName',
     'CasesController.file',
     'EvidenceController.file',
     'MediaController.add',

@@ -163,7 +163,7 @@ export const communityTables = {
     persons: 'integer',
     renamed: 'integer',
     missing: 'integer',
-    /** The person who is added by name. Null for the import of a file. */
+    /** Who is added by name. Null for the import of a file. */
     named: nullable(json<NamedPerson>()),
     entersAt: 'instant?',
   }),

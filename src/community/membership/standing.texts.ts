@@ -40,8 +40,7 @@ export const standing = {
     expel: 'Propose expelling them',
     suspend: 'Suspend them',
     isLost: 'They are waiting to be let back in',
-    noSignIn: 'They have no sign-in of their own.',
-    firstSignIn: 'Give them a sign-in',
+    noSignIn: 'They have no sign-in of their own, so they cannot hold a role or borrow yet.',
     lostAct: 'Lost phone? Let them back in',
   },
 

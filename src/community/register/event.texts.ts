@@ -4,12 +4,13 @@ export const registerEvents = {
   recordSentences: {
     ImportBegun: '{by} uploaded a register of members.',
     ImportConfirmed: '{by} confirmed a change to the list of members.',
-    'ImportProposed named': '{by} proposed adding a member by name.',
+    'ImportProposed named persons=1': '{by} proposed adding a member by name.',
+    'ImportProposed named': '{by} proposed adding {persons} members by name.',
     'ImportProposed persons=1': '{by} proposed importing one person from the register.',
     ImportProposed: '{by} proposed importing {persons} people from the register.',
     ImportRejected: '{by} rejected a change to the list of members.',
     ImportSupported: '{by} supported a change to the list of members.',
     'MembersEntered members_length=1': '{members_0_person} was added as a member.',
-    MembersEntered: '{members_length} members were imported from the register.',
+    MembersEntered: '{members_length} members were added.',
   },
 };

@@ -26,6 +26,7 @@ import { registerLayoutsView } from './layouts.view.ts';
 import { openRegister, type RegisterTable } from './register-table.ts';
 import { retryWhileLagging } from '../sheets/index.ts';
 import type { TableAnswers } from '../sheets/table.commands.ts';
+import { findDoubtfulNames } from './name-list.ts';
 import { Namesakes } from './namesakes.ts';
 import {
   findRegisterChanges,
@@ -44,7 +45,7 @@ import {
   type RowFault,
 } from './register-file.ts';
 import { MAX_NAMED, type ImportResult, type AffectedPerson } from './register.schemas.ts';
-import { IMPORT_PART_SIZE, REGISTER_KEY, type ImportEvent, type StagedRow } from './register.ts';
+import { IMPORT_PART_SIZE, REGISTER_KEY, type ImportEvent, type NamedPerson, type StagedRow } from './register.ts';
 import { registerRejections } from './rejections.ts';
 import { stagedPersonsInquiry } from './staged-persons.ts';
 
@@ -57,6 +58,12 @@ export interface RegisterUpload {
   readonly isWhole: boolean;
   /** The steward's answers, by line, about which people are existing members. */
   readonly answers?: NamesakeAnswers;
+}
+
+interface NameList {
+  readonly names: readonly string[];
+  /** The doubtful names of which the steward has said that each is somebody else. */
+  readonly distinct: readonly unknown[];
 }
 
 type Comparison = Pick<ImportResult, 'known' | 'former'> & { readonly changes: readonly Change[] };
@@ -193,18 +200,50 @@ export class RegisterImports {
   }
 
   /** Proposes an import of one person to the other stewards. @throws Rejection such as NamesakeExists or ImportUnderWay */
-  async addByName({ name: typed, somebodyElse }: AddByName, acting: Acting, viewer: Viewer): Promise<Acknowledgement> {
+  addByName({ name: typed, somebodyElse }: AddByName, acting: Acting, viewer: Viewer): Promise<Acknowledgement> {
+    const name = cleanCellText(typed);
+    return this.addNames({ names: [name], distinct: somebodyElse ? [name] : [] }, acting, viewer);
+  }
+
+  /** Proposes one import of everybody on the list. @throws Rejection such as NamesakeExists or ImportUnderWay */
+  async addNames({ names, distinct }: NameList, acting: Acting, viewer: Viewer): Promise<Acknowledgement> {
     assertSteward(viewer);
-    const row = { person: derivedId(acting.commandId, 'person'), name: cleanCellText(typed) };
-    // A retry would find the person whom it has added.
-    if (!somebodyElse && this.log.findCommand(acting.commandId) === undefined) {
-      const now = await this.readNow();
+    const { commandId } = acting;
+    const rows = names.map((name, at) => ({
+      person: derivedId(commandId, at === 0 ? 'person' : `person ${at}`),
+      name,
+    }));
+    const now = await this.readNow();
+    // A retry would find the people whom it has added.
+    if (this.log.findCommand(commandId) === undefined) {
       const barred = whyCannotBeginImport(now.tables);
       if (barred) throw barred;
-      const persons = await this.namesakes.findNamesakesOf(row, now);
-      if (persons.length > 0) throw registerRejections.NamesakeExists({ persons });
+      const namesakes = await Promise.all(rows.map((row) => this.namesakes.findNamesakesOf(row, now)));
+      const doubts = findDoubtfulNames(names, namesakes);
+      if (doubts.some(({ name }) => !distinct.includes(name)))
+        throw registerRejections.NamesakeExists({ persons: [...new Set(namesakes.flat())], doubts });
     }
-    return this.commands.run(Object.assign(new ProposePerson(), row), acting);
+    const [first, ...rest] = rows;
+    const propose = () => {
+      const others = rest.length > 0 ? this.encryptNames(rest, commandId) : undefined;
+      return this.commands.run(Object.assign(new ProposePerson(), first, defined({ others })), acting);
+    };
+    // The two requests of a double tap encrypt the names differently. The slower one then takes the stored ones.
+    return propose().catch((error: unknown) => {
+      if (error instanceof Rejection && error.name === 'IdempotencyKeyReused') return propose();
+      throw error;
+    });
+  }
+
+  /** Reuses the ciphertexts of an earlier attempt, so that a resent list is recognised as the same command. */
+  private encryptNames(rows: readonly Pick<RegisterRow, 'person' | 'name'>[], commandId: string): StagedRow[] {
+    const earlier = this.log.findCommand(commandId)?.events.at(-1)?.data as { named?: NamedPerson } | undefined;
+    const fresh = this.secrets.sealAll(rows.map(({ person, name }) => ({ person, text: name })));
+    return rows.flatMap(({ person, name: text }, at) => {
+      const stored = earlier?.named?.others?.[at]?.name;
+      const name = stored !== undefined && this.decrypt(stored) === text ? stored : fresh[at];
+      return name === undefined ? [] : [{ person, name }];
+    });
   }
 
   /**

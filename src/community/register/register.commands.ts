@@ -3,7 +3,7 @@ import { IsBoolean, IsUUID } from 'class-validator';
 import { Personal, type Encrypted } from '#runtime';
 import { Doc, IsText, Optional } from '#validation';
 import type { ColumnLayout } from '../sheets/index.ts';
-import type { StagedRow } from './register.ts';
+import type { NamedPerson, StagedRow } from './register.ts';
 
 /** The service builds this from the file. No client supplies its fields. */
 export class BeginImport {
@@ -29,6 +29,9 @@ export class ProposePerson {
 
   @Personal({ about: 'person' })
   readonly name!: Encrypted;
+
+  /** The rest of a list. Each name is already encrypted under its own person's key. */
+  readonly others?: NamedPerson['others'];
 }
 
 class OnImport {

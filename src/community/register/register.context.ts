@@ -3,7 +3,7 @@ import type { Load } from '#runtime';
 import { communityView } from '../directory/community.view.ts';
 import { holdsRole, membership, memberStream, type Membership } from '../directory/membership.ts';
 import { officeDecider, officeStream } from '../directory/office.ts';
-import { importStagingFold, partStream, type Register, type StagedRow } from './register.ts';
+import { everybodyNamed, importStagingFold, partStream, type Register, type StagedRow } from './register.ts';
 
 /** The statuses of members who can be struck off. An imported member who has never signed in has the status `none`. */
 const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended'];
@@ -14,7 +14,7 @@ const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended
  */
 export async function loadNextImportRows({ last }: Register, load: Load): Promise<readonly StagedRow[]> {
   if (last?.confirmedAt === undefined) return [];
-  if (last.named) return [last.named];
+  if (last.named) return everybodyNamed(last.named);
   const staged = load(importStagingFold, partStream(last.import, last.entered));
   // A missing member may have left while the import waited for objections.
   const hasLeftCommunity = (person: string): boolean =>

@@ -79,7 +79,12 @@ interface OfImport {
 }
 
 /** A person who is added by name. Their id is not derived from any number. */
-export type NamedPerson = Pick<StagedRow, 'person' | 'name'>;
+export interface NamedPerson extends Pick<StagedRow, 'person' | 'name'> {
+  /** The rest of the list, if the steward added several people at once. */
+  readonly others?: readonly Pick<StagedRow, 'person' | 'name'>[];
+}
+
+export const everybodyNamed = ({ others = [], ...first }: NamedPerson): StagedRow[] => [first, ...others];
 
 export type ImportEvent =
   /**
@@ -108,7 +113,7 @@ export type RegisterEvent =
         readonly digest: string;
         readonly renamed?: number;
         readonly missing?: number;
-        /** Set if a steward adds one person by name. Such an import has no file and no staged rows. */
+        /** Set if a steward adds people by name. Such an import has no file and no staged rows. */
         readonly named?: NamedPerson;
       }
     >
@@ -312,13 +317,14 @@ export const registerImportDecider = decider<RegisterEvent, Register>()({
       });
     },
 
-    ProposePerson({ person, name }: ProposePerson, state, context: Context & Act): Decision<RegisterEvent> {
+    ProposePerson({ person, name, others }: ProposePerson, state, context: Context & Act): Decision<RegisterEvent> {
       const barred = whyCannotImport(context) ?? rejectIfImportPending(state);
       if (barred) return refuse(barred);
-      const named = { person, name };
+      const named = { person, name, ...defined({ others }) };
+      const persons = everybodyNamed(named).length;
       return accept({
         type: 'ImportProposed',
-        data: { import: context.newId(), by: context.actor, persons: 1, parts: 1, digest: contentHash(named), named },
+        data: { import: context.newId(), by: context.actor, persons, parts: 1, digest: contentHash(named), named },
       });
     },
 

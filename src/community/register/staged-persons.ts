@@ -1,6 +1,7 @@
 // Reads the people in an uploaded register, one part at a time, for the stewards who must confirm it.
 import type { Inquiry } from '#runtime';
 import {
+  everybodyNamed,
   importStream,
   partStream,
   importStagingFold,
@@ -26,7 +27,7 @@ export const stagedPersonsInquiry: Inquiry<PartAsked, StagedPart | undefined> = 
   name: 'staged-persons',
   answer(log, { import: id, part }) {
     const { last } = log.fold(registerFold, REGISTER_STREAM);
-    if (last?.import === id && last.named) return { rows: part === 0 ? [last.named] : [], next: null };
+    if (last?.import === id && last.named) return { rows: part === 0 ? everybodyNamed(last.named) : [], next: null };
     if (!log.fold(importStagingFold, importStream(id)).begun) return undefined;
     const rowsOf = (one: number) => log.fold(importStagingFold, partStream(id, one)).rows;
     return { rows: rowsOf(part), next: rowsOf(part + 1).length > 0 ? part + 1 : null };

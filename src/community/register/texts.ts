@@ -138,25 +138,45 @@ export const register = {
 
   byName: {
     title: 'Add by name',
-    headline: ['Add a member', 'by name.'] satisfies [string, string],
-    what: 'For somebody without a phone or computer of their own. They can be given a sign-in later.',
-    name: 'Their name',
-    namesakes: message<{ names: string }>('You already have {names}. Nobody should have two votes.'),
+    headline: ['Add members', 'by name.'] satisfies [string, string],
+    what: 'For people without a phone or computer of their own. Afterwards you can sign them in on a shared phone.',
+    name: 'Their names',
+    nameHint: 'One name on each line.',
+    doubts:
+      'Nobody was added yet, because somebody might get two votes. Remove each name that is shown under the list, or tick that it is somebody else.',
+    somebodyElse: message<{ name: string }>('{name} is somebody else'),
+    namesakes: message<{ names: string }>('You already have {names}.'),
+    repeated: 'An earlier line has the same name, or nearly.',
     ask: 'Ask the other stewards to confirm',
     needs: message<{ count: number }>(
       '<capital><spelled>{count}</spelled></capital> more stewards confirm it on Today, so that nobody can invent voters.',
     ),
-    entered: 'In an open vote, two stewards can enter their ballot for them. Votes can then no longer close early.',
+    entered: 'Until then, two stewards can enter their ballots in an open vote, which then cannot close early.',
     tooFewStewards: 'Adding a member by name takes three stewards, and there are not that many.',
-    oneAtATime: 'You can add the next person once this is settled.',
-    waits: pair<{ name: string }>('{name}', 'is waiting to be confirmed as a member.'),
-    confirmed: pair<{ name: string }>('{name}', 'is confirmed as a member.'),
+    oneAtATime: 'Once this is settled, you can sign them in, and add more people.',
+    many: message<{ count: number }>('{count, number} people'),
+    waits: pair<{ name: string; count: number }>(
+      '{name}',
+      '{count, plural, =1 {is waiting to be confirmed as a member} other {are waiting to be confirmed as members}}.',
+    ),
+    confirmed: pair<{ name: string; count: number }>(
+      '{name}',
+      '{count, plural, =1 {is confirmed as a member} other {are confirmed as members}}.',
+    ),
+    needSignIn: pair<{ count: number }>(
+      '{count, plural, =0 {Every member} =1 {One member} other {{count, number} members}}',
+      '{count, plural, =0 {has a sign-in} =1 {still needs a sign-in} other {still need a sign-in}}.',
+    ),
     bringer: message<{ name: string; count: number }>(
       '{name} added them by name. <capital><spelled>{count}</spelled></capital> more {count, plural, =1 {steward has} other {stewards have}} to confirm it.',
     ),
-    task: message<{ steward: string; name: string }>('{steward} wants to add {name} as a member'),
+    task: message<{ steward: string; name: string; count: number }>(
+      '{steward} wants to add {name} as {count, plural, =1 {a member} other {members}}',
+    ),
     confirm: 'Confirm',
-    check: 'Confirm only if you know this person, and they want to be a member.',
+    check: message<{ count: number }>(
+      'Confirm only if you know {count, plural, =1 {this person, and they want to be a member} other {these people, and they want to be members}}.',
+    ),
   },
 
   fromPeople: 'Import the town’s register',

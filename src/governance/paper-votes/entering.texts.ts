@@ -28,14 +28,23 @@ export const entering = {
     resigned: 'Somebody resigned without voting, so this vote runs until its deadline.',
     entered:
       'This vote runs its full time. Closing early takes everybody’s own ballot, and one that stewards enter does not count for that.',
-    unable: 'This vote runs its full time, because members without a sign-in cannot cast a ballot in it.',
+    unable: 'This vote runs its full time, because some members had no sign-in when it was called.',
   },
   unable: {
     named: message<{ names: string }>('{names} will be unable to cast a ballot.'),
-    confidential:
-      'Members without a sign-in need a polling station for a secret or sealed vote, and the charter has no paper votes.',
-    notAllowed:
-      'Members without a sign-in need paper votes or stewards who enter their ballots. The charter has neither.',
-    remedy: 'To take part, they need a sign-in before the vote is called.',
+    confidential: 'Nobody can enter a secret or sealed ballot for a member without a sign-in.',
+    notAllowed: 'The charter does not let stewards enter a ballot for a member without a sign-in.',
+    noOfficers:
+      'Members without a sign-in could vote on paper, but a polling station needs two officers, and too few people could serve. Officers need a sign-in, and cannot be arbiters, involved in the proposal, or the stewards who appoint them.',
+    remedy: 'To take part, they need a sign-in before the vote is called. A shared phone will do.',
+    tooLate: 'Members who had no confirmed sign-in when this vote was called cannot vote online in it.',
+    usePaper: 'Your sign-in was confirmed after this vote was called. This time, ask a steward where to vote on paper.',
+  },
+  unconfirmed: {
+    named: message<{ names: string; count: number }>(
+      '{count, plural, =1 {The new sign-in of {names} is} other {The new sign-ins of {names} are}} not confirmed yet.',
+    ),
+    why: 'A first sign-in counts only for votes that are called after it is confirmed.',
+    act: 'See who has to be confirmed',
   },
 };

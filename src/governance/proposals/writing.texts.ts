@@ -114,7 +114,6 @@ export const writing = {
     },
     subjects: {
       member: { label: 'Who?', none: 'No member was found.' },
-      needsSignIn: 'A role needs a sign-in, so members without one are not listed.',
       holder: { label: 'Who, and which role?', none: 'Nobody holds a role.' },
       party: { label: 'Which party?', none: 'There is no party to choose. A steward can add one under People.' },
       protocol: { label: 'Which protocol?', none: 'No protocol is in force.' },

@@ -1,5 +1,5 @@
 // Whether and when an open vote can be closed early, for pages and tasks.
-import type { Instant } from '#kernel';
+import { after, type Instant } from '#kernel';
 import { VOTING_STATES } from '../proposal-state/proposal.ts';
 import {
   isVotingOpen,
@@ -30,6 +30,13 @@ export function earlyCloseOutlookOf(tables: GovernanceTables, row: ProposalRow):
   const papers = [...tables.onPaper.scan({ vote })].map(({ markedAt }) => ({ castAt: markedAt, choice: null }));
   const from = earliestCloseTime(earlyClose, privacy === 'open', [...tables.ballot.scan({ vote }), ...papers]);
   return from < closesAt ? { from } : undefined;
+}
+
+/** Whether a ballot cast now would leave no time to close early. Only a unanimous open vote needs no quiet period. */
+export function isTooLateToCloseEarly({ tally }: GovernanceTables, row: ProposalRow, now: Instant): boolean {
+  const { yes = 0, no = 0, abstain = 0 } = tally.get(currentVoteKey(row)) ?? {};
+  const mayBeUnanimous = row.privacy === 'open' && [yes, no, abstain].filter((count) => count > 0).length < 2;
+  return !mayBeUnanimous && row.closesAt !== null && after(now, row.earlyClose?.quiet ?? {}) >= row.closesAt;
 }
 
 /** Votes that a steward can close now. */

@@ -26,7 +26,7 @@ export const reminders = {
     you: 'You',
     reachable: 'Gets reminders',
     unreachable: 'Tell them yourself',
-    paperOnly: 'Can vote only on paper',
+    paperOnly: 'Can vote only on paper this time',
     entered: 'Two stewards can enter their ballot',
     unable: 'Cannot vote this time',
     gone: 'Can no longer vote',

@@ -14,6 +14,7 @@ import {
 } from '#http';
 import { Forms } from '../forms.ts';
 import type { Named } from '../kit/members.ts';
+import type { SignInNeed } from '../kit/without-sign-in.tsx';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit, Words } from '../visit.ts';
@@ -63,6 +64,8 @@ interface FormSpec<C, P extends string, S, H> {
   ) => FormText<{ readonly [K in Exclude<keyof C, PathParams<P> | keyof H>]: TextFor<NonNullable<C[K]>> }>;
   /** Option lists for id fields, and for choices that depend on the subject. */
   readonly pickers?: { readonly [K in keyof C]?: Picker<S> };
+  /** Set if a picker leaves out the members without a sign-in. The form then says why. */
+  readonly needsSignIn?: SignInNeed;
   /** Field kinds for properties that are lists of objects. Create them with `objectListKind`. */
   readonly lists?: { readonly [K in keyof C]?: FieldKind };
   readonly initial?: (subject: S, visit: Visit) => Partial<C>;
@@ -112,7 +115,7 @@ export function commandForm<
   S extends Subject,
   H extends Partial<Record<keyof C, unknown>> = object,
 >(command: new () => C, spec: FormSpec<NoInfer<C>, P, S, H>): Type {
-  const { pickers = {}, sends = (filled: C): object => filled } = spec;
+  const { pickers = {}, needsSignIn, sends = (filled: C): object => filled } = spec;
   const fields = deriveFormFields(
     command,
     Object.keys(spec.text(wordsIn('en')).fields),
@@ -143,7 +146,7 @@ export function commandForm<
       const saved = spec.saved?.(subject);
       const initial = saved ?? spec.initial?.(subject, visit) ?? {};
       const picked = obstacle ? {} : await loadPickerOptions(pickers, visit, subject);
-      const main = FormPage({ visit, subject, text, fields, initial, saved, hidden, picked, obstacle });
+      const main = FormPage({ visit, subject, text, fields, initial, saved, hidden, picked, obstacle, needsSignIn });
       return this.pages.show(visit, {
         title: text.title,
         main,

@@ -7,6 +7,7 @@ import { ErrorSummary, PostForm } from '../kit/form.tsx';
 import { Headline } from '../kit/headline.tsx';
 import type { Named } from '../kit/members.ts';
 import { PublicNote } from '../kit/public-note.tsx';
+import { WithoutSignIn, type SignInNeed } from '../kit/without-sign-in.tsx';
 import type { Visit } from '../visit.ts';
 import { isPartialList, isSearching, publicWhenOfAll, type FieldText, type FormField } from './fields.tsx';
 import { rowErrorLabels } from './rows.tsx';
@@ -42,6 +43,7 @@ interface Props {
   readonly picked: Readonly<Record<string, readonly Named[]>>;
   /** Why the reader cannot use the form. */
   readonly obstacle: Rejection | undefined;
+  readonly needsSignIn?: SignInNeed | undefined;
 }
 
 /** Hidden fields are posted under this name. */
@@ -128,6 +130,7 @@ export function FormPage(props: Props) {
           {subject.details}
           <SavedValues {...props} />
           <CommandFields {...props} />
+          {props.needsSignIn && <WithoutSignIn visit={visit} need={props.needsSignIn} />}
           <p class="consequence">{text.consequence}</p>
           <div class="acts">
             <button class="btn">{text.submit}</button>

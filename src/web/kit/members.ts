@@ -37,6 +37,10 @@ export async function findPeople(
 export const searchMembers = (visit: Visit, search?: string): Promise<readonly Named[]> =>
   findPeople(visit, search, ({ status }) => status === 'member');
 
+/** The members who can act for themselves. Show `WithoutSignIn` next to such a list. */
+export const searchMembersWithSignIn = (visit: Visit, search?: string): Promise<readonly Named[]> =>
+  findPeople(visit, search, ({ status, onPaper }) => status === 'member' && !onPaper);
+
 export function filterByName<T extends Named>(some: readonly T[], search: string | undefined): T[] {
   const fits = matchesSearch(search);
   return some.filter(({ name }) => fits(name));

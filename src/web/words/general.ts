@@ -109,6 +109,23 @@ export const people = {
   member: 'a member',
   you: 'you',
   left: message<{ name: string }>('{name} (no longer a member)'),
+  withoutSignIn: {
+    title: 'Members who still need a sign-in',
+    notListed: 'Members without a sign-in are not listed',
+    needs: {
+      role: 'A role needs a sign-in.',
+      receiving: 'They need one to accept a loan, a ration or any other handover.',
+      counting: 'They need one to enter their count.',
+      delegate: 'They need one to vote for somebody else.',
+      contact: 'They need one to see an alarm.',
+    },
+    how: 'You can sign them in on this phone or on another, and a second steward confirms it.',
+    askSteward: 'Ask a steward to sign them in. They need no phone of their own.',
+    counts: 'The sign-in counts for votes that are called after it is confirmed.',
+    act: 'Sign them in',
+    unconfirmed: 'Waiting for a second steward to confirm',
+    others: 'Find the others under Members',
+  },
 };
 
 export const refused = {
@@ -158,6 +175,7 @@ export const faults: Readonly<Record<string, string> & Record<'missing' | 'other
   hazardIsMarked:
     'This code stands for hazardous waste. Add the * after it, or choose the code for the non-hazardous kind.',
   maxLength: 'This is too long.',
+  nameLines: 'Enter at most 100 names, each on its own line and at most 100 characters long.',
   agendaItems: 'Enter at most 100 items, each on its own line and at most 500 characters long.',
   pollAnswers: 'Enter at most 20 answers, each on its own line and at most 200 characters long.',
   matches: 'This is not in the right format.',

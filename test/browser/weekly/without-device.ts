@@ -7,7 +7,7 @@ import type { Group } from '../week/group.ts';
 export async function addByName({ zara, oren, iva }: Group): Promise<void> {
   await turnTo(zara, 'People');
   await follow(zara, 'Add by name');
-  await zara.getByLabel('Their name').fill('Rosa Quay');
+  await zara.getByLabel('Their names').fill('Rosa Quay');
   expect(await barriers(zara)).toEqual([]);
   await submit(zara, 'Ask the other stewards to confirm');
   for (const steward of [oren, iva]) {

@@ -20,6 +20,7 @@ import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
+import { explainSignIn } from '#web/kit/without-sign-in.tsx';
 import { capitalise, HeldRoleItem, inOrderOfOffice } from './held-role.tsx';
 
 interface MemberPageProps {
@@ -124,21 +125,21 @@ const mayCorrectName = ({ viewer, people }: Visit, person: string): boolean =>
 function MemberActions({ visit, member: { person }, roles, possible }: MemberPageProps) {
   const { standing, joining, membership, erasure } = visit.words;
   const { member: words } = standing;
+  const needsSignIn = awaitsFirstIdentity(visit.people, person);
   const proposalFormPath = (kind: string): string => `/proposals/new?kind=${kind}&person=${person}`;
   return (
     <>
       {possible.admit && <ButtonLink href="/members">{words.decide}</ButtonLink>}
-      {possible.propose && (
+      {possible.relink && needsSignIn && (
+        <ButtonLink href={`/persons/${person}/relinking`}>{visit.words.people.withoutSignIn.act}</ButtonLink>
+      )}
+      {possible.propose && !needsSignIn && (
         <ButtonLink variant="secondary" href={proposalFormPath('grant-role')}>
           {words.grant}
         </ButtonLink>
       )}
       <More visit={visit}>
-        {possible.relink && !visit.isPast && (
-          <a href={`/persons/${person}/relinking`}>
-            {awaitsFirstIdentity(visit.people, person) ? words.firstSignIn : words.lostAct}
-          </a>
-        )}
+        {possible.relink && !needsSignIn && <a href={`/persons/${person}/relinking`}>{words.lostAct}</a>}
         {mayCorrectName(visit, person) && <a href={`/persons/${person}/name`}>{membership.rename.title}</a>}
         {possible.propose &&
           roles.map(({ role }) => (
@@ -179,7 +180,7 @@ export function MemberPage(props: MemberPageProps) {
     ) : isErased ? (
       erasure.wasErased
     ) : (
-      status === 'member' && awaitsFirstIdentity(visit.people, person) && words.noSignIn
+      status === 'member' && awaitsFirstIdentity(visit.people, person) && `${words.noSignIn} ${explainSignIn(visit)}`
     );
   return (
     <>

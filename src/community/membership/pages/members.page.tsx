@@ -9,6 +9,7 @@ import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { ApplicationsSection } from './applications.page.tsx';
 import { PersonSearchForm, MembersPager, MemberLink } from './members.lists.tsx';
 import type { Members } from './members.ts';
@@ -130,6 +131,7 @@ export function MembersPage({ visit, shown }: Props) {
       <MembersHeadline visit={visit} shown={shown} />
       {isElsewhere && <ErrorSummary visit={visit} labels={{ persons: members.several.title }} />}
       {isFirstPage && <Applicants visit={visit} shown={shown} />}
+      {isFirstPage && visit.actsAs('steward') && !visit.query['search'] && <WithoutSignIn visit={visit} />}
       <div class={isFirstPage ? 'two' : undefined}>
         <Section title={members.everybody}>
           {shown.total > MAX_WITHOUT_SEARCH && <PersonSearchForm visit={visit} />}

@@ -1,25 +1,67 @@
-// The form that adds a member by name.
+// The form that adds members by name, and the page that leads on to their sign-ins.
 import { countMissingConfirmations } from '#community';
 import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
+import { SignInList, WITHOUT_SIGN_IN } from '#web/kit/without-sign-in.tsx';
+import { MAX_NAMES, type DoubtfulName } from '../name-list.ts';
+import { everybodyNamed } from '../register.ts';
 
-/** The name of the person whom the pending import adds by name. Undefined if there is none, or it came from a file. */
+/** The most names that fit into a headline or a task. */
+export const MAX_NAMES_IN_SENTENCE = 8;
+
+/** The names that the pending import adds, or their number if they are many. Undefined unless it adds by name. */
 export function nameBeingAdded(visit: Visit): string | undefined {
   const named = visit.people.import.list({ limit: 1 }).rows[0]?.named;
-  return named ? (visit.open(named.name) ?? '') : undefined;
+  if (!named) return undefined;
+  const all = everybodyNamed(named);
+  return all.length > MAX_NAMES_IN_SENTENCE
+    ? visit.words.register.byName.many({ count: all.length })
+    : visit.say.list(all.map(({ name }) => visit.open(name) ?? ''));
 }
 
-function namesakesIn({ refused }: Visit): string[] {
-  const persons = refused?.rejection.name === 'NamesakeExists' && refused.rejection.details['persons'];
-  return Array.isArray(persons) ? persons.map(String) : [];
+const doubtsIn = ({ refused }: Visit) => (refused?.rejection.details['doubts'] ?? []) as readonly DoubtfulName[];
+
+function DoubtTicks({ visit }: { readonly visit: Visit }) {
+  const words = visit.words.register.byName;
+  const ticked = [...(visit.refused?.typed ?? [])].flatMap(([field, name]) =>
+    field.startsWith('distinct.') ? name : [],
+  );
+  return doubtsIn(visit).map(({ name, persons, isRepeated }, at) => (
+    <label class="tick-box option">
+      <input type="checkbox" name={`distinct.name${at}`} value={name} checked={ticked.includes(name)} />
+      <span>
+        <b>{words.somebodyElse({ name })}</b>
+        <span class="hint">
+          {persons.length > 0 && words.namesakes({ names: visit.say.list(persons.map((one) => visit.name(one))) })}{' '}
+          {isRepeated && words.repeated}
+        </span>
+      </span>
+    </label>
+  ));
+}
+
+export function SignInsPage({ visit }: { readonly visit: Visit }) {
+  const count = visit.people.member.count(WITHOUT_SIGN_IN);
+  const [who, need] = visit.words.register.byName.needSignIn({ count });
+  return (
+    <div class="slim">
+      <Headline>
+        <b>{who}</b> {need}
+      </Headline>
+      {count > 0 && !visit.isPast && (
+        <section>
+          <SignInList visit={visit} limit={MAX_NAMES} />
+        </section>
+      )}
+    </div>
+  );
 }
 
 export function ByNamePage({ visit }: { readonly visit: Visit }) {
-  const { byName: words, another } = visit.words.register;
+  const { byName: words } = visit.words.register;
   const [add, byName] = words.headline;
   const count = countMissingConfirmations(visit.people, { by: [visit.viewer.person ?? ''] });
-  const namesakes = namesakesIn(visit).map((one) => visit.name(one));
   return (
     <div class="slim">
       <Headline detail={visit.community?.rules.enteredBallots ? `${words.what} ${words.entered}` : words.what}>
@@ -28,18 +70,21 @@ export function ByNamePage({ visit }: { readonly visit: Visit }) {
       <ErrorSummary
         visit={visit}
         labels={{ name: words.name }}
-        text={namesakes.length > 0 ? words.namesakes({ names: visit.say.list(namesakes) }) : undefined}
+        text={doubtsIn(visit).length > 0 ? words.doubts : undefined}
       />
       {count === undefined && <p class="big">{words.tooFewStewards}</p>}
       {count !== undefined && !visit.isPast && (
         <PostForm action="/register/persons" class="yours">
-          <Field visit={visit} name="name" label={words.name} autocomplete="off" required />
-          {namesakes.length > 0 && (
-            <label class="tick-box option">
-              <input type="checkbox" name="somebodyElse:boolean" value="true" />
-              {another}
-            </label>
-          )}
+          <Field
+            visit={visit}
+            name="name"
+            label={words.name}
+            hint={words.nameHint}
+            rows={6}
+            autocomplete="off"
+            required
+          />
+          <DoubtTicks visit={visit} />
           <button class="btn wide">{words.ask}</button>
           <p class="apart">{words.needs({ count })}</p>
         </PostForm>

@@ -7,6 +7,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import type { AffectedPerson, ImportResult } from '../register.schemas.ts';
 import { nameBeingAdded } from './by-name.page.tsx';
 import { HiddenRegisterFields, ColumnSummary, ColumnSummaryForm, type UploadState } from './start.page.tsx';
@@ -295,15 +296,23 @@ function ImportDecisionForms({ visit, seen: { shown, wanting } }: ImportProps) {
 
 function AddedByNamePage({ visit, seen, name }: ImportProps & { readonly name: string }) {
   const { byName, rejectReason } = visit.words.register;
-  const { entersAt, by } = seen.shown;
-  const [who, waits] = byName[entersAt === null ? 'waits' : 'confirmed']({ name });
+  const { entersAt, by, persons: count } = seen.shown;
+  const [who, waits] = byName[entersAt === null ? 'waits' : 'confirmed']({
+    name: count > 1 ? byName.many({ count }) : name,
+    count,
+  });
   const isAsked = entersAt === null && !by.includes(visit.viewer.person ?? '');
   return (
     <div class="slim">
-      <Headline detail={isAsked ? byName.check : byName.oneAtATime}>
+      <Headline detail={isAsked ? byName.check({ count }) : byName.oneAtATime}>
         <b>{who}</b> {waits}
       </Headline>
       <ErrorSummary visit={visit} labels={{ reason: rejectReason }} />
+      {count > 1 && (
+        <section>
+          <NameList visit={visit} names={groupNamesByChange(seen.rows).new} />
+        </section>
+      )}
       {!visit.isPast && <ImportDecisionForms visit={visit} seen={seen} />}
     </div>
   );
@@ -353,6 +362,7 @@ export function ImportClosedPage({ visit }: { readonly visit: Visit }) {
       <Headline detail={register.overWhy}>
         {it} <b>{settled}</b>
       </Headline>
+      <WithoutSignIn visit={visit} open />
       <p>
         <ButtonLink variant="secondary" href="/register/letters">
           {register.letters.title}

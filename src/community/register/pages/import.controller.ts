@@ -44,7 +44,7 @@ export class ImportPages {
 
   /**
    * Confirms the import. If that makes it take effect at once, the steward is redirected to the page that creates
-   * letters for the new members, or to the page of the member who was added by name.
+   * letters for the new members, or to one that offers a sign-in to those who were added by name.
    */
   @Form('confirmation', 'persons')
   @ForLinkedPersons()
@@ -64,6 +64,7 @@ export class ImportPages {
       });
     if (findPendingImport(now.tables)) return new SeeOther(`/register/imports/${command.import}/persons`);
     const named = visit.people.import.get(command.import)?.named;
+    if (named?.others) return new SeeOther('/register/sign-ins');
     return new SeeOther(named ? `/members/${named.person}` : '/register/letters');
   }
 

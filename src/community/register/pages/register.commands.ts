@@ -1,7 +1,22 @@
-// The fields that the register forms send along with the file.
-import { IsBoolean, IsIn, IsObject, IsString } from 'class-validator';
+// The fields that the register forms send.
+import { Transform } from 'class-transformer';
+import { IsBoolean, IsIn, IsObject, IsString, Matches } from 'class-validator';
 import { TableAnswers } from '../../sheets/table.commands.ts';
-import { Optional } from '#validation';
+import { IsLines, NOT_BLANK, Optional } from '#validation';
+import { MAX_NAMES, splitNames } from '../name-list.ts';
+
+export class SentNames {
+  /** One name on each line. */
+  @Transform(({ value }: { value: unknown }) => (typeof value === 'string' ? splitNames(value).join('\n') : value))
+  @IsLines('nameLines', MAX_NAMES, 100)
+  @Matches(NOT_BLANK)
+  readonly name!: string;
+
+  /** The names that are ticked as somebody else. A tick carries its name, because the list can still be edited. */
+  @Optional()
+  @IsObject()
+  readonly distinct: Readonly<Record<string, unknown>> = {};
+}
 
 export class SentRegister extends TableAnswers {
   /** Whether the file lists every resident. If so, members who are missing from it are struck off. */

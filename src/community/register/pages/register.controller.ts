@@ -4,7 +4,6 @@ import { findPendingImport, registerRejections, type RowFault } from '#community
 import { unlessLagging } from '#runtime';
 import { assertSteward } from '../../directory/viewer.ts';
 import { RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
-import { AddByName } from '../register.commands.ts';
 import { REGISTER_UPLOAD } from '../register-file.ts';
 import type { ColumnReport, HiddenRows } from '../../sheets/index.ts';
 import { HiddenRowsPage } from '../../sheets/pages/hidden-rows.page.tsx';
@@ -16,9 +15,9 @@ import { Pages } from '#web/pages.ts';
 import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { ByNamePage } from './by-name.page.tsx';
+import { ByNamePage, SignInsPage } from './by-name.page.tsx';
 import { NoChangesPage, ImportPreview } from './changes.page.tsx';
-import { SentRegister } from './register.commands.ts';
+import { SentNames, SentRegister } from './register.commands.ts';
 import {
   columnStepProps,
   RegisterErrorsPage,
@@ -74,13 +73,21 @@ export class RegisterPages {
   @Form('persons', 'byName')
   @ForLinkedPersons()
   async addByName(
-    @Command(AddByName) asked: AddByName,
+    @Command(SentNames) { name, distinct }: SentNames,
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const done = await this.imports.addByName(asked, acting, visit.viewer);
+    const list = { names: name.split('\n'), distinct: Object.values(distinct) };
+    const done = await this.imports.addNames(list, acting, visit.viewer);
     await this.visits.waitForViews(done);
     return new SeeOther(`/register/imports/${done.id}/persons`);
+  }
+
+  @Page('sign-ins')
+  async signIns(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    assertSteward(visit.viewer);
+    return this.pages.show(visit, { title: visit.words.people.withoutSignIn.title, main: SignInsPage({ visit }) });
   }
 
   /** Previews the import. Nothing is recorded, so the page passes the file on to the next step in a hidden field. */

@@ -1,7 +1,7 @@
 // The reader's tasks that come from importing a register, or from adding a member by name.
 import type { JoinableTask } from '#web/task.ts';
 import type { ReadTasks } from '#web/provide-tasks.ts';
-import { nameBeingAdded } from './by-name.page.tsx';
+import { MAX_NAMES_IN_SENTENCE, nameBeingAdded } from './by-name.page.tsx';
 
 export const registerTasks: ReadTasks = (visit, { imports }) =>
   imports.map(({ import: id, persons }): JoinableTask => {
@@ -12,6 +12,8 @@ export const registerTasks: ReadTasks = (visit, { imports }) =>
     if (name === undefined)
       return { ...task, title: today.waits.imports.title({ count: persons }), action: today.waits.imports.act };
     const steward = visit.capitalisedName(visit.people.import.get(id)?.by[0] ?? '');
-    const { task: title, confirm: action } = register.byName;
-    return { ...task, title: title({ steward, name }), action, sends: { action: `${path}/confirmation` } };
+    const title = register.byName.task({ steward, name, count: persons });
+    // Nobody should confirm names that they have not seen.
+    if (persons > MAX_NAMES_IN_SENTENCE) return { ...task, title, action: today.waits.imports.act };
+    return { ...task, title, action: register.byName.confirm, sends: { action: `${path}/confirmation` } };
   });

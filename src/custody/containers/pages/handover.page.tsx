@@ -5,6 +5,7 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { partyRelativeToReader, partyAsObject } from '../../lots/pages/naming.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { describeWhoSeesPlace, placeOptions } from '../../lots/pages/place-options.ts';
@@ -110,6 +111,7 @@ export function OfferContainerForm({ visit, row, lots, recipients }: Handover) {
             ))}
           </select>
         </div>
+        <WithoutSignIn visit={visit} need="receiving" />
         {lots.every(({ owner }) => viewerActsFor(visit, owner, 'transfers')) ? (
           <Select visit={visit} name="passes" label={words.passes} options={passes} />
         ) : (

@@ -9,6 +9,7 @@ import { Field, NEW_OPTION, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { offerExpiryOptions, onBehalfOf, type LotActionData } from './acts.ts';
 import { NEW_FACILITY } from './inline-registration.ts';
 import { offersPathOf, OwnershipField, type Props } from './answers.page.tsx';
@@ -102,29 +103,32 @@ export function RecipientField({
     ...(kinds.includes('external') ? [[NEW_OPTION, words.newParty]] : []),
   ];
   return (
-    <div class="or-new">
-      <div class="field">
-        <label for="to">{words.to}</label>
-        <select class="f" id="to" name="to" required>
-          <option value="">{words.choose}</option>
-          {recipients?.groups.map(({ label, isClosed, recipients: some }) => (
-            <optgroup label={label}>
-              {some.map(({ id, name }) => (
-                <option value={id} disabled={isClosed} selected={id === chosen}>
-                  {name}
-                </option>
-              ))}
-            </optgroup>
-          ))}
-          {others.map(([value, label]) => (
-            <option value={value} selected={value === chosen}>
-              {label}
-            </option>
-          ))}
-        </select>
+    <>
+      <div class="or-new">
+        <div class="field">
+          <label for="to">{words.to}</label>
+          <select class="f" id="to" name="to" required>
+            <option value="">{words.choose}</option>
+            {recipients?.groups.map(({ label, isClosed, recipients: some }) => (
+              <optgroup label={label}>
+                {some.map(({ id, name }) => (
+                  <option value={id} disabled={isClosed} selected={id === chosen}>
+                    {name}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+            {others.map(([value, label]) => (
+              <option value={value} selected={value === chosen}>
+                {label}
+              </option>
+            ))}
+          </select>
+        </div>
+        <Field visit={visit} name="newParty" label={words.newName} publicWhen="always" autocomplete="off" />
       </div>
-      <Field visit={visit} name="newParty" label={words.newName} publicWhen="always" autocomplete="off" />
-    </div>
+      <WithoutSignIn visit={visit} need="receiving" />
+    </>
   );
 }
 

@@ -1,7 +1,7 @@
 // Lists who a lot can be offered to: the community's facilities first, then carriers, outside parties and members.
 import { isActiveParty } from '#community';
 import type { LotRow } from '#custody';
-import { areManyMembers, findPeople } from '#web/kit/members.ts';
+import { areManyMembers, searchMembersWithSignIn } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { withRationsLeft } from '../../limits/pages/rations.ts';
@@ -22,10 +22,6 @@ export interface Recipients {
   /** True if there are too many members to list, so the user must search by name. */
   readonly areMany: boolean;
 }
-
-/** A member without a sign-in could not accept an offer. */
-export const searchReceivingMembers = (visit: Visit, search?: string) =>
-  findPeople(visit, search, ({ status, onPaper }) => status === 'member' && !onPaper);
 
 /**
  * @param closed parties that a rule bars from receiving the material, each with the rule's title
@@ -49,7 +45,7 @@ export async function listRecipients(
   const allowedPartiesOfKind = (kind: string): Recipient[] =>
     sortedWithoutCustodian(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
   const areMany = viewer.member && areManyMembers(visit);
-  const found = viewer.member && (!areMany || search !== undefined) ? await searchReceivingMembers(visit, search) : [];
+  const found = viewer.member && (!areMany || search !== undefined) ? await searchMembersWithSignIn(visit, search) : [];
   const members = lot ? await withRationsLeft(visit, lot, found) : found;
   const store = community ? [{ id: community.community, name: viewer.member ? offer.store : community.name }] : [];
   const groups = [

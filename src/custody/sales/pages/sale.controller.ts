@@ -9,7 +9,7 @@ import { mandatesView, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
-import { areManyMembers, type Named } from '#web/kit/members.ts';
+import { areManyMembers, searchMembersWithSignIn, type Named } from '#web/kit/members.ts';
 import { Pages } from '#web/pages.ts';
 import { buildLotHoldNotice } from '../../holds/pages/on-lot.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -18,7 +18,6 @@ import { withRationsLeft } from '../../limits/pages/rations.ts';
 import { allocationPurposesFor } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
-import { searchReceivingMembers } from '../../lots/pages/recipients.ts';
 import { loadRefusedBuyerTest, refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { renderForeseenRefusal } from './foreseen-refusal.tsx';
 import { listBuyers, isKeeper, isRecordedOnBehalf, mayRecordReturn } from './sale-options.ts';
@@ -41,7 +40,7 @@ export async function loadSalePageData(visit: Visit) {
 /** The members who can be offered the lot. If there are too many to list, the form for handovers finds them by name. */
 async function listMembersToGiveTo(visit: Visit, row: LotRow): Promise<readonly Named[]> {
   if (areManyMembers(visit) || !viewerActsFor(visit, row.custodian, 'transfers')) return [];
-  const members = (await searchReceivingMembers(visit)).filter(({ id }) => id !== row.custodian && id !== row.owner);
+  const members = (await searchMembersWithSignIn(visit)).filter(({ id }) => id !== row.custodian && id !== row.owner);
   return withRationsLeft(visit, row, members);
 }
 

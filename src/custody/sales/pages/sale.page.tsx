@@ -7,6 +7,7 @@ import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Radios, Select, SelectOrNew } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
@@ -111,6 +112,7 @@ export function SalePage(seen: SalePageProps) {
           ) : (
             <Select {...who} hint={words.holderOnly} options={listed} />
           )}
+          {buyers.isOpenToAll && <WithoutSignIn visit={visit} need="receiving" />}
           {foreseen}
           {purposes.length > 0 && (
             <Select

@@ -12,7 +12,7 @@ import {
 import { findEmergencyNumber, incidentsView } from '../index.ts';
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { searchMembers } from '#web/kit/members.ts';
+import { searchMembersWithSignIn } from '#web/kit/members.ts';
 import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
 import { readSites } from './sites.ts';
 import { requireIncident } from './subject.ts';
@@ -60,7 +60,8 @@ export const planForm = commandForm(SaveAlarmPlan, {
     return { title: name, href: `/incidents/plans?site=${key}`, plan, contacts };
   },
   text: (words) => words.incidents.plan,
-  pickers: { contacts: searchMembers },
+  pickers: { contacts: searchMembersWithSignIn },
+  needsSignIn: 'contact',
   saved: ({ plan, contacts }) =>
     defined({
       contacts,

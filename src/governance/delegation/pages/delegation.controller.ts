@@ -1,7 +1,7 @@
 // The page where readers choose who votes for them: on one proposal, on a topic, or on everything.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { areManyMembers, searchMembers } from '#web/kit/members.ts';
+import { areManyMembers, searchMembersWithSignIn } from '#web/kit/members.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -28,7 +28,8 @@ export class DelegationPages {
     const titleOf = (id: string): string | undefined => findVisibleProposal(governance, viewer, id)?.title;
     const asked = query['proposal'] ?? proposalOfScope(refused?.typed.get('scope') ?? '');
     const areMany = viewer.member && areManyMembers(visit);
-    const members = viewer.member && (!areMany || query['member']) ? await searchMembers(visit, query['member']) : [];
+    const members =
+      viewer.member && (!areMany || query['member']) ? await searchMembersWithSignIn(visit, query['member']) : [];
     const seen = {
       visit,
       titleOf,

@@ -5,6 +5,7 @@ import type { Named } from '#web/kit/members.ts';
 import { describeDelegationScope } from './scope.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import type { DelegationShown } from '../delegation.queries.ts';
 
 export interface DelegationPageProps {
@@ -100,6 +101,7 @@ function DelegationForm(seen: DelegationPageProps) {
           </div>
         </PostForm>
       )}
+      <WithoutSignIn visit={visit} need="delegate" />
     </Section>
   );
 }

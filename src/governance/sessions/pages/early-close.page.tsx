@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { CloseEarly } from '../../voting/ballot.commands.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { closableVotes, earlyCloseOutlookOf } from '../../voting/early-close.queries.ts';
+import { closableVotes, earlyCloseOutlookOf, isTooLateToCloseEarly } from '../../voting/early-close.queries.ts';
 import { explainFullTime } from '../../paper-votes/pages/entering/entering.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
@@ -25,7 +25,7 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
   const fullTime = explainFullTime(visit, tables, row);
   if (fullTime) return <p class="soft">{fullTime}</p>;
   const outlook = earlyCloseOutlookOf(tables, row);
-  if (!outlook) return null;
+  if (!outlook || ('missing' in outlook && isTooLateToCloseEarly(tables, row, now))) return null;
   if ('missing' in outlook)
     return <p class="soft">{words.missing({ count: outlook.missing, formatted: say.number(outlook.missing) })}</p>;
   if (now < outlook.from) return <p>{words.from({ when: visit.formatDayAndTime(outlook.from) })}</p>;

@@ -1,7 +1,7 @@
 // The forms of a show of hands: calling it, naming its tellers, and entering their counts.
 import { isolate } from '#messages';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { searchMembers, filterByName } from '#web/kit/members.ts';
+import { searchMembersWithSignIn, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { CallShowOfHands, CountHands, NameTellers } from '../meeting.commands.ts';
 import { pollingView } from '../../paper-votes/paper-votes.view.ts';
@@ -46,8 +46,9 @@ const tellersForm = commandForm(NameTellers, {
   text: (words) => words.sessions.hands.name,
   pickers: {
     tellers: async (visit, search, { barred }) =>
-      (await searchMembers(visit, search)).filter(({ id }) => !barred.has(id)),
+      (await searchMembersWithSignIn(visit, search)).filter(({ id }) => !barred.has(id)),
   },
+  needsSignIn: 'counting',
   saved: ({ named }) => ({ tellers: named }),
   sample: () => ({ tellers: [] }),
 });

@@ -3,6 +3,7 @@ import { admissionsOf, hasLeft } from '#community';
 import { pushDevicesOf, type AlertTables } from '#personal/alerts';
 import { addressVote, reminderNotice, recipientAddressOf, type NoticesTables } from '#personal/notices';
 import type { Visit } from '#web/visit.ts';
+import { canVoteOnPaper } from '../../paper-votes/pages/entering/entering.ts';
 import { mayVoteOnline } from '../../proposal-state/on-roll.ts';
 import {
   isOnProposalRoll,
@@ -54,7 +55,8 @@ export function* countReached(reaches: Reaches, { alerts, emails }: Channels): G
 }
 
 /** How somebody who has not voted can be reminded. It never tells an email address from an alert. */
-export function reachOf({ viewer, people }: Visit, row: ProposalRow, reaches: Reaches, person: string): Reach {
+export function reachOf(visit: Visit, row: ProposalRow, reaches: Reaches, person: string): Reach {
+  const { viewer, people } = visit;
   if (person === viewer.person) return 'you';
   if (reaches(person)) return 'reachable';
   const admissions = admissionsOf(people, person);
@@ -62,7 +64,7 @@ export function reachOf({ viewer, people }: Visit, row: ProposalRow, reaches: Re
   if (hasLeft(people, person)) return 'left';
   if (!people.member.get(person)?.onPaper && mayVoteOnline(row.frozenAt ?? 0, admissions)) return 'unreachable';
   if (row.enteredBallots) return 'entered';
-  return row.canvass === null ? 'unable' : 'paperOnly';
+  return canVoteOnPaper(visit, row) ? 'paperOnly' : 'unable';
 }
 
 export const mustBeTold = (reach: Reach): boolean => ['unreachable', 'paperOnly', 'entered'].includes(reach);

@@ -160,16 +160,17 @@ describe('given a ration', () => {
     );
   });
 
-  test('a member without a sign-in, who could not accept, is not listed as a recipient', async () => {
+  test('a member without a sign-in, who could not accept, is not a recipient, and the form says why', async () => {
     const added = await town.makes(town.zara, 'POST /register/persons', { name: 'Rosa' });
     for (const steward of [town.oren, town.iva])
       await town.does(steward, `POST /register/imports/${added}/confirmation`);
     await town.passes({ days: 31 });
     expect((await kim.open('/members')).text).toContain('Rosa');
     const lot = await town.lot(await rationed(), 100);
-    for (const form of ['handover', 'sale']) {
-      const { text } = await kim.open(`/lots/${lot}/${form}`);
-      expect([text.includes('Mara'), text.includes('Rosa')]).toEqual([true, false]);
+    for (const form of ['handover', 'sale', 'loan']) {
+      const { text, html } = await kim.open(`/lots/${lot}/${form}`);
+      expect(html).not.toMatch(/<option[^<]*Rosa/);
+      expect(text).toMatch(/Mara.*They need one to accept a loan, a ration.*Rosa/);
     }
   });
 

@@ -65,9 +65,9 @@ test('only a steward adds by name, and is asked about a name that a member has',
   const taken = await zara.send('/register/persons', { name: 'mara  lind' });
   expect([taken.status, taken.text]).toEqual([
     409,
-    expect.stringMatching(/You already have Mara Lind.*This is somebody else/),
+    expect.stringMatching(/mara lind is somebody else.*You already have Mara Lind/),
   ]);
-  const { location } = await zara.send('/register/persons', { name: 'Mara Lind', 'somebodyElse:boolean': 'true' });
+  const { location } = await zara.send('/register/persons', { name: 'Mara Lind', 'distinct.name0': 'Mara Lind' });
   const rejected = await oren.send(location?.replace(/persons$/, 'rejection') ?? '', { reason: 'It is her.' });
   expect(rejected.location).toBe('/members');
 });
@@ -87,7 +87,7 @@ test('a member is added by name once both other stewards have tapped Confirm on 
   );
   const page = (await taps(iva, 'Confirm')).location ?? '';
   rosa = page.replace('/members/', '');
-  expect((await zara.open(page)).text).toMatch(/They have no sign-in of their own.*Give them a sign-in/);
+  expect((await zara.open(page)).text).toMatch(/They have no sign-in of their own.*Sign them in/);
   await town.does(town.zara, `PUT /persons/${rosa}/name`, { name: 'Rosa' });
   expect((await mara.open('/record')).text).toContain('Rosa was added as a member.');
 });
@@ -151,7 +151,7 @@ test('a ranking is entered on the vote’s own ballot', async () => {
 
 test('before a secret vote is called, the page says who will be unable to vote', async () => {
   const at = await submitted({ privacy: 'secret' });
-  expect((await zara.open(at)).text).toMatch(/Rosa will be unable to cast a ballot\. .* need a polling station/);
+  expect((await zara.open(at)).text).toMatch(/Rosa will be unable to cast a ballot\. Nobody can enter a secret/);
   await opened(at);
   await town.refuses('NoEnteredBallots', town.zara, `PUT ${at}/ballot-entries/${rosa}`, { choice: 'yes' });
   expect((await zara.open(`${at}/reminders`)).text).toContain('Rosa Cannot vote this time');
@@ -190,9 +190,9 @@ test('stewards who stand for a board, or whom it would replace, are not counted 
 
 test('she is not offered for a role, and the form says why', async () => {
   for (const kind of ['election', 'grant-role']) {
-    const { text } = await zara.open(`/proposals/new?kind=${kind}`);
-    expect(text).toMatch(/A role needs a sign-in.*Mara Lind/);
-    expect(text).not.toContain('Rosa');
+    const { text, html } = await zara.open(`/proposals/new?kind=${kind}`);
+    expect(text).toMatch(/Mara Lind.*A role needs a sign-in.*Rosa Sign them in/);
+    expect(html).not.toMatch(new RegExp(`<(input|option)[^>]*${rosa}`));
   }
   expect((await zara.open('/proposals/new?kind=expel-member')).text).toContain('Rosa');
 });

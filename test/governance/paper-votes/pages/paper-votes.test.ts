@@ -94,7 +94,7 @@ describe('a polling station', () => {
     expect(await read(at.asta, ferry)).not.toMatch(/polling station/i);
     expect(await read(at.asta, `${ferry}/new-station`)).toContain('Only a steward can do this');
     expect(await read(at.zara, `${ferry}/new-station`)).toContain(
-      'cannot serve. Asta Bela Iva João Reis Late A second',
+      'cannot serve. Asta Bela Iva João Reis Late Members without a sign-in are not listed',
     );
   });
 

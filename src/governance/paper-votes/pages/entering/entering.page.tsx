@@ -1,5 +1,6 @@
 // What a proposal's page says about members without a sign-in, and the page on which a steward enters the ballot of one.
 import { maySee, msOfDuration } from '#kernel';
+import { takeMatching } from '#runtime';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -7,6 +8,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { isUnconfirmed, WITHOUT_SIGN_IN, WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { expectedPrivacyOf } from '../../../proposal-state/privacy.ts';
 import {
   ballotOf,
@@ -20,12 +22,14 @@ import { choiceInWords, describeBallot } from '../../../voting/pages/voters.ts';
 import { ballotKey } from '../../../voting/vote-key.ts';
 import { SubpageHeading } from '../heading.tsx';
 import {
+  canStaffStation,
+  canVoteOnPaper,
+  dependsOnStewards,
   entryPath,
   listDependants,
   listEnteringStewards,
   MAX_NAMED,
   mayEnterBallots,
-  WITHOUT_SIGN_IN,
 } from './entering.ts';
 
 interface VoteProps {
@@ -41,15 +45,17 @@ const formatNames = (visit: Visit, people: readonly string[]): string =>
 function whyUnableToVote(visit: Visit, row: ProposalRow): string | undefined {
   const { unable, tooFew } = visit.words.polling.entering;
   const rules = visit.community?.rules;
-  if (!rules || msOfDuration(rules.canvass ?? {}) > 0) return undefined;
-  if (expectedPrivacyOf(row, rules) !== 'open') return unable.confidential;
-  if (!rules.enteredBallots) return unable.notAllowed;
+  if (!rules) return undefined;
+  const isOpen = expectedPrivacyOf(row, rules) === 'open';
   const count = listEnteringStewards(visit, row).length;
-  return count < 2 ? tooFew({ count }) : undefined;
+  if (isOpen && rules.enteredBallots && count >= 2) return undefined;
+  if (msOfDuration(rules.canvass ?? {}) > 0) return canStaffStation(visit, row) ? undefined : unable.noOfficers;
+  if (!isOpen) return unable.confidential;
+  return rules.enteredBallots ? tooFew({ count }) : unable.notAllowed;
 }
 
 export function UnableToVoteWarning({ visit, row }: Omit<VoteProps, 'tables'>) {
-  if (!visit.viewer.member || (row.state !== 'submitted' && row.state !== 'deliberation')) return null;
+  if (!visit.viewer.member || !['draft', 'submitted', 'deliberation'].includes(row.state)) return null;
   const { rows } = visit.people.member.list({ where: WITHOUT_SIGN_IN, limit: MAX_NAMED + 1 });
   const people = rows.map(({ key }) => key);
   const why = people.length > 0 && whyUnableToVote(visit, row);
@@ -60,6 +66,41 @@ export function UnableToVoteWarning({ visit, row }: Omit<VoteProps, 'tables'>) {
       <p>
         {people.length <= MAX_NAMED && <b>{named({ names: formatNames(visit, people) })}</b>} {why} {remedy}
       </p>
+      <WithoutSignIn visit={visit} />
+    </section>
+  );
+}
+
+/** Tells a steward who is about to call a vote whose new sign-in would come too late for it. */
+export function UnconfirmedWarning({ visit }: Pick<VoteProps, 'visit'>) {
+  if (!visit.actsAs('steward')) return null;
+  const rows = takeMatching(visit.people.relinking.scan(), MAX_NAMED, (row) => isUnconfirmed(row, visit));
+  if (rows.length === 0) return null;
+  const people = rows.map(({ key }) => key);
+  const { named, why, act } = visit.words.polling.entering.unconfirmed;
+  return (
+    <section>
+      <p>
+        <b>{named({ names: formatNames(visit, people), count: people.length })}</b> {why}{' '}
+        <a href="/relinkings">{act}</a>
+      </p>
+    </section>
+  );
+}
+
+/** Says who cannot cast a ballot in a vote under way. Where they can use paper, only they themselves are told. */
+function LeftOutNote({ visit, tables, row }: VoteProps) {
+  const { unable } = visit.words.polling.entering;
+  if (canVoteOnPaper(visit, row))
+    return dependsOnStewards(visit, tables, row, visit.viewer.person ?? '') ? <p>{unable.usePaper}</p> : null;
+  const people = listDependants(visit, tables, row);
+  if (people.length === 0) return null;
+  return (
+    <section class="apart">
+      <p>
+        {people.length < MAX_NAMED && <b>{unable.named({ names: formatNames(visit, people) })}</b>} {unable.tooLate}
+      </p>
+      <WithoutSignIn visit={visit} />
     </section>
   );
 }
@@ -100,7 +141,8 @@ function Entry({
 
 export function EnteredBallotsSection(vote: VoteProps) {
   const { visit, tables, row } = vote;
-  if (!row.enteredBallots || !isVotingOpen(row) || !maySee(visit.viewer, ['community'])) return null;
+  if (!isVotingOpen(row) || !maySee(visit.viewer, ['community'])) return null;
+  if (!row.enteredBallots) return LeftOutNote(vote);
   const voters = listDependants(visit, tables, row).toSorted((a, b) => compareNames(visit.name(a), visit.name(b)));
   if (voters.length === 0) return null;
   const { title, how, who, tooFew } = visit.words.polling.entering;
@@ -117,6 +159,7 @@ export function EnteredBallotsSection(vote: VoteProps) {
           ))}
         </List>
       </div>
+      <WithoutSignIn visit={visit} />
     </Section>
   );
 }

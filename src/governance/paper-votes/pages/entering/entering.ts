@@ -2,6 +2,8 @@
 import { awaitsFirstIdentity, admissionsOf, listActiveStewards } from '#community';
 import { after } from '#kernel';
 import type { Visit } from '#web/visit.ts';
+import { takeMatching } from '#runtime';
+import { WITHOUT_SIGN_IN } from '#web/kit/without-sign-in.tsx';
 import { wouldReplace } from '../../../proposal-state/measure.ts';
 import { mayVoteOnline } from '../../../proposal-state/on-roll.ts';
 import { isInvolved } from '../../../proposals/pages/state.ts';
@@ -19,17 +21,30 @@ import {
 /** The most members without a sign-in that a proposal's page lists. */
 export const MAX_NAMED = 50;
 
-export const WITHOUT_SIGN_IN = { status: 'member', onPaper: true } as const;
-
 export const entryPath = (proposal: string, voter: string): string => `/proposals/${proposal}/ballot-entries/${voter}`;
 
-/** The stewards who have no stake in the proposal. Until its roll is sealed, it would replace a role's present holders. */
+/** Whether a member has no stake in the proposal. Until its roll is sealed, it would replace a role's present holders. */
+const isImpartial = (visit: Visit, row: ProposalRow, person: string): boolean =>
+  !isInvolved(visit, row, person) &&
+  !(row.holders === null && wouldReplace(row.measure, visit.people.member.require(person).roles));
+
 export const listEnteringStewards = (visit: Visit, row: ProposalRow): string[] =>
-  listActiveStewards(visit.people).filter(
-    (one) =>
-      !isInvolved(visit, row, one) &&
-      !(row.holders === null && wouldReplace(row.measure, visit.people.member.require(one).roles)),
+  listActiveStewards(visit.people).filter((one) => isImpartial(visit, row, one));
+
+/** Whether a polling station could get two officers. The two stewards who appoint them cannot serve themselves. */
+export function canStaffStation(visit: Visit, row: ProposalRow): boolean {
+  const stewards = listActiveStewards(visit.people);
+  const eligible = takeMatching(
+    visit.people.member.scan({ status: 'member', onPaper: false }),
+    stewards.length + 2,
+    ({ key, roles }) => !roles.includes('arbiter') && isImpartial(visit, row, key),
   );
+  const others = eligible.filter(({ key }) => !stewards.includes(key)).length;
+  return eligible.length >= 2 && others + Math.max(0, stewards.length - 2) >= 2;
+}
+
+export const canVoteOnPaper = (visit: Visit, row: ProposalRow): boolean =>
+  row.canvass !== null && canStaffStation(visit, row);
 
 /** Whether the reader can enter ballots now, and has a second steward to confirm them. */
 export function mayEnterBallots(visit: Visit, row: ProposalRow): boolean {
@@ -81,6 +96,6 @@ export function explainFullTime(visit: Visit, tables: GovernanceTables, row: Pro
   const { fullTime } = visit.words.polling.entering;
   if (tables.tally.get(currentVoteKey(row))?.entered) return fullTime.entered;
   if (hasResignedWithoutVoting(visit, tables, row)) return fullTime.resigned;
-  if (row.canvass !== null || listDependants(visit, tables, row).length === 0) return undefined;
-  return row.enteredBallots ? fullTime.entered : fullTime.unable;
+  if (listDependants(visit, tables, row).length === 0 || canVoteOnPaper(visit, row)) return undefined;
+  return row.enteredBallots && listEnteringStewards(visit, row).length >= 2 ? fullTime.entered : fullTime.unable;
 }

@@ -52,6 +52,7 @@ export const newStationForm = commandForm(NewStation, {
   subject: loadProposalSubject,
   text: (words) => words.polling.stations.add,
   pickers: { officers: findEligibleOfficers },
+  needsSignIn: 'counting',
   sample: () => ({ name: '-', officers: [] }),
   sends: (filled) => Object.assign(new OpenStation(), filled, { station: stationCodeOf(filled.name) }),
   next: ({ proposal }) => stationsPath(proposal),
@@ -62,6 +63,7 @@ export const officersForm = commandForm(OpenStation, {
   subject: loadStationSubject,
   text: ({ polling: { stations } }) => ({ ...stations.add, title: stations.change }),
   pickers: { officers: findEligibleOfficers },
+  needsSignIn: 'counting',
   saved: ({ station: { name, officers } }) => ({ name, officers }),
   next: ({ proposal }) => stationsPath(proposal),
 });

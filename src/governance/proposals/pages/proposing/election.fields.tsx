@@ -18,7 +18,7 @@ import { checkboxListInput } from './fields/named.tsx';
 import { fieldPath, type Input, type Sheet } from './fields/sheet.ts';
 import { checkboxInput, countInput, radioInput, textInput } from './fields/values.tsx';
 import { officeAndTermInputs } from './measures.fields.tsx';
-import { hintAtSignIn, listCandidates } from './subjects.fields.tsx';
+import { listCandidates, withSignInNote } from './subjects.fields.tsx';
 
 /** The hidden field that tells an election from any other vote between options. */
 export const ELECTION = 'election';
@@ -55,7 +55,6 @@ function answersInput(sheet: Sheet): Input<Answers> {
   const { options } = sheet.words;
   const { form: words } = sheet.visit.words.decisions.elections;
   const { role, until } = officeAndTermInputs(sheet, 'option');
-  const hint = [words.candidates.hint, hintAtSignIn(sheet)].join(' ');
   const methods = ELECTION_METHODS.map((method) => [method, words.method[method]] as const);
   const ties = [
     ['status-quo', words.tie['status-quo']],
@@ -67,7 +66,7 @@ function answersInput(sheet: Sheet): Input<Answers> {
       role,
       seats: countInput(sheet, { label: words.seats }, MAX_OPTIONS),
       replacesHolders: checkboxInput(sheet, words.replaces, words.replacesHint),
-      candidates: checkboxListInput(sheet, { ...words.candidates, hint }, { of: listCandidates(sheet) }),
+      candidates: withSignInNote(sheet, checkboxListInput(sheet, words.candidates, { of: listCandidates(sheet) })),
     },
     {
       label: words.rare,

@@ -6,7 +6,7 @@ import { inputByKind, lockedInput, groupInput, type Inputs } from './fields/grou
 import { boundPartiesInput, materialsInput, outsidersInput, roleOptions } from './fields/named.tsx';
 import type { Input, Sheet } from './fields/sheet.ts';
 import { lastDayInput, selectInput, radioInput, textInput } from './fields/values.tsx';
-import { subjectInput, subjectChoicesFor, type Subject } from './subjects.fields.tsx';
+import { subjectInput, subjectChoicesFor, withSignInNote, type Subject } from './subjects.fields.tsx';
 
 /**
  * How much of a measure can be edited.
@@ -80,7 +80,8 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     <K extends SingleMeasure['kind']>(kind: K, inputs: Inputs<MeasureOfKind<K>> = {}) =>
     (): Input<MeasureOfKind<K>> => {
       const rest = groupInput<MeasureOfKind<K>>(sheet, inputs);
-      const subject = lockIfSettled(subjectInput(sheet, subjectChoicesFor(sheet, kind) as Subject));
+      const choice = subjectInput(sheet, subjectChoicesFor(sheet, kind) as Subject);
+      const subject = lockIfSettled(kind === 'grant-role' ? withSignInNote(sheet, choice) : choice);
       return {
         fill: (measure, at) => [...subject.fill(measure, at), ...rest.fill(measure, at)],
         read(at, before) {
