@@ -8,6 +8,15 @@ import { spanOf, type MinutesText } from './text.ts';
 
 export type AttendeeEvent = PresenceEvent | ApologyEvent | Extract<MinutesEvent, { type: 'AttendanceCorrected' }>;
 
+export const PRESENCE_EVENTS = [
+  'CheckedIn',
+  'CheckedOut',
+  'MarkedPresent',
+  'MarkedAbsent',
+  'PresenceConfirmed',
+] as const;
+export const APOLOGY_EVENTS = ['ApologySent', 'ApologyWithdrawn'] as const;
+
 export interface Attendee {
   readonly isListed: boolean;
   /** Whether they said so themselves, and no steward has taken that back. */

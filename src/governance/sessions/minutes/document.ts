@@ -1,7 +1,14 @@
 // Builds a session's minutes from its events. Every copy of them is a rendering of this one value.
 import { defined, type Recorded } from '#kernel';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
-import { evolveAttendee, STRANGER, type Attendee, type AttendeeEvent } from './attendee.ts';
+import {
+  APOLOGY_EVENTS,
+  evolveAttendee,
+  PRESENCE_EVENTS,
+  STRANGER,
+  type Attendee,
+  type AttendeeEvent,
+} from './attendee.ts';
 import type { MinutesEvent } from './minutes.events.ts';
 import { approvingOf, type Approving } from './shortfall.ts';
 import {
@@ -53,19 +60,9 @@ export interface Minutes {
   readonly sequels: readonly Sequel[];
 }
 
-const ATTENDEE_EVENTS: readonly AttendeeEvent['type'][] = [
-  'CheckedIn',
-  'CheckedOut',
-  'MarkedPresent',
-  'MarkedAbsent',
-  'PresenceConfirmed',
-  'ApologySent',
-  'ApologyWithdrawn',
-  'AttendanceCorrected',
-];
+const ATTENDEE_EVENTS = [...PRESENCE_EVENTS, ...APOLOGY_EVENTS, 'AttendanceCorrected'];
 
-const isOfAttendee = (event: SourceEvent): event is Recorded<AttendeeEvent> =>
-  ATTENDEE_EVENTS.some((type) => type === event.type);
+const isOfAttendee = (event: SourceEvent): event is Recorded<AttendeeEvent> => ATTENDEE_EVENTS.includes(event.type);
 
 const eventsOfSession = (events: readonly SourceEvent[], session: string) =>
   events.filter(({ data }) => !('proposal' in data) && data.session === session) as Recorded<
@@ -116,7 +113,7 @@ function listObjections(own: readonly SourceEvent[]): Objection[] {
 
 /** An agreement is replaced when the first minutes that replace it are approved. */
 function listSequels(events: readonly SourceEvent[], text: MinutesText): Sequel[] {
-  const own = eventsOfSession(events, text.session);
+  const ticks = eventsOfType(eventsOfSession(events, text.session), 'AgreementTicked');
   const replacements = eventsOfType(events, 'MinutesApproved').flatMap(({ position, time, data }) =>
     foldText(events, data.session)
       .agreements.filter(({ isStruck }) => !isStruck)
@@ -124,7 +121,7 @@ function listSequels(events: readonly SourceEvent[], text: MinutesText): Sequel[
   );
   return text.agreements.flatMap(({ agreement, isStruck }) => {
     if (isStruck) return [];
-    const tick = eventsOfType(own, 'AgreementTicked').findLast(({ data }) => data.agreement === agreement);
+    const tick = ticks.findLast(({ data }) => data.agreement === agreement);
     // A task that passes to another member is to do again.
     const isDone =
       tick?.data.done &&

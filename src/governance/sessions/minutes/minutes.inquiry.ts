@@ -4,13 +4,11 @@ import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import { proposalStream } from '../../proposal-state/proposal.ts';
 import { SESSIONS_STREAM, type SessionEvent } from '../session.events.ts';
-import type { AttendeeEvent } from './attendee.ts';
+import { APOLOGY_EVENTS, PRESENCE_EVENTS, type AttendeeEvent } from './attendee.ts';
 import { buildMinutes, foldText, type Minutes, type SourceEvent } from './document.ts';
 import { minutesStream, type MinutesEvent } from './minutes.events.ts';
 import { spanOf, type MinutesText, type TextEvent } from './text.ts';
 import { concernsMinutes } from './votes.ts';
-
-const PRESENCE = ['CheckedIn', 'CheckedOut', 'MarkedPresent', 'MarkedAbsent', 'PresenceConfirmed'] as const;
 
 /** What says when and under which title another session was held, and whether its minutes are approved. */
 const OUTLINE: readonly TextEvent['type'][] = [
@@ -46,7 +44,10 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
   function readApproving({ approved }: MinutesText): SourceEvent[] {
     if (!approved) return [];
     const later = readOwn(approved.approvedIn).filter(({ position }) => position < approved.position);
-    return [...outlineOf(later), ...readAttendance(PRESENCE, foldText(later, approved.approvedIn), approved.position)];
+    return [
+      ...outlineOf(later),
+      ...readAttendance(PRESENCE_EVENTS, foldText(later, approved.approvedIn), approved.position),
+    ];
   }
 
   const readApprovedHere = (text: MinutesText): SourceEvent[] =>
@@ -82,7 +83,7 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     if (text.began === undefined) return [];
     return inLogOrder([
       ...own,
-      ...readAttendance([...PRESENCE, 'ApologySent', 'ApologyWithdrawn'], text, text.closed?.position ?? Infinity),
+      ...readAttendance([...PRESENCE_EVENTS, ...APOLOGY_EVENTS], text, text.closed?.position ?? Infinity),
       ...readApproving(text),
       ...readApprovedHere(text),
       ...readProposals(text),

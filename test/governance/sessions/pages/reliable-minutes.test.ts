@@ -14,7 +14,11 @@ journey();
 
 let town: TestTown;
 let secretary: Townsperson;
-let [zara, oren, iva, mara, passer] = [] as unknown as [Browser, Browser, Browser, Browser, Browser];
+let zara: Browser;
+let oren: Browser;
+let iva: Browser;
+let mara: Browser;
+let passer: Browser;
 /** The paths of two meetings of a series, and of an agreement of the first. */
 let [first, second, agreement] = ['', '', ''];
 let kettle = '';
