@@ -13,6 +13,7 @@ import {
   membershipRegistry,
   partiesRegistry,
   peopleRegistry,
+  phonesRegistry,
   registerRegistry,
 } from '#community';
 import {
@@ -77,6 +78,7 @@ export const features: readonly Registered[] = [
   charterRegistry,
   directoryRegistry,
   peopleRegistry,
+  phonesRegistry,
   deliberationRegistry,
   pollsRegistry,
   membershipRegistry,

@@ -17,6 +17,7 @@ import { FoundingModule } from '#community/founding/founding.module.ts';
 import { MembershipModule } from '#community/membership/membership.module.ts';
 import { PartiesModule } from '#community/parties/parties.module.ts';
 import { PeopleModule } from '#community/people/people.module.ts';
+import { PhonesModule } from '#community/phones/phones.module.ts';
 import { RegisterModule } from '#community/register/register.module.ts';
 import { ContainersModule } from '#custody/containers/containers.module.ts';
 import { CorrectionsModule } from '#custody/corrections/corrections.module.ts';
@@ -112,6 +113,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   CharterModule,
   DirectoryModule,
   PeopleModule,
+  PhonesModule,
   MembershipModule,
   PartiesModule,
   RegisterModule,

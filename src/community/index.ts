@@ -7,6 +7,7 @@ export * from './founding/index.ts';
 export * from './membership/index.ts';
 export * from './parties/index.ts';
 export * from './people/index.ts';
+export * from './phones/index.ts';
 export * from './register/index.ts';
 export * from './sheets/index.ts';
 export * from './wordings/index.ts';

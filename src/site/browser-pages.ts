@@ -5,6 +5,8 @@ import { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import {
   AccessGuard,
   BrowserPages,
+  LogReader,
+  phoneOf,
   recordedPositionOf,
   type Answer,
   type Html,
@@ -21,6 +23,7 @@ import { Refused } from '#web/refused.tsx';
 import { Pages } from '#web/pages.ts';
 import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets/download.ts';
 import { Visits } from '#web/visits.ts';
+import { describePhoneRefusal } from '#community/phones/pages/refusal.ts';
 
 /** Refusals that can come before the guard has noted who is asking. */
 const BEFORE_IDENTIFYING = new Set(['NoSuchRoute', 'MethodNotAllowed', 'NoSpreadsheet', 'RoleRequired']);
@@ -32,18 +35,21 @@ export class PlainPages extends BrowserPages {
     private readonly pages: Pages,
     private readonly guard: AccessGuard,
     private readonly documents: SessionDocuments,
+    private readonly log: LogReader,
   ) {
     super();
   }
 
   async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
-    if (BEFORE_IDENTIFYING.has(rejection.name)) await this.guard.identifyForErrorPage(request);
+    if (BEFORE_IDENTIFYING.has(rejection.name) || phoneOf(request)) await this.guard.identifyForErrorPage(request);
     // Drop the query string before rendering the error page, because an invalid `asOf` in it may be what caused the
     // rejection.
     const visit = await this.visits.beginEvenWithoutViews(
       Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
       rejection,
     );
+    const onPhone = describePhoneRefusal(visit, request, rejection, this.log);
+    if (onPhone) return this.pages.show(visit, onPhone);
     const progress = this.visits.rebuildProgress();
     const isRecorded = rejection.status >= 500 && recordedPositionOf(request) !== undefined;
     if (isRecorded || isLagging(rejection))

@@ -15,6 +15,7 @@ import { standing } from '#community/membership/standing.texts.ts';
 import { membership } from '#community/membership/texts.ts';
 import { parties } from '#community/parties/texts.ts';
 import { joining, signIn } from '#community/people/texts.ts';
+import { phone } from '#community/phones/texts.ts';
 import { register } from '#community/register/texts.ts';
 import { containers } from '#custody/containers/texts.ts';
 import { corrections } from '#custody/corrections/texts.ts';
@@ -118,6 +119,7 @@ const textsIn = translatable('', {
   },
   defence,
   joining,
+  phone,
   parties,
   standing,
   readable,

@@ -5,6 +5,7 @@ import type { Rejection } from '#kernel';
 import { describeShortfall } from '#custody/movements/pages/shortfall.ts';
 import { describeHoldRefusal } from '#custody/holds/pages/hold-words.ts';
 import type { Visit } from './visit.ts';
+import { NewPinFields } from './kit/pin.tsx';
 
 /** Fields that a reader did not type. */
 const isHidden = (name: string): boolean => ['idempotency-key', 'on-behalf-of', 'kept'].includes(name);
@@ -25,7 +26,9 @@ export function Kept({
   return (
     <form method="post" action={url} class="kept">
       {typed.map(([name, value]) =>
-        isHidden(name) || value.length < 40 ? (
+        name === 'new-pin' ? (
+          <NewPinFields visit={visit} />
+        ) : isHidden(name) || value.length < 40 ? (
           <input type="hidden" name={name} value={value} />
         ) : (
           <label class="field">
@@ -72,7 +75,8 @@ export function Refused({
   const typed = submittedFieldsOf(request);
   // What another site has sent is never offered to be sent again.
   const asksToSignIn =
-    !['ForeignOrigin', 'InvalidAccessKey', 'AccessKeyNotAllowed'].includes(rejection.name) &&
+    !visit.phone &&
+    !['ForeignOrigin', 'FormOfAnotherPerson', 'InvalidAccessKey', 'AccessKeyNotAllowed'].includes(rejection.name) &&
     (status === 401 || (status === 403 && viewer.person === undefined));
   if (asksToSignIn) {
     return (

@@ -15,7 +15,7 @@ import {
 import { ModuleRef, Reflector } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import { catchError, from, type Observable } from 'rxjs';
-import { AdmitsUpload, FormRoute, Html, PageRoute, Public, ReadsForm, rejectionOf } from '#http';
+import { AdmitsUpload, FormRoute, Html, PageRoute, phoneOf, Public, ReadsForm, rejectionOf } from '#http';
 import { unlessLagging } from '#runtime';
 import { OVERTAKEN_NOTE } from './refused.tsx';
 import type { Visit } from './visit.ts';
@@ -77,6 +77,8 @@ class RejectedFormInterceptor implements NestInterceptor {
   private async renderRejectedForm(error: unknown, context: ExecutionContext): Promise<Html> {
     const rejection = rejectionOf(error);
     if (!rejection || rejection.status >= 500) throw error;
+    // A shared phone asks for the PIN on a page of its own, which shows nothing that was typed.
+    if (rejection.status === 401 && phoneOf(context.switchToHttp().getRequest())) throw error;
     const page = this.reflector.get<string>(SHOWN_AGAIN, context.getHandler());
     const controller = this.modules.get<Record<string, PageMethod>>(context.getClass(), { strict: false });
     const shown = controller[page] as PageMethod;

@@ -11,7 +11,7 @@ import {
 } from '#community';
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
-import { readCookie, submittedFieldsOf } from '#http';
+import { phoneOf, readCookie, submittedFieldsOf, type SharedPhone } from '#http';
 import {
   instantOf,
   maySee,
@@ -32,6 +32,8 @@ import { wordsIn, type Words } from '#site/words.ts';
 export type { Words };
 
 const THOUSANDFOLD: Partial<Record<Unit, Unit>> = { GRM: 'KGM', KGM: 'TNE', LTR: 'MTQ' };
+
+const NOT_FOR_THE_NEXT_PERSON = /^\/(phone|sign-in|join|return|letter|search)(\/|$)/;
 
 /** A rejected form, with the input to show again. */
 export interface RefusedForm {
@@ -55,6 +57,8 @@ export interface VisitFacts {
   readonly refused: RefusedForm | undefined;
   /** The id of the sign-in that the reader's cookie belongs to. */
   readonly signIn?: string | undefined;
+  /** False if people sign in through an external issuer. */
+  readonly hasOwnSignIns: boolean;
   readonly evidenceLimit: number;
   readonly open: (sealed: string) => string | undefined;
   readonly names: NameIndex;
@@ -143,6 +147,21 @@ export class Visit {
   /** The id of the browser's sign-in. Undefined for a caller who uses a token. */
   get signedInBy(): string | undefined {
     return this.facts.signIn;
+  }
+
+  /** Set if several people share the reader's browser. */
+  get phone(): SharedPhone | undefined {
+    return phoneOf(this.facts.request);
+  }
+
+  /** Whether the reader can let somebody else sign in on this browser too. */
+  get canSharePhone(): boolean {
+    return this.facts.hasOwnSignIns && this.signedInBy !== undefined && this.viewer.linked && !this.isPast;
+  }
+
+  /** The page's path with its query. */
+  get url(): string {
+    return this.facts.request.url;
   }
 
   /** Whether the reader can act in one of these roles. Nobody can act on a page of the past. */
@@ -270,11 +289,16 @@ export class Visit {
     return this.isPast ? `${path}${path.includes('?') ? '&' : '?'}asOf=${this.position}` : path;
   }
 
-  /** The sign-in URL that returns the user to this page afterwards. */
+  /** The sign-in URL that returns the user to this page afterwards. On a shared phone, it lists the names. */
   get signInPath(): string {
+    if (this.phone) {
+      const isPage = this.facts.request.method === 'GET' && !NOT_FOR_THE_NEXT_PERSON.test(this.path);
+      const to = isPage ? this.url : this.query['to'];
+      return to === undefined ? '/phone' : `/phone?to=${encodeURIComponent(to)}`;
+    }
     return this.path === '/' || this.path.startsWith('/sign-in')
       ? '/sign-in'
-      : `/sign-in?to=${encodeURIComponent(this.facts.request.url)}`;
+      : `/sign-in?to=${encodeURIComponent(this.url)}`;
   }
 
   /** The number of milliseconds until an instant. Negative if it has passed. */

@@ -3,9 +3,9 @@ import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@
 import type { FastifyRequest } from 'fastify';
 import { communityView, PUBLIC, SELF } from '#community';
 import {
-  BROWSER_ISSUER,
   callerOf,
   EvidenceLimit,
+  LocalIssuer,
   LogReader,
   parseReading,
   Secrets,
@@ -26,8 +26,8 @@ import { Visit, type VisitFacts } from './visit.ts';
 /** The caller as identified by the access guard, or an anonymous visitor if the guard never ran. */
 function viewerOfRequest(request: FastifyRequest): { readonly viewer: Viewer; readonly signIn?: string | undefined } {
   try {
-    const { viewer, identity } = callerOf(request);
-    return { viewer, signIn: identity?.issuer === BROWSER_ISSUER ? identity.subject : undefined };
+    const { viewer, signIn } = callerOf(request);
+    return { viewer, signIn };
   } catch {
     return { viewer: PUBLIC };
   }
@@ -45,6 +45,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly secrets: Secrets,
     private readonly evidenceLimit: EvidenceLimit,
     private readonly overtaken: Overtaken,
+    private readonly issuer: LocalIssuer,
   ) {}
 
   /**
@@ -119,7 +120,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   private async createVisit(
-    facts: Omit<VisitFacts, 'viewer' | 'language' | 'evidenceLimit' | 'open' | 'names' | 'read'>,
+    facts: Omit<VisitFacts, 'viewer' | 'language' | 'hasOwnSignIns' | 'evidenceLimit' | 'open' | 'names' | 'read'>,
   ): Promise<Visit> {
     const { viewer, signIn } = viewerOfRequest(facts.request);
     const contact =
@@ -131,6 +132,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       viewer,
       signIn,
       language: contact?.language ?? null,
+      hasOwnSignIns: this.issuer.enabled,
       evidenceLimit: this.evidenceLimit.bytes,
       open: (sealed) => this.secrets.open(sealed),
       names: this.names,

@@ -76,8 +76,8 @@ export class Browser {
       ...init,
       headers: { ...own, ...this.headers, ...(headers as Record<string, string> | undefined) },
     });
-    const set = response.headers.get('set-cookie');
-    if (set !== null) this.cookie = /^[^=]+=;/.test(set) ? '' : (set.split(';', 1)[0] as string);
+    const set = response.headers.getSetCookie().at(-1);
+    if (set !== undefined) this.cookie = /^[^=]+=;/.test(set) ? '' : (set.split(';', 1)[0] as string);
     const html = await response.text();
     return { status: response.status, location: response.headers.get('location'), html, text: textOf(html) };
   }

@@ -12,6 +12,7 @@ import { evidence } from '../community/evidence/tour.ts';
 import { membership } from '../community/membership/tour.ts';
 import { parties } from '../community/parties/tour.ts';
 import { people } from '../community/people/tour.ts';
+import { phones } from '../community/phones/tour.ts';
 import { register } from '../community/register/tour.ts';
 import { containers } from '../custody/containers/tour.ts';
 import { corrections } from '../custody/corrections/tour.ts';
@@ -66,6 +67,7 @@ import type { CastTour, YardTour } from './tour.ts';
 export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   charter,
   people,
+  phones,
   parties,
   membership,
   register,

@@ -59,6 +59,7 @@ export function reader({
     now: msOf(now),
     people: tablesAfter(communityView, past),
     refused,
+    hasOwnSignIns: true,
     evidenceLimit: 1024 * 1024,
     open: (sealed) => sealed,
     names: new NameIndex((sealed) => sealed),

@@ -62,7 +62,7 @@ export const founding = {
   offerAnew: 'Make a new link',
   replace: 'Sent it to the wrong person? Make a new link',
   begins: message<{ founders: string }>('The community begins when all {founders} of you have agreed.'),
-  tryIt: 'To try it yourself as a second person, open the link in a private window. You stay signed in here.',
+  tryIt: 'To try it alone, choose “They are here with me” and join under another name.',
   youToo: 'You have not agreed yet',
   agree: 'I agree',
   begun: pair<{ founders: string; name: string }>('All {founders} founders are in.', '{name} has begun.'),

@@ -1,6 +1,6 @@
 // Commands on roles, and on the lists of who holds each role.
 import { IsIn, IsUUID } from 'class-validator';
-import { Doc, IsInstant } from '#validation';
+import { Doc, IsInstant, NeedsPin } from '#validation';
 import { OFFICES, type Office } from '../charter/offices.ts';
 
 class OfRole {
@@ -21,6 +21,7 @@ export class EndRole extends OfRole {
 }
 
 /** The holder resigns from a role. */
+@NeedsPin()
 export class LayDownRole {
   @Doc('The role to resign from.')
   @IsIn(OFFICES)

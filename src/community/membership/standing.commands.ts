@@ -2,7 +2,7 @@
 // route, and are sent only by the service's own processes.
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsInstant, IsText, Optional } from '#validation';
+import { Doc, IsInstant, IsText, NeedsPin, Optional } from '#validation';
 import {
   APPEAL_FINDINGS,
   MISCONDUCT,
@@ -46,6 +46,7 @@ export class RefuseApplication extends OnMember {
 /** Reapplies after a refusal, a resignation or an expulsion. No invitation is needed. */
 export class ApplyAnew {}
 
+@NeedsPin()
 export class LeaveCommunity {}
 
 /** The sender appeals against their own suspension, or against the refusal of their application. */

@@ -183,7 +183,7 @@ export const standing = {
       come: 'Open this page again then, on this device.',
       over: ['This request was stopped,', 'or has expired.'] satisfies [string, string],
       ask: 'Ask a steward for a new link.',
-      another: 'This link is for somebody who has lost every device. Let them open it on their new one.',
+      another: 'This link is for somebody else, who has no sign-in or has lost it.',
     },
   },
 

@@ -2,9 +2,10 @@
 import { ArrayUnique, IsArray, IsEmail, IsIn, Matches, MaxLength } from 'class-validator';
 import { LANGUAGES, type Language } from '#messages';
 import { Personal } from '#runtime';
-import { Doc, Optional, WithoutSpaces } from '#validation';
+import { Doc, NeedsPin, Optional, WithoutSpaces } from '#validation';
 import { OPTIONAL_NOTICES, type OptionalNotice } from './contact.ts';
 
+@NeedsPin()
 export class EnterContact {
   @Doc('Your email address. It is stored encrypted, and a confirmation code is sent to it.')
   @IsEmail()

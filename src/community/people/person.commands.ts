@@ -1,5 +1,5 @@
 import { IsUUID } from 'class-validator';
-import { Doc, Optional } from '#validation';
+import { Doc, NeedsPin, Optional } from '#validation';
 
 /** Sent by the service after an invitation is accepted, and for the first founder after the founding. */
 export class LinkPerson {
@@ -12,6 +12,7 @@ export class LinkPerson {
   readonly invitation?: string;
 }
 
+@NeedsPin()
 export class MintToken {
   @Doc('Id of the person the token is for. Default: you.')
   @Optional()

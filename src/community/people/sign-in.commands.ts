@@ -1,5 +1,5 @@
 import { IsISO8601, IsUUID, Matches } from 'class-validator';
-import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
+import { Doc, IsText, NeedsPin, Optional, WithoutSpaces } from '#validation';
 
 export class SignIn {
   @Doc('Your id.')
@@ -36,6 +36,7 @@ export class RenewSignIn {
 }
 
 /** Signs out one of the sender's own browsers. */
+@NeedsPin()
 export class SignOut {
   @IsUUID()
   readonly signIn!: string;

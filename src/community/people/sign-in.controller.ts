@@ -19,12 +19,12 @@ import {
 } from '#http';
 import { Standing } from './standing.service.ts';
 import { SignIn, SignOut } from './sign-in.commands.ts';
-import type { Device, SignInEvent } from './sign-in.ts';
+import { signInRejections, type Device, type SignInEvent } from './sign-in.ts';
 import type { Somebody } from '../directory/viewer.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
-const device = objectOf<Omit<Device, 'identity' | 'renewedAt'>, 'device'>(
+const device = objectOf<Omit<Device, 'identity' | 'renewedAt' | 'shared'>, 'device'>(
   {
     signIn: { type: 'string', format: 'uuid' },
     since: instant('When the browser signed in.'),
@@ -48,13 +48,14 @@ export class SignInController {
     'Sets a cookie that lasts as long as a token and renews itself while it is in use, until you sign out.',
   )
   @Creates()
-  @Rejects('NotOnesSignIn')
+  @Rejects('NotOnesSignIn', 'PhoneIsShared')
   async signIn(
     @Command(SignIn) command: SignIn,
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Acknowledgement> {
+    if (this.browsers.readPhoneCookie(request)) throw signInRejections.PhoneIsShared();
     const ack = await this.commands.run(command, acting);
     void reply.header('set-cookie', this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')));
     return ack;
@@ -65,7 +66,9 @@ export class SignInController {
   @Describes('List the browsers you are signed in on')
   @Answers('SignedInDevice', device, 'list')
   list(@Viewing() { person }: Somebody) {
-    return this.standing.devicesOf(person).map(({ identity: _identity, renewedAt: _renewedAt, ...shown }) => shown);
+    return this.standing
+      .devicesOf(person)
+      .map(({ identity: _identity, renewedAt: _renewedAt, shared: _shared, ...shown }) => shown);
   }
 
   @Delete(':signIn')

@@ -22,6 +22,7 @@ import {
 import type { Charter } from '../charter/charter.ts';
 import { isLinked, type Person, type PersonId } from '../directory/person.ts';
 import type { RenewSignIn, SignIn, SignInByLink, SignOut } from './sign-in.commands.ts';
+import type { SharingEvent } from '../phones/phone.events.ts';
 
 export const signInStream = (person: PersonId): string => `signins-${person}`;
 
@@ -59,6 +60,7 @@ export const signInRejections = defineRejections({
   ],
   SignInLinkExpired: [410, 'this link has expired', 'Ask for a new one.'],
   SignInLinkUsed: [410, 'this link has already been used', 'Each link works only once. Ask for a new one.'],
+  PhoneIsShared: [409, 'several people share this browser', 'Open a sign-in link in it, and choose a PIN.'],
   NotSignedIn: [404, 'that browser is already signed out', 'You do not need to do anything else.'],
 });
 
@@ -105,6 +107,8 @@ export interface Device {
   readonly renewedAt?: Instant;
   readonly expiresAt: Instant;
   readonly device?: string;
+  /** Set while the sign-in is behind a PIN on a shared phone. */
+  readonly shared?: { readonly phone: string; readonly isOwner: boolean } | undefined;
 }
 
 export interface SignIns {
@@ -121,14 +125,22 @@ export interface SignIns {
 const MAX_DEVICES = 30;
 const MAX_LINKS = 100;
 
-function evolve(state: SignIns, event: Recorded<SignInEvent>): SignIns {
+const changeDevice = (state: SignIns, signIn: string, change: Partial<Device>): SignIns => ({
+  ...state,
+  devices: state.devices.map((one) => (one.signIn === signIn ? { ...one, ...change } : one)),
+});
+
+function evolve(state: SignIns, event: Recorded<SignInEvent | SharingEvent>): SignIns {
+  if (event.type === 'PhoneShared' || event.type === 'PhoneOwnerChanged') {
+    const { signIn, phone, isOwner } = event.data;
+    return changeDevice(state, signIn, { shared: { phone, isOwner } });
+  }
+  if (event.type === 'PhoneSharingEnded') return changeDevice(state, event.data.signIn, { shared: undefined });
   if (event.type === 'SignedOut')
     return { ...state, devices: state.devices.filter(({ signIn }) => signIn !== event.data.signIn) };
   if (event.type === 'SignInRenewed') {
     const { signIn, expiresAt } = event.data;
-    const renewedAt = instantOf(event.time);
-    const devices = state.devices.map((one) => (one.signIn === signIn ? { ...one, renewedAt, expiresAt } : one));
-    return { ...state, devices };
+    return changeDevice(state, signIn, { renewedAt: instantOf(event.time), expiresAt });
   }
   if (event.type !== 'SignedIn') return ignoreUnknown(state, event);
   const { signIn, identity, expiresAt, device, link } = event.data;

@@ -39,6 +39,9 @@ export const signIn = {
   getAnother: 'Get a new link',
   into: 'Sign in to',
   stays: 'This browser stays signed in until you sign out. On a shared device, sign out when you are done.',
+  replaces: message<{ name: string }>(
+    '{name} is signed in here. Share the phone so that you can both use it. If you just sign in, {name} can no longer use it.',
+  ),
   code: 'Code',
   codeHint: 'It is at the end of the link, after the # sign.',
   /** Signing in with an external account. `issuer` is the provider's name or host. */
@@ -82,8 +85,7 @@ export const joining = {
     read: 'Show the link',
     /** Shown above the QR code when other devices cannot reach the service, so scanning it would fail. */
     hereAlone: 'No phone can open this yet',
-    hereAloneWhy:
-      'The service is only available on this computer, so the link works in a private window or another browser here, and nowhere else.',
+    hereAloneWhy: 'The service is only available on this computer, so the link works here and nowhere else.',
     online: message<{ file: string }>('Whoever runs the service can bring it online: the file {file} explains how.'),
   },
   tokens: {
@@ -145,10 +147,7 @@ export const joining = {
     askAnew: 'Somebody has used it, or it was replaced or has expired. Ask whoever sent it to you for a new one.',
     isIn: 'Did you use it yourself?',
     youAre: 'You are signed in here as',
-    forAnother:
-      'You have already joined. If this invitation is for somebody else, ask them to open the link on their own device.',
-    orHere:
-      'To try it yourself as a second person, copy this page’s address into a private window. You stay signed in here.',
+    forAnother: 'You have already joined, so this invitation is for somebody else.',
     back: 'Go back',
     rules: 'Read the charter',
   },
@@ -230,7 +229,6 @@ export const joining = {
     one: ['Invite', 'one person.'] satisfies [string, string],
     subject: message<{ name: string }>('Join {name}'),
     oneUse: message<{ day: string }>('One person can use it to apply, until {day}. Then a steward lets them in.'),
-    sharedPhone: 'Do two people share a phone? Invite one of them, and add the other by name.',
     revoke: 'Cancel this invitation',
     join: pair<{ name: string }>('Join', '{name}.'),
     scan: 'Scan the code with your phone.',
@@ -301,7 +299,7 @@ export const joining = {
     endOthers: 'Sign out on all other devices',
     leaveDevice: 'Leaving this device?',
     onlyWayIn:
-      'This is your only way in. If you sign out, a steward or whoever runs the service will have to let you back in. Sign in on another device first. To try things as a second person, use a private window.',
+      'This is your only way in. If you sign out, a steward or whoever runs the service will have to let you back in. Sign in on another device first.',
     nextDevice: 'Sign in on another device',
     scan: ['Scan this', 'with your other device.'],
     scanHow: message<{ time: string }>('It signs you in on that device. It works once, until {time}.'),

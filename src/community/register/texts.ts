@@ -251,7 +251,7 @@ export const register = {
     haveLetter: 'Do you have a printed letter with a code?',
     enterCode: 'Enter the code',
     forAnother:
-      'Let them open it on their own device. Before you sign out, make sure that you have a way back in: a letter works only once.',
+      'Share this phone, or let them use another. Before you sign out, make sure that you have a way back in: a letter works only once.',
   },
   recognise: {
     title: 'Confirm who people are',
@@ -262,7 +262,7 @@ export const register = {
     how: 'They have used the code from a letter or from a steward. Ask them for the short number on their screen, in person or by telephone. If it matches, confirm it.',
     number: 'Their number',
     confirm: message<{ name: string }>('Yes, this is {name}'),
-    done: message<{ name: string }>('You have confirmed {name}, who can now take part on their own device.'),
+    done: message<{ name: string }>('You have confirmed {name}, who can now sign in and take part.'),
     own: 'You made the code for them, so another steward has to confirm it.',
     wrong: 'It is somebody else. Stop it',
     lost: message<{ count: number }>(

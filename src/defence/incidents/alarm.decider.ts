@@ -1,7 +1,7 @@
 // The decider for raising the alarm. An alarm opens an incident, or joins the one already open at that site.
 import { isMember, type Membership } from '#community';
 import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Instant } from '#kernel';
-import type { RaiseAlarm } from './incident.commands.ts';
+import type { RaiseAlarm, RaiseAlarmFromLockedPhone } from './incident.commands.ts';
 import type { Alarm, IncidentEvent, IncidentKind, Site } from './incident.events.ts';
 import type { Incident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
@@ -27,7 +27,7 @@ export function isRepeat(open: Incident, kind: IncidentKind, now: Instant): bool
 }
 
 export function toAlarmEvent(
-  details: Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage'>,
+  details: Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage' | 'lockedPhoneOf'>,
   { site, contacts, open }: Scene,
   { actor, now }: Act,
 ): IncidentEvent {
@@ -48,17 +48,22 @@ function tapTimeIfDelayed({ tappedAt }: RaiseAlarm, { now }: Act): Pick<Alarm, '
   return isLate ? { tappedAt: instantOf(msOf(tappedAt)) } : {};
 }
 
+type Context = Act & { readonly membership: Membership; readonly scene: Scene };
+
+function decideAlarm(command: RaiseAlarm, act: Context, from: Pick<Alarm, 'lockedPhoneOf'> = {}) {
+  if (!isMember(act.membership)) return refuse(incidentRejections.MayNotRaiseAlarm());
+  if (!act.scene.site) return refuse(incidentRejections.NoSuchSite());
+  const details = { incident: act.newId(), kind: command.kind, ...tapTimeIfDelayed(command, act), ...from };
+  return accept(toAlarmEvent(details, act.scene, act));
+}
+
 export const alarmDecider = decider<IncidentEvent, null>()({
   name: 'raising',
   initial: null,
   evolve: () => null,
   decide: {
-    RaiseAlarm(command: RaiseAlarm, _: null, act: Act & { readonly membership: Membership; readonly scene: Scene }) {
-      if (!isMember(act.membership)) return refuse(incidentRejections.MayNotRaiseAlarm());
-      if (!act.scene.site) return refuse(incidentRejections.NoSuchSite());
-      return accept(
-        toAlarmEvent({ incident: act.newId(), kind: command.kind, ...tapTimeIfDelayed(command, act) }, act.scene, act),
-      );
-    },
+    RaiseAlarm: (command: RaiseAlarm, _: null, act: Context) => decideAlarm(command, act),
+    RaiseAlarmFromLockedPhone: (command: RaiseAlarmFromLockedPhone, _: null, act: Context) =>
+      decideAlarm(command, act, { lockedPhoneOf: command.lockedPhoneOf }),
   },
 });

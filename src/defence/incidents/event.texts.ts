@@ -12,10 +12,12 @@ export const incidentsEvents = {
     EmergencyNumberSet: 'Set the emergency number',
   },
   recordSentences: {
+    'IncidentOpened lockedPhoneOf': 'Somebody raised the [alarm](/incidents/{incident}) from a locked phone.',
     'IncidentOpened location': '{by} raised the [alarm](/incidents/{incident}) at {location}.',
     IncidentOpened: '{by} raised the [alarm](/incidents/{incident}).',
     EmergencyNumberSet: '{actor} set the emergency number to {number}.',
     'AlarmJoined passedOn': 'The [alarm](/incidents/{incident}) was passed on to {location}.',
+    'AlarmJoined lockedPhoneOf': 'Somebody raised another alarm in the incident {incident}, from a locked phone.',
     AlarmJoined: '{by} raised another alarm in the incident {incident}.',
     IncidentLocated: '{by} gave {location} as the place of an [incident](/incidents/{incident}).',
     IncidentNoteAdded: '{by} added a note to the incident {incident}.',

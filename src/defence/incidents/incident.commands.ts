@@ -35,6 +35,11 @@ export class RaiseAlarm {
   readonly tappedAt?: string;
 }
 
+/** Sent in the name of a locked shared phone, because nobody knows who is holding it. */
+export class RaiseAlarmFromLockedPhone extends RaiseAlarm {
+  readonly lockedPhoneOf!: string;
+}
+
 class OnIncident {
   @Doc('The incident’s id.')
   @IsUUID()

@@ -46,6 +46,8 @@ export interface Alarm extends Site {
   readonly contacts: readonly string[];
   /** When the button was tapped. Set only if the phone sent the alarm late. */
   readonly tappedAt?: Instant;
+  /** Set if a locked shared phone sent the alarm: its owner, or else another member on it. `by` is then the phone's id. */
+  readonly lockedPhoneOf?: string;
   /** The id of the sabotage report that raised the alarm, if any. */
   readonly sabotage?: string;
 }

@@ -14,6 +14,7 @@ import {
   CorrectFalseAlarmReason,
   LocateIncident,
   RaiseAlarm,
+  RaiseAlarmFromLockedPhone,
   SaveAlarmPlan,
   SetEmergencyNumber,
 } from './incident.commands.ts';
@@ -27,15 +28,29 @@ import {
   incidentStreamForCommand,
 } from './incident.context.ts';
 import { locateIncidentDecider } from './locating.decider.ts';
+import type { StreamsOf } from '#runtime';
+
+const alarmStreams: StreamsOf<typeof alarmDecider> = {
+  stream: ({ site, kind }) => `alarms-${site ?? kind}`,
+  context(command, load, act) {
+    const { site, kind } = command;
+    const actor = command instanceof RaiseAlarmFromLockedPhone ? command.lockedPhoneOf : act.actor;
+    return {
+      ...loadMembership(load, { ...act, actor }),
+      scene: loadScene(site === undefined ? {} : loadSite(site, load), kind, act.newId(), load),
+    };
+  },
+};
 
 @CommandHandler(RaiseAlarm)
-export class RaiseAlarmHandler extends DeciderHandler(alarmDecider, RaiseAlarm, {
-  stream: ({ site, kind }) => `alarms-${site ?? kind}`,
-  context: ({ site, kind }, load, act) => ({
-    ...loadMembership(load, act),
-    scene: loadScene(site === undefined ? {} : loadSite(site, load), kind, act.newId(), load),
-  }),
-}) {}
+export class RaiseAlarmHandler extends DeciderHandler(alarmDecider, RaiseAlarm, alarmStreams) {}
+
+@CommandHandler(RaiseAlarmFromLockedPhone)
+export class RaiseAlarmFromLockedPhoneHandler extends DeciderHandler(
+  alarmDecider,
+  RaiseAlarmFromLockedPhone,
+  alarmStreams,
+) {}
 
 @CommandHandler(LocateIncident)
 export class LocateIncidentHandler extends DeciderHandler(locateIncidentDecider, LocateIncident, {

@@ -42,6 +42,7 @@ const alarmRow = rowOf(incidentsView.tables.alarm, {
   at: 'When it arrived.',
   location: 'The name of the place or facility that it named, if any.',
   passedOn: 'Whether this is an earlier alarm that went out again because `by` located the incident.',
+  lockedPhoneOf: 'If a locked shared phone sent it, the id of a member on that phone. `by` is then the phone’s id.',
 });
 
 const noteRow = rowOf(incidentsView.tables.note, {

@@ -42,6 +42,7 @@ const tables = {
       at: 'instant',
       location: 'text?',
       passedOn: 'boolean',
+      lockedPhoneOf: 'text?',
     },
     [['incident'], ['sabotage']],
   ),
@@ -62,10 +63,19 @@ export const EMERGENCY_ROW = 'public';
 type AlarmEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentOpened' | 'AlarmJoined' }>>;
 
 function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeof tables>): void {
-  const { incident, kind, by, contacts, sabotage = null, tappedAt = null, location = null } = data;
+  const {
+    incident,
+    kind,
+    by,
+    contacts,
+    sabotage = null,
+    tappedAt = null,
+    location = null,
+    lockedPhoneOf = null,
+  } = data;
   const repeats = type === 'AlarmJoined' && data.repeats;
   const passedOn = type === 'AlarmJoined' && data.passedOn === true;
-  const row = { incident, kind, by, contacts, repeats, sabotage, tappedAt, location, passedOn };
+  const row = { incident, kind, by, contacts, repeats, sabotage, tappedAt, location, passedOn, lockedPhoneOf };
   rows.alarm.open(String(position), { ...row, at: instantOf(time) });
 }
 
@@ -79,7 +89,7 @@ function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>
 
 export const incidentsView = view<IncidentEvent | PlanEvent>()({
   name: 'incidents',
-  version: 4,
+  version: 5,
   tables,
   project: {
     IncidentOpened(event, rows) {

@@ -46,6 +46,7 @@ export const incidents = {
     sending: 'Sending the alarm…',
     sent: 'The alarm has been sent',
     recorded: 'The alarm is raised',
+    unlockToFollow: 'Unlock to see who is coming',
     mayBeLate: 'It may reach people late just now, so call or fetch somebody too.',
     nobodyTold: 'Nobody has been told yet',
     waiting:
@@ -89,6 +90,7 @@ export const incidents = {
   },
   known: {
     title: 'What we know',
+    lockedPhone: message<{ name: string }>('Somebody on {name}’s locked phone'),
     raised: message<{ name: string; what: string }>('{name} raised the alarm: {what}'),
     reported: message<{ name: string }>('{name} reported sabotage'),
     located: message<{ name: string; place: string }>('{name} said where it is: {place}'),

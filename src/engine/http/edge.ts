@@ -30,6 +30,7 @@ import { representation } from './requests/representation.ts';
 import { installResponseHook } from './responses/responses.ts';
 import { installSecurityHeaders } from './responses/security-headers.ts';
 import { installResponseCache } from './responses/response-cache.ts';
+import { PHONE } from './auth/shared-phone.ts';
 
 export interface EdgeSettings {
   readonly bodyLimit: number;
@@ -94,6 +95,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   await installSecurityHeaders(server);
   if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
   server.decorateRequest(CALLER, undefined);
+  server.decorateRequest(PHONE, undefined);
   installBodyParsers(server);
   installFormParsers(server);
   let pages: BrowserPages | undefined;

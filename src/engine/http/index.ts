@@ -65,7 +65,16 @@ export { isPageOfRows, type PagedRows, type Row } from './responses/whole-list.t
 export { readAssetBytes, assetPath } from './responses/assets.ts';
 export { Acting, NOBODY, recordedPositionOf } from './commands/acting.ts';
 export { Command } from './commands/command.ts';
-export { BrowserSessions, type SignedInBrowser } from './auth/browser-sessions.ts';
+export { BrowserSessions, type PhoneCookie, type SignedInBrowser } from './auth/browser-sessions.ts';
+export {
+  authorOf,
+  EvenWhenLocked,
+  PhoneAccess,
+  phoneOf,
+  setPhone,
+  type PhoneUser,
+  type SharedPhone,
+} from './auth/shared-phone.ts';
 export { cookieHeader, readCookie } from './auth/cookies.ts';
 export { CALENDAR, renderCalendar, type CalendarEntry } from './responses/calendar.ts';
 export { Commands } from './commands/commands.ts';
@@ -114,11 +123,18 @@ export { CONSTRAINT, limitConstraint } from './requests/constraints.ts';
 export { toValidatedCommand, type PropertyProblem } from './requests/validation.ts';
 export { rejectionOf } from './problems/problem.ts';
 export { parseJsonBody } from './requests/body.ts';
-export { formToBody, OPENED_OVER, applyFormToRequest, submittedFieldsOf } from './requests/form-body.ts';
+export {
+  formToBody,
+  OPENED_OVER,
+  applyFormToRequest,
+  AUTHOR_FIELD,
+  pinFieldOf,
+  submittedFieldsOf,
+} from './requests/form-body.ts';
 export { asksForPage, FormRoute, PageRoute } from './requests/representation.ts';
 export { Listing, Paging, PathId, Reading, parseReading } from './requests/reading.ts';
 export { parsePeriod, PeriodQuery } from './requests/period.ts';
-export { BROWSER_ISSUER, callerOf, Viewing, type Identity } from './auth/caller.ts';
+export { callerOf, Viewing, type Identity } from './auth/caller.ts';
 export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';
 export { FEED_EVENT } from './feed/events.controller.ts';

@@ -17,6 +17,7 @@ import {
 import { INSTANT, instantOf, isBlank, msOf } from '#kernel';
 
 export * from './doc.ts';
+export * from './pin-rule.ts';
 export * from './public-text.ts';
 
 export const combineDecorators =

@@ -1,11 +1,12 @@
 // Commands for provisional ballots, and for the claims to a place on the roll that go with them.
 import { IsIn, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, LocksPhone } from '#validation';
 import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 import { CLAIM_FINDINGS, type ClaimFinding } from './claim.ts';
 import { IsChoice } from './paper-votes.commands.ts';
 
+@LocksPhone()
 export class CastProvisionalBallot extends OnProposal {
   @Doc('The choice, written as for an online ballot in this vote.')
   @IsChoice()

@@ -1,6 +1,6 @@
 // Commands with which members cast and withdraw their ballots.
 import { IsUUID, Matches, MaxLength } from 'class-validator';
-import { Doc } from '#validation';
+import { Doc, LocksPhone, NeedsPin } from '#validation';
 import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 
 /** Long enough to rank 100 options and the status quo, each with a code of maximum length. */
@@ -8,6 +8,7 @@ export const MAX_CHOICE_LENGTH = 101 * 65;
 /** Long enough for the longest choice when it is sealed for the maximum number of trustees. */
 const MAX_BALLOT_LENGTH = 12_000;
 
+@LocksPhone()
 export class CastBallot {
   @IsUUID()
   readonly proposal!: string;
@@ -25,6 +26,7 @@ export class CastBallot {
   readonly choice!: string;
 }
 
+@NeedsPin()
 export class WithdrawBallot {
   @IsUUID()
   readonly proposal!: string;

@@ -7,7 +7,7 @@ import {
   Acting,
   answer,
   Answers,
-  BrowserSessions,
+  callerOf,
   Command,
   Commands,
   Creates,
@@ -43,7 +43,6 @@ class UndeliveredListing extends Paging {
 @Controller()
 export class AlertsController {
   constructor(
-    private readonly browsers: BrowserSessions,
     private readonly commands: Commands,
     private readonly secrets: Secrets,
     private readonly views: Views,
@@ -63,7 +62,7 @@ export class AlertsController {
       signIn: one.signIn ?? null,
       at: one.at,
     }));
-    const signIn = this.browsers.readVerifiedCookie(request)?.signIn ?? null;
+    const signIn = callerOf(request).signIn ?? null;
     return answer(position, { publicKey: publicPushKey(this.secrets.key(PUSH_KEY)), signIn, subscriptions });
   }
 
@@ -74,7 +73,7 @@ export class AlertsController {
     'Members get Web Push messages for alarms at places they look after, calls for help, emergency meetings, closing votes they have not voted in, and loans that they have to give back.',
   )
   @Creates()
-  @Rejects('TooManyAlertDevices', 'NotSignedIn')
+  @Rejects('TooManyAlertDevices', 'AlertsForOwnerOnly', 'NotSignedIn')
   switchOn(@Command(SwitchPushOn) command: SwitchPushOn, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -1,5 +1,5 @@
 // View of who has alerts switched on, and of each alert's delivery status per receiver.
-import type { PersonErased, PersonEvent, SignInEvent } from '#community';
+import type { PersonErased, PersonEvent, SharingEvent, SignInEvent } from '#community';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { json, nullable, oneOf, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import { isEnding } from '../notices/index.ts';
@@ -49,6 +49,10 @@ function changeDevices({ subscriber }: Rows, person: string, change: (devices: r
   else subscriber.change(person, { devices });
 }
 
+function keepAlertsForOwner({ data }: Exclude<SharingEvent, { type: 'PhoneSharingEnded' }>, rows: Rows): void {
+  if (!data.isOwner) changeDevices(rows, data.person, (devices) => devices.filter((one) => one.signIn !== data.signIn));
+}
+
 function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'AlertSent' }>>, rows: Rows): void {
   const { alert, kind, subject, title, deliveries } = data;
   for (const { receiver, person = null, webhook = null, cause = null, status = null } of deliveries) {
@@ -63,7 +67,9 @@ function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'Ale
   }
 }
 
-export const alertsView = view<AlertEvent | PersonErased | PersonEvent | SignInEvent | SubscriptionEvent>()({
+export const alertsView = view<
+  AlertEvent | PersonErased | PersonEvent | SharingEvent | SignInEvent | SubscriptionEvent
+>()({
   name: 'alerts',
   version: 3,
   tables,
@@ -77,6 +83,8 @@ export const alertsView = view<AlertEvent | PersonErased | PersonEvent | SignInE
       changeDevices(rows, rows.relinked.current(person)?.person ?? person, (devices) =>
         devices.filter((one) => one.signIn !== signIn),
       ),
+    PhoneShared: keepAlertsForOwner,
+    PhoneOwnerChanged: keepAlertsForOwner,
     IdentityReplaced({ data: { person, identity } }, rows) {
       changeDevices(rows, person, () => []);
       if (!rows.relinked.current(identity)) rows.relinked.open(identity, { person });

@@ -42,6 +42,11 @@ export const subscriptionEvents = describeEvents<SubscriptionEvent>({
 
 const subscriptionRejections = defineRejections({
   TooManyAlertDevices: [409, 'you already get alerts on ten devices', 'Switch them off on one of those first.'],
+  AlertsForOwnerOnly: [
+    403,
+    'only its owner gets alerts on a shared phone',
+    'Use a device of your own, or add an email address.',
+  ],
   AlertsAlreadyOff: [404, 'alerts are already off on that device', 'You do not need to do anything else.'],
 });
 
@@ -59,6 +64,8 @@ function decideSwitchOn(
 ): Decision<SubscriptionEvent> {
   const isSignedIn = (id: string | undefined) => id === undefined || browsers.devices.some((one) => one.signIn === id);
   if (!isSignedIn(signIn)) return refuse(signInRejections.NotSignedIn());
+  if (browsers.devices.some((one) => one.signIn === signIn && one.shared?.isOwner === false))
+    return refuse(subscriptionRejections.AlertsForOwnerOnly());
   // Count only the subscriptions of browsers that are still signed in. Signing out ends a subscription, but writes no
   // event to this stream.
   const live = held.filter((one) => !one.isGone && isSignedIn(one.signIn));

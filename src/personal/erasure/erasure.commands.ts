@@ -1,6 +1,6 @@
 // The commands for erasing a person's name and personal texts.
 import { IsUUID } from 'class-validator';
-import { Doc } from '#validation';
+import { Doc, NeedsPin } from '#validation';
 
 class AboutPerson {
   @Doc('Id of the person whose name and personal texts are to be erased.')
@@ -8,10 +8,12 @@ class AboutPerson {
   readonly person!: string;
 }
 
+@NeedsPin()
 export class RequestErasure extends AboutPerson {}
 
 export class DropErasureRequest extends AboutPerson {}
 
+@NeedsPin()
 export class ErasePerson extends AboutPerson {}
 
 export class OrderErasure extends AboutPerson {}

@@ -1,8 +1,9 @@
 // Commands for creating and revoking the secret addresses of a person's calendar.
 import { IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText, Optional } from '#validation';
+import { Doc, IsText, NeedsPin, Optional } from '#validation';
 
+@NeedsPin()
 export class GiveCalendarAddress {
   @Doc('A label to tell this address from your others. Stored encrypted.')
   @Optional()

@@ -9,6 +9,8 @@ import { Header, Tabs } from './navigation.tsx';
 import { PastBar } from './past-bar.tsx';
 import { TAB_NAMES, tabOfPath } from './sections.ts';
 import type { Strata } from './strata.ts';
+import { PhoneBar } from '#community/phones/pages/bar.tsx';
+import { PhoneContext } from '#web/kit/author.tsx';
 
 export interface Around {
   /** The core is folded away, except on pages of the past. */
@@ -53,6 +55,7 @@ function Head({
 }) {
   const { community } = visit;
   const scripts = [
+    ...(visit.phone ? ['phone'] : []),
     ...(shown.refreshesItself ? [] : ['live']),
     ...(shown.isWaiting ? ['progress'] : []),
     ...(shown.scripts ?? []),
@@ -106,28 +109,36 @@ export function Document({
   return (
     <html lang={say.language} class={[isPast && 'then', alone && 'alone'].filter(Boolean).join(' ') || undefined}>
       <Head visit={visit} shown={shown} asset={asset} />
-      <body data-position={visit.position} data-reader={reader} data-news={frame.showNews}>
-        <a class="skip" href="#main">
-          {frame.skip}
-        </a>
-        <Patterns />
-        {top}
-        <Header visit={visit} {...tabs} />
-        {community && <Tabs visit={visit} {...tabs} replay={replay} />}
-        <div class={strata ? 'frame with-core' : 'frame'}>
-          {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
-          <div class="page">
-            {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
-            <main id="main" tabindex={-1}>
-              {main}
-            </main>
-            {replay && (
-              <a class="on-phone to-history" href={replay.path}>
-                {frame.showHistory}
-              </a>
-            )}
+      <body
+        data-position={visit.position}
+        data-reader={reader}
+        data-shared={visit.phone && ''}
+        data-news={frame.showNews}
+      >
+        <PhoneContext.Provider value={visit.phone}>
+          <a class="skip" href="#main">
+            {frame.skip}
+          </a>
+          <Patterns />
+          {top}
+          <Header visit={visit} {...tabs} />
+          <PhoneBar visit={visit} />
+          {community && <Tabs visit={visit} {...tabs} replay={replay} />}
+          <div class={strata ? 'frame with-core' : 'frame'}>
+            {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
+            <div class="page">
+              {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
+              <main id="main" tabindex={-1}>
+                {main}
+              </main>
+              {replay && (
+                <a class="on-phone to-history" href={replay.path}>
+                  {frame.showHistory}
+                </a>
+              )}
+            </div>
           </div>
-        </div>
+        </PhoneContext.Provider>
       </body>
     </html>
   );

@@ -33,12 +33,14 @@ function SectionLinks({ visit, offered, current }: Props) {
   });
 }
 
+const signInLabelOf = ({ phone, words }: Visit): string => (phone ? words.phone.unlock : words.frame.signIn);
+
 function OwnLink({ visit }: { readonly visit: Visit }) {
   const { frame } = visit.words;
   const { person } = visit.viewer;
   return (
     <a class="me" href={person === undefined ? visit.signInPath : '/my-page'}>
-      {person === undefined ? frame.signIn : (visit.nameOf(person) ?? frame.me)}
+      {person === undefined ? signInLabelOf(visit) : (!visit.phone && visit.nameOf(person)) || frame.me}
     </a>
   );
 }
@@ -61,7 +63,7 @@ function Tools({ visit }: { readonly visit: Visit }) {
       ) : (
         visit.viewer.person === undefined && (
           <a class="on-phone" href={visit.signInPath}>
-            {frame.signIn}
+            {signInLabelOf(visit)}
           </a>
         )
       )}

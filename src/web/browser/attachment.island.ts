@@ -1,6 +1,7 @@
 // Uploads an evidence file as soon as it is chosen. Submitting the form waits for the upload. If the upload failed, the
 // user is asked whether to submit without the file.
 import { watchButtons } from './send-form.ts';
+import { sentBy } from './phone/requests.ts';
 
 interface Settings {
   /** The upload URL. */
@@ -24,6 +25,8 @@ function startUpload(to: string, file: File, type: string, progress: HTMLProgres
   request.responseType = 'json';
   request.setRequestHeader('content-type', type);
   request.setRequestHeader('idempotency-key', crypto.getRandomValues(new Uint32Array(4)).join('-'));
+  for (const [name, value] of Object.entries(sentBy(document.body.dataset['reader'] ?? '')))
+    request.setRequestHeader(name, value);
   progress.value = 0;
   request.upload.addEventListener('progress', ({ loaded }) => (progress.value = loaded / file.size));
   request.send(file);

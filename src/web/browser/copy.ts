@@ -1,4 +1,4 @@
-// Caches pages for offline use. A copy shows one member's data, so it is deleted when that member signs out.
+// Caches pages for offline use. A copy shows one member's data, so it is deleted when that member signs out or locks the phone.
 const PAGES = ['yard', 'alarm'] as const;
 export type OfflinePage = (typeof PAGES)[number];
 
@@ -15,7 +15,7 @@ export async function forgetCopiesExcept(reader: string | undefined): Promise<vo
  * @param scripts the scripts that the page loads on demand, and so does not list in its HTML
  */
 export async function cacheOfflinePage(
-  page: OfflinePage,
+  page: OfflinePage | 'locked-alarm',
   reader: string,
   { html, headers }: { readonly html: string; readonly headers: Headers },
   scripts: readonly string[] = [],

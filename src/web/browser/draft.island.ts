@@ -1,4 +1,6 @@
 // Backs up a story draft on this device until the server has saved it. Also inserts quote markers into the text.
+import { tryStorage } from './try-storage.ts';
+
 interface StoredDraft {
   readonly values: Record<string, string>;
   readonly isSent: boolean;
@@ -6,15 +8,6 @@ interface StoredDraft {
 
 const PREFIX = `story:${document.body.dataset['reader']}:`;
 const KEY = PREFIX + location.pathname;
-
-/** Storage can be switched off or full. The form works without it. */
-function tryStorage<T>(use: (storage: Storage) => T): T | undefined {
-  try {
-    return use(localStorage);
-  } catch {
-    return undefined;
-  }
-}
 
 const loadDraft = (key: string) =>
   tryStorage((storage) => JSON.parse(storage.getItem(key) ?? 'null') as StoredDraft | null);
@@ -68,5 +61,3 @@ if (new URLSearchParams(location.search).has('saved')) {
     if (loadDraft(key)?.isSent) removeDraft(key);
   history.replaceState(null, '', location.pathname);
 }
-
-export {};

@@ -1,4 +1,5 @@
 // Fetches a page as a document, so that its content can replace what is shown.
+import { REFRESH } from './phone/requests.ts';
 
 /** How long a connection may hang. */
 const PATIENCE_MS = 15_000;
@@ -11,7 +12,7 @@ export function fetchPage(address: string | URL): Promise<XMLHttpRequest> {
   const request = new XMLHttpRequest();
   request.open('GET', address);
   request.responseType = 'document';
-  request.setRequestHeader('accept', 'text/html');
+  for (const [name, value] of Object.entries(REFRESH)) request.setRequestHeader(name, value);
   // An answer without a type, such as a 204, would be parsed as XML, and the parser's complaint has inline styles.
   request.overrideMimeType('text/html; charset=utf-8');
   request.send();

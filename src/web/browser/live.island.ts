@@ -5,6 +5,7 @@ import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
 import { findLivePart, updateInPlace } from './update-in-place.ts';
 import { workerAddress } from './worker-address.ts';
+import { isSharedPhone, READER_KEY } from './phone/requests.ts';
 
 const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
@@ -73,7 +74,12 @@ document.getElementById('mend')?.focus();
 // An error page may not know who is signed in. It then has no `reader`, and the offline copies are kept.
 if ('reader' in body.dataset) void forgetCopiesExcept(body.dataset['reader']);
 
-// Send any alarms whose page was closed before the network came back.
-for (const alarm of loadUnsentAlarms(body.dataset['reader'])) void deliverAlarm(alarm);
+// A shared phone's own script does both.
+if (!isSharedPhone()) {
+  // Send any alarms whose page was closed before the network came back.
+  for (const alarm of loadUnsentAlarms(body.dataset['reader'])) void deliverAlarm(alarm);
+  // Another tab has begun to share this browser.
+  addEventListener('storage', ({ key }) => key === READER_KEY && location.reload());
+}
 
 if (!isPast && shown > 0) subscribeToFeed();

@@ -14,7 +14,7 @@ const NETWORK_TIMEOUT_MS = 4_000;
 const findCached = (path: string) => caches.match(path, { ignoreVary: true });
 
 async function fetchPageOrCopy(name: OfflinePage, request: Request): Promise<Response> {
-  const copy = await findCached(`/${name}`);
+  const copy = (await findCached(`/${name}`)) ?? (await findCached(`/locked-${name}`));
   if (!copy) return fetch(request);
   const fresh = fetch(request).then(
     (answer) => (answer.status >= 500 ? copy : answer),

@@ -1,11 +1,13 @@
 // Form components. They work without scripts, are safe to submit twice, and keep the user's input when rejected.
 import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
+import { useContext } from 'preact/hooks';
 import { CONSTRAINT, type PropertyProblem } from '#http';
 import type { PublicWhen } from '#validation';
 import { OvertakenNote, refusalText } from '../refused.tsx';
 import type { Visit } from '../visit.ts';
 import { publicNoteFor } from './public-note.tsx';
+import { AuthorField, PhoneContext } from './author.tsx';
 
 export const validationProblemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
   (refused?.rejection.details['problems'] as readonly PropertyProblem[] | undefined) ?? [];
@@ -59,8 +61,11 @@ export function PostForm({
   FormHTMLAttributes,
   'action'
 >) {
+  // After Back, a browser would put the last person's choices into the next person's form.
+  const autocomplete = useContext(PhoneContext) && 'off';
   return (
-    <form method="post" action={action} {...rest}>
+    <form method="post" action={action} autocomplete={autocomplete} {...rest}>
+      <AuthorField />
       <input type="hidden" name="idempotency-key" value={randomUUID()} />
       {onBehalfOf !== undefined && <input type="hidden" name="on-behalf-of" value={onBehalfOf} />}
       {children}
@@ -82,6 +87,8 @@ export function ErrorSummary({
   if (!visit.refused) return null;
   if (visit.refused.overtakenBy !== undefined) return <OvertakenNote visit={visit} />;
   const problems = validationProblemsOf(visit);
+  const { newPin } = visit.words.phone;
+  const allLabels: typeof labels = { 'new-pin': newPin.label, 'new-pin-again': newPin.again, ...labels };
   return (
     <div class="wrong" role="alert" tabindex={-1} id="mend" autofocus>
       {problems.length === 0 ? (
@@ -93,7 +100,7 @@ export function ErrorSummary({
           <h2>{visit.words.refused.mend({ count: problems.length })}</h2>
           <ul>
             {problems.map((one) => {
-              const label = labels[one.property] ?? one.property;
+              const label = allLabels[one.property] ?? one.property;
               return (
                 <li>
                   <a href={`#${elementIdOf(one.property)}`}>{label}</a>

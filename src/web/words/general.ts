@@ -169,6 +169,8 @@ export const catchingUp = {
 /** Validation messages for form fields, by error code. */
 export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
+  pin: 'Use 4 to 8 digits.',
+  samePin: 'The two PINs were not the same. Type both again.',
   missing: 'Fill this in.',
   isLength: 'This is too short or too long.',
   catalogued: 'The catalogue already has this name. Choose that material, or use another name.',

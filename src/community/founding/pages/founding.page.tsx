@@ -1,5 +1,5 @@
 // The founding pages: the form that starts a community, and its progress while founders are still missing.
-import type { FoundingShown } from '#community';
+import { FIRST_SEAT, type FoundingShown } from '#community';
 import { rulesFormLabels } from '../../charter/pages/settings.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -9,11 +9,13 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { languageOptions, nameOfLanguage, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
 import { UserText } from '#web/kit/written.tsx';
-import { ShareableLink } from '#community/people/pages/link.tsx';
+import { pathOfLink, ShareableLink } from '#community/people/pages/link.tsx';
 import { ProgressSteps } from '#community/people/pages/steps.tsx';
 import { RulePresetChoice } from './presets.page.tsx';
 import { PRESETS } from './presets.ts';
 import { PublicityChoice } from './publicity.tsx';
+import { HandBack, HereWithMe } from '../../phones/pages/sharing.page.tsx';
+import { nameOnPhone } from '../../phones/pages/names.page.tsx';
 
 const FOUNDERS = 3;
 
@@ -172,6 +174,7 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
         return i === 0 ? (
           <>
             <Section class="yours" title={founding.invite({ number: 1 })}>
+              {!isOver && <HereWithMe visit={visit} to={pathOfLink(url)} />}
               {card}
             </Section>
             {about}
@@ -226,6 +229,7 @@ export function FoundingProgressPage({
   const { name = '', charterText = '' } = visit.community ?? {};
   const missing = shown.seats - shown.agreed.length;
   const hasAgreed = visit.viewer.person !== undefined && shown.agreed.includes(visit.viewer.person);
+  const first = visit.phone?.users.find(({ person }) => person === visit.people.seat.get(FIRST_SEAT)?.person);
   const [needs, founders] = founding.needs({ name, missing });
   return (
     <div class="slim" data-live="page">
@@ -248,6 +252,12 @@ export function FoundingProgressPage({
       {seats.length === 0 && hasAgreed && (
         <p class="big">{founding.wait({ founders: founding.few({ count: shown.seats }) })}</p>
       )}
+      {seats.length === 0 && hasAgreed && first && (
+        <>
+          <p>{visit.words.phone.sharing.nextFounder({ name: nameOnPhone(visit, first) })}</p>
+          <HandBack visit={visit} to="/founding" />
+        </>
+      )}
       {!shown.isFounder && (
         <>
           <UserText class="big">{visit.words.people.said({ text: charterText })}</UserText>
@@ -256,7 +266,7 @@ export function FoundingProgressPage({
       )}
       {seats.length > 0 && (
         <p class="soft">
-          {founding.begins({ founders: founding.few({ count: shown.seats }) })} {founding.tryIt}
+          {founding.begins({ founders: founding.few({ count: shown.seats }) })} {visit.canSharePhone && founding.tryIt}
         </p>
       )}
     </div>

@@ -1,5 +1,4 @@
 // The pages that show a steward an invitation they have issued: a link for one person, or a poster to hang up.
-import type { ComponentChildren } from 'preact';
 import type { InvitationShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
@@ -7,7 +6,8 @@ import { Headline } from '#web/kit/headline.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { LinkAsText, ShareableLink, LocalOnlyWarning } from './link.tsx';
+import { LinkAsText, pathOfLink, ShareableLink, LocalOnlyWarning } from './link.tsx';
+import { HereWithMe } from '../../phones/pages/sharing.page.tsx';
 
 function RevokeInvitationForm({ visit, invitation }: { readonly visit: Visit; readonly invitation: string }) {
   return (
@@ -16,13 +16,6 @@ function RevokeInvitationForm({ visit, invitation }: { readonly visit: Visit; re
     </ActionButton>
   );
 }
-
-/** A device is signed in as one person, so the other one needs the stewards to enter their ballots. */
-const SharedPhoneNote = ({ visit: { words } }: { readonly visit: Visit }) => (
-  <p class="soft">
-    {words.joining.invitation.sharedPhone} <a href="/register/persons">{words.register.byName.title}</a>
-  </p>
-);
 
 interface Invitation {
   readonly visit: Visit;
@@ -35,7 +28,6 @@ interface SingleUseInvitation extends Invitation {
   readonly subject: string;
   readonly oneUse: string;
   readonly back: readonly [to: string, text: string];
-  readonly children?: ComponentChildren;
 }
 
 function SingleUseInvitation({
@@ -46,7 +38,6 @@ function SingleUseInvitation({
   subject,
   oneUse,
   back: [to, text],
-  children,
 }: SingleUseInvitation) {
   const { link } = visit.words.joining;
   return (
@@ -58,11 +49,11 @@ function SingleUseInvitation({
         {invite} <b>{one}</b>
       </Headline>
       <ErrorSummary visit={visit} />
+      <HereWithMe visit={visit} to={pathOfLink(url)} />
       <section class="yours">
         <ShareableLink visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
       </section>
       <p class="soft">{oneUse}</p>
-      {children}
       <RevokeInvitationForm visit={visit} invitation={invitation} />
     </div>
   );
@@ -81,9 +72,7 @@ export function MemberInvitationPage(one: Invitation) {
       subject={words.subject({ name: visit.community?.name ?? '' })}
       oneUse={words.oneUse({ day: visit.say.end.day(expiresAt) })}
       back={['/invitations', invitations.back]}
-    >
-      <SharedPhoneNote visit={visit} />
-    </SingleUseInvitation>
+    />
   );
 }
 
@@ -128,7 +117,7 @@ export function InvitationPosterPage({ visit, shown: { invitation, expiresAt }, 
         <h2>{words.hangUp}</h2>
         <p>{words.print}</p>
         <p class="soft">{words.anybody({ day: visit.say.end.day(expiresAt) })}</p>
-        <SharedPhoneNote visit={visit} />
+        <HereWithMe visit={visit} to={pathOfLink(url)} />
         <div class="hand">
           <LinkAsText visit={visit} url={url} />
         </div>

@@ -9,7 +9,6 @@ import {
   personLinkingProcess,
   type InvitationEvent,
   type InvitationShown,
-  type SignInEvent,
 } from '#community';
 import { AcceptCharter } from '../../founding/founding.commands.ts';
 import { buildAcceptanceCommand, type AcceptInvitation } from '../invitation.commands.ts';
@@ -18,7 +17,6 @@ import { SignIn } from '../sign-in.commands.ts';
 import { protocolStatusView } from '#governance';
 import {
   Acting,
-  BrowserSessions,
   Command,
   Commands,
   HourlyLimits,
@@ -38,16 +36,15 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { describeDevice } from './device.ts';
 import { Join } from './joining.commands.ts';
 import { readPublicFigures, listJoiningSteps, type Offer } from './joining.ts';
 import { ClosedInvitationPage, JoinPage, AlreadyJoinedPage } from './joining.page.tsx';
+import { BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
 
 /** Where somebody goes after accepting an invitation. An applicant's own page says how the application stands. */
 const FIRST_PAGES = { founder: '/founding', member: '/my-page', representative: '/' };
 
 type Accepted = Extract<InvitationEvent, { type: 'InvitationAccepted' }>;
-type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
 function toInvitationOffer(visit: Visit, { invitation, purpose, party, expiresAt }: InvitationShown): Offer {
   return { invitation, purpose, party: party === null ? undefined : visit.people.party.get(party)?.name, expiresAt };
@@ -60,7 +57,7 @@ export class JoiningPages {
     private readonly obligations: Obligations,
     private readonly log: LogReader,
     private readonly issuer: LocalIssuer,
-    private readonly browsers: BrowserSessions,
+    private readonly signIns: BrowserSignIns,
     private readonly pages: Pages,
     private readonly visits: Visits,
     private readonly views: Views,
@@ -116,27 +113,21 @@ export class JoiningPages {
     const command = buildAcceptanceCommand(said, isPoster, asking.commandId);
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${command.invitation}`)) : asking;
+    if (isNew) this.signIns.assertCanSignIn(request);
     const { purpose } = await this.acceptAndAwaitLink(command, acting);
-    const device = describeDevice(request.headers['user-agent']);
     // The form sends several commands. Each gets its own derived id, which stays the same if the form is submitted
     // again.
     const actingForStep = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
-    const signedIn = isNew
-      ? await this.commands.run(
-          Object.assign(new SignIn(), { person: acting.actor, ...(device === undefined ? {} : { device }) }),
-          actingForStep('sign-in'),
-        )
-      : undefined;
+    const to = FIRST_PAGES[purpose];
+    const signIn = Object.assign(new SignIn(), { person: acting.actor });
+    const next = isNew ? await this.signIns.signIn(signIn, actingForStep('sign-in'), request, to) : new SeeOther(to);
     if (address !== undefined)
       await this.commands.run(Object.assign(new EnterContact(), { address }), actingForStep('address'));
     // The form shows the charter above its button, so a founder who submits it also accepts the charter.
     if (purpose === 'founder')
       await this.obligations.settled((await this.commands.run(new AcceptCharter(), actingForStep('charter'))).position);
     await this.visits.waitForViews(this.log.head());
-    return new SeeOther(
-      FIRST_PAGES[purpose],
-      signedIn && this.browsers.signInCookieHeader(request, signedIn.dataOf<SignedIn>('SignedIn')),
-    );
+    return next;
   }
 
   /**

@@ -8,6 +8,8 @@ import type { Visit } from '#web/visit.ts';
 import { issuerSignInPath } from './account.ts';
 import type { PublicFigures, Offer } from './joining.ts';
 import { ProgressSteps, type Step } from './steps.tsx';
+import { NewPinFields } from '#web/kit/pin.tsx';
+import { ShareThisPhone } from '../../phones/pages/sharing.page.tsx';
 
 /** Introduces the community to a newcomer with two figures: its voters and its decisions. */
 function CommunityFigures({ visit, deeds }: { readonly visit: Visit; readonly deeds: PublicFigures }) {
@@ -57,7 +59,7 @@ export function AlreadyJoinedPage({ visit, name }: { readonly visit: Visit; read
       <Headline detail={join.forAnother}>
         {join.youAre} <b>{name}.</b>
       </Headline>
-      <p>{join.orHere}</p>
+      <ShareThisPhone visit={visit} />
       <p>
         <ButtonLink variant="secondary" href={visit.community?.status === 'forming' ? '/founding' : '/'}>
           {join.back}
@@ -111,6 +113,7 @@ function AcceptInvitationForm({ visit, offer: { invitation, purpose }, as, isPos
           autocomplete="email"
         />
       )}
+      {as === undefined && visit.phone && <NewPinFields visit={visit} />}
       <Field visit={visit} name="code" label={signIn.code} hint={signIn.codeHint} autocomplete="off" required />
       <button class="btn wide">{purpose === 'founder' ? join.agree : join.join}</button>
     </PostForm>
@@ -177,6 +180,7 @@ export function JoinPage({ visit, offer, deeds, steps, as, account, isPosted }: 
           class={look}
         />
       )}
+      {as !== undefined && <ShareThisPhone visit={visit} />}
       {deeds && <CommunityFigures visit={visit} deeds={deeds} />}
       {steps.length > 0 && (
         <>

@@ -15,6 +15,9 @@ interface LinkProps {
   readonly how?: string;
 }
 
+/** The link without its origin, which may not be the one that this browser uses. */
+export const pathOfLink = (url: string): string => url.slice(new URL(url).origin.length);
+
 /** Warns if the link works only on this computer, so that a phone could not open it, and says what to do. */
 export function LocalOnlyWarning({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) {
   const { link } = visit.words.joining;

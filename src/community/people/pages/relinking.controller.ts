@@ -12,7 +12,6 @@ import {
   availableMemberActions,
   availableRelinkingActions,
   type RelinkingShown,
-  type SignInEvent,
 } from '#community';
 import { assertMembersOnly } from '../../directory/viewer.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from '../relinking.commands.ts';
@@ -46,13 +45,11 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { listAwaitingRecognition } from '../../register/pages/recognising.ts';
 import { ConfirmIdentitiesPage } from '../../register/pages/recognising.page.tsx';
-import { describeDevice } from './device.ts';
 import { findPendingClaim } from './pending-claim.ts';
 import { shareableOriginOf } from './shareable-origin.ts';
-import { ComeBack } from './relinking.form.ts';
+import { ComeBack, RelinkHere } from './relinking.form.ts';
 import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage, StartRelinkingPage } from './relinking.page.tsx';
-
-type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+import { BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
 
 const PATH = '/relinkings';
 const MAX_ROWS = 200;
@@ -97,6 +94,7 @@ export class RelinkingPages {
     private readonly site: PublicUrl,
     private readonly issuer: LocalIssuer,
     private readonly browsers: BrowserSessions,
+    private readonly signIns: BrowserSignIns,
     private readonly standing: Standing,
     private readonly clock: ServiceClock,
     private readonly disclosures: Disclosures,
@@ -158,6 +156,20 @@ export class RelinkingPages {
     return this.forms.carryOut(command, acting, `/persons/${command.person}/relinking`);
   }
 
+  /** Makes the link and opens it on this phone, for a member who is standing next to the steward. */
+  @Form('persons/:person/relinking/here', 'link')
+  @ForLinkedPersons()
+  moveHere(
+    @Command(RelinkHere) { person, isOwner = false }: RelinkHere,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    return this.signIns.handOver(request, isOwner, async () => {
+      await this.visits.waitForViews(await this.commands.run(Object.assign(new MoveRelinking(), { person }), acting));
+      return recoveryLinkPath(this.log, this.secrets.key(INVITATION_KEY), person, acting.actor) ?? PATH;
+    });
+  }
+
   @Form('persons/:person/relinking/confirmation', 'all')
   @ForLinkedPersons()
   async confirm(@Command(ConfirmRelinking) command: ConfirmRelinking, @Acting() acting: Acting): Promise<SeeOther> {
@@ -205,6 +217,7 @@ export class RelinkingPages {
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     // Derive the new identity from the code, in the same way as the API's claim route.
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `relinking:${code}`)) : asking;
+    this.signIns.assertCanSignIn(request);
     await this.commands.run(Object.assign(new ClaimPerson(), { person, code }), acting);
     return this.signInAndRedirect(
       acting.actor,
@@ -231,12 +244,8 @@ export class RelinkingPages {
     request: FastifyRequest,
     to: string,
   ): Promise<SeeOther> {
-    const device = describeDevice(request.headers['user-agent']);
-    const done = await this.commands.run(
-      Object.assign(new SignIn(), { person, ...(device === undefined ? {} : { device }) }),
-      acting,
-    );
+    const next = await this.signIns.signIn(Object.assign(new SignIn(), { person }), acting, request, to);
     await this.visits.waitForViews(this.log.head());
-    return new SeeOther(to, this.browsers.signInCookieHeader(request, done.dataOf<SignedIn>('SignedIn')));
+    return next;
   }
 }

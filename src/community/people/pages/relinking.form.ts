@@ -2,6 +2,7 @@
 // link's code. Once the device has been confirmed, it needs no code.
 import { IsString, IsUUID, Length } from 'class-validator';
 import { Optional, WithoutSpaces } from '#validation';
+import { PhoneForm } from '../../phones/pages/phone.form.ts';
 
 export class ComeBack {
   @IsUUID()
@@ -12,4 +13,10 @@ export class ComeBack {
   @Length(43, 43)
   @WithoutSpaces()
   readonly code?: string;
+}
+
+/** A steward hands their own phone to the member. */
+export class RelinkHere extends PhoneForm {
+  @IsUUID()
+  readonly person!: string;
 }

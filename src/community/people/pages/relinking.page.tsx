@@ -9,9 +9,12 @@ import type { Visit } from '#web/visit.ts';
 import { WhoConfirms } from './confirmers.page.tsx';
 import { deviceNumberOf } from './device-number.ts';
 import { SignInWithAccountFirst } from './joining.page.tsx';
-import { ShareableLink } from './link.tsx';
+import { pathOfLink, ShareableLink } from './link.tsx';
 import { describeRecoveryWait } from './recovery-wait.ts';
 import { ProgressSteps } from './steps.tsx';
+import { NewPinFields } from '#web/kit/pin.tsx';
+import { HandBack, HereWithMe, ShareThisPhone } from '../../phones/pages/sharing.page.tsx';
+import { nameOnPhone } from '../../phones/pages/names.page.tsx';
 
 function ConfirmIdentityForm({
   visit,
@@ -134,15 +137,15 @@ function RelinkingHeadline({ visit, person, offersLink }: PersonProps & { readon
   const { link: words } = relinking;
   const name = visit.name(person);
   const [give, back] = words[awaitsFirstIdentity(visit.people, person) ? 'firstTitle' : 'title']({ name });
-  const offer = <ActionButton action={`/persons/${person}/relinking`}>{words.make}</ActionButton>;
   return (
     <>
       <p class="when">
         <a href={`/members/${person}`}>{suspension.back({ name })}</a>
       </p>
-      <Headline {...(offersLink && { detail: words.when, actions: offer })}>
+      <Headline detail={offersLink && words.when}>
         {give} <b>{back}</b>
       </Headline>
+      <ErrorSummary visit={visit} />
     </>
   );
 }
@@ -150,6 +153,10 @@ function RelinkingHeadline({ visit, person, offersLink }: PersonProps & { readon
 export const StartRelinkingPage = ({ visit, person }: PersonProps) => (
   <div class="slim">
     <RelinkingHeadline visit={visit} person={person} offersLink />
+    <HereWithMe visit={visit} action={`/persons/${person}/relinking/here`} />
+    <ActionButton action={`/persons/${person}/relinking`} class="hand-over" wide>
+      {visit.words.standing.relinking.link.make}
+    </ActionButton>
     <NextSteps visit={visit} person={person} done={-1} />
   </div>
 );
@@ -160,6 +167,7 @@ export function RelinkingLinkPage({ visit, person, url }: PersonProps & { readon
   return (
     <div class="slim">
       <RelinkingHeadline visit={visit} person={person} />
+      <HereWithMe visit={visit} to={pathOfLink(url)} />
       <section class="yours">
         <ShareableLink
           visit={visit}
@@ -205,6 +213,7 @@ function PendingClaimNotice({ visit, claimed }: { readonly visit: Visit; readonl
       ) : (
         <p class="big">{words.come}</p>
       )}
+      <HandBack visit={visit} />
     </div>
   );
 }
@@ -240,12 +249,18 @@ export function RecoverAccessPage({ visit, person, claimed, account }: RecoverAc
         <Headline detail={words.another}>
           {join.youAre} <b>{visit.name(viewer.person)}.</b>
         </Headline>
+        <ShareThisPhone visit={visit} />
       </div>
     );
-  const [come, to] = words.title({ name: community?.name ?? '' });
+  // The name is shown only on the phone of the steward who made the link.
+  const isHandedOver = visit.phone?.users.some((user) => user.person === visit.people.relinking.get(person)?.movedBy);
+  const { newPin } = visit.words.phone;
+  const [come, to] = isHandedOver
+    ? newPin.title({ name: nameOnPhone(visit, { person }) })
+    : words.title({ name: community?.name ?? '' });
   return (
     <div class="slim">
-      <Headline detail={words.how}>
+      <Headline detail={isHandedOver ? newPin.how : words.how}>
         {come} <b>{to}</b>
       </Headline>
       <ErrorSummary visit={visit} labels={{ code: signIn.code }} />
@@ -259,6 +274,7 @@ export function RecoverAccessPage({ visit, person, claimed, account }: RecoverAc
         />
       ) : (
         <PostForm action={`/return/${person}`} class="yours" data-code="">
+          {visit.phone && <NewPinFields visit={visit} />}
           <Field
             visit={visit}
             name="code"
@@ -266,7 +282,7 @@ export function RecoverAccessPage({ visit, person, claimed, account }: RecoverAc
             hint={`${signIn.codeHint} ${words.again}`}
             autocomplete="off"
           />
-          <button class="btn wide">{words.act}</button>
+          <button class="btn wide">{isHandedOver ? visit.words.phone.pin.proceed : words.act}</button>
         </PostForm>
       )}
     </div>

@@ -2,19 +2,20 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
-import { readSignInPath, type SignInEvent, type SignInLink } from '#community';
+import { readSignInPath, type SignInLink } from '#community';
 import { SignInByLink, SignOut } from '../sign-in.commands.ts';
 import { Standing } from '../standing.service.ts';
 import {
   Acting,
   BrowserSessions,
+  callerOf,
   Command,
   Commands,
   PendingSignIns,
   createHourlyLimit,
   HourlyLimits,
-  NOBODY,
   OpenIdIssuer,
+  phoneOf,
   Post,
   Public,
   SeeOther,
@@ -27,12 +28,10 @@ import { NoCommunityPage } from '../../founding/pages/founding.page.tsx';
 import { returnToQuery, safeRedirectPath } from './account.ts';
 import { AccountSignInPage, SignedOutPage, UnknownAccountPage } from './account.page.tsx';
 import { SignInMailer } from './sign-in-mailer.ts';
-import { describeDevice } from './device.ts';
 import { AskForLink } from './sign-in.commands.ts';
 import { SignInByLinkPage, SignInOptionsPage } from './sign-in.page.tsx';
 import { isAnyStewardSignedIn, whySignedOut, type WhySignedOut } from './why-signed-out.ts';
-
-type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+import { BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
 
 /**
  * Reads the sign-in link's fields from the URL or, if the page is shown again after a rejected submission, from the
@@ -59,6 +58,7 @@ export class SignInPages {
     private readonly commands: Commands,
     private readonly pages: Pages,
     private readonly browsers: BrowserSessions,
+    private readonly signIns: BrowserSignIns,
     private readonly comingBack: SignInMailer,
     private readonly limits: HourlyLimits,
     private readonly post: Post,
@@ -145,14 +145,14 @@ export class SignInPages {
   @Form('sign-in', 'byLink')
   @Public()
   async signIn(
-    @Command(SignInByLink) said: SignInByLink,
+    @Command(SignInByLink) command: SignInByLink,
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
     @Visiting() { query, community }: Visit,
   ): Promise<SeeOther> {
-    const device = said.device ?? describeDevice(request.headers['user-agent']);
-    const command = Object.assign(new SignInByLink(), said, device === undefined ? {} : { device });
-    const ack = await this.commands.run(command, acting.as(command.person));
+    const pending = this.issuer ? undefined : await this.pendingSignIns.readFromCookie(request);
+    const to = community?.status === 'in-force' ? safeRedirectPath(query['to'] ?? pending?.to) : '/founding';
+    const signedIn = await this.signIns.signIn(command, acting.as(command.person), request, to);
 
     // With an external identity provider, the link before the founding only grants the right to found the community.
     // The founder must still sign in with their external account, which supplies their identity.
@@ -161,20 +161,21 @@ export class SignInPages {
         '/sign-in',
         await this.pendingSignIns.toCookieHeader(request, { to: '/founding', founds: true }),
       );
-    const pending = this.issuer ? undefined : await this.pendingSignIns.readFromCookie(request);
-    return new SeeOther(
-      community?.status === 'in-force' ? safeRedirectPath(query['to'] ?? pending?.to) : '/founding',
-      this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')),
-    );
+    return signedIn;
   }
 
   @Form('sign-out', 'howTo')
   @Public()
   async signOut(@Acting() acting: Acting, @Req() request: FastifyRequest): Promise<SeeOther> {
-    const browser = this.browsers.readVerifiedCookie(request);
+    const signIn = callerOf(request).signIn;
     // If the session has already ended, only the cookie needs clearing.
-    if (browser && acting.actor !== NOBODY)
-      await this.commands.run(Object.assign(new SignOut(), { signIn: browser.signIn }), acting.as(browser.person));
+    if (signIn !== undefined)
+      await this.commands.run(
+        Object.assign(new SignOut(), { signIn }),
+        acting.as(this.standing.findSignInOwner(acting.actor, signIn)),
+      );
+    // The others still need a shared phone's cookie.
+    if (phoneOf(request)) return new SeeOther('/phone');
     return new SeeOther(this.issuer ? '/sign-in?out' : '/', this.browsers.signOutCookieHeader(request));
   }
 }

@@ -8,6 +8,8 @@ import { AnotherFoundingLink } from '../../founding/pages/founding.page.tsx';
 import { returnToQuery, safeRedirectPath } from './account.ts';
 import { describeRecoveryWait } from './recovery-wait.ts';
 import type { WhySignedOut } from './why-signed-out.ts';
+import { NewPinFields } from '#web/kit/pin.tsx';
+import { ShareThisPhone } from '../../phones/pages/sharing.page.tsx';
 
 interface HowProps {
   readonly visit: Visit;
@@ -143,6 +145,7 @@ export function SignInByLinkPage({ visit, link, isByAccount }: LinkProps) {
         </p>
       </div>
     );
+  const isForAnother = visit.canSharePhone && !visit.phone && visit.viewer.person !== link.person;
   const isOver = visit.refused !== undefined && visit.refused.rejection.status !== 400;
   return (
     <div class="slim">
@@ -160,12 +163,15 @@ export function SignInByLinkPage({ visit, link, isByAccount }: LinkProps) {
       )}
       {!isOver && (
         <>
-          <p class="big">{signIn.stays}</p>
+          {isForAnother && <p class="big">{signIn.replaces({ name: visit.name(visit.viewer.person ?? '') })}</p>}
+          {isForAnother && <ShareThisPhone visit={visit} />}
+          {!isForAnother && !visit.phone && <p class="big">{signIn.stays}</p>}
           <PostForm action={`/sign-in${returnToQuery(visit.query['to'])}`} data-code={visit.community ? '' : 'send'}>
             <input type="hidden" name="person" value={link.person} />
             <input type="hidden" name="link" value={link.link} />
             <input type="hidden" name="until" value={link.until} />
             <Field visit={visit} name="code" label={signIn.code} hint={signIn.codeHint} autocomplete="off" required />
+            {visit.phone && <NewPinFields visit={visit} />}
             <div class="acts">
               <button class="btn wide">{visit.words.frame.signIn}</button>
             </div>

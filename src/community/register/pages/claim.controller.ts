@@ -3,12 +3,11 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { IsString, Length } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
-import { hashSecretCode, communityRejections, communityView, normaliseLetterCode, type SignInEvent } from '#community';
+import { hashSecretCode, communityRejections, communityView, normaliseLetterCode } from '#community';
 import { ClaimPerson } from '../../people/relinking.commands.ts';
 import { SignIn } from '../../people/sign-in.commands.ts';
 import {
   Acting,
-  BrowserSessions,
   Command,
   Commands,
   LocalIssuer,
@@ -23,13 +22,11 @@ import {
 import { Standing } from '../../people/standing.service.ts';
 import { derivedId, personIdOf } from '#kernel';
 import { Pages } from '#web/pages.ts';
-import { describeDevice } from '../../people/pages/device.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { AwaitingRecognitionPage, AccessGrantedPage, EnterCodePage } from './claim.page.tsx';
-
-type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+import { BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
 
 class AnswerLetter {
   @IsString()
@@ -42,7 +39,7 @@ export class ClaimPages {
   constructor(
     private readonly commands: Commands,
     private readonly issuer: LocalIssuer,
-    private readonly browsers: BrowserSessions,
+    private readonly signIns: BrowserSignIns,
     private readonly standing: Standing,
     private readonly views: Views,
     private readonly pages: Pages,
@@ -86,21 +83,19 @@ export class ClaimPages {
     if (!found) throw communityRejections.RelinkingNotValid();
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `letter:${typed}:${asking.commandId}`)) : asking;
+    if (isNew) this.signIns.assertCanSignIn(request);
     const claimed = await this.commands.run(
       Object.assign(new ClaimPerson(), { person: found.key, code: typed }),
       acting,
     );
     await this.visits.waitForViews(claimed);
     if (!isNew) return new SeeOther('/letter');
-    const device = describeDevice(request.headers['user-agent']);
-    const signingIn = Object.assign(new SignIn(), {
-      person: acting.actor,
-      ...(device === undefined ? {} : { device }),
-    });
-    const signedIn = await this.commands.run(signingIn, {
-      ...acting,
-      commandId: derivedId(acting.commandId, 'sign-in'),
-    });
-    return new SeeOther('/letter', this.browsers.signInCookieHeader(request, signedIn.dataOf<SignedIn>('SignedIn')));
+    const signIn = Object.assign(new SignIn(), { person: acting.actor });
+    return this.signIns.signIn(
+      signIn,
+      { ...acting, commandId: derivedId(acting.commandId, 'sign-in') },
+      request,
+      '/letter',
+    );
   }
 }

@@ -6,6 +6,8 @@ import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import { SignInWithAccountFirst } from '../../people/pages/joining.page.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
+import { NewPinFields } from '#web/kit/pin.tsx';
+import { HandBack, ShareThisPhone } from '../../phones/pages/sharing.page.tsx';
 
 /**
  * The form for the letter's code. If `account` names an identity provider, the reader must sign in there first, and a
@@ -32,6 +34,7 @@ export function EnterCodePage({ visit, account }: { readonly visit: Visit; reado
             spellcheck={false}
             required
           />
+          {visit.phone && <NewPinFields visit={visit} />}
           <button class="btn wide">{claim.act}</button>
         </PostForm>
       ) : (
@@ -76,6 +79,7 @@ export function AwaitingRecognitionPage({
         <p class="check">{deviceNumberOf(identity)}</p>
       </section>
       <p>{claim.why}</p>
+      <HandBack visit={visit} />
       <p>
         <ButtonLink variant="secondary" href="/letter">
           {claim.look}
@@ -103,6 +107,7 @@ export function AccessGrantedPage({ visit, isPosted }: { readonly visit: Visit; 
           </ButtonLink>
         )}
       </p>
+      <ShareThisPhone visit={visit} />
       <WrongPersonNote visit={visit} />
     </div>
   );

@@ -16,6 +16,7 @@ import {
   YARD_DATA,
   type Yard,
 } from './screens/index.ts';
+import { AuthorField } from '#web/kit/author.tsx';
 
 export type ScreenName = 'home' | 'takeIn' | 'offer' | 'scan';
 
@@ -77,6 +78,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
       cameBack={refused !== undefined}
     >
       <input type="hidden" name="idempotency-key" value={randomUUID()} />
+      <AuthorField />
       <RejectionNotice visit={visit} refusal={refusal} labels={labels} />
     </TakeInScreen>
   );

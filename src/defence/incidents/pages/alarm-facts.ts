@@ -1,6 +1,7 @@
 // What the alarm's pages must show even while the views are being rebuilt. It is read from the log, as a command would.
 import { Injectable } from '@nestjs/common';
-import type { LoadNow } from '#community';
+import { isMember, membership, memberStream, type LoadNow } from '#community';
+import type { SharedPhone } from '#http';
 import { isUuid } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import type { Visit } from '#web/visit.ts';
@@ -20,6 +21,16 @@ export class AlarmFacts {
 
   emergencyNumber(): string | null {
     return this.load(emergencyNumberFold, EMERGENCY_NUMBER_STREAM);
+  }
+
+  /** The member whose standing lets a shared phone raise the alarm without a PIN. Its owner comes first. */
+  memberOn(phone: SharedPhone | undefined): string | undefined {
+    const members = phone?.users.filter(({ person }) => isMember(this.load(membership, memberStream(person)))) ?? [];
+    return (members.find(({ isOwner }) => isOwner) ?? members[0])?.person;
+  }
+
+  isSite(id: string): boolean {
+    return isUuid(id) && loadSite(id, this.load) !== undefined;
   }
 
   /** Undefined if the id is unknown or the reader is not a member. */

@@ -1,9 +1,10 @@
-// Stands in for an open incident's page while the views are being rebuilt: what is wrong, where, and what to do first.
+// What stands in for an open incident's page while the views are being rebuilt, and on a locked phone.
 import { CatchingUpNote } from '#web/catching-up.tsx';
 import type { Visit } from '#web/visit.ts';
-import { INCIDENT_KINDS } from '../incident.events.ts';
+import { INCIDENT_KINDS, type AlarmKind } from '../incident.events.ts';
 import type { KnownIncident } from '../incident.ts';
 import { EmergencyCallButton, PlanAdvice, SafetyAdvice, type Advice } from './advice.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -32,6 +33,28 @@ export function AlarmRaisedPage({ visit, incident, plan, number, progress }: Pro
       <p>{words.alarm.mayBeLate}</p>
       <CatchingUpNote visit={visit} progress={progress} />
       <p>{catchingUp.reloads}</p>
+    </div>
+  );
+}
+
+/** Shows nothing of the incident: only what the person tapped, and the general advice for it. */
+export function SentFromLockedPhonePage({
+  visit,
+  kind,
+  number,
+}: Pick<Props, 'visit' | 'number'> & { readonly kind: AlarmKind }) {
+  const { alarm: words, kinds } = visit.words.incidents;
+  return (
+    <div class="alarm night">
+      <h1>
+        <b>{words.recorded}:</b> {kinds[kind]}
+      </h1>
+      {kind === 'hurt' && <EmergencyCallButton visit={visit} number={number} />}
+      <SafetyAdvice visit={visit} kind={kind} number={number} />
+      <PlanAdvice visit={visit} />
+      <ButtonLink variant="secondary" wide href="/phone?to=/incidents">
+        {words.unlockToFollow}
+      </ButtonLink>
     </div>
   );
 }

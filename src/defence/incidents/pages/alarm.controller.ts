@@ -1,8 +1,9 @@
 // The page for raising the alarm, reached from a site's QR label or directly.
-import { Controller } from '@nestjs/common';
-import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { RaiseAlarm } from '../incident.commands.ts';
-import type { Alarm } from '../index.ts';
+import { Controller, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { Acting, Command, EvenWhenLocked, ForLinkedPersons, phoneOf, SeeOther, type Html } from '#http';
+import { RaiseAlarm, RaiseAlarmFromLockedPhone } from '../incident.commands.ts';
+import { ALARM_KINDS, type Alarm } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, VisitingEvenWithoutViews } from '#web/routing.ts';
@@ -10,8 +11,9 @@ import type { Visit } from '#web/visit.ts';
 import { AlarmFacts } from './alarm-facts.ts';
 import { AlarmPage } from './alarm.page.tsx';
 import { readSites } from './sites.ts';
+import { SentFromLockedPhonePage } from './alarm-raised.page.tsx';
 
-@Controller('alarm')
+@Controller()
 export class AlarmPages {
   constructor(
     private readonly facts: AlarmFacts,
@@ -19,39 +21,67 @@ export class AlarmPages {
     private readonly pages: Pages,
   ) {}
 
-  @Page('')
+  @Page('alarm')
+  @EvenWhenLocked()
   anywhere(@VisitingEvenWithoutViews() visit: Visit): Promise<Html | SeeOther> {
     return this.labelled(visit);
   }
 
-  @Page(':site')
+  @Page('alarm/:site')
   async labelled(@VisitingEvenWithoutViews() visit: Visit): Promise<Html | SeeOther> {
     if (visit.isPast) return new SeeOther(visit.to('/incidents'));
     const id = visit.params['site'];
     const site = id === undefined ? undefined : this.facts.site(visit, id);
+    const isLockedPhone = !visit.phone?.active && this.facts.memberOn(visit.phone) !== undefined;
     // If a scanned QR label names an unknown site, show the general alarm page instead of an error.
-    if (id !== undefined && !site && visit.viewer.member) return new SeeOther('/alarm');
+    if (id !== undefined && (visit.viewer.member || isLockedPhone) && !this.facts.isSite(id))
+      return new SeeOther('/alarm');
     // Nothing that goes wrong with the list of places may keep this page from opening.
-    const others = site ? [] : (await readSites(visit).catch(() => undefined))?.all();
+    const others = site || isLockedPhone ? [] : (await readSites(visit).catch(() => undefined))?.all();
     return this.pages.show(visit, {
       title: visit.words.incidents.raise,
       alone: true,
       scripts: ['alarm'],
       refreshesItself: true,
-      main: AlarmPage({ visit, site, others, number: this.facts.emergencyNumber() }),
+      main: AlarmPage({ visit, site, others, isLockedPhone, number: this.facts.emergencyNumber() }),
     });
   }
 
-  @Form('', 'anywhere')
+  /** Not under `/alarm`, where a slow connection would show the saved buttons instead. */
+  @Page('phone/alarm')
+  async sent(@VisitingEvenWithoutViews() visit: Visit): Promise<Html | SeeOther> {
+    const kind = ALARM_KINDS.find((one) => one === visit.query['sent']);
+    if (!kind || !visit.phone) return new SeeOther('/alarm');
+    const main = SentFromLockedPhonePage({ visit, kind, number: this.facts.emergencyNumber() });
+    return this.pages.show(visit, { title: visit.words.incidents.raise, alone: true, refreshesItself: true, main });
+  }
+
+  @Form('alarm', 'anywhere')
   @ForLinkedPersons()
-  raise(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.raiseThere(command, acting);
+  @EvenWhenLocked()
+  raise(
+    @Command(RaiseAlarm) command: RaiseAlarm,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    return this.raiseThere(command, acting, request);
   }
 
   /** If somebody goes back and taps another button, that raises a second alarm without asking for confirmation. */
-  @Form(':site', 'labelled')
+  @Form('alarm/:site', 'labelled')
   @ForLinkedPersons()
-  raiseThere(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting): Promise<SeeOther> {
+  @EvenWhenLocked()
+  raiseThere(
+    @Command(RaiseAlarm) command: RaiseAlarm,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    const phone = phoneOf(request);
+    const lockedPhoneOf = this.facts.memberOn(phone);
+    if (phone && !phone.active && lockedPhoneOf !== undefined) {
+      const locked = Object.assign(new RaiseAlarmFromLockedPhone(), command, { lockedPhoneOf });
+      return this.forms.choose(locked, acting.as(phone.id), `/phone/alarm?sent=${command.kind}`);
+    }
     return this.forms.choose(command, acting, ({ events }) => {
       const [{ incident }] = events.map(({ data }) => data) as [Alarm];
       return `/incidents/${incident}`;

@@ -18,6 +18,8 @@ interface Props {
   /** The sites to choose from when no label was scanned. Undefined while their views are being rebuilt. */
   readonly others: readonly LabelledSite[] | undefined;
   readonly number: string | null;
+  /** A locked shared phone gets the buttons, but no names of places and no plans. */
+  readonly isLockedPhone: boolean;
 }
 
 /** A cross, a flame, a drop, an open padlock, a block broken in two and an exclamation mark. */
@@ -73,8 +75,9 @@ function AfterTapPanel({ visit, site, others = [], number }: Props) {
 }
 
 function AlarmButtons({ visit, site }: Props) {
+  const label = site?.key ?? visit.params['site'];
   return (
-    <PostForm action={site ? `/alarm/${site.key}` : '/alarm'} class="tap">
+    <PostForm action={label ? `/alarm/${label}` : '/alarm'} class="tap">
       {ALARM_KINDS.map((kind) => (
         <button name="kind" value={kind}>
           <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -90,7 +93,7 @@ function AlarmButtons({ visit, site }: Props) {
 export function AlarmPage(props: Props) {
   const { visit, site, others = [], number } = props;
   const { alarm: words } = visit.words.incidents;
-  if (!visit.viewer.member)
+  if (!visit.viewer.member && !props.isLockedPhone)
     return (
       <div class="alarm night">
         <h1>

@@ -17,8 +17,9 @@ export interface KnownProps {
 
 function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm: AlarmRow }) {
   const { known: words, kinds, location: place } = visit.words.incidents;
-  const { by, kind, at, tappedAt, sabotage, contacts, repeats, incident, location, passedOn } = alarm;
-  const name = visit.capitalisedName(by);
+  const { by, kind, at, tappedAt, sabotage, contacts, repeats, incident, location, passedOn, lockedPhoneOf } = alarm;
+  const name =
+    lockedPhoneOf === null ? visit.capitalisedName(by) : words.lockedPhone({ name: visit.name(lockedPhoneOf) });
   const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm;
   const names = visit.say.list(contacts.map((person) => visit.name(person)));
   return (

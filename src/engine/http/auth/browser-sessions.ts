@@ -14,6 +14,19 @@ export interface SignedInBrowser {
   readonly signIn: string;
 }
 
+/** What a shared phone has in the place of a sign-in. Without `unlock`, it only lets people enter their PIN. */
+export interface PhoneCookie {
+  readonly phone: string;
+  readonly unlock?: string | undefined;
+  /** When the phone was last used by hand, in ms. It is kept here, so that opening a page writes no event. */
+  readonly usedAt?: number;
+  /** Whether a page has locked the phone by itself, perhaps without a connection. */
+  readonly isLockedByHand?: boolean;
+}
+
+/** Set by the script that locks a shared phone. */
+const LOCK_COOKIE = 'biolithic-locked';
+
 const MAX_COOKIE_AGE = 400 * 86_400;
 
 /**
@@ -53,8 +66,44 @@ export class BrowserSessions {
     return cookieHeader(request, this.cookieSettings.name, '', 0);
   }
 
-  /** The sign-in in the request's cookie, if its signature is valid. The sign-in may have ended since. */
+  /** The Set-Cookie headers for a shared phone. */
+  phoneCookieHeaders(request: FastifyRequest, { phone, unlock = '', usedAt = 0 }: PhoneCookie): string[] {
+    const { key, name } = this.cookieSettings;
+    const value = `${phone}.${unlock}.${Math.floor(usedAt)}`;
+    const own = cookieHeader(request, name, `${value}.${computeSignedCode(key, 'phone', value)}`, MAX_COOKIE_AGE);
+    return readCookie(request, LOCK_COOKIE) ? [cookieHeader(request, LOCK_COOKIE, '', 0), own] : [own];
+  }
+
+  /**
+   * The shared phone that the request comes from. The cookie from before the sharing counts as that of the locked phone,
+   * so nobody is shut out if the response with the new one is lost.
+   */
+  readPhoneCookie(request: FastifyRequest): PhoneCookie | undefined {
+    if (request.headers.cookie === undefined) return undefined;
+    const { key, name } = this.cookieSettings;
+    const [phone = '', unlock, usedAt, code] = readCookie(request, name)?.split('.') ?? [];
+    if (code === undefined) {
+      const browser = this.readSignInCookie(request);
+      const shared = browser && this.findPhone(browser);
+      return shared === undefined ? undefined : { phone: shared };
+    }
+    if (!isSameCode(code, computeSignedCode(key, 'phone', `${phone}.${unlock}.${usedAt}`))) return undefined;
+    const isLockedByHand = readCookie(request, LOCK_COOKIE) !== undefined;
+    return { phone, unlock: unlock || undefined, usedAt: Number(usedAt), isLockedByHand };
+  }
+
+  /** The shared phone on which this sign-in is behind a PIN, if it is. */
+  findPhone({ person, signIn }: SignedInBrowser): string | undefined {
+    return this.standing.devicesOf(person).find((one) => one.signIn === signIn)?.shared?.phone;
+  }
+
+  /** The sign-in in the request's cookie, if its signature is valid and it needs no PIN. It may have ended since. */
   readVerifiedCookie(request: FastifyRequest): SignedInBrowser | undefined {
+    const browser = this.readSignInCookie(request);
+    return browser && this.findPhone(browser) === undefined ? browser : undefined;
+  }
+
+  private readSignInCookie(request: FastifyRequest): SignedInBrowser | undefined {
     if (request.headers.cookie === undefined) return undefined;
     const { key, name } = this.cookieSettings;
     const [person, signIn, code] = readCookie(request, name)?.split('.') ?? [];
@@ -68,7 +117,7 @@ export class BrowserSessions {
     return { person, signIn };
   }
 
-  /** Returns who is signed in, or undefined for a visitor or a sign-in that has ended. */
+  /** Returns who is signed in, or undefined for a visitor, a shared phone or a sign-in that has ended. */
   identify(request: FastifyRequest): Identity | undefined | Promise<Identity | undefined> {
     const browser = this.readVerifiedCookie(request);
     if (!browser) return undefined;
@@ -76,13 +125,14 @@ export class BrowserSessions {
     return (
       this.identityOf(browser) ??
       this.standing.catchUp().then(
-        () => this.identityOf(browser),
+        () => (this.findPhone(browser) === undefined ? this.identityOf(browser) : undefined),
         () => undefined,
       )
     );
   }
 
-  private identityOf({ person, signIn }: SignedInBrowser): Identity | undefined {
+  /** The caller must have checked the browser's cookie or PIN. */
+  identityOf({ person, signIn }: SignedInBrowser): Identity | undefined {
     const device = this.standing.devicesOf(person).find((one) => one.signIn === signIn);
     if (!device) return undefined;
     const [now, from, expiresAt] = [this.clock.now(), msOf(device.renewedAt ?? device.since), msOf(device.expiresAt)];

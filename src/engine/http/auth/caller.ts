@@ -22,6 +22,8 @@ export interface Identity {
   readonly mintedAt?: number;
   /** Whether this is a browser's sign-in that is due for renewal. */
   readonly isDue?: boolean;
+  /** On a shared phone: whether the unlock that this identity came from still holds. */
+  readonly isUnlocked?: () => boolean;
 }
 
 export class Caller {
@@ -55,6 +57,11 @@ export class Caller {
     const { accessKey, identity, standing } = this;
     this.seen ??= accessKey ? { ...standing.viewerOf(undefined), accessKey } : standing.viewerOf(identity?.person);
     return this.seen;
+  }
+
+  /** The id of the browser's sign-in. Undefined for a visitor, or a caller who uses a token. */
+  get signIn(): string | undefined {
+    return this.identity?.issuer === BROWSER_ISSUER ? this.identity.subject : undefined;
   }
 
   hasAnyRole(roles: readonly string[]): boolean {

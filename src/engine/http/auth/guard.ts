@@ -1,5 +1,6 @@
 // The access guard. It identifies the caller, checks the route's access rule and applies rate limits. Routes are closed
 // by default.
+import { Readable } from 'node:stream';
 import { Inject, Injectable, Optional, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { ACCESS, type Access } from './access.ts';
@@ -23,6 +24,8 @@ import { asksForPage } from '../requests/representation.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import { CallerStanding, Renewals } from './standing.ts';
 import { TokenVerifier } from './tokens.ts';
+import { authorOf, isByAnother, PhoneAccess, phoneOf, rejectAuthor, setPhone } from './shared-phone.ts';
+import { pinFieldOf } from '../requests/form-body.ts';
 
 const BEARER = /^Bearer +([A-Za-z0-9._~+/=-]+)$/i;
 
@@ -46,6 +49,28 @@ function assertSupportsDryRun(context: ExecutionContext): void {
   if (!acting || (takesFile && !triesFile)) throw edgeRejections.NoDryRun();
 }
 
+const isRead = ({ method }: FastifyRequest): boolean => method === 'GET' || method === 'HEAD';
+
+/**
+ * A request acts as the browser's user only if nobody else wrote it. `ReadsForm` checks a form with a file, whose fields
+ * have not arrived yet.
+ * @throws Rejection PhoneLocked, FormOfAnotherPerson
+ */
+function identityIfAuthor(
+  context: ExecutionContext,
+  access: Access,
+  identity: Identity | undefined,
+): Identity | undefined {
+  const request = context.switchToHttp().getRequest<FastifyRequest>();
+  const isForm = !isRead(request) && asksForPage(request) && !(request.body instanceof Readable);
+  if (!isByAnother(request, identity?.person, isForm)) return identity;
+  const phone = phoneOf(request);
+  const isVisitorsForm = access.to === 'public' && authorOf(request) === undefined;
+  if (!phone || !(isVisitorsForm || routeMetadata(context.getHandler()).evenWhenLocked)) throw rejectAuthor(request);
+  setPhone(request, { ...phone, active: undefined });
+  return undefined;
+}
+
 @Injectable()
 export class AccessGuard implements CanActivate {
   private readonly granted = new Map<unknown, Access | undefined>();
@@ -57,6 +82,7 @@ export class AccessGuard implements CanActivate {
     private readonly browsers: BrowserSessions,
     @Optional() @Inject(Renewals) private readonly renewals?: Renewals,
     @Optional() @Inject(AccessKeys) private readonly keys?: AccessKeys,
+    @Optional() @Inject(PhoneAccess) private readonly phones?: PhoneAccess,
   ) {}
 
   canActivate(context: ExecutionContext): boolean | Promise<boolean> {
@@ -69,7 +95,7 @@ export class AccessGuard implements CanActivate {
     if (request.headers[DRY_RUN_HEADER] !== undefined && request.method !== 'GET') assertSupportsDryRun(context);
     const { authorization } = request.headers;
     if (authorization === undefined) {
-      const signedIn = this.browsers.identify(request);
+      const signedIn = this.identifyBrowser(request, context.switchToHttp().getResponse<FastifyReply>());
       return signedIn instanceof Promise
         ? signedIn.then((known) => this.admitBrowser(context, access, known))
         : this.admitBrowser(context, access, signedIn);
@@ -87,9 +113,22 @@ export class AccessGuard implements CanActivate {
 
   /** Identifies the browser for an error page, such as a 404, that is shown without the guard having run. */
   async identifyForErrorPage(request: FastifyRequest): Promise<void> {
-    const identity = await this.browsers.identify(request);
+    const phone = phoneOf(request);
+    // A PIN must not be checked a second time.
+    const identity = phone
+      ? phone.active && this.browsers.identityOf(phone.active)
+      : await this.identifyBrowser(request);
     if (identity)
       setCaller(request, new Caller(this.standing.requireCurrentIdentity(identity), this.standing, undefined));
+  }
+
+  private identifyBrowser(request: FastifyRequest, reply?: FastifyReply): ReturnType<BrowserSessions['identify']> {
+    const signedIn = this.browsers.identify(request);
+    const cookie = signedIn ? undefined : this.browsers.readPhoneCookie(request);
+    if (!cookie) return signedIn;
+    if (!isRead(request)) assertSameOrigin(request);
+    if (pinFieldOf(request, 'pin') !== undefined) this.enforceRateLimit(cookie.phone);
+    return this.phones?.identify(cookie, request, reply);
   }
 
   /** Handles a request with a screen link or a read key. The route's rule for people plays no part. */
@@ -117,13 +156,15 @@ export class AccessGuard implements CanActivate {
   private admitBrowser(
     context: ExecutionContext,
     access: Access,
-    identity: Identity | undefined,
+    signedIn: Identity | undefined,
   ): boolean | Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     const isExempt = access.to === 'public' && access.crowds && isCrowdRequest(request);
-    if (!identity && !isExempt) this.enforceRateLimit(request.ip);
-    if (request.method !== 'GET' && request.method !== 'HEAD' && (identity || asksForPage(request)))
-      assertSameOrigin(request);
+    if (!signedIn && !isExempt) this.enforceRateLimit(request.ip);
+    if (!isRead(request) && (signedIn || asksForPage(request))) assertSameOrigin(request);
+    const identity = identityIfAuthor(context, access, signedIn);
+    if (!identity && phoneOf(request) && routeMetadata(context.getHandler()).evenWhenLocked)
+      return this.authorise(request, { to: 'public' }, undefined);
     if (!identity && access.to !== 'public') throw edgeRejections.TokenRequired();
     // Only a GET renews a sign-in, because a command may be a dry run, or may itself sign the browser in or out.
     if (!identity?.isDue || request.method !== 'GET') return this.rateLimitAndAuthorise(request, access, identity);

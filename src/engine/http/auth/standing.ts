@@ -9,6 +9,7 @@ export interface SignedInDevice {
   readonly since: Instant;
   readonly renewedAt?: Instant;
   readonly expiresAt: Instant;
+  readonly shared?: { readonly phone: string } | undefined;
 }
 
 export abstract class CallerStanding {

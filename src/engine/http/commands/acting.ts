@@ -6,6 +6,7 @@ import { callerOf } from '../auth/caller.ts';
 import { DRY_RUN_HEADER, isDryRun } from './dry-run.ts';
 import { describeRoute } from '../openapi/metadata.ts';
 import { edgeRejections } from '../problems/rejections.ts';
+import { phoneOf, type SharedPhone } from '../auth/shared-phone.ts';
 
 /**
  * The actor of a command that is sent to a public route without a token. The route can name a real person instead, with
@@ -24,6 +25,8 @@ export interface Acting {
   readonly ifPosition?: number;
   /** Set for a dry run: the viewer who will see the result. */
   readonly dryRun?: Viewer;
+  /** Set if the sender has unlocked a shared phone. */
+  readonly phone?: SharedPhone;
   /** Called once a command is in the log. */
   readonly onRecorded?: (position: number) => void;
   /** Returns a copy with another actor. For public routes, where the command itself proves who is acting. */
@@ -33,7 +36,7 @@ export interface Acting {
 const createActing = (
   actor: string,
   key: string,
-  rest: Pick<Acting, 'onBehalfOf' | 'ifPosition' | 'dryRun' | 'onRecorded'>,
+  rest: Pick<Acting, 'onBehalfOf' | 'ifPosition' | 'dryRun' | 'phone' | 'onRecorded'>,
 ): Acting => ({
   actor,
   commandId: commandIdOfRequest(actor, key),
@@ -85,10 +88,12 @@ const actingParameter = createParamDecorator((_: unknown, context: ExecutionCont
   const caller = callerOf(request);
   const { identity, onBehalfOf } = caller;
   const ifPosition = parseIfMatch(request.headers['if-match']);
+  const phone = phoneOf(request);
   return createActing(identity?.person ?? NOBODY, parseIdempotencyKey(request.headers['idempotency-key']), {
     ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
     ...(ifPosition === undefined ? {} : { ifPosition }),
     ...(isDryRun(request.headers[DRY_RUN_HEADER]) ? { dryRun: caller.viewer } : {}),
+    ...(phone?.active && { phone }),
     onRecorded: (position) => void recordedPositions.set(request, position),
   });
 });

@@ -8,6 +8,9 @@ import type { Acting } from './acting.ts';
 import { Acknowledgement } from '../responses/answer.ts';
 import { submissions } from './decider-handler.ts';
 import { DryRun, DryRunFinished } from './dry-run.ts';
+import { pinRuleOf } from '#validation';
+import type { SharedPhone } from '../auth/shared-phone.ts';
+import { edgeRejections } from '../problems/rejections.ts';
 
 @Injectable()
 export class Commands {
@@ -20,7 +23,24 @@ export class Commands {
    * Resolves once the command's events are durable and in effect.
    * @throws Rejection, or DryRunFinished for a dry run, so that the controller stops there
    */
-  async run(
+  run(command: object, acting: Omit<Acting, 'as'>): Promise<Acknowledgement> {
+    return acting.phone ? this.runOnSharedPhone(command, acting, acting.phone) : this.send(command, acting);
+  }
+
+  private async runOnSharedPhone(command: object, acting: Omit<Acting, 'as'>, { hasPin, lock }: SharedPhone) {
+    const rule = pinRuleOf(command);
+    if (rule === 'always' && !hasPin) throw edgeRejections.PinRequired();
+    if (rule !== 'ballot') return this.send(command, acting);
+    const done = await this.send(command, hasPin ? acting : { ...acting, ifPosition: 0 }).catch((error: unknown) => {
+      throw !hasPin && error instanceof Rejection && error.name === 'StreamChanged'
+        ? edgeRejections.PinRequired()
+        : error;
+    });
+    await lock();
+    return done;
+  }
+
+  private async send(
     command: object,
     { actor, onBehalfOf, commandId, ifPosition, dryRun, onRecorded }: Omit<Acting, 'as'>,
   ): Promise<Acknowledgement> {

@@ -213,13 +213,13 @@ export class EventsController {
       .send(text);
   }
 
-  /** False once the token or sign-in has expired or was ended, or its person was erased or given another identity. */
+  /** False once the token or sign-in has expired, ended or been locked, or its person was erased or given another identity. */
   private isStillValid({ identity }: Caller): boolean {
     if (identity === undefined) return true;
-    const { person, issuer, subject, expiresAt } = identity;
+    const { person, issuer, subject, expiresAt, isUnlocked } = identity;
     if (expiresAt <= this.clock.now() || this.standing.personBehind(identity) !== person) return false;
     return issuer === BROWSER_ISSUER
-      ? this.standing.devicesOf(person).some(({ signIn }) => signIn === subject)
+      ? this.standing.devicesOf(person).some(({ signIn, shared }) => signIn === subject && (isUnlocked?.() ?? !shared))
       : !this.standing.isEndedToken(identity);
   }
 

@@ -18,6 +18,7 @@ export interface RouteMetadata {
   alsoAnswers?: { readonly status: number; readonly description: string };
   /** A page or its form, which the OpenAPI document leaves out. */
   forBrowsers?: boolean;
+  evenWhenLocked?: boolean;
   /** The kind of access key that opens the route. */
   accessKeys?: AccessKeyKind;
   rejects?: readonly string[];

@@ -58,6 +58,18 @@ export const edgeRejections = defineRejections({
     'your token has expired or is not valid here',
     'Sign in again, or get a new token from its issuer. `POST /tokens` renews one that is still valid. Send a read key whole, as `Bearer key_…`.',
   ],
+  PhoneLocked: [
+    401,
+    'this shared phone is locked, or somebody else is using it',
+    'Choose your name and enter your PIN.',
+  ],
+  PinRequired: [401, 'on a shared phone, this step needs your PIN', 'Do it on its page, which asks for the PIN.'],
+  WrongPin: [401, 'that PIN is wrong', 'Try again. After five wrong tries, you have to wait.'],
+  FormOfAnotherPerson: [
+    401,
+    'this form was opened before you began to use this phone',
+    'Nothing was sent. Open the page again.',
+  ],
   InvalidAccessKey: [
     401,
     'this screen link or read key has been revoked, or was not copied correctly',

@@ -4,16 +4,25 @@ import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isForbiddenName, takesFile } from './body.ts';
 import { ANY_FORM } from './file-content.ts';
 import { edgeRejections } from '../problems/rejections.ts';
+import { AUTHOR_HEADER } from '../auth/shared-phone.ts';
 
 /** Key in Fastify's route config that lets a form through. */
 export const FORM = 'form';
 export type FormKind = 'fields' | 'file';
 
+export const AUTHOR_FIELD = 'sent-by';
+
 /** Forms cannot send headers, so these form fields are copied to the headers named here. */
 const HEADERS: Readonly<Record<string, string>> = {
   'idempotency-key': 'idempotency-key',
   'on-behalf-of': 'biolithic-on-behalf-of',
+  [AUTHOR_FIELD]: AUTHOR_HEADER,
 };
+
+/** These are kept out of the body, and out of any form that is shown again. */
+const PIN_FIELDS = ['pin', 'pin-round', 'new-pin', 'new-pin-again'] as const;
+
+const isPinField = ([name]: readonly [string, string]): boolean => PIN_FIELDS.some((one) => one === name);
 
 /**
  * The name of the hidden field that records which version of the data the form showed when it was opened. It is not
@@ -79,10 +88,12 @@ export function formToBody(entries: Iterable<readonly [string, string]>): Fields
 const acceptedFormKind = (request: FastifyRequest): FormKind | undefined => request.routeOptions.config[FORM];
 
 const TYPED = Symbol('typed');
+const PINS = Symbol('pins');
 
 declare module 'fastify' {
   interface FastifyRequest {
     [TYPED]?: readonly (readonly [string, string])[];
+    [PINS]?: ReadonlyMap<string, string>;
   }
   interface FastifyContextConfig {
     readonly [FORM]?: FormKind;
@@ -93,8 +104,15 @@ declare module 'fastify' {
 export const submittedFieldsOf = (request: FastifyRequest): readonly (readonly [string, string])[] =>
   request[TYPED] ?? [];
 
+export const pinFieldOf = (request: FastifyRequest, name: (typeof PIN_FIELDS)[number]): string | undefined =>
+  request[PINS]?.get(name)?.trim();
+
 /** Saves the submitted fields, copies the header fields to the headers, and returns the command's body. */
-export function applyFormToRequest(request: FastifyRequest, entries: readonly (readonly [string, string])[]): Fields {
+export function applyFormToRequest(request: FastifyRequest, sent: readonly (readonly [string, string])[]): Fields {
+  request[PINS] ??= new Map(sent.filter(isPinField));
+  const entries = sent.filter((field) => !isPinField(field));
+  // An empty field is left, so that a form that is kept knows to ask for the new PIN again.
+  if (request[PINS].has('new-pin')) entries.push(['new-pin', '']);
   request[TYPED] = entries;
   for (const [name, value] of entries) if (HEADERS[name] && value !== '') request.headers[HEADERS[name]] = value;
   return formToBody(entries);

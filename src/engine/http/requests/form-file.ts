@@ -15,6 +15,7 @@ import { callerOf } from '../auth/caller.ts';
 import { fileIn, type FileContent } from './file-content.ts';
 import { applyFormToRequest } from './form-body.ts';
 import { edgeRejections } from '../problems/rejections.ts';
+import { isByAnother, rejectAuthor } from '../auth/shared-phone.ts';
 
 const SENT = Symbol('sent');
 type Sending = FastifyRequest & { [SENT]?: FileContent };
@@ -77,6 +78,7 @@ export class ReadsForm implements NestInterceptor {
     // A form without a file may arrive as plain fields.
     if (!(request.body instanceof Readable)) return next.handle();
     const reading = readUntilFile(request, request.body).then((file) => {
+      if (isByAnother(request, callerOf(request).identity?.person, true)) throw rejectAuthor(request);
       if (file) request[SENT] = file;
     });
     return from(reading).pipe(switchMap(() => next.handle()));

@@ -27,9 +27,9 @@ export class Html {
 /** A 303 redirect, sent after a form to the page that shows the result. */
 export class SeeOther {
   readonly location: string;
-  readonly cookie: string | undefined;
+  readonly cookie: string | string[] | undefined;
 
-  constructor(location: string, cookie?: string) {
+  constructor(location: string, cookie?: string | string[]) {
     this.location = location;
     this.cookie = cookie;
   }

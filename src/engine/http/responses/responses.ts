@@ -8,6 +8,7 @@ import { asksForPage, NEGOTIATED_BY } from '../requests/representation.ts';
 import type { Downloads } from './downloads.ts';
 import { prepareSheetDownload, requestedSheetFormat, type SheetFormat, type WholeList } from './sheets.ts';
 import { fetchWholeList, toPagedRows } from './whole-list.ts';
+import { phoneOf } from '../auth/shared-phone.ts';
 
 export const POSITION_HEADER = 'biolithic-position';
 
@@ -67,6 +68,13 @@ export function installResponseHook(
     // An Accept header for CSV is only a preference.
     return unwrapAnswer(request, reply, answer);
   }
+
+  // Back shows a stored file without asking the server, so a shared phone stores none.
+  server.addHook('onSend', (request, reply, payload, done) => {
+    if (phoneOf(request)?.active && !String(reply.getHeader('cache-control')).includes('public'))
+      reply.header('cache-control', 'no-store');
+    done(null, payload);
+  });
 
   server.addHook('preSerialization', (request, reply, payload: unknown, done) => {
     if (payload instanceof Html) return done(null, prepareHtmlReply(reply, payload));

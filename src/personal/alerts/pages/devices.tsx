@@ -34,13 +34,14 @@ export function AlertDevicesSection({
   const devices = pushDevicesOf(tables, visit.viewer.person ?? '');
   const here = devices.find(({ signIn }) => signIn !== undefined && signIn === signedInBy);
   const others = devices.filter((one) => one !== here);
+  const isForOwnerOnly = visit.phone?.active?.isOwner === false;
   // Lets the script notice that the browser has changed its endpoint, which must not appear on the page.
   const endpointHash = here && hash('sha256', visit.open(here.endpoint) ?? '', 'base64');
   return (
     <section id="alerts" data-endpoint-hash={endpointHash}>
       <h2>{words.title}</h2>
-      <p>{words.what}</p>
-      <div aria-live="polite">
+      <p>{isForOwnerOnly ? visit.words.refusals('AlertsForOwnerOnly') : words.what}</p>
+      <div aria-live="polite" hidden={isForOwnerOnly}>
         {here && (
           <div data-when="on">
             <p>
@@ -59,16 +60,18 @@ export function AlertDevicesSection({
           <b>{words.failed}</b>
         </p>
       </div>
-      <PostForm action="/my-page/push" data-key={publicKey} data-when="off blocked failed" hidden>
-        {['endpoint', 'p256dh', 'auth'].map((name) => (
-          <input type="hidden" name={name} />
-        ))}
-        {signedInBy !== undefined && <input type="hidden" name="signIn" value={signedInBy} />}
-        <input type="hidden" name="language" value={visit.say.language} />
-        <div class="acts">
-          <button class="btn">{words.switchOn}</button>
-        </div>
-      </PostForm>
+      {!isForOwnerOnly && (
+        <PostForm action="/my-page/push" data-key={publicKey} data-when="off blocked failed" hidden>
+          {['endpoint', 'p256dh', 'auth'].map((name) => (
+            <input type="hidden" name={name} />
+          ))}
+          {signedInBy !== undefined && <input type="hidden" name="signIn" value={signedInBy} />}
+          <input type="hidden" name="language" value={visit.say.language} />
+          <div class="acts">
+            <button class="btn">{words.switchOn}</button>
+          </div>
+        </PostForm>
+      )}
       {others.length > 0 && (
         <ul class="devices">
           {others.map(({ subscription, signIn, at }) => {

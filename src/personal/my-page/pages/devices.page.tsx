@@ -29,8 +29,12 @@ export function SignedInDevicesSection({ visit, devices, isOnlyWayIn }: DevicesP
   );
   const here = devices.find(({ isThis }) => isThis);
   const others = devices.filter(({ isThis }) => !isThis);
-  const renderOther = ({ signIn, device, since }: ListedDevice) => (
-    <ListItem title={device ?? mine.browser} detail={mine.since({ when: visit.formatDayAndTime(since) })}>
+  const { phone } = visit.words;
+  const renderOther = ({ signIn, device, since, shared }: ListedDevice) => (
+    <ListItem
+      title={`${device ?? mine.browser}${shared ? ` · ${phone.shared}` : ''}`}
+      detail={mine.since({ when: visit.formatDayAndTime(since) })}
+    >
       <ActionButton
         action={`/my-page/devices/${signIn}/end`}
         variant="link"
@@ -64,6 +68,11 @@ export function SignedInDevicesSection({ visit, devices, isOnlyWayIn }: DevicesP
       <p class="apart">
         <a href="/my-page/next-device">{mine.nextDevice}</a>
       </p>
+      {here?.shared && (
+        <p>
+          <a href="/my-page/phone">{phone.settings.title}</a>
+        </p>
+      )}
       {isOnlyWayIn && here && (
         <details class="apart">
           <summary>{mine.leaveDevice}</summary>

@@ -11,9 +11,10 @@ import { StopRelinking } from '#community/people/relinking.commands.ts';
 import { delegationsView, protocolStatusView } from '#governance';
 import {
   Acting,
-  BrowserSessions,
+  callerOf,
   Command,
   Commands,
+  edgeRejections,
   ForIdentified,
   ForLinkedPersons,
   LogReader,
@@ -54,7 +55,6 @@ export class MyPages {
     private readonly forms: Forms,
     private readonly secrets: Secrets,
     private readonly standing: Standing,
-    private readonly browsers: BrowserSessions,
     private readonly site: PublicUrl,
     private readonly comingBack: SignInMailer,
     private readonly pages: Pages,
@@ -124,6 +124,7 @@ export class MyPages {
   @Page('my-page/next-device')
   async nextDevice(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
+    if (visit.phone && !visit.phone.hasPin) throw edgeRejections.PinRequired();
     const link = this.comingBack.createLink(visit.viewer.person);
     const url = shareableOriginOf(visit.origin, this.site) + this.comingBack.buildLinkPath(link);
     return this.pages.show(visit, {
@@ -131,6 +132,13 @@ export class MyPages {
       alone: true,
       main: SignInAnotherDevicePage({ visit, url, until: link.until }),
     });
+  }
+
+  /** A shared phone sends the PIN here. */
+  @Form('my-page/next-device', 'mine')
+  @ForLinkedPersons()
+  nextDeviceWithPin(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.nextDevice(visit);
   }
 
   @Page('my-page/acts')
@@ -189,7 +197,7 @@ export class MyPages {
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    const here = this.browsers.readVerifiedCookie(request)?.signIn;
+    const here = callerOf(request).signIn;
     for (const { signIn } of this.standing.devicesOf(acting.actor)) {
       if (signIn !== here)
         await this.commands.run(Object.assign(new SignOut(), { signIn }), {

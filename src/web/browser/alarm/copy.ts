@@ -1,9 +1,22 @@
 // Caches the alarm page for offline use. The page holds every site's plan, so one copy serves all labels.
 import { forgetCopiesExcept, cacheOfflinePage } from '../copy.ts';
 import { workerAddress } from '../worker-address.ts';
+import { isSharedPhone, REFRESH, sentBy } from '../phone/requests.ts';
+
+const registerWorker = () => navigator.serviceWorker.register(workerAddress('alarm'), { scope: '/alarm' });
+
+/** Locking deletes the reader's own copy. This one shows nothing personal, and stays. */
+async function refreshLockedCopy(): Promise<void> {
+  const answer = await fetch('/alarm', { headers: { ...REFRESH, ...sentBy('nobody') } });
+  const html = await answer.text();
+  if (!answer.ok || !html.includes('data-reader="nobody"')) return;
+  await cacheOfflinePage('locked-alarm', 'nobody', { html, headers: answer.headers });
+  await registerWorker();
+}
 
 async function refreshAlarmCopy(): Promise<void> {
-  const answer = await fetch('/alarm', { headers: { accept: 'text/html' } });
+  if (isSharedPhone()) await refreshLockedCopy();
+  const answer = await fetch('/alarm', { headers: REFRESH });
   const html = await answer.text();
   const reader = /data-reader="([^"]+)"/.exec(html)?.[1];
   if (!answer.ok || reader === undefined) return;
@@ -11,7 +24,7 @@ async function refreshAlarmCopy(): Promise<void> {
   // During a rebuild the page lacks its sites, and must not replace a copy that has them.
   if (reader === 'nobody' || /<div[^>]* data-incomplete/.test(html)) return;
   await cacheOfflinePage('alarm', reader, { html, headers: answer.headers });
-  await navigator.serviceWorker.register(workerAddress('alarm'), { scope: '/alarm' });
+  await registerWorker();
 }
 
 export async function cacheAlarmPage(): Promise<void> {

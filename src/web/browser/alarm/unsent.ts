@@ -1,6 +1,8 @@
 // Stores and delivers unsent alarms. Each alarm is stored first, then retried unchanged with the same idempotency key
 // until the server answers.
 import { timeLimit } from '../time-limit.ts';
+import { isSharedPhone, sentBy } from '../phone/requests.ts';
+import { tryStorage } from '../try-storage.ts';
 
 export interface UnsentAlarm {
   readonly key: string;
@@ -22,16 +24,6 @@ const MAX_AGE_MS = 12 * 3_600_000;
 /** HTTP statuses for which a retry would not help. */
 const FINAL_STATUSES = [400, 403, 404, 409, 422];
 
-/** A browser that refuses to store anything must still send the alarm. */
-function tryStorage<T>(work: (storage: Storage) => T): T | undefined {
-  try {
-    return work(localStorage);
-  } catch (error) {
-    console.info('Alarms are kept only while this page is open.', error);
-    return undefined;
-  }
-}
-
 export const storeAlarm = (alarm: UnsentAlarm): void =>
   tryStorage((storage) => storage.setItem(PREFIX + alarm.key, JSON.stringify(alarm)));
 
@@ -46,11 +38,12 @@ export function loadUnsentAlarms(reader: string | undefined): UnsentAlarm[] {
   );
   stored.filter(isStale).forEach(removeStoredAlarm);
   return stored
-    .filter((alarm) => alarm.reader === reader && !isStale(alarm))
+    .filter((alarm) => (alarm.reader === reader || isSharedPhone()) && !isStale(alarm))
     .sort((a, b) => a.body.tappedAt.localeCompare(b.body.tappedAt));
 }
 
 async function readDelivery(answer: Response): Promise<Delivery> {
+  if (answer.url.startsWith(`${location.origin}/phone/alarm?`)) return { state: 'sent', page: answer.url };
   // A Wi-Fi hotspot's sign-in page is not JSON, so the alarm is retried.
   const body: { readonly events?: readonly { data: { incident: string } }[] } | undefined = await answer
     .json()
@@ -63,14 +56,24 @@ async function readDelivery(answer: Response): Promise<Delivery> {
 }
 
 /** Only a request that gets no answer counts as waiting. A fault in this script rejects, because waiting will not mend it. */
-export async function deliverAlarm(alarm: UnsentAlarm): Promise<Delivery> {
-  const request = new Request('/incidents', {
+function postAlarm({ key, body }: UnsentAlarm, path: string, headers: Record<string, string>): Promise<Delivery> {
+  const request = new Request(path, {
     method: 'POST',
-    headers: { accept: 'application/json', 'content-type': 'application/json', 'idempotency-key': alarm.key },
-    body: JSON.stringify(alarm.body),
+    headers: { ...headers, 'content-type': 'application/json', 'idempotency-key': key },
+    body: JSON.stringify(body),
     signal: timeLimit(REQUEST_TIMEOUT_MS),
   });
-  const delivery = await fetch(request).then(readDelivery, (): Delivery => ({ state: 'waiting' }));
+  return fetch(request).then(readDelivery, (): Delivery => ({ state: 'waiting' }));
+}
+
+/** If its author is not using a shared phone, the alarm goes out as from the locked phone. */
+export async function deliverAlarm(alarm: UnsentAlarm): Promise<Delivery> {
+  const own =
+    alarm.reader === 'nobody'
+      ? undefined
+      : await postAlarm(alarm, '/incidents', { accept: 'application/json', ...sentBy(alarm.reader) });
+  const isLocked = !own || (own.state === 'signed-out' && isSharedPhone());
+  const delivery = isLocked ? await postAlarm(alarm, '/alarm', { accept: 'text/html', ...sentBy('nobody') }) : own;
   if (delivery.state === 'sent' || delivery.state === 'refused') removeStoredAlarm(alarm);
   return delivery;
 }

@@ -1,6 +1,7 @@
 // The yard app's HTTP requests. Each throws unless the server gives a definite answer.
 import { YARD_DATA, type Entry, type EntryResult, type Yard, type YardWords } from '#custody/intake/pages/screens';
 import { timeLimit } from '#web/browser/time-limit.ts';
+import { REFRESH, sentBy } from '#web/browser/phone/requests.ts';
 
 const TIMEOUT_MS = 20_000;
 const PHOTO_TIMEOUT_MS = 180_000;
@@ -15,7 +16,7 @@ export async function fetchYard(): Promise<{
   readonly html: string;
   readonly headers: Headers;
 }> {
-  const answer = await fetch('/yard', { headers: { accept: 'text/html' }, signal: timeLimit(TIMEOUT_MS) });
+  const answer = await fetch('/yard', { headers: REFRESH, signal: timeLimit(TIMEOUT_MS) });
   const html = await answer.text();
   // Check that the page is ours, and not a Wi-Fi hotspot's sign-in page.
   if (!answer.ok || !html.includes('data-position=')) throw new Error(`the yard did not answer: ${answer.status}`);
@@ -43,7 +44,12 @@ export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words:
   });
   const filed =
     photo &&
-    (await postOrStatus<{ hash: string }>('/evidence', { 'idempotency-key': `${key}-photo` }, photo, PHOTO_TIMEOUT_MS));
+    (await postOrStatus<{ hash: string }>(
+      '/evidence',
+      { 'idempotency-key': `${key}-photo`, ...sentBy(keeper) },
+      photo,
+      PHOTO_TIMEOUT_MS,
+    ));
   if (typeof filed === 'number') return toRefusedResult(filed, words.entries.badPhoto);
   const entry = {
     ...draft,
@@ -52,7 +58,12 @@ export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words:
     body: { ...draft.body, evidence: filed && [filed.hash] },
   };
   // This is a page route, not an API route, so the router only finds it if `accept` includes HTML.
-  const headers = { accept: 'application/json, text/html', 'content-type': 'application/json', 'idempotency-key': key };
+  const headers = {
+    accept: 'application/json, text/html',
+    'content-type': 'application/json',
+    'idempotency-key': key,
+    ...sentBy(keeper),
+  };
   const outcome = await postOrStatus<EntryResult>('/yard/entries', headers, JSON.stringify(entry), TIMEOUT_MS);
   return typeof outcome === 'number' ? toRefusedResult(outcome, words.entries.unreadable) : outcome;
 }

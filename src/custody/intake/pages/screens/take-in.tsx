@@ -196,7 +196,7 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
       </>
     );
   return (
-    <form method="post" action="/intakes" onSubmit={form.submit}>
+    <form method="post" action="/intakes" autocomplete="off" onSubmit={form.submit}>
       {heading}
       {children}
       <AmountInput form={form} label={isWeighed ? say.words.scale : say.words.howMuch}>

@@ -28,6 +28,7 @@ import { ObjectionsPage } from './objections.page.tsx';
 import { requiresRollInspection, loadOpenRoll } from './open-roll.ts';
 import { ProvisionalPage } from './provisional.page.tsx';
 import { loadOwnProvisionalClaim } from './provisional.ts';
+import { nextVoterPath } from '#community/phones/pages/paths.ts';
 
 class FilledProvisionalBallot extends FilledBallot {
   @Optional()
@@ -76,6 +77,6 @@ export class RollPages {
     // Keep the choice, so that a refused form shows the same options ticked or ranked.
     if (choice) applyFormToRequest(request, [...submittedFieldsOf(request), ['choice', choice]]);
     const command = await toValidatedCommand(CastProvisionalBallot, { proposal, choice, grounds });
-    return this.forms.carryOut(command, acting, `/proposals/${proposal}`);
+    return this.forms.carryOut(command, acting, acting.phone ? nextVoterPath(proposal) : `/proposals/${proposal}`);
   }
 }

@@ -1,0 +1,27 @@
+import { Global, Module } from '@nestjs/common';
+import { featureModule, PhoneAccess } from '#http';
+import { provideTasks } from '#web/provide-tasks.ts';
+import { phonesRegistry } from './index.ts';
+import { BrowserSignIns } from './pages/browser-sign-ins.ts';
+import { PhonePages } from './pages/phone.controller.ts';
+import { PhoneSettingsPages } from './pages/settings.controller.ts';
+import { wrongPinTasks } from './pages/tasks.ts';
+import { SharedPhoneAccess } from './phone-access.service.ts';
+import * as handlers from './phones.handlers.ts';
+import { Phones } from './phones.service.ts';
+
+@Global()
+@Module(
+  featureModule({
+    registry: phonesRegistry,
+    handlers: [handlers],
+    pages: [PhonePages, PhoneSettingsPages],
+    providers: [
+      Phones,
+      BrowserSignIns,
+      { provide: PhoneAccess, useClass: SharedPhoneAccess },
+      provideTasks(wrongPinTasks),
+    ],
+  }),
+)
+export class PhonesModule {}

@@ -1,0 +1,78 @@
+// Texts for a phone that several people share.
+import { message, pair } from '#messages';
+import { phonesEvents } from './event.texts.ts';
+
+export const phone = {
+  who: 'Who is using this phone?',
+  lock: 'Lock',
+  locked: 'This phone is locked',
+  unlock: 'Unlock',
+  needsConnection: 'Unlocking needs a connection. Entries that are not sent yet wait for the person who made them.',
+  notSent: 'The phone was locked, so your form was not sent. Unlock it and try again.',
+  shared: 'Shared phone',
+  names: {
+    voted: 'Your ballot is cast. Pass the phone on.',
+    owner: 'Owner',
+    active: 'Using it now',
+    unconfirmed: message<{ number: string }>('New sign-in, still waiting. Number: {number}'),
+    missing: 'Is your name missing?',
+    howToAdd:
+      'Ask a steward to sign you in on this phone. If you have an invitation or a sign-in link, open it on this phone.',
+  },
+  pin: {
+    title: pair<{ name: string }>('{name},', 'enter your PIN.'),
+    label: 'Your PIN',
+    again: 'This step needs your PIN, even while the phone is unlocked.',
+    kept: 'The phone was locked, so your form has not been sent yet. What you typed is kept, and is sent with your PIN.',
+    ballotLost: 'The phone was locked, so this choice was not recorded. Unlock it and choose again.',
+    sent: 'This form was already sent, and the phone is locked. What you sent first is saved.',
+    alone: 'Nobody else uses this phone. After this, you stay signed in without a PIN.',
+    wrong: message<{ count: number }>(
+      '{count, plural, =1 {A wrong PIN was entered.} other {A wrong PIN was entered # times in a row.}}',
+    ),
+    wait: message<{ minutes: number }>(
+      'You can try again in {minutes, plural, =1 {a minute} other {# minutes}}. Everybody else can still use the phone.',
+    ),
+    proceed: 'Continue',
+    another: 'I am somebody else',
+    forgotten: 'Forgotten your PIN?',
+    recover:
+      'Nobody can read or reset it. If you can sign in on another device or by email, open a sign-in link on this phone and choose a new PIN. Otherwise ask a steward to let you back in, as if you had lost your phone.',
+  },
+  newPin: {
+    title: pair<{ name: string }>('{name},', 'choose your PIN.'),
+    how: 'With it, you can vote and take part on this phone under your own name.',
+    label: 'Choose a PIN',
+    hint: '4 to 8 digits. You need it each time you use this phone. Do not let anybody see it.',
+    again: 'The same PIN again',
+  },
+  sharing: {
+    here: 'They are here with me',
+    share: 'Share this phone',
+    first: message<{ name: string }>(
+      '{name}, first choose your own PIN, so that nobody else can act as you. Then hand the phone over, and they choose theirs.',
+    ),
+    owner: 'This is my own phone',
+    handOver: 'Lock and hand it over',
+    handBack: 'Hand the phone back',
+    nextFounder: message<{ name: string }>('Is the next founder here too? Then {name} adds them in the same way.'),
+  },
+  settings: {
+    title: 'Your PIN and this phone',
+    change: 'Change your PIN',
+    current: 'Your current PIN',
+    changed: 'Your PIN has been changed.',
+    owner: 'Whose phone is it?',
+    ownerHint: 'It locks after ten minutes without use, except for its owner. Only the owner gets alerts on it.',
+    ownedBy: message<{ name: string }>('It belongs to {name}.'),
+    giveUp: 'It is not my own phone',
+  },
+  wrongPins: {
+    title: message<{ name: string; count: number; when: string }>(
+      'A wrong PIN was entered {count} times for {name} on a shared phone, {when}',
+    ),
+    own: 'See your devices',
+    other: 'See their page',
+  },
+  ...phonesEvents,
+};

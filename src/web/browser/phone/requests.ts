@@ -1,0 +1,12 @@
+// What scripts tell the server, so that it can keep the people on a shared phone apart.
+
+export const isSharedPhone = (): boolean => 'shared' in document.body.dataset;
+
+/** The server refuses the request if somebody else is using the browser by now. */
+export const sentBy = (person: string) => ({ 'biolithic-sent-by': person });
+
+/** The headers for fetching a page in the background, which must not keep a shared phone unlocked. */
+export const REFRESH = { accept: 'text/html', 'cache-control': 'no-cache' };
+
+/** The key in local storage whose change tells other tabs to check who is using the phone. */
+export const READER_KEY = 'phone-reader';
