@@ -98,6 +98,7 @@ export const standing = {
     renew: 'Make a new link',
     unconfirmed: {
       title: message<{ name: string }>('{name} is waiting for a second person to let them back in'),
+      firstTitle: message<{ name: string }>('{name} is waiting for a second steward to confirm their sign-in'),
       act: 'See who can',
     },
     /** Who has to confirm, and what to do if they cannot. */
@@ -149,7 +150,7 @@ export const standing = {
       subject: message<{ name: string }>('Come back to {name}'),
       how: 'Make sure that it is really them. Let them scan this with their new device, or send the link.',
       next: 'What happens next',
-      opens: ['They open the link', 'Their new device then shows a number.'] satisfies [string, string],
+      opens: ['They open the link', 'On this phone or on another. It then shows a number.'] satisfies [string, string],
       recognises: pair<{ isAnyMember: boolean }>(
         'Another {isAnyMember, select, true {member} other {steward}} recognises them',
         'By meeting or calling them, and comparing that number.',

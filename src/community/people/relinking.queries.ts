@@ -144,19 +144,19 @@ export function listLostDeviceRelinkings(
 }
 
 /**
- * Lists the imported members who have entered the code from their letter, and are waiting for a steward to confirm
+ * Lists the members who have used a letter or a link for their first sign-in, and are waiting for a steward to confirm
  * their identity.
  */
-export function listAnsweredLetters(
-  { relinking }: CommunityTables,
+export function listClaimedFirstSignIns(
+  tables: CommunityTables,
   { person, roles }: Somebody,
   now: Instant,
   limit: number,
 ): readonly RelinkingShown[] {
   if (!roles.includes('steward')) return [];
-  const awaitsConfirmation = ({ key, letter, identity, expiresAt, claimedBy }: RelinkingRow): boolean =>
-    letter !== null && identity === null && expiresAt > now && key !== person && claimedBy.length > 0;
-  return takeMatching(relinking.scan(), limit, awaitsConfirmation).map(toRelinkingShown);
+  const awaitsConfirmation = ({ key, identity, expiresAt, claimedBy }: RelinkingRow): boolean =>
+    identity === null && expiresAt > now && key !== person && claimedBy.length > 0 && awaitsFirstIdentity(tables, key);
+  return takeMatching(tables.relinking.scan(), limit, awaitsConfirmation).map(toRelinkingShown);
 }
 
 /** Stewards and guardians see all relinkings in progress. Anyone else sees only their own. */

@@ -16,7 +16,7 @@ export const phoneRejections = defineRejections({
   PinNotChecked: [409, 'this PIN was not checked', 'It was sent twice, or too soon after a wrong one. Enter it again.'],
 });
 
-export interface PhoneContext {
+interface PhoneContext {
   readonly sharers: readonly Sharer[];
   /** For `SharePhone`, the sign-in to add. */
   readonly added: WorkingSignIn | undefined;

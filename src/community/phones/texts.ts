@@ -14,7 +14,7 @@ export const phone = {
     voted: 'Your ballot is cast. Pass the phone on.',
     owner: 'Owner',
     active: 'Using it now',
-    unconfirmed: message<{ number: string }>('New sign-in, still waiting. Number: {number}'),
+    unconfirmed: message<{ number: string }>('Waiting, with the number {number}'),
     missing: 'Is your name missing?',
     howToAdd:
       'Ask a steward to sign you in on this phone. If you have an invitation or a sign-in link, open it on this phone.',
@@ -43,7 +43,7 @@ export const phone = {
     title: pair<{ name: string }>('{name},', 'choose your PIN.'),
     how: 'With it, you can vote and take part on this phone under your own name.',
     label: 'Choose a PIN',
-    hint: '4 to 8 digits. You need it each time you use this phone. Do not let anybody see it.',
+    hint: '4 to 8 digits. Remember it, and keep it to yourself.',
     again: 'The same PIN again',
   },
   sharing: {

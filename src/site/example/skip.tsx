@@ -2,13 +2,17 @@
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
+import { AuthorField } from '#web/kit/author.tsx';
 
 export function SkipButton({ visit: { words, params } }: { readonly visit: Visit }) {
   const about = params['proposal'] ?? params['session'] ?? params['import'];
   return (
-    <button class="later" formaction="/example/skip" name="about" value={about} title={words.example.skipHint}>
-      {words.example.skip}
-    </button>
+    <>
+      <AuthorField />
+      <button class="later" formaction="/example/skip" name="about" value={about} title={words.example.skipHint}>
+        {words.example.skip}
+      </button>
+    </>
   );
 }
 

@@ -76,3 +76,9 @@ export function WithoutSignIn({ visit, need, open = false }: NoteProps) {
     </details>
   );
 }
+
+/** The same as a link, for the yard's screens, which the browser renders. */
+export function linkToSignIns(visit: Visit) {
+  const href = visit.actsAs('steward') ? '/register/sign-ins' : '/members';
+  return hasAnyToShow(visit) ? { text: visit.words.people.withoutSignIn.notListed, href } : undefined;
+}

@@ -117,7 +117,8 @@ export class RelinkingPages {
     );
     const confirmed = findJustConfirmedMember(visit);
     if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
-      const main = ConfirmIdentitiesPage({ visit, seen: answers, lost: rows.length, confirmed });
+      const lost = rows.filter(({ person }) => !told.some((one) => one.person === person)).length;
+      const main = ConfirmIdentitiesPage({ visit, seen: answers, lost, confirmed });
       return this.pages.show(visit, { title: words.register.recognise.title, main });
     }
     return this.pages.show(visit, {

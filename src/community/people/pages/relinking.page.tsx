@@ -154,7 +154,7 @@ export const StartRelinkingPage = ({ visit, person }: PersonProps) => (
   <div class="slim">
     <RelinkingHeadline visit={visit} person={person} offersLink />
     <HereWithMe visit={visit} action={`/persons/${person}/relinking/here`} />
-    <ActionButton action={`/persons/${person}/relinking`} class="hand-over" wide>
+    <ActionButton action={`/persons/${person}/relinking`} class="hand-over" variant="secondary" wide>
       {visit.words.standing.relinking.link.make}
     </ActionButton>
     <NextSteps visit={visit} person={person} done={-1} />
@@ -213,7 +213,7 @@ function PendingClaimNotice({ visit, claimed }: { readonly visit: Visit; readonl
       ) : (
         <p class="big">{words.come}</p>
       )}
-      <HandBack visit={visit} />
+      <HandBack visit={visit} to={awaitsFirstIdentity(visit.people, claimed.person) ? '/register/sign-ins' : '/'} />
     </div>
   );
 }

@@ -173,7 +173,7 @@ export function SignInByLinkPage({ visit, link, isByAccount }: LinkProps) {
             <Field visit={visit} name="code" label={signIn.code} hint={signIn.codeHint} autocomplete="off" required />
             {visit.phone && <NewPinFields visit={visit} />}
             <div class="acts">
-              <button class="btn wide">{visit.words.frame.signIn}</button>
+              <button class={isForAnother ? 'btn line wide' : 'btn wide'}>{visit.words.frame.signIn}</button>
             </div>
           </PostForm>
         </>

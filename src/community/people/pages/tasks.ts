@@ -1,5 +1,5 @@
 // Builds the reader's to-do items for the founding, for memberships and for parties.
-import { listLostDeviceRelinkings } from '#community';
+import { awaitsFirstIdentity, listLostDeviceRelinkings } from '#community';
 import type { Waiting } from '#personal/my-page';
 import type { Task } from '#web/task.ts';
 import { createTaskListMapper } from '#web/provide-tasks.ts';
@@ -37,7 +37,7 @@ function unconfirmedRelinkingTasks(visit: Visit): Task[] {
       kind: 'unconfirmed-relinkings',
       urgency: 'normal',
       href: '/relinkings',
-      title: unconfirmed.title({ name: visit.name(person) }),
+      title: unconfirmed[awaitsFirstIdentity(people, person) ? 'firstTitle' : 'title']({ name: visit.name(person) }),
       action: unconfirmed.act,
     }));
 }

@@ -40,7 +40,11 @@ export function describeNamesPage(visit: Visit, { users, active }: SharedPhone, 
           ) : (
             <button name="to" value={`/phone/people/${person}${returnToQuery(to)}`}>
               <b>{name}</b>{' '}
-              <small>{claims ? words.unconfirmed({ number: deviceNumberOf(person) }) : isOwner && words.owner}</small>
+              <small>
+                {claims
+                  ? words.unconfirmed({ number: deviceNumberOf(person).replace(' ', '\u00a0') })
+                  : isOwner && words.owner}
+              </small>
             </button>
           ),
         )}

@@ -1,4 +1,4 @@
-// The page on which a steward confirms the identity of people who have entered the code from their letter.
+// The page on which a steward confirms the identity of people who have claimed their first sign-in.
 import type { RelinkingShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -6,6 +6,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import type { Recognising } from './recognising.ts';
+import { WhoConfirms } from '../../people/pages/confirmers.page.tsx';
 
 /** One person to confirm. If several devices claim to be this person, each is shown with its own number and button. */
 function ClaimantItem({ visit, of: { person, claimedBy } }: { readonly visit: Visit; readonly of: RelinkingShown }) {
@@ -58,7 +59,7 @@ export function ConfirmIdentitiesPage({ visit, seen: { waiting, own }, lost, con
           ))}
         </ul>
       )}
-      {own.length > 0 && (
+      {own[0] && (
         <section>
           <p>{recognise.own}</p>
           <ul class="names">
@@ -66,6 +67,7 @@ export function ConfirmIdentitiesPage({ visit, seen: { waiting, own }, lost, con
               <li>{visit.name(person)}</li>
             ))}
           </ul>
+          <WhoConfirms visit={visit} of={own[0]} />
         </section>
       )}
       {lost > 0 && (

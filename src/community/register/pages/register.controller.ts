@@ -86,7 +86,8 @@ export class RegisterPages {
   @Page('sign-ins')
   async signIns(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    assertSteward(visit.viewer);
+    // A shared phone comes back here, whoever unlocks it.
+    if (!visit.viewer.roles.includes('steward')) return new SeeOther('/');
     return this.pages.show(visit, { title: visit.words.people.withoutSignIn.title, main: SignInsPage({ visit }) });
   }
 

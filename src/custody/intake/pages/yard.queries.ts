@@ -34,6 +34,7 @@ import {
   type YardOffer,
   type YardRequest,
 } from './screens/index.ts';
+import { linkToSignIns } from '#web/kit/without-sign-in.tsx';
 
 /** The limits on lots, offers and requests apply to each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
@@ -215,6 +216,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     materials: listYardMaterials(visit, tables, yard, lots),
     custodians: viewer.roles.includes('keeper') ? owners : owners.filter(({ id }) => actsFor.includes(id)),
     recipients: [...groups, ...unregistered],
+    notListed: linkToSignIns(visit),
     outsiders: [...parties.filter(({ kind }) => kind === 'external').map(({ key }) => key), ...shared],
     withoutAccount: [...parties.map(({ key }) => key), ...shared].filter((id) => isRecordedOnBehalf(visit, id)),
     mayAdd: mayManageYard(visit),

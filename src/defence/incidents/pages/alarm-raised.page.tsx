@@ -46,8 +46,9 @@ export function SentFromLockedPhonePage({
   const { alarm: words, kinds } = visit.words.incidents;
   return (
     <div class="alarm night">
+      <p class="where">{kinds[kind]}</p>
       <h1>
-        <b>{words.recorded}:</b> {kinds[kind]}
+        <b>{words.recorded}</b>
       </h1>
       {kind === 'hurt' && <EmergencyCallButton visit={visit} number={number} />}
       <SafetyAdvice visit={visit} kind={kind} number={number} />

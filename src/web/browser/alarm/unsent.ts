@@ -68,10 +68,8 @@ function postAlarm({ key, body }: UnsentAlarm, path: string, headers: Record<str
 
 /** If its author is not using a shared phone, the alarm goes out as from the locked phone. */
 export async function deliverAlarm(alarm: UnsentAlarm): Promise<Delivery> {
-  const own =
-    alarm.reader === 'nobody'
-      ? undefined
-      : await postAlarm(alarm, '/incidents', { accept: 'application/json', ...sentBy(alarm.reader) });
+  const isOwn = alarm.reader !== 'nobody' && alarm.reader === document.body.dataset['reader'];
+  const own = isOwn && (await postAlarm(alarm, '/incidents', { accept: 'application/json', ...sentBy(alarm.reader) }));
   const isLocked = !own || (own.state === 'signed-out' && isSharedPhone());
   const delivery = isLocked ? await postAlarm(alarm, '/alarm', { accept: 'text/html', ...sentBy('nobody') }) : own;
   if (delivery.state === 'sent' || delivery.state === 'refused') removeStoredAlarm(alarm);

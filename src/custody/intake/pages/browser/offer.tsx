@@ -111,6 +111,11 @@ export function OfferForm({
         ))}
         {yard.mayAdd && <option value={NEW_NAME_OPTION}>{words.newParty}</option>}
       </SelectInput>
+      {to === '' && yard.notListed && (
+        <p class="hint">
+          <a href={yard.notListed.href}>{yard.notListed.text}</a>
+        </p>
+      )}
       {to === NEW_NAME_OPTION && <TextInput form={form} name="newParty" label={words.partyName} />}
       {!isOffline && !id.startsWith(TEMPORARY_LOT_PREFIX) && (
         <ForeseenRefusal

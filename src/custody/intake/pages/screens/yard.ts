@@ -77,6 +77,8 @@ export interface Yard {
     readonly isMembers?: true;
     readonly recipients: readonly Named[];
   }[];
+  /** Says why some members are not among the recipients, and where to read more. */
+  readonly notListed?: { readonly text: string; readonly href: string } | undefined;
   /** The recipients that are outside parties, not counting carriers. */
   readonly outsiders: readonly string[];
   /** The recipients whose handovers this keeper records, because they have no account. */
