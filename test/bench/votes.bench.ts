@@ -1,12 +1,33 @@
 // Durable votes over HTTP by the product as shipped, against a bare route with the same guard and body class that does nothing;
 // and on a store with a million events against an almost empty one.
-import { compared, interleaved, median, quantile, stated, type Bench } from './harness.ts';
+import { compared, interleaved, median, quantile, stated, type Bench, type Emit } from './harness.ts';
 import { copyOf, cpuSecondsOf, load, startBare, startProduct, Voters, type Running } from './product.ts';
 import { prepareStore, TOWN } from './stores.ts';
 
+/** The other build must know this one's event format. */
+async function compareWithBaseline(root: string, rounds: number, votes: number, emit: Emit): Promise<void> {
+  const store = await prepareStore('town', 0);
+  const start = async (data: string, options = {}) => {
+    const [server, voters] = [await startProduct(data, options), await Voters.of(data, TOWN.members)];
+    const play = async () => {
+      const { requests, seconds } = await load(server.port, voters.next(votes), 200);
+      return requests / seconds;
+    };
+    await play();
+    return { server, play };
+  };
+  const [theirs, ours] = [await start(copyOf(store), { root }), await start(store)];
+  const rates = await interleaved(rounds, { ours: ours.play, theirs: theirs.play });
+  emit(
+    compared({ name: 'votes/rate-against-baseline', unit: 'requests/s', ...rates, against: 'the baseline build' }),
+    'Durable votes, against the baseline',
+  );
+  for (const { server } of [ours, theirs]) await server.stop();
+}
+
 export const bench: Bench = {
   name: 'votes',
-  async run({ quick, keep }, emit) {
+  async run({ quick, keep, baseline }, emit) {
     const rounds = quick ? 3 : 11;
     const votes = quick ? 2_000 : 6_000;
     const small = await prepareStore('town', 0);
@@ -76,5 +97,6 @@ export const bench: Bench = {
     );
     emit(compared({ name: 'votes/cpu-1M', unit: 'µs CPU/request', ours: cpu.large, theirs: cpu.ours, against }));
     for (const server of Object.values(servers)) await server.stop();
+    if (baseline !== undefined) await compareWithBaseline(baseline, rounds, votes, emit);
   },
 };

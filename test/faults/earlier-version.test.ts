@@ -13,6 +13,8 @@
 // `edited-minutes.json.br` has minutes that 1.0.0 wrote and approved while their agenda and a proposal were edited.
 // `event-format-3.json.br` has the first freed ration, and the first election that replaced a board with a seat left empty.
 // `objected-minutes.json.br` has the first items with ids, secretary, apology, corrected attendance and objection.
+// `signed-in.json.br` has a browser's sign-in from 1.0.0, with its cookie.
+// `shared-phone.json.br` has the first shared phone with its cookie, alarm from a locked phone, and list of names.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -31,6 +33,7 @@ import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { done } from '../support/requests.ts';
+import { newPin, SharedBrowser } from '../support/shared-phone.ts';
 
 const filesOf = (sample: string) =>
   JSON.parse(brotliDecompressSync(readFileSync(new URL(sample, import.meta.url))).toString()) as Readonly<
@@ -383,4 +386,26 @@ test('minutes with a secretary, an apology and an objection read as before', asy
   expect(await text(`/sessions/${round!.key}/minutes`)).toMatch(
     /taken by Iva.*present: Iva, Zara.*apologies: Oren.*Cash report.*200 euros are missing.*We said twice.*Approved at/s,
   );
+});
+
+const browserOfSample = (sample: string) => SharedBrowser.with(service!.url, filesOf(sample)['cookie.txt']!);
+
+test('a browser that 1.0 signed in reads and acts without a PIN, and can be shared', async () => {
+  await (await openedAsFounder('signed-in.json.br')).rows('/members');
+  const browser = browserOfSample('signed-in.json.br');
+  expect((await browser.send('/my-page/tokens')).text).toContain('Here is your token');
+  await browser.send('/phone/sharing', newPin('1111'));
+  expect((await browser.open('/phone')).text).toContain('Who is using this phone? Zara');
+});
+
+test('a shared phone keeps its PINs, its wait and its alarm', async () => {
+  const { rows, read } = await openedAsFounder('shared-phone.json.br');
+  await rows('/members');
+  const phone = browserOfSample('shared-phone.json.br');
+  const [iva, oren, zara] = (await phone.open('/phone')).html.match(/(?<=\/phone\/people\/)[\w-]+/g) ?? [];
+  expect((await phone.open(`/phone/people/${iva}`)).text).toContain('5 times in a row');
+  await phone.unlock(oren!, '2222');
+  expect(await phone.reader()).toBe(oren);
+  const [incident] = await rows('/incidents');
+  expect(await read(`/incidents/${incident!.key}`)).toMatchObject({ alarms: [{ lockedPhoneOf: zara }] });
 });

@@ -207,7 +207,7 @@ test('without paper votes, neither the letters nor their page promise any', asyn
 
 test('the invitation says what two people who share a phone should do', async () => {
   const { location } = await zara.send('/invitations');
-  expect((await zara.open(location ?? '')).text).toContain('Invite one of them, and add the other by name.');
+  expect((await zara.open(location ?? '')).text).toContain('They are here with me');
 });
 
 test('a sign-in leaves her ballot to the stewards in the vote under way, and to her in the next', async () => {
