@@ -52,16 +52,19 @@ inBrowser('a shared phone', (browser) => {
     return page;
   }
 
-  test('begins with a link in a signed-in browser, whose other tab then shows nothing of its owner', async () => {
+  test('begins with a link in a signed-in browser, whose other tabs then show nothing of its owner', async () => {
     const page = await signIn(await browser.page(PHONE), town.service, town.lee.id);
     const tab = await page.context().newPage();
     await tab.goto(`${town.url}/my-page`);
+    const yard = await page.context().newPage();
+    await yard.goto(`${town.url}/yard/take-in`);
     await page.goto(signInUrl(town.service, town.mara.id));
     await inspect(page, 'link');
     await page.getByText('Share this phone').click();
     await choosePin(page, '1111');
     await submit(page, 'Lock and hand it over');
     await seesNames(tab);
+    await seesNames(yard);
     await choosePin(page, '3333');
     await submit(page, 'Sign in');
     await page.goto(`${town.url}/my-page/phone`);
@@ -102,6 +105,17 @@ inBrowser('a shared phone', (browser) => {
     await lock(tab);
     await unlock(tab, 'Kim', '2222');
     expect(await tab.getByLabel('Title').inputValue()).toBe('Lee takes too long over lunch');
+  });
+
+  test('clears a second tab that cannot reach the server when somebody else takes over', async () => {
+    const page = await openAsKim(await browser.page(PHONE), '/phone');
+    await page.waitForFunction(() => localStorage.length > 0);
+    const tab = await page.context().newPage();
+    await tab.route('**/phone/reader', (route) => route.abort());
+    await tab.goto(`${network.url}/my-page`);
+    await unlock(page, 'Lee', '1111');
+    await sees(tab, 'This phone is locked');
+    expect(await tab.locator('body').innerText()).not.toContain('Kim');
   });
 
   test('leaves the screen after ten minutes, although the page keeps refreshing itself', async () => {

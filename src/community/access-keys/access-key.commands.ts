@@ -2,7 +2,7 @@ import { IsIn, IsISO8601, IsUUID } from 'class-validator';
 import { ACCESS_KEY_KINDS, type AccessKeyKind, type Day } from '#kernel';
 import { Doc, IsText, NeedsPin } from '#validation';
 
-@NeedsPin()
+@NeedsPin('access')
 export class CreateAccessKey {
   @Doc('`screen` for a link that opens the wall, or `read` for a bearer key that reads the figures.')
   @IsIn(ACCESS_KEY_KINDS)

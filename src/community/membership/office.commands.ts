@@ -21,7 +21,7 @@ export class EndRole extends OfRole {
 }
 
 /** The holder resigns from a role. */
-@NeedsPin()
+@NeedsPin('resign')
 export class LayDownRole {
   @Doc('The role to resign from.')
   @IsIn(OFFICES)

@@ -46,7 +46,7 @@ export class RefuseApplication extends OnMember {
 /** Reapplies after a refusal, a resignation or an expulsion. No invitation is needed. */
 export class ApplyAnew {}
 
-@NeedsPin()
+@NeedsPin('resign')
 export class LeaveCommunity {}
 
 /** The sender appeals against their own suspension, or against the refusal of their application. */

@@ -5,7 +5,7 @@ import { Personal } from '#runtime';
 import { Doc, NeedsPin, Optional, WithoutSpaces } from '#validation';
 import { OPTIONAL_NOTICES, type OptionalNotice } from './contact.ts';
 
-@NeedsPin()
+@NeedsPin('access')
 export class EnterContact {
   @Doc('Your email address. It is stored encrypted, and a confirmation code is sent to it.')
   @IsEmail()

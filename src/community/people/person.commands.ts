@@ -12,7 +12,7 @@ export class LinkPerson {
   readonly invitation?: string;
 }
 
-@NeedsPin()
+@NeedsPin('access')
 export class MintToken {
   @Doc('Id of the person the token is for. Default: you.')
   @Optional()

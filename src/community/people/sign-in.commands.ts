@@ -36,7 +36,7 @@ export class RenewSignIn {
 }
 
 /** Signs out one of the sender's own browsers. */
-@NeedsPin()
+@NeedsPin('signOut')
 export class SignOut {
   @IsUUID()
   readonly signIn!: string;

@@ -24,7 +24,7 @@ import type { Somebody } from '../directory/viewer.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
-const device = objectOf<Omit<Device, 'identity' | 'renewedAt' | 'shared'>, 'device'>(
+const deviceSchema = objectOf<Pick<Device, 'signIn' | 'since' | 'expiresAt' | 'device'>, 'device'>(
   {
     signIn: { type: 'string', format: 'uuid' },
     since: instant('When the browser signed in.'),
@@ -64,11 +64,11 @@ export class SignInController {
   @Get()
   @ForLinkedPersons()
   @Describes('List the browsers you are signed in on')
-  @Answers('SignedInDevice', device, 'list')
+  @Answers('SignedInDevice', deviceSchema, 'list')
   list(@Viewing() { person }: Somebody) {
     return this.standing
       .devicesOf(person)
-      .map(({ identity: _identity, renewedAt: _renewedAt, shared: _shared, ...shown }) => shown);
+      .map(({ signIn, since, expiresAt, device }) => ({ signIn, since, expiresAt, device }));
   }
 
   @Delete(':signIn')

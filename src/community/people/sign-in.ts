@@ -109,6 +109,8 @@ export interface Device {
   readonly device?: string;
   /** Set while the sign-in is behind a PIN on a shared phone. */
   readonly shared?: { readonly phone: string; readonly isOwner: boolean } | undefined;
+  /** The log position at which it last became a plain sign-in again. */
+  readonly sharingEndedAt?: number;
 }
 
 export interface SignIns {
@@ -135,7 +137,8 @@ function evolve(state: SignIns, event: Recorded<SignInEvent | SharingEvent>): Si
     const { signIn, phone, isOwner } = event.data;
     return changeDevice(state, signIn, { shared: { phone, isOwner } });
   }
-  if (event.type === 'PhoneSharingEnded') return changeDevice(state, event.data.signIn, { shared: undefined });
+  if (event.type === 'PhoneSharingEnded')
+    return changeDevice(state, event.data.signIn, { shared: undefined, sharingEndedAt: event.position });
   if (event.type === 'SignedOut')
     return { ...state, devices: state.devices.filter(({ signIn }) => signIn !== event.data.signIn) };
   if (event.type === 'SignInRenewed') {

@@ -6,6 +6,7 @@ import {
   authorOf,
   BrowserSessions,
   edgeRejections,
+  phoneOf,
   pinFieldOf,
   Renewals,
   ServiceClock,
@@ -58,12 +59,19 @@ export class SharedPhoneAccess implements PhoneAccess {
     const [{ phone }, { request, reply }] = [cookie, exchange];
     const author = this.phones.sharersOf(phone).findLast(({ person }) => person === authorOf(request));
     if (!author) throw edgeRejections.FormOfAnotherPerson();
-    const outcome = await this.phones.enterPin(phone, author.signIn, pin, Number(pinFieldOf(request, 'pin-round')));
+    // A PIN that only unlocks is no consent to whatever form was waiting.
+    const wasActive = phoneOf(request)?.active?.signIn === author.signIn;
+    const round = Number(pinFieldOf(request, 'pin-round'));
+    if (!Number.isSafeInteger(round)) throw edgeRejections.PinRequired();
+    const outcome = await this.phones.enterPin(phone, author.signIn, pin, round);
     if (outcome?.type === 'PhoneUnlocked')
-      return this.admit({ phone, unlock: outcome.data.unlock, usedAt: this.clock.now() }, exchange, true);
-    // The refusal's page needs the new count of tries.
-    await this.admit(cookie, exchange, false);
-    if (outcome?.type !== 'PhoneSharingEnded') throw outcome ? edgeRejections.WrongPin() : edgeRejections.PinRequired();
+      return this.admit({ phone, unlock: outcome.data.unlock, usedAt: this.clock.now() }, exchange, wasActive);
+    if (outcome?.type !== 'PhoneSharingEnded') {
+      // The refusal's page needs the new count of tries.
+      await this.admit(cookie, exchange, false);
+      throw outcome ? edgeRejections.WrongPin() : edgeRejections.PinRequired();
+    }
+    setPhone(request, undefined);
     const browser = { person: author.signedInAs, signIn: author.signIn };
     void reply?.header('set-cookie', this.browsers.signInCookieHeader(request, browser));
     return this.browsers.identityOf(browser);

@@ -24,12 +24,12 @@ export class LockPhone {
   readonly unlock!: string;
 }
 
-@NeedsPin()
+@NeedsPin('settings')
 export class ChangePin extends OnSignIn {
   readonly pinHash!: string;
 }
 
-@NeedsPin()
+@NeedsPin('settings')
 export class ChangePhoneOwner extends OnSignIn {
   readonly isOwner!: boolean;
 }

@@ -54,7 +54,7 @@ export const phoneDecider = decider<PhoneEvent, Phone>()({
       if (sharers.length >= MAX_SHARERS) return refuse(phoneRejections.PhoneFull());
       const data = { phone, person: added.person, signIn, signedInAs };
       const shared: PhoneEvent = { type: 'PhoneShared', data: { ...data, pinHash, isOwner } };
-      if (sharers.length === 0) return accept(shared);
+      if (sharers.every((one) => one.signIn === signIn)) return accept(shared);
       return accept<PhoneEvent>(shared, { type: 'PhoneUnlocked', data: { ...data, unlock: newId() } });
     },
 

@@ -5,7 +5,7 @@ import type { LoadNow } from '../directory/viewer.ts';
 import { signInDecider, signInStream, type Device } from '../people/sign-in.ts';
 import type { OnPhone, PhoneEvent } from './phone.events.ts';
 
-interface Pin extends Pick<OnPhone, 'signIn' | 'signedInAs'> {
+interface Pin extends Omit<OnPhone, 'person'> {
   readonly pinHash: string;
   readonly wrongPins: number;
   readonly waitsUntil?: Instant | undefined;
@@ -25,8 +25,9 @@ function evolve(state: Phone, event: Recorded<PhoneEvent>): Phone {
     state.pins.map((pin) => (pin.signIn === event.data.signIn ? { ...pin, ...change, pinRound } : pin));
   switch (event.type) {
     case 'PhoneShared': {
-      const { signIn, signedInAs, pinHash } = event.data;
-      return { pins: [...state.pins, { signIn, signedInAs, pinHash, wrongPins: 0, pinRound }] };
+      const { phone, signIn, signedInAs, pinHash } = event.data;
+      const others = state.pins.filter((pin) => pin.signIn !== signIn);
+      return { pins: [...others, { phone, signIn, signedInAs, pinHash, wrongPins: 0, pinRound }] };
     }
     case 'PhoneUnlocked': {
       const { signIn, unlock } = event.data;
@@ -41,7 +42,8 @@ function evolve(state: Phone, event: Recorded<PhoneEvent>): Phone {
     case 'PhoneOwnerChanged':
       return state;
     case 'PhoneSharingEnded':
-      return { pins: [] };
+      // The PIN stays, or a lost response would leave its person with a cookie that opens nothing.
+      return { pins: changePin({ wrongPins: 0, waitsUntil: undefined }) };
     default:
       return ignoreUnknown(state, event);
   }
@@ -80,5 +82,6 @@ export interface Sharer extends Pin, WorkingSignIn {
 export const loadSharers = ({ pins }: Phone, load: LoadNow, now: Instant): readonly Sharer[] =>
   pins.flatMap((pin) => {
     const working = loadWorkingSignIn(pin, load, now);
-    return working ? { ...pin, ...working, isOwner: working.device.shared?.isOwner === true } : [];
+    const { phone = pin.phone, isOwner = false } = working?.device.shared ?? {};
+    return working && phone === pin.phone ? { ...pin, ...working, isOwner } : [];
   });

@@ -1,6 +1,7 @@
 // Texts for a phone that several people share.
 import { message, pair } from '#messages';
 import { phonesEvents } from './event.texts.ts';
+import type { PinPurpose } from '#validation';
 
 export const phone = {
   who: 'Who is using this phone?',
@@ -23,6 +24,14 @@ export const phone = {
     title: pair<{ name: string }>('{name},', 'enter your PIN.'),
     label: 'Your PIN',
     again: 'This step needs your PIN, even while the phone is unlocked.',
+    purposes: {
+      ballot: 'You have already voted. Your PIN confirms that you want to change that.',
+      access: 'Your PIN confirms that you want to add a device, token, key or address.',
+      signOut: 'Your PIN confirms that you want to sign out for good. To pass the phone on, just lock it.',
+      resign: 'Your PIN confirms that you want to resign.',
+      erase: 'Your PIN confirms that the name is to be erased.',
+      settings: 'Your PIN confirms this change to your PIN, or to who owns the phone.',
+    } satisfies Record<PinPurpose, string>,
     kept: 'The phone was locked, so your form has not been sent yet. What you typed is kept, and is sent with your PIN.',
     ballotLost: 'The phone was locked, so this choice was not recorded. Unlock it and choose again.',
     sent: 'This form was already sent, and the phone is locked. What you sent first is saved.',

@@ -17,7 +17,7 @@ export const incidentRow = rowOf(incidentsView.tables.incident, {
   place: 'Id of the place; null if the alarm named none, or a facility that has none.',
   facility: 'Id of the facility, if the alarm was raised at one.',
   location: 'The name of the place or facility at the time; null if the alarm named none.',
-  by: 'Id of the member who raised the first alarm.',
+  by: 'Id of the member who raised the first alarm, or of the locked shared phone that sent it.',
   state: { enum: INCIDENT_STATES, description: 'Whether it is open, closed, or closed as a false alarm.' },
   openedAt: 'When the first alarm arrived.',
   closedAt: 'When it was closed; null while it is open.',

@@ -26,7 +26,7 @@ export class CastBallot {
   readonly choice!: string;
 }
 
-@NeedsPin()
+@NeedsPin('ballot')
 export class WithdrawBallot {
   @IsUUID()
   readonly proposal!: string;

@@ -8,12 +8,12 @@ class AboutPerson {
   readonly person!: string;
 }
 
-@NeedsPin()
+@NeedsPin('erase')
 export class RequestErasure extends AboutPerson {}
 
 export class DropErasureRequest extends AboutPerson {}
 
-@NeedsPin()
+@NeedsPin('erase')
 export class ErasePerson extends AboutPerson {}
 
 export class OrderErasure extends AboutPerson {}

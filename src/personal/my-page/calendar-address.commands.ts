@@ -3,7 +3,7 @@ import { IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText, NeedsPin, Optional } from '#validation';
 
-@NeedsPin()
+@NeedsPin('access')
 export class GiveCalendarAddress {
   @Doc('A label to tell this address from your others. Stored encrypted.')
   @Optional()

@@ -59,6 +59,7 @@ function Head({
     ...(shown.refreshesItself ? [] : ['live']),
     ...(shown.isWaiting ? ['progress'] : []),
     ...(shown.scripts ?? []),
+    ...(shown.refreshesItself && visit.canSharePhone && !visit.phone ? ['unshared'] : []),
   ];
   const titles = [shown.title, community?.name ?? 'Biolithic'].filter((one) => one !== '');
   return (

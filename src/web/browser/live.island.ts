@@ -5,7 +5,8 @@ import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
 import { findLivePart, updateInPlace } from './update-in-place.ts';
 import { workerAddress } from './worker-address.ts';
-import { isSharedPhone, READER_KEY } from './phone/requests.ts';
+import { isSharedPhone } from './phone/requests.ts';
+import { leaveOnceShared } from './phone/leave-once-shared.ts';
 
 const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
@@ -78,8 +79,7 @@ if ('reader' in body.dataset) void forgetCopiesExcept(body.dataset['reader']);
 if (!isSharedPhone()) {
   // Send any alarms whose page was closed before the network came back.
   for (const alarm of loadUnsentAlarms(body.dataset['reader'])) void deliverAlarm(alarm);
-  // Another tab has begun to share this browser.
-  addEventListener('storage', ({ key }) => key === READER_KEY && location.reload());
+  if ((body.dataset['reader'] ?? 'nobody') !== 'nobody') leaveOnceShared();
 }
 
 if (!isPast && shown > 0) subscribeToFeed();

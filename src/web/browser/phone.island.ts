@@ -25,12 +25,16 @@ let typedAt = 0;
 let sentAt = 0;
 let isCleared = false;
 
+const readAnnounced = () => tryStorage((storage) => storage.getItem(READER_KEY));
+/** Who was last said to be using the phone. What was said before this page loaded is out of date. */
+let announced = readAnnounced();
+
 const isSending = (): boolean => Date.now() - sentAt < PATIENCE_MS;
 
-/** Undefined without a connection. */
-const fetchReader = (): Promise<string | undefined> =>
+/** Undefined without a connection, and null once the browser is no longer shared. */
+const fetchReader = (): Promise<string | null | undefined> =>
   fetch('/phone/reader', { headers: REFRESH, signal: timeLimit(PATIENCE_MS) })
-    .then(async (answer) => ((await answer.json()) as { readonly reader?: string }).reader)
+    .then(async (answer) => ((await answer.json()) as { readonly reader?: string | null }).reader)
     .catch(() => undefined);
 
 function clearScreen(): void {
@@ -44,6 +48,7 @@ function clearScreen(): void {
 async function applyReader(current: string): Promise<void> {
   if (current !== reader) clearScreen();
   tryStorage((storage) => storage.setItem(READER_KEY, current));
+  announced = current;
   await forgetCopiesExcept(current);
   // A locked phone has an alarm page of its own, which goes on sending.
   if (isCleared && isAlarm) location.reload();
@@ -51,9 +56,12 @@ async function applyReader(current: string): Promise<void> {
 
 async function check(): Promise<void> {
   if (document.cookie.includes(LOCK_COOKIE)) await applyReader(NOBODY);
+  const latest = readAnnounced();
+  if (latest && latest !== announced && !isSending()) await applyReader(latest);
   const current = await fetchReader();
   // A form that is on its way may itself have locked the phone, and leads to the right page.
   if (current === undefined || (isSending() && !isCleared)) return;
+  if (current === null) return location.replace('/');
   await applyReader(current);
   if (isAlarm) return;
   if (isCleared) location.replace(bar?.dataset['names'] ?? '/phone');

@@ -39,7 +39,7 @@ import { Visits } from '#web/visits.ts';
 import { Join } from './joining.commands.ts';
 import { readPublicFigures, listJoiningSteps, type Offer } from './joining.ts';
 import { ClosedInvitationPage, JoinPage, AlreadyJoinedPage } from './joining.page.tsx';
-import { BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
+import { asNewIdentity, BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
 
 /** Where somebody goes after accepting an invitation. An applicant's own page says how the application stands. */
 const FIRST_PAGES = { founder: '/founding', member: '/my-page', representative: '/' };
@@ -112,7 +112,9 @@ export class JoiningPages {
     if (isPoster) this.hourly.take('poster', request, POSTER_ANSWERS_PER_HOUR);
     const command = buildAcceptanceCommand(said, isPoster, asking.commandId);
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
-    const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${command.invitation}`)) : asking;
+    const acting = isNew
+      ? asNewIdentity(asking, personIdOf(this.issuer.issuer, `invitation:${command.invitation}`))
+      : asking;
     if (isNew) this.signIns.assertCanSignIn(request);
     const { purpose } = await this.acceptAndAwaitLink(command, acting);
     // The form sends several commands. Each gets its own derived id, which stays the same if the form is submitted
@@ -121,7 +123,8 @@ export class JoiningPages {
     const to = FIRST_PAGES[purpose];
     const signIn = Object.assign(new SignIn(), { person: acting.actor });
     const next = isNew ? await this.signIns.signIn(signIn, actingForStep('sign-in'), request, to) : new SeeOther(to);
-    if (address !== undefined)
+    // A form that is sent again gets no cookie on a shared phone, where anybody may have changed its address.
+    if (address !== undefined && (!isNew || next.cookie))
       await this.commands.run(Object.assign(new EnterContact(), { address }), actingForStep('address'));
     // The form shows the charter above its button, so a founder who submits it also accepts the charter.
     if (purpose === 'founder')

@@ -49,7 +49,7 @@ import { findPendingClaim } from './pending-claim.ts';
 import { shareableOriginOf } from './shareable-origin.ts';
 import { ComeBack, RelinkHere } from './relinking.form.ts';
 import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage, StartRelinkingPage } from './relinking.page.tsx';
-import { BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
+import { asNewIdentity, BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
 
 const PATH = '/relinkings';
 const MAX_ROWS = 200;
@@ -217,7 +217,7 @@ export class RelinkingPages {
       return this.signInAndRedirect(person, asking.as(person), request, '/');
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     // Derive the new identity from the code, in the same way as the API's claim route.
-    const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `relinking:${code}`)) : asking;
+    const acting = isNew ? asNewIdentity(asking, personIdOf(this.issuer.issuer, `relinking:${code}`)) : asking;
     this.signIns.assertCanSignIn(request);
     await this.commands.run(Object.assign(new ClaimPerson(), { person, code }), acting);
     return this.signInAndRedirect(

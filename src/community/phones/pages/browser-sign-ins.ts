@@ -22,6 +22,12 @@ import { namesPath } from './paths.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
+/** Acts as a new identity, under a command id with which the API cannot replay the form to get its person's token. */
+export function asNewIdentity(asking: Acting, identity: string): Acting {
+  const acting = asking.as(identity);
+  return { ...acting, commandId: derivedId(acting.commandId, 'page') };
+}
+
 @Injectable()
 export class BrowserSignIns {
   constructor(
@@ -49,7 +55,8 @@ export class BrowserSignIns {
     const browser = (await this.commands.run(command, acting)).dataOf<SignedIn>('SignedIn');
     const phone = phoneOf(request)?.id;
     if (phone === undefined) {
-      if (this.browsers.findPhone(browser) !== undefined) throw phoneRejections.AlreadyOnPhone();
+      const { shared, sharingEndedAt } = this.browsers.findDevice(browser) ?? {};
+      if (shared || sharingEndedAt) throw phoneRejections.AlreadyOnPhone();
       return new SeeOther(to, this.browsers.signInCookieHeader(request, browser));
     }
     const unlock = await this.phones.add(phone, browser, readNewPin(request));

@@ -1,17 +1,7 @@
 // The pages that pass a shared phone from one person to the next. The access guard checks the PIN.
 import { Controller, Header, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import {
-  callerOf,
-  Command,
-  EvenWhenLocked,
-  ForLinkedPersons,
-  NOBODY,
-  phoneOf,
-  Public,
-  SeeOther,
-  type Html,
-} from '#http';
+import { Command, EvenWhenLocked, ForLinkedPersons, NOBODY, phoneOf, Public, SeeOther, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -47,8 +37,9 @@ export class PhonePages {
   /** Tells an open page whether its reader is still the one who is using the phone. */
   @Page('reader')
   @Header('cache-control', 'no-store')
-  reader(@Req() request: FastifyRequest): { readonly reader: string } {
-    return { reader: callerOf(request).identity?.person ?? NOBODY };
+  reader(@Req() request: FastifyRequest): { readonly reader: string | null } {
+    const phone = phoneOf(request);
+    return { reader: phone ? (phone.active?.person ?? NOBODY) : null };
   }
 
   @Form('', 'names')

@@ -10,6 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { safeRedirectPath } from '../../people/pages/account.ts';
 import { nameOnPhone } from './names.page.tsx';
 import { namesPath } from './paths.ts';
+import type { PinPurpose } from '#validation';
 
 interface Asking {
   readonly action: string;
@@ -82,8 +83,10 @@ export function describeStoppedFormPage(
   const { pin: words } = visit.words.phone;
   const [fields, to] = [submittedFieldsOf(request), formPageOf(request)];
   if (visit.path === '/phone') return describeUnlockPage(visit, user, safeRedirectPath(visit.submittedField('to')));
+  const purpose = visit.refused?.rejection.details['purpose'] as PinPurpose | undefined;
   const asking = { action: safeRedirectPath(request.url), fields, to };
-  if (user.signIn === visit.phone?.active?.signIn) return describePinPage(visit, user, { ...asking, why: words.again });
+  if (user.signIn === visit.phone?.active?.signIn)
+    return describePinPage(visit, user, { ...asking, why: purpose ? words.purposes[purpose] : words.again });
   if (isSaved) return describeUnlockPage(visit, user, to, words.sent);
   if (isBallotForm(visit.path, fields)) return describeUnlockPage(visit, user, to, words.ballotLost);
   if (request.headers['content-type']?.startsWith('multipart/'))

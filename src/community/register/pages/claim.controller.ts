@@ -26,7 +26,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { AwaitingRecognitionPage, AccessGrantedPage, EnterCodePage } from './claim.page.tsx';
-import { BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
+import { asNewIdentity, BrowserSignIns } from '../../phones/pages/browser-sign-ins.ts';
 
 class AnswerLetter {
   @IsString()
@@ -82,7 +82,9 @@ export class ClaimPages {
     const [found] = tables.relinking.list({ where: { letterHash: hashSecretCode(typed) }, limit: 1 }).rows;
     if (!found) throw communityRejections.RelinkingNotValid();
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
-    const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `letter:${typed}:${asking.commandId}`)) : asking;
+    const acting = isNew
+      ? asNewIdentity(asking, personIdOf(this.issuer.issuer, `letter:${typed}:${asking.commandId}`))
+      : asking;
     if (isNew) this.signIns.assertCanSignIn(request);
     const claimed = await this.commands.run(
       Object.assign(new ClaimPerson(), { person: found.key, code: typed }),

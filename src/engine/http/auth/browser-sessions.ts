@@ -7,7 +7,7 @@ import type { Secrets } from '#runtime';
 import { BROWSER_ISSUER, type Identity } from './caller.ts';
 import { cookieHeader, readCookie } from './cookies.ts';
 import { edgeRejections } from '../problems/rejections.ts';
-import type { CallerStanding } from './standing.ts';
+import type { CallerStanding, SignedInDevice } from './standing.ts';
 
 export interface SignedInBrowser {
   readonly person: string;
@@ -56,7 +56,7 @@ export class BrowserSessions {
     return cookieHeader(
       request,
       this.cookieSettings.name,
-      `${person}.${signIn}.${computeSignedCode(this.cookieSettings.key, 'cookie', person, signIn)}`,
+      `${person}.${signIn}.${this.signInCodeOf({ person, signIn })}`,
       MAX_COOKIE_AGE,
     );
   }
@@ -84,34 +84,39 @@ export class BrowserSessions {
     const [phone = '', unlock, usedAt, code] = readCookie(request, name)?.split('.') ?? [];
     if (code === undefined) {
       const browser = this.readSignInCookie(request);
-      const shared = browser && this.findPhone(browser);
-      return shared === undefined ? undefined : { phone: shared };
+      const shared = browser && this.findDevice(browser)?.shared;
+      return shared && { phone: shared.phone };
     }
     if (!isSameCode(code, computeSignedCode(key, 'phone', `${phone}.${unlock}.${usedAt}`))) return undefined;
     const isLockedByHand = readCookie(request, LOCK_COOKIE) !== undefined;
     return { phone, unlock: unlock || undefined, usedAt: Number(usedAt), isLockedByHand };
   }
 
-  /** The shared phone on which this sign-in is behind a PIN, if it is. */
-  findPhone({ person, signIn }: SignedInBrowser): string | undefined {
-    return this.standing.devicesOf(person).find((one) => one.signIn === signIn)?.shared?.phone;
+  findDevice({ person, signIn }: SignedInBrowser): SignedInDevice | undefined {
+    return this.standing.devicesOf(person).find((one) => one.signIn === signIn);
+  }
+
+  /** It changes when a browser stops being shared, so that a cookie from before the sharing stays worthless. */
+  private signInCodeOf(browser: SignedInBrowser): string {
+    const endedAt = this.findDevice(browser)?.sharingEndedAt;
+    const parts = [browser.person, browser.signIn, ...(endedAt === undefined ? [] : [String(endedAt)])];
+    return computeSignedCode(this.cookieSettings.key, 'cookie', ...parts);
   }
 
   /** The sign-in in the request's cookie, if its signature is valid and it needs no PIN. It may have ended since. */
   readVerifiedCookie(request: FastifyRequest): SignedInBrowser | undefined {
     const browser = this.readSignInCookie(request);
-    return browser && this.findPhone(browser) === undefined ? browser : undefined;
+    return browser && !this.findDevice(browser)?.shared ? browser : undefined;
   }
 
   private readSignInCookie(request: FastifyRequest): SignedInBrowser | undefined {
     if (request.headers.cookie === undefined) return undefined;
-    const { key, name } = this.cookieSettings;
-    const [person, signIn, code] = readCookie(request, name)?.split('.') ?? [];
+    const [person, signIn, code] = readCookie(request, this.cookieSettings.name)?.split('.') ?? [];
     if (
       !isUuid(person) ||
       !isUuid(signIn) ||
       code === undefined ||
-      !isSameCode(code, computeSignedCode(key, 'cookie', person, signIn))
+      !isSameCode(code, this.signInCodeOf({ person, signIn }))
     )
       return undefined;
     return { person, signIn };
@@ -125,7 +130,7 @@ export class BrowserSessions {
     return (
       this.identityOf(browser) ??
       this.standing.catchUp().then(
-        () => (this.findPhone(browser) === undefined ? this.identityOf(browser) : undefined),
+        () => (!this.findDevice(browser)?.shared ? this.identityOf(browser) : undefined),
         () => undefined,
       )
     );
@@ -133,7 +138,7 @@ export class BrowserSessions {
 
   /** The caller must have checked the browser's cookie or PIN. */
   identityOf({ person, signIn }: SignedInBrowser): Identity | undefined {
-    const device = this.standing.devicesOf(person).find((one) => one.signIn === signIn);
+    const device = this.findDevice({ person, signIn });
     if (!device) return undefined;
     const [now, from, expiresAt] = [this.clock.now(), msOf(device.renewedAt ?? device.since), msOf(device.expiresAt)];
     const identity: Identity = {

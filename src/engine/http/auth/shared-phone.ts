@@ -25,7 +25,7 @@ export interface SharedPhone {
   readonly users: readonly PhoneUser[];
   /** Who this request acts as. Undefined while the phone is locked. */
   readonly active: PhoneUser | undefined;
-  /** Whether this very request carried their PIN. */
+  /** Whether this very request carried their PIN, although they were already using the phone. */
   readonly hasPin: boolean;
   readonly lock: () => Promise<void>;
 }

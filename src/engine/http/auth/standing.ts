@@ -10,6 +10,7 @@ export interface SignedInDevice {
   readonly renewedAt?: Instant;
   readonly expiresAt: Instant;
   readonly shared?: { readonly phone: string } | undefined;
+  readonly sharingEndedAt?: number;
 }
 
 export abstract class CallerStanding {

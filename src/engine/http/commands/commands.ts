@@ -29,11 +29,11 @@ export class Commands {
 
   private async runOnSharedPhone(command: object, acting: Omit<Acting, 'as'>, { hasPin, lock }: SharedPhone) {
     const rule = pinRuleOf(command);
-    if (rule === 'always' && !hasPin) throw edgeRejections.PinRequired();
-    if (rule !== 'ballot') return this.send(command, acting);
+    if (rule && rule !== 'locks' && !hasPin) throw edgeRejections.PinRequired({ purpose: rule });
+    if (rule !== 'locks') return this.send(command, acting);
     const done = await this.send(command, hasPin ? acting : { ...acting, ifPosition: 0 }).catch((error: unknown) => {
       throw !hasPin && error instanceof Rejection && error.name === 'StreamChanged'
-        ? edgeRejections.PinRequired()
+        ? edgeRejections.PinRequired({ purpose: 'ballot' })
         : error;
     });
     await lock();

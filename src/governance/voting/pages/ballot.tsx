@@ -196,6 +196,11 @@ export function BallotForm({ visit, row, possible }: Props) {
         </p>
       )}
       <p>{decisions.seen[privacy]({ until: row.closesAt === null ? '' : visit.formatDeadline(row.closesAt) })}</p>
+      {hasVoted && visit.phone && (
+        <p>
+          <a href={`/proposals/${row.key}/receipt`}>{decisions.fixedReceipt}</a>
+        </p>
+      )}
       {!hasVoted && row.delegation !== null && (
         <p>
           <a href={`/delegations?proposal=${row.key}`}>{decisions.delegating.link}</a>

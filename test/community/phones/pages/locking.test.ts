@@ -65,7 +65,7 @@ describe('a kept cookie', () => {
     expect((await kept.send(`/return/${town.lee.id}`, newPin('4444'))).status).toBeGreaterThanOrEqual(400);
     expect(await kept.reader()).toBe('nobody');
     await kept.unlock(town.lee.id, '3333');
-    expect(await kept.reader()).toBe(town.lee.id);
+    expect([await kept.reader(), await copyOf(cookie).reader()]).toEqual([town.lee.id, 'nobody']);
   });
 
   test('cannot be made younger', async () => {
@@ -127,7 +127,10 @@ describe('a form in a second tab', () => {
     const wrong = await phone.submit(stopped, ADDRESSES, { pin: '1111' });
     expect(wrong.text).toContain('A wrong PIN was entered.');
     expect(wrong.html).not.toContain('"1111"');
-    await phone.submit(wrong, ADDRESSES, { pin: '2222' });
+    // Unlocking is not yet consent to what this form does.
+    const unlocked = await phone.submit(wrong, ADDRESSES, { pin: '2222' });
+    expect(unlocked.text).toContain('Your PIN confirms that you want to add');
+    await phone.submit(unlocked, ADDRESSES, { pin: '2222' });
     expect(await phone.reader()).toBe(kim);
     expect((await phone.open(ADDRESSES)).text).toContain('in our kitchen');
   });
@@ -154,6 +157,26 @@ test('a script’s request is refused unless its author is using the phone', asy
   await phone.unlock(zara, '1111');
   expect((await askApi('POST', '/invitations', {}, { 'biolithic-sent-by': kim })).name).toBe('PhoneLocked');
   expect((await askApi('POST', '/invitations', {}, { 'biolithic-sent-by': zara })).status).toBe(200);
+});
+
+test('an entry from the yard’s queue is recorded only while its author is using the phone', async () => {
+  await town.addsMaterial('tin');
+  const quantity = { amount: '5', unit: 'KGM' };
+  const lot = await town.ownLot('tin', town.kim);
+  const body = { to: town.mara.id, quantity, passes: 'custody' };
+  const entry = { kind: 'offer', material: 'tin', quantity, lot, body, keeper: kim, occurredAt: town.in({}) };
+  const sendAs = async (author: string) =>
+    (await askApi('POST', '/yard/entries', entry, { accept: 'text/html', 'biolithic-sent-by': author })).status;
+  await phone.unlock(zara, '1111');
+  const head = await town.head();
+  expect([await sendAs(kim), await sendAs(zara), await town.head()]).toEqual([401, 401, head]);
+  await phone.unlock(kim, '2222');
+  expect(await sendAs(kim)).toBe(200);
+});
+
+test.each(['', 'x', 'Infinity'])('a PIN with the round “%s” is asked for again', async (round) => {
+  const { status, text } = await phone.send('/phone', { 'sent-by': zara, pin: '1111', 'pin-round': round });
+  expect([status, text.includes('Zara, enter your PIN.')]).toEqual([401, true]);
 });
 
 test('a shared phone stores no personal response', async () => {
@@ -225,6 +248,7 @@ describe('a ballot', () => {
     const { page, action, choices } = await openVote();
     await phone.submit(page, action, { choice: 'yes' });
     await phone.unlock(zara, '1111');
+    expect((await phone.open(page)).html).toContain(`href="${page}/receipt"`);
     expect((await askApi('PUT', action, { choice: 'no' })).name).toBe('PinRequired');
     expect((await askApi('DELETE', action)).name).toBe('PinRequired');
     const asked = await phone.submit(page, action, { choice: 'no' });

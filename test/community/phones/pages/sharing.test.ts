@@ -42,11 +42,17 @@ test('somebody who is invited joins on the steward’s phone, and a mistyped PIN
   const rosa = (await phone.reader())!;
   expect(await namesOn(phone)).toEqual(['Rosa', 'Zara']);
 
-  // Sent again, the form unlocks nothing, sets no other PIN, and gives no browser a plain cookie.
+  // Sent again, the form unlocks nothing, sets no other PIN, and gives no browser a plain cookie or a token.
   await phone.lock();
+  const head = await town.head();
   const fresh = SharedBrowser.with(town.url, '');
   for (const browser of [phone, fresh])
-    for (const pin of ['2468', '9999']) await browser.send(path, { ...form, ...newPin(pin) });
+    for (const pin of ['2468', '9999'])
+      await browser.send(path, { ...form, ...newPin(pin), address: 'other@example.org' });
+  const acceptance = `POST ${path.replace('join', 'invitations')}/acceptance`;
+  const key = hiddenFields(differing, path)['idempotency-key']!;
+  await town.refuses('InvitationSpent', town.anybody, acceptance, { name: 'Rosa', code }, { key });
+  expect(await town.head()).toBe(head);
   expect([await phone.reader(), fresh.cookie]).toEqual(['nobody', '']);
   expect([(await phone.unlock(rosa, '9999')).status, (await phone.unlock(rosa, '2468')).status]).toEqual([401, 303]);
 });
@@ -75,7 +81,9 @@ test('without another device, a forgotten PIN takes two stewards and the wait', 
   await phone.unlock(town.zara.id, '1111');
   const [path = '', code = ''] = (await phone.submit(page, `${page}/here`)).location!.split('#');
   expect((await phone.open(path)).text).toContain('Caio, choose your PIN.');
-  await phone.submit(path, path, { code, ...newPin('3333') });
+  const key = randomUUID();
+  await phone.submit(path, path, { code, ...newPin('3333'), 'idempotency-key': key });
+  await town.refuses('AlreadyLinked', town.anybody, `POST ${page}/claim`, { code }, { key });
   const identity = await phone.reader();
   expect(identity).not.toBe(member.id);
   await town.does(town.oren, `POST ${page}/confirmation`, { identity });
@@ -89,9 +97,10 @@ test('without another device, a forgotten PIN takes two stewards and the wait', 
 test('leaving takes the PIN, and the last person needs none any more', async () => {
   const { phone, member } = await shareWith('Dina');
   const tab = await phone.open('/my-page/tokens');
-  const asked = await phone.submit('/my-page', '/sign-out');
   await phone.lock();
   await phone.send('/sign-out');
+  await phone.unlock(member.id, '2222');
+  const asked = await phone.submit('/my-page', '/sign-out');
   expect(await namesOn(phone)).toEqual(['Dina', 'Zara']);
   await phone.submit(asked, '/sign-out', { pin: '2222' });
   expect([await namesOn(phone), await phone.reader()]).toEqual([['Zara'], 'nobody']);
@@ -101,6 +110,18 @@ test('leaving takes the PIN, and the last person needs none any more', async () 
   expect((await phone.open('/my-page/next-device')).html).not.toMatch(/phone-bar|PIN/);
   expect(await phone.reader()).toBe(town.zara.id);
   expect((await phone.submit(tab, '/my-page/tokens/end')).status).toBe(401);
+});
+
+test('somebody whose guest never came gets their phone back even if a response is lost, and can share it anew', async () => {
+  const { id } = town.oren;
+  const phone = await SharedBrowser.of(town.service, { [id]: '1111' });
+  await SharedBrowser.with(town.url, phone.cookie).unlock(id, '1111');
+  await phone.unlock(id, '1111');
+  expect([await phone.reader(), await namesOn(phone)]).toEqual([id, []]);
+  await phone.send('/phone/sharing', newPin('5555'));
+  await phone.add(town.service, town.iva.id, '2222');
+  expect(await namesOn(phone)).toEqual(['Iva', 'Oren']);
+  expect([(await phone.unlock(id, '1111')).status, (await phone.unlock(id, '5555')).status]).toEqual([401, 303]);
 });
 
 test('another device removes its person from the phone, and a corrected name shows there', async () => {
