@@ -49,6 +49,7 @@ inBrowser('a shared phone', (browser) => {
       while (!(await isReady())) await new Promise((again) => setTimeout(again, 50));
     })()`);
     network.cut();
+    page.on('dialog', (question) => void question.accept());
     return page;
   }
 
@@ -134,7 +135,8 @@ inBrowser('a shared phone', (browser) => {
   test('keeps an offline yard usable until it is locked, and its entries for their author', async () => {
     const page = await openYardAndLoseNetwork();
     await town.passes({ minutes: 5 });
-    await page.goto(`${network.url}/yard/take-in`);
+    const isCheck = (request: { url(): string }) => request.url().endsWith('/phone/reader');
+    await Promise.all([page.waitForEvent('requestfailed', isCheck), page.goto(`${network.url}/yard/take-in`)]);
     await page.getByLabel('The scale shows').fill('77');
     await page.getByRole('radio', { name: 'glass' }).check();
     for (const list of await page.getByRole('combobox', { name: 'Where from?' }).all())
@@ -143,22 +145,32 @@ inBrowser('a shared phone', (browser) => {
     await page.getByRole('button', { name: 'Take in 77 kg' }).click();
     await page.getByRole('list', { name: 'Waiting on this phone' }).waitFor();
 
-    await Promise.all([page.waitForRequest(/\/phone\/reader/), lock(page)]);
+    await Promise.all([
+      page.waitForEvent('dialog'),
+      page.waitForRequest(isCheck),
+      page.locator('.phone-bar').getByRole('link', { name: 'Kim' }).click(),
+    ]);
     await sees(page, 'Unlocking needs a connection.');
     await inspect(page, 'offline');
     expect(await page.locator('body').innerHTML()).not.toMatch(/Kim|77 kg/);
     expect(await copiesOn(page)).toEqual(['locked-alarm-nobody']);
 
+    await page.goto(`${network.url}/yard`);
+    await sees(page, 'One tap raises the alarm.');
+
     network.restore();
-    await wake(page);
+    await page.goto(`${network.url}/yard`);
     await unlock(page, 'Lee', '1111');
     await Promise.all([page.waitForResponse(`${network.url}/yard`), page.goto(`${network.url}/yard`)]);
     await page.locator('.yard-app').waitFor();
     expect(await page.getByRole('main').innerText()).not.toContain('77 kg');
+    await page.goto(network.url);
+    expect(await page.getByRole('link', { name: 'not sent yet' }).count()).toBe(0);
     await lock(page);
     await seesNames(page);
     expect(await rows('/lots?material=glass')).toEqual([]);
     await unlock(page, 'Kim', '2222');
+    await page.getByRole('link', { name: 'not sent yet' }).click();
     await town.until('/lots?material=glass', town.zara.token, (body) => (body['rows'] as unknown[]).length === 1);
     const { log } = town.service.service.stores;
     expect(log.readAll(0).findLast(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(town.kim.id);

@@ -62,7 +62,11 @@ inBrowser('a cooperative with few phones', (browser) => {
 
     await turnTo(zara, 'People');
     await follow(zara, 'Add by name');
-    await zara.getByLabel('Their names').fill(NAMES.slice(3).join('\n'));
+    await zara.getByLabel('Their names').fill(
+      NAMES.slice(3)
+        .map((name, n) => `${n + 1}. ${name}`)
+        .join('\n'),
+    );
     await submit(zara, 'Ask the other stewards to confirm');
     for (const steward of [oren, iva]) {
       await home(steward);
@@ -115,6 +119,7 @@ inBrowser('a cooperative with few phones', (browser) => {
       await openProposal(page, ELECTION);
       for (const name of [owner, ...guests]) {
         if (name !== owner) await takes(page, name);
+        await sees(page, /must first stay unchanged for 7 hours.* 12 minutes/);
         expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(0);
         for (const candidate of [/^Zara/, /^Rosa/, /^Iva/])
           await page.getByRole('checkbox', { name: candidate }).check();

@@ -41,7 +41,7 @@ export const standing = {
     suspend: 'Suspend them',
     isLost: 'They are waiting to be let back in',
     noSignIn: 'They have no sign-in of their own, so they cannot hold a role or borrow yet.',
-    lostAct: 'Lost phone? Let them back in',
+    lostAct: 'Lost phone or PIN? Let them back in',
   },
 
   gone: {
@@ -145,7 +145,7 @@ export const standing = {
     link: {
       title: pair<{ name: string }>('Let', '{name} back in.'),
       firstTitle: pair<{ name: string }>('Give', '{name} a sign-in.'),
-      when: 'Use this if they have lost every device, or have never signed in.',
+      when: 'Use this if they have never signed in, have lost every device, or have forgotten their PIN.',
       make: 'Make a link for them',
       subject: message<{ name: string }>('Come back to {name}'),
       how: 'Make sure that it is really them. Let them scan this with their new device, or send the link.',

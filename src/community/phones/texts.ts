@@ -9,6 +9,9 @@ export const phone = {
   locked: 'This phone is locked',
   unlock: 'Unlock',
   needsConnection: 'Unlocking needs a connection. Entries that are not sent yet wait for the person who made them.',
+  lockOffline:
+    'There is no connection. If you lock the phone, nobody can unlock it until the connection is back. Lock it?',
+  unsent: 'Some of your entries are not sent yet. Open the yard to send them.',
   notSent: 'The phone was locked, so your form was not sent. Unlock it and try again.',
   shared: 'Shared phone',
   names: {
@@ -16,6 +19,7 @@ export const phone = {
     owner: 'Owner',
     active: 'Using it now',
     unconfirmed: message<{ number: string }>('Waiting, with the number {number}'),
+    from: message<{ when: string }>('New PIN, which works from {when}'),
     missing: 'Is your name missing?',
     howToAdd:
       'Ask a steward to sign you in on this phone. If you have an invitation or a sign-in link, open it on this phone.',
@@ -34,7 +38,7 @@ export const phone = {
     } satisfies Record<PinPurpose, string>,
     kept: 'The phone was locked, so your form has not been sent yet. What you typed is kept, and is sent with your PIN.',
     ballotLost: 'The phone was locked, so this choice was not recorded. Unlock it and choose again.',
-    sent: 'This form was already sent, and the phone is locked. What you sent first is saved.',
+    sent: 'This form was already sent. What you sent first is saved.',
     alone: 'Nobody else uses this phone. After this, you stay signed in without a PIN.',
     wrong: message<{ count: number }>(
       '{count, plural, =1 {A wrong PIN was entered.} other {A wrong PIN was entered # times in a row.}}',
@@ -45,8 +49,9 @@ export const phone = {
     proceed: 'Continue',
     another: 'I am somebody else',
     forgotten: 'Forgotten your PIN?',
-    recover:
-      'Nobody can read or reset it. If you can sign in on another device or by email, open a sign-in link on this phone and choose a new PIN. Otherwise ask a steward to let you back in, as if you had lost your phone.',
+    recover: message<{ time: string }>(
+      'Nobody can read or reset it. If you can sign in on another device or by email, open a sign-in link on this phone and choose a new PIN. Otherwise ask a steward to let you back in, which takes a second person and a wait of {time}.',
+    ),
   },
   newPin: {
     title: pair<{ name: string }>('{name},', 'choose your PIN.'),

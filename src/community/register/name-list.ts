@@ -6,11 +6,14 @@ import { buildNameForms } from './names.ts';
 /** A longer list is imported as a register. */
 export const MAX_NAMES = 100;
 
+/** The number or bullet that a line brings along from a chat or a document. */
+const LIST_MARK = /^(\d{1,3} ?[.)–-]|[-–•*])\s*(?=\p{L})/u;
+
 export const splitNames = (text: string): string[] =>
   nonEmptyLinesOf(
     text
       .split(/[\n\r\v\u2028\u2029]/)
-      .map(cleanCellText)
+      .map((line) => cleanCellText(line).replace(LIST_MARK, ''))
       .join('\n'),
   );
 

@@ -150,6 +150,7 @@ export const incidents = {
     ),
     since: message<{ when: string }>('Since {when}.'),
     closed: 'Closed',
+    raisedFrom: message<{ name: string; when: string }>('Raised from {name}’s locked phone, {when}.'),
     raisedBy: message<{ name: string; when: string }>('Raised by {name}, {when}.'),
     older: 'Older incidents',
     allOpen: 'See all open incidents',

@@ -310,6 +310,9 @@ export const sessions = {
     missing: message<{ count: number; formatted: string }>(
       '{formatted} {count, plural, =1 {person has} other {people have}} not voted yet. Once everybody has, a steward can close the vote early.',
     ),
+    quiet: message<{ time: string; isOpen: boolean }>(
+      '{isOpen, select, true {Unless all agree, the} other {The}} ballots must first stay unchanged for {time}.',
+    ),
     from: message<{ when: string }>(
       'Everybody has voted. If no ballot changes, a steward can close the vote from {when}.',
     ),

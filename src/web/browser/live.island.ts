@@ -32,8 +32,8 @@ function addReloadButton(): HTMLButtonElement {
 }
 
 function announceNewEvents(): void {
-  if (reloadsItself) return location.reload();
   if (isWriting) return;
+  if (reloadsItself) return location.reload();
   button ??= addReloadButton();
 }
 
@@ -68,6 +68,9 @@ document.addEventListener('input', () => {
   isWriting = true;
   button?.remove();
 });
+
+// A reload would cancel a form that is on its way.
+document.addEventListener('submit', () => (isWriting = true));
 
 // Focus the error summary, so that screen readers announce it and the user can start correcting from there.
 document.getElementById('mend')?.focus();

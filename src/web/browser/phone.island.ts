@@ -2,7 +2,7 @@
 // connection. The server refuses that reader's requests either way.
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
-import { READER_KEY, REFRESH } from './phone/requests.ts';
+import { READER_KEY, REFRESH, unsentKeyOf } from './phone/requests.ts';
 import { keepTyped, noteEdit, restoreTyped } from './phone/typed.ts';
 import { timeLimit } from './time-limit.ts';
 import { tryStorage } from './try-storage.ts';
@@ -24,6 +24,7 @@ const isAlarm = location.pathname.startsWith('/alarm');
 let typedAt = 0;
 let sentAt = 0;
 let isCleared = false;
+let isReachable = true;
 
 const readAnnounced = () => tryStorage((storage) => storage.getItem(READER_KEY));
 /** Who was last said to be using the phone. What was said before this page loaded is out of date. */
@@ -59,6 +60,7 @@ async function check(): Promise<void> {
   const latest = readAnnounced();
   if (latest && latest !== announced && !isSending()) await applyReader(latest);
   const current = await fetchReader();
+  isReachable = current !== undefined;
   // A form that is on its way may itself have locked the phone, and leads to the right page.
   if (current === undefined || (isSending() && !isCleared)) return;
   if (current === null) return location.replace('/');
@@ -68,13 +70,20 @@ async function check(): Promise<void> {
   else for (const alarm of loadUnsentAlarms(reader)) void deliverAlarm(alarm);
 }
 
-bar?.addEventListener('submit', (event) => {
+const isOffline = (): boolean => !navigator.onLine || !isReachable;
+
+function lock(event: Event): void {
+  if (isOffline() && !confirm(bar?.dataset['offline'])) return event.preventDefault();
   const [prefix, secure] = location.protocol === 'https:' ? ['__Host-', '; Secure'] : ['', ''];
   document.cookie = `${prefix}${LOCK_COOKIE}; Path=/; SameSite=Lax; Max-Age=34560000${secure}`;
   if (!document.cookie.includes(LOCK_COOKIE)) return;
   event.preventDefault();
   void check();
-});
+}
+
+bar?.addEventListener('submit', lock);
+// The list of names needs a connection.
+bar?.querySelector('a')?.addEventListener('click', (event) => isOffline() && lock(event));
 
 document.addEventListener('input', (event) => {
   [typedAt, sentAt] = [Date.now(), 0];
@@ -95,7 +104,12 @@ addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 addEventListener('storage', ({ key }) => key === READER_KEY && void check());
 document.addEventListener('visibilitychange', () => document.hidden || void check());
 setInterval(() => (isCleared || Date.now() - typedAt > TYPING_PAUSE_MS) && void check(), CHECK_INTERVAL_MS);
-addEventListener('online', () => (isCleared || !bar) && void check());
+addEventListener('online', () => {
+  isReachable = true;
+  if (isCleared || !bar) void check();
+});
 
+if (tryStorage((storage) => storage.getItem(unsentKeyOf(reader))) === 'true')
+  document.querySelector('.unsent-entries')?.removeAttribute('hidden');
 restoreTyped();
 void check();

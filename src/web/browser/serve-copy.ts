@@ -15,7 +15,11 @@ const findCached = (path: string) => caches.match(path, { ignoreVary: true });
 
 async function fetchPageOrCopy(name: OfflinePage, request: Request): Promise<Response> {
   const copy = (await findCached(`/${name}`)) ?? (await findCached(`/locked-${name}`));
-  if (!copy) return fetch(request);
+  // A locked phone has no yard, but can still raise the alarm.
+  if (!copy)
+    return fetch(request).catch(async () =>
+      (await findCached('/locked-alarm')) ? Response.redirect('/alarm') : Response.error(),
+    );
   const fresh = fetch(request).then(
     (answer) => (answer.status >= 500 ? copy : answer),
     () => copy,

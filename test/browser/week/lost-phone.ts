@@ -9,7 +9,7 @@ async function beginToLetBackIn(steward: Page, name: string): Promise<void> {
   await turnTo(steward, 'People');
   await follow(steward, name);
   await unfold(steward);
-  await follow(steward, 'Lost phone? Let them back in');
+  await follow(steward, 'Lost phone or PIN? Let them back in');
 }
 
 /** Zara would need Oren to let Mara back in, and has not heard from him. Returns the address of the vote. */

@@ -33,14 +33,26 @@ export function PhoneBar({ visit }: { readonly visit: Visit }) {
       </div>
     );
   return (
-    <PostForm action="/phone/lock" class="phone-bar no-print" data-names={signInPath}>
-      <a href={signInPath} title={words.phone.who}>
-        {community ? nameOnPhone(visit, phone.active) : words.phone.who}
-      </a>
-      <button class="as-link" name="to" value={signInPath}>
-        {words.phone.lock}
-      </button>
-      <LockedScreen visit={visit} />
-    </PostForm>
+    <>
+      <PostForm
+        action="/phone/lock"
+        class="phone-bar no-print"
+        data-names={signInPath}
+        data-offline={words.phone.lockOffline}
+      >
+        <a href={signInPath} title={words.phone.who}>
+          {community ? nameOnPhone(visit, phone.active) : words.phone.who}
+        </a>
+        <button class="as-link" name="to" value={signInPath}>
+          {words.phone.lock}
+        </button>
+        <LockedScreen visit={visit} />
+      </PostForm>
+      {!visit.path.startsWith('/yard') && (
+        <a class="unsent-entries no-print" href="/yard" hidden>
+          {words.phone.unsent}
+        </a>
+      )}
+    </>
   );
 }

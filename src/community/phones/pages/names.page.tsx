@@ -16,6 +16,14 @@ export function nameOnPhone(
   return (sealed && open(sealed)) || words.people.member;
 }
 
+function describeWait(visit: Visit, identity: string, claims: string): string {
+  const { from, unconfirmed } = visit.words.phone.names;
+  const effectiveAt = visit.people.relinking.get(claims)?.effectiveAt;
+  return effectiveAt
+    ? from({ when: visit.formatDayAndTime(effectiveAt) })
+    : unconfirmed({ number: deviceNumberOf(identity).replace(' ', '\u00a0') });
+}
+
 export function describeNamesPage(visit: Visit, { users, active }: SharedPhone, to: string, why?: string): Shown {
   const { who, names: words } = visit.words.phone;
   const { claim } = visit.words.register;
@@ -39,12 +47,7 @@ export function describeNamesPage(visit: Visit, { users, active }: SharedPhone, 
             </a>
           ) : (
             <button name="to" value={`/phone/people/${person}${returnToQuery(to)}`}>
-              <b>{name}</b>{' '}
-              <small>
-                {claims
-                  ? words.unconfirmed({ number: deviceNumberOf(person).replace(' ', '\u00a0') })
-                  : isOwner && words.owner}
-              </small>
+              <b>{name}</b> <small>{claims ? describeWait(visit, person, claims) : isOwner && words.owner}</small>
             </button>
           ),
         )}

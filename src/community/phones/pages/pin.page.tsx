@@ -11,6 +11,7 @@ import { safeRedirectPath } from '../../people/pages/account.ts';
 import { nameOnPhone } from './names.page.tsx';
 import { namesPath } from './paths.ts';
 import type { PinPurpose } from '#validation';
+import { describeRecoveryWait } from '../../people/pages/recovery-wait.ts';
 
 interface Asking {
   readonly action: string;
@@ -54,7 +55,7 @@ function describePinPage(visit: Visit, user: PhoneUser, { action, fields, why, t
       </ActionButton>
       <details>
         <summary>{words.forgotten}</summary>
-        <p>{words.recover}</p>
+        <p>{words.recover({ time: describeRecoveryWait(visit) })}</p>
         <p>
           <a href="/sign-in">{visit.words.signIn.otherwise}</a>
         </p>

@@ -26,6 +26,7 @@ import { loadRuleRefusal } from './refused.ts';
 import { checkIntake, createYardFormats, type EntryResult } from './screens/index.ts';
 import { YardMembersOnlyNotice, YardPage, type ScreenName } from './yard.page.tsx';
 import { loadYard } from './yard.queries.ts';
+import { describeNamesPage } from '#community/phones/pages/names.page.tsx';
 
 @Controller()
 export class YardPages {
@@ -104,6 +105,8 @@ export class YardPages {
   private async showYardScreen(visit: Visit, screen: ScreenName): Promise<Html> {
     const yard = await loadYard(visit);
     const { title } = visit.words.custody.intake;
+    if (visit.phone && !visit.phone.active)
+      return this.pages.show(visit, describeNamesPage(visit, visit.phone, visit.url));
     if (!yard) return this.pages.show(visit, { title, main: YardMembersOnlyNotice({ visit, title }) });
     const script = visit.refused
       ? {}

@@ -36,9 +36,13 @@ export function IncidentPage(props: Props) {
   const { visit, row, sitesToChoose, number } = props;
   const { incidents: words, defence } = visit.words;
   const isOpen = row.state === 'open';
+  const phoneOf = props.alarms.find(({ by }) => by === row.by)?.lockedPhoneOf;
   const detail = (
     <>
-      {words.list.raisedBy({ name: visit.name(row.by), when: visit.formatDayAndTime(row.openedAt) })}{' '}
+      {words.list[phoneOf ? 'raisedFrom' : 'raisedBy']({
+        name: visit.name(phoneOf ?? row.by),
+        when: visit.formatDayAndTime(row.openedAt),
+      })}{' '}
       {sitesToChoose && (
         <a href="#where">
           <b>{words.location.title}</b>

@@ -10,12 +10,19 @@ import { protocolStatusView } from '../../protocol-status/protocol-status.view.t
 import { closableVotes, earlyCloseOutlookOf, isTooLateToCloseEarly } from '../../voting/early-close.queries.ts';
 import { explainFullTime } from '../../paper-votes/pages/entering/entering.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { msOfDuration } from '#kernel';
+import { formatDuration } from '#web/kit/clause.ts';
 
 export const earlyCloseForm = commandForm(CloseEarly, {
   path: 'proposals/:proposal/early-close',
   subject: loadProposalSubject,
   text: (words) => words.sessions.earlyClose.form,
 });
+
+function describeQuietPeriod(visit: Visit, { earlyClose }: ProposalRow): string {
+  const minutes = Math.ceil(msOfDuration(earlyClose?.quiet ?? {}) / 60_000);
+  return formatDuration(visit, { hours: Math.floor(minutes / 60), minutes: minutes % 60 });
+}
 
 export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, variant?: ButtonStyle['variant']) {
   const { viewer, say, now } = visit;
@@ -27,7 +34,12 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
   const outlook = earlyCloseOutlookOf(tables, row);
   if (!outlook || ('missing' in outlook && isTooLateToCloseEarly(tables, row, now))) return null;
   if ('missing' in outlook)
-    return <p class="soft">{words.missing({ count: outlook.missing, formatted: say.number(outlook.missing) })}</p>;
+    return (
+      <p class="soft">
+        {words.missing({ count: outlook.missing, formatted: say.number(outlook.missing) })}{' '}
+        {words.quiet({ time: describeQuietPeriod(visit, row), isOpen: row.privacy === 'open' })}
+      </p>
+    );
   if (now < outlook.from) return <p>{words.from({ when: visit.formatDayAndTime(outlook.from) })}</p>;
   if (!viewer.roles.includes('steward')) return <p>{words.bySteward}</p>;
   return (

@@ -1,4 +1,4 @@
-// What scripts tell the server, so that it can keep the people on a shared phone apart.
+// What scripts tell the server and each other, to keep the people on a shared phone apart.
 
 export const isSharedPhone = (): boolean => 'shared' in document.body.dataset;
 
@@ -10,3 +10,6 @@ export const REFRESH = { accept: 'text/html', 'cache-control': 'no-cache' };
 
 /** The key in local storage whose change tells other tabs to check who is using the phone. */
 export const READER_KEY = 'phone-reader';
+
+/** The key in local storage that is `true` while the yard has unsent entries by this person. */
+export const unsentKeyOf = (person: string | undefined): string => `yard-unsent:${person}`;

@@ -14,6 +14,8 @@ import { cacheYardPage } from './copy.ts';
 import { isHeldUp } from './expected.ts';
 import { fetchYard, sendEntry } from './api-client.ts';
 import type { EntryStore } from './store.ts';
+import { unsentKeyOf } from '#web/browser/phone/requests.ts';
+import { tryStorage } from '#web/browser/try-storage.ts';
 
 /** How long the phone keeps showing entries that the server has recorded. */
 const KEEP_RECORDED_MS = 86_400_000;
@@ -64,6 +66,7 @@ export class Outbox {
     const all = await this.store.all();
     this.entries = all.filter(({ keeper }) => keeper === this.yard.keeper.id);
     this.ofOthers = all.filter((entry) => entry.keeper !== this.yard.keeper.id && !isOnRecord(entry)).length;
+    tryStorage((storage) => storage.setItem(unsentKeyOf(this.yard.keeper.id), String(this.hasPending)));
     this.onChange();
   }
 
