@@ -90,7 +90,8 @@ export class Contract {
     globalThis.fetch = async (...[input, init]: Parameters<typeof fetch>) => {
       const response = await fetched(input, init);
       // Pages and their forms are not part of the API.
-      if (new Headers(init?.headers).get('accept') === 'text/html') return response;
+      if (new Headers(init?.headers).get('accept') === 'text/html' && essenceOf(response.headers) === 'text/html')
+        return response;
       const { status, headers } = response;
       const text = essenceOf(headers) === 'text/event-stream' ? undefined : await response.clone().text();
       const body =

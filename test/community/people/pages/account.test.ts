@@ -96,6 +96,12 @@ describe('founding', () => {
     }
     expect((await zara.open('/founding')).text).toContain('All three founders are in.');
   });
+
+  test('offers nobody to share a phone', async () => {
+    const invitation = await zara.open((await zara.send('/invitations')).location ?? '');
+    expect([invitation.status, invitation.text]).toEqual([200, expect.not.stringContaining('here with me')]);
+    expect((await zara.send('/phone/sharing', { 'new-pin': '1111', 'new-pin-again': '1111' })).status).toBe(403);
+  });
 });
 
 describe('signing in', () => {
