@@ -231,7 +231,7 @@ export class RelinkingPages {
   /** Whether this browser has claimed to be the person, and the claim has now taken effect. */
   private hasClaimTakenEffect(request: FastifyRequest, person: string): boolean {
     const browser = this.browsers.readVerifiedCookie(request);
-    const device = browser && this.standing.devicesOf(browser.person).find(({ signIn }) => signIn === browser.signIn);
+    const device = browser && this.browsers.findDevice(browser);
     return (
       device !== undefined &&
       device.expiresAt > instantOf(this.clock.now()) &&

@@ -34,7 +34,7 @@ export class AlarmPages {
     const site = id === undefined ? undefined : this.facts.site(visit, id);
     const isLockedPhone = !visit.phone?.active && this.facts.memberOn(visit.phone) !== undefined;
     // If a scanned QR label names an unknown site, show the general alarm page instead of an error.
-    if (id !== undefined && (visit.viewer.member || isLockedPhone) && !this.facts.isSite(id))
+    if (id !== undefined && !site && (visit.viewer.member || isLockedPhone) && !this.facts.isSite(id))
       return new SeeOther('/alarm');
     // Nothing that goes wrong with the list of places may keep this page from opening.
     const others = site || isLockedPhone ? [] : (await readSites(visit).catch(() => undefined))?.all();
