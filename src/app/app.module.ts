@@ -31,6 +31,7 @@ import { LedgerModule } from '#custody/ledger/ledger.module.ts';
 import { LimitsModule } from '#custody/limits/limits.module.ts';
 import { LotsModule } from '#custody/lots/lots.module.ts';
 import { MovementsModule } from '#custody/movements/movements.module.ts';
+import { BroughtModule } from '#custody/brought/brought.module.ts';
 import { NamesModule } from '#custody/names/names.module.ts';
 import { RunsModule } from '#custody/runs/runs.module.ts';
 import { LoansModule } from '#custody/loans/loans.module.ts';
@@ -106,6 +107,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   RunsModule,
   LedgerModule,
   NamesModule,
+  BroughtModule,
   FactorsModule,
   SalesModule,
   LoansModule,

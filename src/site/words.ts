@@ -29,6 +29,7 @@ import { ledger } from '#custody/ledger/texts.ts';
 import { rations, reports } from '#custody/limits/texts.ts';
 import { materials } from '#custody/lots/texts.ts';
 import { lateEntries } from '#custody/movements/texts.ts';
+import { brought } from '#custody/brought/texts.ts';
 import { names } from '#custody/names/texts.ts';
 import { runs } from '#custody/runs/texts.ts';
 import { loans } from '#custody/loans/texts.ts';
@@ -113,6 +114,7 @@ const textsIn = translatable('', {
     runs,
     ledger,
     names,
+    brought,
     factors,
     rations,
     reports,

@@ -1,6 +1,7 @@
 // The keepers' less usual work, told in the last weeks of the year.
 import type { Script } from '../script.ts';
 import { intake } from './intake.ts';
+import { brought } from './brought.ts';
 import { corrections } from './corrections.ts';
 import { handovers } from './handovers.ts';
 import { sales } from './sales.ts';
@@ -20,6 +21,7 @@ const CHAPTERS = [
   ['2147-12-28T09:00:00Z', heaps],
   ['2147-12-29T09:00:00Z', tickets],
   ['2147-12-29T14:00:00Z', containers],
+  ['2147-12-30T08:00:00Z', brought],
   ['2147-12-30T10:00:00Z', runs],
   ['2147-12-30T16:00:00Z', ledger],
 ] as const;

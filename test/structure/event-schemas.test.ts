@@ -17,7 +17,7 @@ test('every event has a schema', () => {
 });
 
 /** What the events of each format look like. */
-const FINGERPRINTS: Readonly<Record<number, string>> = { 2: '236246c5764c427d', 3: 'd2300ab163e982b3' };
+const FINGERPRINTS: Readonly<Record<number, string>> = { 2: '236246c5764c427d', 3: '46e5e9d1dee1a5ab' };
 
 test('the events are those of their format', () => {
   const wireNames = catalogue.types().flatMap((type) => catalogue.wireNamesOf(type));

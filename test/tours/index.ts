@@ -27,6 +27,7 @@ import { limits } from '../custody/limits/tour.ts';
 import { lots } from '../custody/lots/tour.ts';
 import { movements } from '../custody/movements/tour.ts';
 import { factors } from '../custody/factors/tour.ts';
+import { brought } from '../custody/brought/tour.ts';
 import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
 import { loans } from '../custody/loans/tour.ts';
@@ -110,6 +111,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   runs,
   ledger,
   names,
+  brought,
   factors,
   record,
   cases,

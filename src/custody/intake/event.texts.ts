@@ -3,12 +3,14 @@
 export const intakeEvents = {
   acts: {
     LoadTakenIn: 'Entered a load',
+    LoadBrought: 'Recorded who brought a load',
     TareRecorded: 'Recorded an empty weight',
     TareRemoved: 'Removed an empty weight',
     MatterOpened: 'Recorded an open matter',
     MatterResolved: 'Resolved an open matter',
   },
   recordSentences: {
+    LoadBrought: '{member} brought lot {lot}.',
     TareRecorded: '{actor} saved {mass} as the empty weight of {name}.',
     TareRemoved: '{actor} removed a saved empty weight.',
     MatterOpened: '{actor} entered {what}, but the books refused it. It became an open matter.',

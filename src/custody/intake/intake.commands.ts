@@ -38,9 +38,15 @@ export class TakeInLoad {
   @IsUUID()
   readonly place?: string;
 
-  @Doc('Where the material came from.')
+  @Doc('Where the material came from. Outside parties that get the lot can read it. Required without `broughtBy`.')
+  @ValidateIf(({ provenance, broughtBy }: TakeInLoad) => provenance !== undefined || broughtBy === undefined)
   @IsText(1000)
-  readonly provenance!: string;
+  readonly provenance?: string;
+
+  @Doc('Id of the member or former member who brought it. Only members can send or see this.')
+  @Optional()
+  @IsUUID()
+  readonly broughtBy?: string;
 
   @Doc('Id of the lot that it is added to. By default it starts a new heap.')
   @Optional()

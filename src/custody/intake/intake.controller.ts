@@ -95,7 +95,7 @@ export class IntakeController {
   )
   @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'PlaceIsInOtherHands')
   @Rejects('NoSuchLot', 'LotIsEmpty', 'LotsDoNotMix', 'AlreadyOffered', 'LotIsPacked', 'HeldInTrust', 'LotOnHold')
-  @Rejects('LotIsOnLoan')
+  @Rejects('LotIsOnLoan', 'BringerNotAMember', 'MembersOnly')
   takeIn(@Command(TakeInLoad) command: TakeInLoad, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

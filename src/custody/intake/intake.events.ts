@@ -19,6 +19,16 @@ export type LoadTakenIn = Event<
   }
 >;
 
+/** An event of its own that touches no lot, because the load's other events can reach outside parties. */
+export type LoadBrought = Event<
+  'LoadBrought',
+  {
+    readonly lot: LotId;
+    /** Id of the member who brought the load. */
+    readonly member: string;
+  }
+>;
+
 export type TareEvent =
   | Event<'TareRecorded', { readonly tare: string; readonly name: string; readonly mass: Quantity }>
   | Event<'TareRemoved', { readonly tare: string }>;
@@ -44,12 +54,13 @@ export type MatterEvent =
   | MatterOpened
   | Event<'MatterResolved', { readonly matter: string; readonly resolution: string }>;
 
-export type IntakeEvent = LoadTakenIn | TareEvent | MatterEvent;
+export type IntakeEvent = LoadTakenIn | LoadBrought | TareEvent | MatterEvent;
 
 const visibleToMembers = () => membersAnd();
 
 export const intakeEvents = describeEvents<IntakeEvent>({
   LoadTakenIn: { wire: 'custody.load-taken-in.v1', visibility: ({ owner, custodian }) => membersAnd(owner, custodian) },
+  LoadBrought: { wire: 'custody.load-brought.v1', visibility: visibleToMembers },
   TareRecorded: { wire: 'custody.tare-recorded.v1', visibility: visibleToMembers },
   TareRemoved: { wire: 'custody.tare-removed.v1', visibility: visibleToMembers },
   MatterOpened: { wire: 'custody.matter-opened.v1', visibility: visibleToMembers },

@@ -11,6 +11,7 @@ import { medianRecentLoad } from './improbable.ts';
 import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
 import { loadIntakeDecider, loadsStream } from './load.ts';
 import { matterStream, openMatterDecider } from './matter.ts';
+import { wasEverMember } from './membership.ts';
 import { tareDecider, TARES_STREAM } from './tares.ts';
 import { yardView } from './yard.view.ts';
 
@@ -30,6 +31,7 @@ export class TakeInLoadHandler extends DeciderHandler(loadIntakeDecider, TakeInL
     return {
       ...loadIntakeContext(command, load, act),
       usual,
+      isBringerKnown: await wasEverMember(command.broughtBy, load),
       lots: (into === undefined ? [act.newId()] : [act.newId(), into]).map((lot) => load(lotFold, lotStream(lot))),
       ...loadDestination(place, load),
     };

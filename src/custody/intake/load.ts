@@ -1,5 +1,6 @@
 // Decides on taking in a load. Every load first becomes its own lot, so that it can still be traced and corrected after
 // it is merged into a heap.
+import { communityRejections, isMember } from '#community';
 import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '#kernel';
 import { requireAllowedPlace, type Destination } from '../movements/destination.ts';
 import { decideRegistration, type IntakeContext } from '../lots/intake.ts';
@@ -9,7 +10,7 @@ import { requireValidQuantity, Movement, occurredAtField } from '../movements/mo
 import { placeFieldsOf } from '../movements/place.ts';
 import { findExceededLoadLimit } from './improbable.ts';
 import type { TakeInLoad } from './intake.commands.ts';
-import type { LoadTakenIn } from './intake.events.ts';
+import type { LoadBrought, LoadTakenIn } from './intake.events.ts';
 import { USUAL_METHOD } from '../lot-state/lot.events.ts';
 import { intakeRejections as rejections } from './rejections.ts';
 
@@ -19,6 +20,16 @@ interface LoadContext extends IntakeContext, Destination {
   /** The new lot, and the heap that it goes into, if any. */
   readonly lots: readonly Lot[];
   readonly usual: Quantity | undefined;
+  readonly isBringerKnown: boolean;
+}
+
+type LoadEvent = LoadTakenIn | LoadBrought | AnyLotEvent;
+
+function nameBringer(lot: string, member: string | undefined, context: LoadContext): LoadBrought[] {
+  if (member === undefined) return [];
+  if (!isMember(context.membership)) throw communityRejections.MembersOnly();
+  if (!context.isBringerKnown) throw rejections.BringerNotAMember();
+  return [{ type: 'LoadBrought', data: { lot, member } }];
 }
 
 function subtractTare(command: TakeInLoad): {
@@ -35,13 +46,13 @@ function subtractTare(command: TakeInLoad): {
   return { net, gross, tare };
 }
 
-export const loadIntakeDecider = decider<LoadTakenIn | AnyLotEvent, null>()({
+export const loadIntakeDecider = decider<LoadEvent, null>()({
   name: 'load',
   initial: null,
   evolve: () => null,
   decide: {
     TakeInLoad(command: TakeInLoad, _, context: LoadContext) {
-      const { material, owner, custodian, provenance, into, ticket, occurredAt, confirmed } = command;
+      const { material, owner, custodian, provenance = '', into, ticket, occurredAt, confirmed } = command;
       const { net, ...weighing } = subtractTare(command);
       const lot = context.newId();
       const movement = new Movement(context, context.lots, occurredAt);
@@ -58,7 +69,8 @@ export const loadIntakeDecider = decider<LoadTakenIn | AnyLotEvent, null>()({
       const exceeded = findExceededLoadLimit(net, context.usual);
       if (exceeded && !confirmed) return refuse(rejections.ImprobableLoad({ net, ...exceeded }));
       const data = { lot, owner, custodian, ...weighing, ...defined({ into }), ...(confirmed ? { confirmed } : {}) };
-      return accept<LoadTakenIn | AnyLotEvent>({ type: 'LoadTakenIn', data }, ...movement.events);
+      const named = nameBringer(lot, command.broughtBy, context);
+      return accept<LoadEvent>({ type: 'LoadTakenIn', data }, ...movement.events, ...named);
     },
   },
 });

@@ -6,6 +6,11 @@ export const intakeRejections = defineRejections({
     'that amount is unusually large for one load',
     'Check the scale and the unit. If the amount is right, confirm it.',
   ],
+  BringerNotAMember: [
+    422,
+    'this person has never been a member',
+    'Choose a member, or name nobody and enter a source.',
+  ],
   TareNeedsMass: [422, 'a tare only applies to weights', 'Use kilograms or tonnes, or leave the tare out.'],
   TareTooHeavy: [
     422,

@@ -69,6 +69,7 @@ export const ledger = {
     own: 'You see only what you own or have owned.',
     incoming: 'Came in',
     accounted: 'Accounted for',
+    ownedOutside: 'Owned by outside parties',
     out: 'This does not add up.',
     owners: message<{ count: string }>('{count} owners'),
   },

@@ -32,7 +32,7 @@ export const LOT_COLUMNS = {
     items: { type: 'string' },
     description: 'Codes of the materials that went into it and whose restrictions it carries, if any.',
   },
-  provenance: 'Where the material came from.',
+  provenance: 'Where the material came from. Empty if the load was entered with a member and no source.',
   transfer: 'Id of the open offer, if any.',
   offeredTo: 'Id of the open offer’s recipient, if any.',
 };

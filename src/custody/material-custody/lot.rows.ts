@@ -56,6 +56,10 @@ export const lotTables = {
     code: 'material',
   }),
   emptied: temporal(columns, [['number']]),
+  /** The lots that no outside party owns. Sold lots stay in `lot` for good, so filtering that would get ever slower. */
+  ours: temporal({ material: 'text' }, [['material']]),
+  /** The lots that an outside party took without naming a new location. Their `location` is where they were before. */
+  departed: temporal({}),
   ...stockTables,
 };
 
@@ -89,8 +93,20 @@ const readStockFields = (rows: Rows, id: string): StockFields => ({
   owner: readLotColumn(rows, id, 'owner'),
 });
 
+function updateOurLots({ ours, outsider }: Rows, id: string, { material, amount, owner }: StockFields): void {
+  const [was, is] = [ours.current(id) !== undefined, amount !== '0' && !outsider.current(owner)];
+  if (is && !was) ours.open(id, { material });
+  if (was && !is) ours.close(id);
+}
+
+function setDeparted({ departed }: Rows, id: string, hasDeparted: boolean): void {
+  if (hasDeparted) departed.put(id, {});
+  else if (departed.current(id)) departed.close(id);
+}
+
 function insertLotRow(rows: Rows, id: string, row: Lot): void {
   rows.lot.open(id, row);
+  updateOurLots(rows, id, row);
   updateTotalsForAmount(rows, { amount: '0', unit: row.unit }, row);
 }
 
@@ -98,8 +114,13 @@ function insertLotRow(rows: Rows, id: string, row: Lot): void {
 export function updateLotRow(rows: Rows, id: string, patch: Partial<Omit<Lot, 'amount' | 'unit'>>): void {
   if (patch.custodian !== undefined || patch.owner !== undefined) {
     const before = readStockFields(rows, id);
-    updateTotalsForHandover(rows, before, { ...before, ...patch });
+    const after = { ...before, ...patch };
+    updateTotalsForHandover(rows, before, after);
+    if (after.owner !== before.owner) updateOurLots(rows, id, after);
+    if (after.custodian !== before.custodian)
+      setDeparted(rows, id, rows.outsider.current(after.custodian) !== undefined);
   }
+  if (patch.place !== undefined) setDeparted(rows, id, false);
   tableContaining(rows, id).change(id, patch);
 }
 
@@ -110,6 +131,7 @@ function changeAmount(rows: Rows, id: string, patch: Partial<Omit<Lot, 'custodia
   updateTotalsForAmount(rows, before, after);
   if (tableForAmount(rows, before) === tableForAmount(rows, after))
     return tableForAmount(rows, before).change(id, patch);
+  updateOurLots(rows, id, after);
   tableForAmount(rows, before).close(id);
   tableForAmount(rows, after).open(id, { ...after, leaveBy: patch.leaveBy ?? null, overdue: null });
 }
@@ -166,6 +188,7 @@ export function projectLotSplit({ data: { lot, part, quantity, left, leaveBy } }
     leaveBy: leaveBy ?? null,
     overdue: null,
   });
+  if (rows.departed.current(lot)) rows.departed.open(part, {});
   changeAmount(rows, lot, left);
 }
 

@@ -94,7 +94,7 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 13,
+  version: 14,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),

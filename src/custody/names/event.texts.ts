@@ -13,6 +13,7 @@ export const namesEvents = {
     MaterialRenameProposed: '{actor} proposed the name “{name}” for {material}.',
     MaterialRenameDropped: '{actor} decided that {material} keeps its name.',
     PlaceRenamed: '{actor} renamed a place to “{name}”.',
+    'SourceCorrected former=': '{actor} entered “{provenance}” as the source of lot {lot}.',
     SourceCorrected: '{actor} corrected the source of lot {lot} from “{former}” to “{provenance}”.',
   },
 };

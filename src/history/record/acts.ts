@@ -14,6 +14,7 @@ export interface Act {
  */
 const LESSER = [
   'MediaPlaced',
+  'LoadBrought',
   'LotPacked',
   'LotMoved',
   'LotSplit',

@@ -4,7 +4,7 @@ import { liveView } from '#chronicle/live';
 import { neighboursView } from '#chronicle/neighbours';
 import { storiesView } from '#chronicle/stories';
 import { communityView } from '#community';
-import { holdsView, loansView, materialCustodyView } from '#custody';
+import { broughtView, holdsView, loansView, materialCustodyView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
@@ -104,6 +104,7 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     covers: ['stock', 'materials', 'labels', 'containers', 'open-matters', 'tares', 'ticket-files'],
     isFor: isKnown,
   },
+  brought: { section: 'materials', path: '/brought', isFor: isMember, content: [any(broughtView, 'bringer')] },
   handovers: {
     section: 'materials',
     path: '/transfers',

@@ -3,6 +3,7 @@ import { ACCOUNTED, INCOMING, isMixed, type Balance, type Balances } from '#cust
 import { add, type Quantity, type Unit } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
+import { BROUGHT_LISTS } from './brought.lists.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 import { lentLotColumns, loanDetailColumns, loanMovementColumns, loanTransferColumns } from './loan.columns.ts';
@@ -242,6 +243,7 @@ export const CUSTODY_LISTS: ListSheets = {
     columns: (make) => [make.material(), make.wasteCode(), ...make.amount(), make.number('lots'), make.materialCode()],
   },
   '/flows': { title: 'flows', rowsIn: toFlowRows, columns: flowColumns },
+  ...BROUGHT_LISTS,
   '/shares': { nested: (make) => [shareColumn(make)] },
   '/yields': {
     nested: (make) => [shareColumn(make), make.materials()],

@@ -15,6 +15,7 @@ export const spreadsheets = {
   titles: {
     list: 'List',
     lots: 'Stock',
+    brought: 'Who brought what',
     loans: 'Loans',
     movements: 'Movements',
     ledger: 'Accounts',
@@ -127,6 +128,9 @@ export const spreadsheets = {
     proposer: 'Proposed by',
     prose: 'Text',
     provenance: 'Source',
+    broughtBy: 'Brought by',
+    bringerId: 'Member’s id',
+    loads: 'Loads',
     purpose: 'Purpose',
     quantity: 'Quantity',
     reason: 'Reason',

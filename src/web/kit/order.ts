@@ -4,4 +4,4 @@
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 export const sortByName = <T extends { readonly name: string }>(some: Iterable<T>): T[] =>
-  [...some].toSorted((a, b) => compareNames(a.name, b.name));
+  [...some].sort((a, b) => compareNames(a.name, b.name));

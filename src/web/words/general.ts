@@ -24,6 +24,7 @@ export const frame = {
     polls: 'Polls',
     charter: 'Charter',
     stock: 'Stock',
+    brought: 'Who brought what',
     handovers: 'Handovers',
     loans: 'Loans',
     places: 'Places',

@@ -2,6 +2,7 @@
 import { lotById, followMerges, type CustodyTables, type LotRow } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import { locationOf } from '../../lots/pages/community-stock.ts';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 
 export function MergedIntoNotice({
@@ -23,7 +24,7 @@ export function MergedIntoNotice({
         <p>
           {heap.amount === '0'
             ? heaps.successorEmpty
-            : `${describeMaterialAmount(visit, tables, heap)} · ${heap.location}`}
+            : `${describeMaterialAmount(visit, tables, heap)} · ${locationOf(visit, tables, heap)}`}
         </p>
       )}
       <p class="acts">

@@ -80,7 +80,8 @@ export class YardPages {
     const problems = Object.entries(faults).flatMap(([property, problem]) => (problem ? { property, problem } : []));
     if (!draft) throw edgeRejections.MalformedRequest({ problems });
     const { id } = await recordEntry(draft, this.recordingContext(visit, acting));
-    return new SeeOther(`/lots/${draft.lot ?? id}`);
+    // The load's own page says who brought it, and leads on to their next one.
+    return new SeeOther(`/lots/${draft.body['broughtBy'] ? id : (draft.lot ?? id)}`);
   }
 
   /**

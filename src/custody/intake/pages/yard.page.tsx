@@ -53,7 +53,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
   if (screen !== 'takeIn') return <FindLotScreen {...listing} title={say.words[screen].title} />;
   const {
     refused,
-    query: { material, into, place: at, custodian },
+    query: { material, into, place: at, custodian, broughtBy },
   } = visit;
   const { source, place, material: what, tare, into: heap, when } = say.words.takeIn;
   const labels = {
@@ -64,6 +64,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
     wasteCode: say.words.takeIn.wasteCode,
     source,
     newSource: source,
+    broughtBy: say.words.members.who,
     newPlace: place,
     tare,
     otherTare: tare,
@@ -74,7 +75,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
     <TakeInScreen
       yard={yard}
       say={say}
-      typed={refused ? Object.fromEntries(refused.typed) : defined({ material, into, place: at, custodian })}
+      typed={refused ? Object.fromEntries(refused.typed) : defined({ material, into, place: at, custodian, broughtBy })}
       cameBack={refused !== undefined}
     >
       <input type="hidden" name="idempotency-key" value={randomUUID()} />

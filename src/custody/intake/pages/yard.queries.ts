@@ -20,6 +20,7 @@ import { listActiveParties } from '#web/kit/members.ts';
 import { describeWhoSeesPlace } from '#custody/lots/pages/place-options.ts';
 import { describeHoldRefusal } from '../../holds/pages/hold-words.ts';
 import type { Visit } from '#web/visit.ts';
+import { loadYardBringers } from '../../brought/pages/bringers.ts';
 import { amountsSent } from '../../handovers/pages/requested-loads.tsx';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { loadProtectedMaterialsHint } from '../../lots/pages/protected.ts';
@@ -157,6 +158,18 @@ function listYardMaterials(
     });
 }
 
+function listYardPlaces(visit: Visit, tables: CustodyTables, actsFor: readonly string[], last?: string | null) {
+  const { people } = visit;
+  const places = tables.place
+    .list({ limit: MAX_LISTED })
+    .rows.filter(({ party }) => actsFor.includes(party) || (people.party.get(party)?.kind ?? 'facility') === 'facility')
+    .map(({ key: id, name, party }) => ({ id, name, party }));
+  const unplaced = listActiveParties(visit, 'facility')
+    .filter(({ id }) => actsFor.includes(id) && !places.some(({ party }) => party === id))
+    .map(({ id, name }) => ({ id, name, party: id }));
+  return [...places, ...unplaced].toSorted((a, b) => Number(b.id === last) - Number(a.id === last));
+}
+
 /** Returns undefined unless the reader is a member and is viewing the present. */
 export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   const {
@@ -186,14 +199,9 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   ];
   const habit = yard.habit.get(person);
   const heaps = habit?.heaps ?? [];
-  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], heaps).map(addHoldReason);
-  const places = tables.place
-    .list({ limit: MAX_LISTED })
-    .rows.filter(({ party }) => actsFor.includes(party) || (people.party.get(party)?.kind ?? 'facility') === 'facility')
-    .map(({ key: id, name, party }) => ({ id, name, party }));
-  const unplaced = listActiveParties(visit, 'facility')
-    .filter(({ id }) => actsFor.includes(id) && !places.some(({ party }) => party === id))
-    .map(({ id, name }) => ({ id, name, party: id }));
+  const bringers = await loadYardBringers(visit, tables);
+  const usualHeaps = [...heaps, ...bringers.memberHeaps];
+  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], usualHeaps).map(addHoldReason);
   const shared = isKeeper(visit) && !people.party.get(privateBuyersPartyId(visit)) ? [privateBuyersPartyId(visit)] : [];
   const { groups } = await listRecipients(visit, '', new Map(), undefined);
   const unregistered = shared.map((id) => {
@@ -206,6 +214,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     actsFor,
     owners,
     heaps,
+    ...bringers,
     lots,
     keeper: { id: person, name: visit.name(person) },
     now: say.now,
@@ -221,8 +230,8 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     withoutAccount: [...parties.map(({ key }) => key), ...shared].filter((id) => isRecordedOnBehalf(visit, id)),
     mayAdd: mayManageYard(visit),
     protectedHint: await loadProtectedMaterialsHint(visit),
-    places: [...places, ...unplaced].toSorted((a, b) => Number(b.id === habit?.place) - Number(a.id === habit?.place)),
-    sources: habit?.sources ?? [],
+    places: listYardPlaces(visit, tables, actsFor, habit?.place),
+    sources: habit?.sources.filter(Boolean) ?? [],
     tares: yard.tare
       .list({ limit: MAX_LISTED })
       .rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),

@@ -12,6 +12,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { buildHref, materialName, LedgerPager, type LedgerProps } from './links.tsx';
+import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { inLargeUnits } from '../../lots/pages/stock.ts';
 
 const PAGE_SIZE = 20;
@@ -24,10 +25,17 @@ function sumSide({ visit, accounts }: Books, terms: readonly Term[]) {
   // When all owners are summed, their transfers to each other cancel out.
   const isEverybody = accounts.length > 1 && maySeeBooksOf(visit.viewer);
   const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
-  const lines = shown.map((term) => ({
-    term,
-    sum: accounts.map((account) => sumAccountTerms(account, [term])).reduce(add),
-  }));
+  const { kinds, books } = visit.words.custody.ledger;
+  // What we have sold stays on its buyer's account, but to a member it is no longer in stock.
+  const isSold = ({ owner }: CheckedAccount) => visit.viewer.member && isOutsider(visit, owner);
+  const lineOf = (label: string, term: Term, some: readonly CheckedAccount[]) =>
+    some.length === 0 ? [] : [{ label, sum: some.map((account) => sumAccountTerms(account, [term])).reduce(add) }];
+  const { ours = [], sold = [] } = Object.groupBy(accounts, (account) => (isSold(account) ? 'sold' : 'ours'));
+  const lines = shown.flatMap((term) =>
+    term === 'held'
+      ? [...lineOf(kinds.held, term, ours), ...lineOf(books.ownedOutside, term, sold)]
+      : lineOf(kinds[term], term, accounts),
+  );
   return { lines, total: lines.map(({ sum }) => sum).reduce(add) };
 }
 
@@ -42,9 +50,9 @@ function AccountSide({ title, terms, ...books }: Books & { readonly title: strin
       </div>
       {lines
         .filter(({ sum }) => sum.amount !== '0')
-        .map(({ term, sum }) => (
+        .map(({ label, sum }) => (
           <div>
-            <dt>{visit.words.custody.ledger.kinds[term]}</dt>
+            <dt>{label}</dt>
             <dd class="n">{formatExactQuantity(visit, sum)}</dd>
           </div>
         ))}

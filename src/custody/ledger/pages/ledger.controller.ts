@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { parseChoice } from '#web/kit/query.ts';
 import { heapsView } from '../../heaps/index.ts';
-import { loansView, searchLots, materialCustodyView } from '#custody';
+import { loansView, materialCustodyView } from '#custody';
 import { collectAllPages, listLedgerAccounts } from '../ledger.queries.ts';
 import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES } from '../index.ts';
 import { listMovements, sumMovements } from '../movements.queries.ts';
@@ -13,6 +13,7 @@ import { isUuid } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { listStock } from '../../lots/pages/community-stock.ts';
 import { parseLotFilters } from '../../lots/pages/stock.ts';
 import { BooksPage } from './books.page.tsx';
 import { LABELS_ON_A_SHEET, LabelsPage } from './labels.page.tsx';
@@ -87,8 +88,7 @@ export class LedgerPages {
   @Page('labels')
   labels(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     return this.showToSignedInReader(visit, visit.words.custody.ledger.labels.title, async (reader) => {
-      const page = searchLots(reader.custody, visit.viewer, {
-        ...parseLotFilters(visit),
+      const page = listStock(visit, reader.custody, parseLotFilters(visit), {
         limit: LABELS_ON_A_SHEET,
         after: cursorOf(visit),
       });

@@ -47,7 +47,9 @@ function describeTraceEnd(visit: Visit, { kind, provenance, party }: TraceEnd): 
   const { kinds, heldBy, trace: words } = visit.words.custody.ledger;
   if (kind === 'held') return heldBy({ name: visit.name(party) });
   if (kind === 'received' || kind === 'given') return words[kind]({ name: visit.name(party) });
-  return kind === 'intake' && provenance !== null ? provenance : `${kinds[kind]}: ${provenance ?? visit.name(party)}`;
+  return kind === 'intake' && provenance !== null
+    ? provenance || kinds.intake
+    : `${kinds[kind]}: ${provenance ?? visit.name(party)}`;
 }
 
 function MoreLink({ side, rest, list }: WithSide<{ readonly rest: readonly Part[]; readonly list: 'steps' | 'ends' }>) {

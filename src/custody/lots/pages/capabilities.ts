@@ -8,6 +8,7 @@ import type { LotParts } from './custody-pages.ts';
 import { salesParts } from '../../sales/pages/stock-parts.tsx';
 import { loansParts } from '../../loans/pages/stock-parts.tsx';
 import { intakeParts } from '../../intake/pages/stock-parts.ts';
+import { broughtParts } from '../../brought/pages/stock-parts.tsx';
 import { correctionsParts } from '../../corrections/pages/stock-parts.ts';
 import { handoversParts } from '../../handovers/pages/stock-parts.tsx';
 import { heapsParts } from '../../heaps/pages/stock-parts.ts';
@@ -23,6 +24,7 @@ const ALL = [
   salesParts,
   intakeParts,
   correctionsParts,
+  broughtParts,
   handoversParts,
   heapsParts,
   countsParts,

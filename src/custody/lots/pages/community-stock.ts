@@ -1,6 +1,7 @@
 // Separates the community's stock from sold material, which stays on the books under its buyer's name.
-import type { Balance, Balances, CustodyTables, LotSearch } from '#custody';
-import { add, massOf, quantityOf, subtract } from '#kernel';
+import { searchLots, type Balance, type Balances, type CustodyTables, type LotRow, type LotSearch } from '#custody';
+import { add, defined, massOf, quantityOf, subtract } from '#kernel';
+import { mapPage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 
 export const isOutsider = ({ people }: Visit, party: string): boolean =>
@@ -12,6 +13,24 @@ const isOverview = ({ viewer }: Visit, asked: LotSearch): boolean =>
 
 const outsiderStockRows = (tables: CustodyTables, { material }: LotSearch, claim: 'owned' | 'held') =>
   [...tables.outside.scan({ claim })].filter((row) => (material ?? row.material) === row.material);
+
+/** An overview lists what its totals count. A search, or a filter by party, also finds sold lots. */
+export function listStock(visit: Visit, tables: CustodyTables, asked: LotSearch, page: RequestedPage): Page<LotRow> {
+  if (!isOverview(visit, asked)) return searchLots(tables, visit.viewer, { ...asked, ...page });
+  const ours = tables.ours.list({
+    where: defined({ material: asked.material }),
+    ...toPageOptions(page),
+    order: 'newest',
+  });
+  return mapPage(ours, ({ key }) => tables.lot.require(key));
+}
+
+export const leavesOutSoldLots = (visit: Visit, tables: CustodyTables, asked: LotSearch): boolean =>
+  isOverview(visit, asked) && outsiderStockRows(tables, asked, 'owned').length > 0;
+
+/** Where a lot is. One that an outside party has taken away is with that party. */
+export const locationOf = (visit: Visit, { departed }: Pick<CustodyTables, 'departed'>, lot: LotRow): string =>
+  departed.get(lot.key) ? visit.name(lot.custodian) : lot.location;
 
 /** In an overview, subtracts the material that outside parties own from the totals. */
 export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: LotSearch, all: Balances): Balances {

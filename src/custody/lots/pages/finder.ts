@@ -17,6 +17,7 @@ import type { Visit } from '#web/visit.ts';
 import { describeLoan } from '../../loans/pages/describe-loan.ts';
 import { withoutOutsiders } from './community-stock.ts';
 import { describeMaterialAmount, formatLotName, formatLotNumber } from './naming.ts';
+import { locationOf } from './community-stock.ts';
 
 /** How many of the materials that match to list the lots of. */
 const MAX_MATERIALS = 4;
@@ -85,9 +86,15 @@ function describeWhereabouts(visit: Visit, { custodian, heldFrom, location }: Lo
     : [search.heldBy({ name: visit.name(custodian), day: visit.say.day(heldFrom) }), location];
 }
 
-function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, row: LotRow, loan?: LoanRow): Candidate {
+function toLotCandidate(
+  visit: Visit,
+  tables: Pick<CustodyTables, 'material' | 'departed'>,
+  row: LotRow,
+  loan?: LoanRow,
+): Candidate {
   const { search } = visit.words;
-  const { key, number, material, amount, location, provenance, heldFrom } = row;
+  const { key, number, material, amount, provenance, heldFrom } = row;
+  const location = locationOf(visit, tables, row);
   const { name = material, wasteCode, formerNames = [] } = tables.material.get(material) ?? {};
   const isEmpty = amount === '0';
   return {
@@ -97,7 +104,7 @@ function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, r
     keywords: [key, formatLotNumber(number), location, material, wasteCode, ...formerNames].join(', '),
     at: heldFrom,
     describe: () => [
-      ...(isEmpty ? [search.emptyLot] : describeWhereabouts(visit, row, loan)),
+      ...(isEmpty ? [search.emptyLot] : describeWhereabouts(visit, { ...row, location }, loan)),
       formatLotName(visit, key),
     ],
   };

@@ -16,6 +16,7 @@ import type { LotActionData } from './acts.ts';
 import { LotActions } from './acts.page.tsx';
 import { PendingAnswers } from './answers.page.tsx';
 import type { LotParts, Link } from './custody-pages.ts';
+import { locationOf } from './community-stock.ts';
 import { CustodyTimeline } from './custody-timeline.page.tsx';
 import {
   describeEventsSinceViewedTime,
@@ -203,7 +204,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
-      {describeOrigin(visit, row, chain[0], isMixed).join(' ')}
+      {describeOrigin(visit, { ...row, location: locationOf(visit, tables, row) }, chain[0], isMixed).join(' ')}
       <LeaveByNotice visit={visit} row={row} />
     </>
   );

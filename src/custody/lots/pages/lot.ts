@@ -54,7 +54,7 @@ export function describeOrigin(
   const { say } = visit;
   const { lot, severalLoads } = visit.words.materials;
   return [
-    lot.from({ source: isMixed ? severalLoads : provenance }),
+    ...(isMixed || provenance ? [lot.from({ source: isMixed ? severalLoads : provenance })] : []),
     ...(intake?.how === 'taken-in' && !isMixed ? [lot.found[model]({ method, day: say.day(intake.at) })] : []),
     ...(intake && isNonIntakeOrigin(intake.how) ? [lot.began[intake.how]({ day: say.day(intake.at) })] : []),
     // Omit the place if it has the same name as the facility that holds the lot.

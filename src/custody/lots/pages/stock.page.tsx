@@ -15,7 +15,7 @@ import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
 import { mayManageYard } from '../../intake/pages/yard.queries.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
 import { ownFacilityLinks } from '../../runs/pages/facilities/own-facility-links.ts';
-import { isOutsider } from './community-stock.ts';
+import { isOutsider, leavesOutSoldLots } from './community-stock.ts';
 import type { Link } from './custody-pages.ts';
 import { LoanBadge } from '../../loans/pages/loan-badge.tsx';
 import { formatLotName, describeMaterialAmount, partyAsObject } from './naming.ts';
@@ -81,7 +81,7 @@ function describeLotInList(visit: Visit, { key, custodian, owner, offeredTo, pro
     isTheirs && owner !== custodian && stock.ownedBy({ name: visit.name(owner) }),
     offeredTo !== null && stock.offered({ receiver: partyAsObject(visit, offeredTo) }),
     formatLotName(visit, key),
-    provenance !== visit.name(custodian) && stock.from({ source: provenance }),
+    provenance && provenance !== visit.name(custodian) && stock.from({ source: provenance }),
   ]
     .filter(Boolean)
     .join(' · ');
@@ -163,7 +163,7 @@ function explainEmptyStock({ visit, asked }: StockPageProps) {
 
 export function StockPage(seen: StockPageProps, locked?: VNode) {
   const { visit, asked, stock } = seen;
-  const isStocked = hasStock(seen);
+  const isStocked = hasStock(seen) || leavesOutSoldLots(visit, seen.tables, asked);
   const note = asked.search === undefined ? stock.note : visit.words.materials.stock.found({ search: asked.search });
   const [heading, detail] = isStocked ? [<Phrase of={stock.heading} />, note] : explainEmptyStock(seen);
   return (

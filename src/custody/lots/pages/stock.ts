@@ -3,7 +3,6 @@ import type { Sentence } from '#messages';
 import { heapsView, isMixed } from '../../heaps/index.ts';
 import {
   loansView,
-  searchLots,
   sumBalances,
   type Balance,
   type Balances,
@@ -16,7 +15,7 @@ import { add, convert, isUuid, type Quantity } from '#kernel';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence, partyRelativeToReader } from './naming.ts';
-import { describeOutsiderStock, stockHeadingPrefix, withoutOutsiders } from './community-stock.ts';
+import { describeOutsiderStock, listStock, stockHeadingPrefix, withoutOutsiders } from './community-stock.ts';
 
 /** Reads the lot filters from the query string, ignoring empty ones. */
 export function parseLotFilters({ query }: Pick<Visit, 'query'>): LotSearch {
@@ -120,8 +119,7 @@ export const LOTS_PER_PAGE = 10;
 
 /** Loads one page of the matching lots, and the totals across all of them. */
 export async function loadStockList(visit: Visit, tables: CustodyTables, asked: LotSearch) {
-  const page = searchLots(tables, visit.viewer, {
-    ...asked,
+  const page = listStock(visit, tables, asked, {
     limit: LOTS_PER_PAGE,
     after: visit.query['cursor'] || undefined,
   });

@@ -28,6 +28,7 @@ import {
 import { Standing } from '#community/people/standing.service.ts';
 import { derivedId } from '#kernel';
 import { readOwnContact, needsNewCode, readOwnNotices, noticesView, shouldWarnOfNoMail } from '../../notices/index.ts';
+import { renderOwnLoads } from '#custody/brought/pages/own-loads.tsx';
 import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -94,6 +95,7 @@ export class MyPages {
         status,
         isOnlyWayIn: devices.length === 1 && !this.issuer && !(isPosted && contact.state === 'in-use'),
         contact,
+        brought: await renderOwnLoads(visit, viewer.person),
         loans: await renderLoansOf(visit, viewer.person),
         noEmail: shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast,
         needsNewCode: needsNewCode(this.log, viewer.person, contact, visit.now),

@@ -26,6 +26,7 @@ interface MyPageProps extends DevicesProps {
   readonly mine: MyPageData;
   readonly contact: ContactShown;
   readonly push: PushFacts;
+  readonly brought: VNode | undefined;
   readonly loans: VNode;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
@@ -246,6 +247,7 @@ export function MyPage({
   noEmail,
   status,
   isOnlyWayIn,
+  brought,
   loans,
 }: MyPageProps) {
   const { joining } = visit.words;
@@ -274,6 +276,7 @@ export function MyPage({
               <ProgressSteps steps={steps} done={0} />
             </Section>
           )}
+          {brought}
           {loans}
           <OwnRolesSection visit={visit} />
           {visit.viewer.member && !visit.isPast && <AlertDevicesSection visit={visit} push={push} browsers={devices} />}

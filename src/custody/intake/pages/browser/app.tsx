@@ -106,9 +106,18 @@ const SignedOutScreen = ({
   </>
 );
 
-/** Reads the place and custodian that a facility's page passes in its link. */
-const facilityFieldsFrom = ({ searchParams }: URL): Fields =>
-  Object.fromEntries([...searchParams].filter(([name]) => name === 'place' || name === 'custodian'));
+/** After this long, the next load is unlikely to be the same person's. */
+const STAYS_CHOSEN_MS = 30 * 60_000;
+
+function findMemberAtScale(outbox: Outbox): string | undefined {
+  const last = outbox.entries.filter(({ draft }) => draft.kind === 'intake').pop();
+  const member = last?.fields['broughtBy'];
+  return member && outbox.now - last.at < STAYS_CHOSEN_MS ? member : undefined;
+}
+
+/** Reads what the page of a facility or a load passes in its link. */
+const linkedFieldsFrom = ({ searchParams }: URL): Fields =>
+  Object.fromEntries([...searchParams].filter(([name]) => ['place', 'custodian', 'broughtBy'].includes(name)));
 
 function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (href: string) => void; typed: Fields }) {
   const { outbox, say } = props;
@@ -118,8 +127,9 @@ function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (hr
   const entry = outbox.entries.find((one) => String(one.order) === order && isChangeable(one));
   // Forms stay usable after the session has expired: their entries wait in the outbox like any other.
   if (entry) return <EditEntry {...props} entry={entry} />;
+  const broughtBy = lot ? undefined : findMemberAtScale(outbox);
   if (lot || url.pathname === '/yard/take-in')
-    return <EntryForm {...props} lot={lot} typed={{ material, into, ...facilityFieldsFrom(url), ...typed }} />;
+    return <EntryForm {...props} lot={lot} typed={{ material, into, broughtBy, ...linkedFieldsFrom(url), ...typed }} />;
   if (outbox.connection === 'signed-out') return <SignedOutScreen {...props} />;
   const listing = { yard: predictYard(outbox.yard, outbox.entries), say, hrefOf: handOverHref };
   if (url.pathname === '/yard/hand-over') return <FindLotScreen {...listing} title={say.words.offer.title} />;
@@ -151,7 +161,9 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
   const address = url.pathname + url.search;
   outbox.onChange = () => redraw({});
   useLayoutEffect(() => {
-    if (url !== first) document.querySelector<HTMLElement>('.yard h1')?.focus();
+    // Where members queue at the scale, the weight can be typed at once.
+    const isQueue = url.pathname === '/yard/take-in' && predictYard(outbox.yard, outbox.entries).namesMembers;
+    if (url !== first) document.querySelector<HTMLElement>(isQueue ? '#amount' : '.yard h1')?.focus();
   }, [address]);
 
   async function saveAndGoHome(change: () => Promise<boolean | void>): Promise<void> {

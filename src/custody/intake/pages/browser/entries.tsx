@@ -20,10 +20,12 @@ interface Props extends Screen {
 
 type EntryProps = Props & { readonly entry: Entry };
 
-function describeEntry({ say, entry: { draft, at, status } }: EntryProps): string {
+function describeEntry({ say, entry: { draft, fields, at, status } }: EntryProps): string {
   const went = status.state === 'recorded' ? status.went : undefined;
   const party = say.name(went?.to ?? draft.party, draft.newParty);
-  return `${say.words.did[draft.kind]({ party })}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
+  const { broughtBy } = fields;
+  const did = broughtBy ? say.words.lots.from({ giver: say.member(broughtBy) }) : say.words.did[draft.kind]({ party });
+  return `${did}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
 }
 
 function describeStatus({

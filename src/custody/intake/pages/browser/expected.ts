@@ -45,6 +45,12 @@ function addNewMaterial(yard: Yard, { material: id, newMaterial, quantity: { uni
   return { ...yard, materials: [...yard.materials, { id, name, stuff: name, unit, limits: {} }] };
 }
 
+function noteBringer(yard: Yard, { fields: { broughtBy } }: Entry, heap: string): Yard {
+  if (!broughtBy) return yard;
+  const members = [...new Set([...yard.members.filter(({ id }) => id === broughtBy), ...yard.members])];
+  return { ...yard, members, memberHeaps: [heap, ...yard.memberHeaps], namesMembers: true };
+}
+
 function applyEntry(yard: Yard, { draft, fields }: Entry, id: string): Yard {
   const { kind, material, quantity, newPlace, body } = draft;
   const location = newPlace ?? yard.places.find((place) => place.id === fields['place'])?.name;
@@ -61,7 +67,7 @@ function applyEntry(yard: Yard, { draft, fields }: Entry, id: string): Yard {
     const accepted = { id, material, quantity, location: location ?? offer.location, owner, custodian: offer.to };
     return { ...yard, offers: yard.offers.filter((one) => one !== offer), lots: [accepted, ...yard.lots] };
   }
-  const sources = [...new Set([String(body['provenance']), ...yard.sources])];
+  const sources = [...new Set([String(body['provenance'] ?? ''), ...yard.sources])].filter(Boolean);
   if (draft.lot)
     return {
       ...yard,
@@ -83,7 +89,8 @@ function applyEntry(yard: Yard, { draft, fields }: Entry, id: string): Yard {
 export function predictYard(known: Yard, entries: readonly Entry[]): Yard {
   const isNotYetReflected = (entry: Entry) =>
     isPending(entry) || (entry.status.state === 'recorded' && entry.status.position > known.position);
-  return entries
-    .filter(isNotYetReflected)
-    .reduce((yard, entry) => applyEntry(addNewMaterial(yard, entry.draft), entry, lotIdOfEntry(entry, entries)), known);
+  return entries.filter(isNotYetReflected).reduce((yard, entry) => {
+    const lot = lotIdOfEntry(entry, entries);
+    return applyEntry(noteBringer(addNewMaterial(yard, entry.draft), entry, lot), entry, lot);
+  }, known);
 }

@@ -53,6 +53,11 @@ export class Outbox {
     readonly words: YardWords,
   ) {}
 
+  /** The time by the server's clock, in epoch ms. */
+  get now(): number {
+    return Math.max(this.yard.now, Date.now() + Number(localStorage.getItem(CLOCK_OFFSET_KEY)));
+  }
+
   get hasPending(): boolean {
     return this.entries.some(isPending);
   }
@@ -71,12 +76,11 @@ export class Outbox {
   }
 
   async add(filled: FilledForm): Promise<void> {
-    const at = Math.max(this.yard.now, Date.now() + Number(localStorage.getItem(CLOCK_OFFSET_KEY)));
     await this.store.add({
       ...filled,
       key: newIdempotencyKey(),
       keeper: this.yard.keeper.id,
-      at,
+      at: this.now,
       status: { state: 'waiting' },
     });
     // Not awaited, because Firefox prompts the user for permission.

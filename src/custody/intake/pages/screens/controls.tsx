@@ -60,6 +60,7 @@ interface Control {
   readonly form: Form;
   readonly name: string;
   readonly label: string;
+  readonly hint?: string;
   readonly children?: ComponentChildren;
 }
 
@@ -84,9 +85,10 @@ export const FieldError = ({ form, name }: Pick<Control, 'form' | 'name'>) =>
 
 export const fieldClass = ({ faults }: Form, name: string): string => (faults[name] ? 'field bad' : 'field');
 
-const LabelledField = ({ form, name, label, children }: Control) => (
+const LabelledField = ({ form, name, label, hint, children }: Control) => (
   <div class={fieldClass(form, name)}>
     <label for={name}>{label}</label>
+    {hint && <span class="hint">{hint}</span>}
     <FieldError form={form} name={name} />
     {children}
   </div>

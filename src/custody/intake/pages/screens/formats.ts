@@ -12,7 +12,7 @@ export interface Screen {
   readonly say: YardFormats;
 }
 
-export function createYardFormats({ timeZone, units, materials, recipients }: Yard, words: YardWords) {
+export function createYardFormats({ timeZone, units, materials, recipients, members }: Yard, words: YardWords) {
   const { locale } = words;
   const numbers = new Intl.NumberFormat(locale, { maximumFractionDigits: 9 });
   const formatNumber = ({ amount }: Quantity): string => numbers.format(Number(amount));
@@ -33,6 +33,7 @@ export function createYardFormats({ timeZone, units, materials, recipients }: Ya
       lot.startsWith(TEMPORARY_LOT_PREFIX) ? words.lots.noNumber : `${lot.slice(0, 4)} ${lot.slice(4, 8)}`,
     name: (party: string | undefined, otherwise = words.somebody): string =>
       recipients.flatMap((group) => group.recipients).find(({ id }) => id === party)?.name ?? otherwise,
+    member: (person: string): string => members.find(({ id }) => id === person)?.name ?? words.somebody,
     time: (ms: number): string => new Date(ms).toLocaleTimeString(locale, { timeZone, timeStyle: 'short' }),
     /** Formats a typed date and time. It is already local, so no time zone is applied. */
     moment: (when: string): string =>

@@ -10,6 +10,9 @@ export const INTAKE_UNITS = ['KGM', 'TNE', 'LTR', 'MTQ', 'H87'] as const;
 /** The placeholder option in the list of sources. It cannot be empty, because the empty value means a new source. */
 export const UNCHOSEN = ':unchosen';
 
+/** Stands for a heap until the material is known, which without JavaScript is only when the form arrives. */
+export const USUAL_HEAP = ':usual';
+
 const selectedUnit = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fields['unit']) ?? 'KGM';
 
 /**
@@ -29,6 +32,14 @@ export function heapsThatCanTakeLoad(yard: Yard, fields: Fields): readonly YardL
     ({ material, quantity }) =>
       material === fields['material'] && areCompatibleUnits(quantity.unit, selectedUnit(fields)),
   );
+}
+
+/** The heap that such a load went to last time. A member's load never goes to somebody's private heap unasked. */
+function findUsualHeap(yard: Yard, fields: Fields): string | undefined {
+  const isShared = ({ owner }: YardLot) => owner !== yard.keeper.id && yard.owners.some(({ id }) => id === owner);
+  const fitting = heapsThatCanTakeLoad(yard, fields).filter((heap) => !fields['broughtBy'] || isShared(heap));
+  const recent = fields['broughtBy'] ? [...yard.memberHeaps, ...yard.heaps] : yard.heaps;
+  return recent.find((heap) => fitting.some(({ id }) => id === heap));
 }
 
 /**
@@ -66,9 +77,9 @@ export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
   const fields = { unit: material?.unit ?? 'KGM', source, place, custodian, owner: yard.owners[0]?.id, ...typed };
   const code = isNew ? NEW_NAME_OPTION : material?.id;
   const fitting = heapsThatCanTakeLoad(yard, { ...fields, material: code }).map(({ id }) => id);
-  const into = [typed['into'], ...(material ? yard.heaps : [])].find(
-    (id) => id === '' || (id !== undefined && fitting.includes(id)),
-  );
+  const undecided = yard.namesMembers && !isNew ? USUAL_HEAP : '';
+  const usual = material ? findUsualHeap(yard, { ...fields, material: code }) : undecided;
+  const into = ['', ...fitting].find((id) => id === typed['into']) ?? usual;
   return { ...fields, material: code, into: into ?? '' };
 }
 
@@ -90,10 +101,12 @@ export function checkIntake(screen: Screen, fields: Fields): CheckResult {
   const { yard, say } = screen;
   const { missing, choose, tareTooHeavy, unconfirmed } = say.words.faults;
   const { unit, isWeighed, gross, tare, net, question } = calculateWeights(screen, fields);
-  const { into, place } = fields;
+  const { place, broughtBy } = fields;
+  const into = fields['into'] === USUAL_HEAP ? findUsualHeap(yard, fields) : fields['into'];
   const { material, newMaterial } = readMaterialFields(yard, fields);
   const heap = heapsThatCanTakeLoad(yard, fields).find(({ id }) => id === into);
-  const provenance = fields['source'] || fields['newSource']?.trim();
+  const source = fields['source'] || (fields['newSource'] ?? '').trim();
+  const provenance = broughtBy && [UNCHOSEN, ''].includes(source) ? undefined : source;
   const newPlace = heap || place ? undefined : (fields['newPlace'] ?? '').trim();
   const lacksTare = isWeighed && Boolean(fields['tare']) && !tare;
   const faults = {
@@ -103,7 +116,7 @@ export function checkIntake(screen: Screen, fields: Fields): CheckResult {
     ...(!material && (fields['material'] === NEW_NAME_OPTION ? { newMaterial: missing } : { material: choose })),
     wasteCode: /^(\s*\d){6}\s*\*?$|^$/.test(newMaterial?.wasteCode ?? '') ? undefined : say.words.faults.wasteCode,
     source: provenance === UNCHOSEN ? choose : undefined,
-    newSource: fields['source'] ? undefined : validateText(say, provenance ?? ''),
+    newSource: fields['source'] ? undefined : validateText(say, provenance),
     ...(lacksTare && (fields['tare'] === 'other' ? { otherTare: say.noAmount(unit) } : { tare: choose })),
     into: into && !heap ? say.words.faults.heap : undefined,
     newPlace: validateText(say, newPlace),
@@ -117,6 +130,7 @@ export function checkIntake(screen: Screen, fields: Fields): CheckResult {
     owner,
     custodian,
     provenance,
+    ...(broughtBy && { broughtBy }),
     confirmed: question && true,
     ...(heap && { inCount: fields['inCount'] || 'ask' }),
     ...(!heap && place && { place }),

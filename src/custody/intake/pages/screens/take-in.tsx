@@ -25,9 +25,11 @@ import {
   heapsThatCanTakeLoad,
   INTAKE_UNITS,
   UNCHOSEN,
+  USUAL_HEAP,
   calculateWeights,
 } from './take-in.form.ts';
 import type { Screen } from './formats.ts';
+import { MemberPicker } from './member-picker.tsx';
 import { NEW_NAME_OPTION, type Named } from './yard.ts';
 
 type SectionProps = Screen & { readonly form: Form };
@@ -81,7 +83,7 @@ function MaterialPicker({ yard, say, form }: SectionProps) {
         {(more.length > 0 ? materials.slice(0, FIRST_MATERIALS) : [...materials, ...other]).map(renderMaterialTile)}
       </div>
       {more.length > 0 && (
-        <details open={[...more, ...other].some(({ id }) => id === chosen)}>
+        <details open={Boolean(form.fields['broughtBy']) || [...more, ...other].some(({ id }) => id === chosen)}>
           <summary>{say.words.takeIn.more({ count: more.length })}</summary>
           <div class="yard-tiles">{[...more, ...other].map(renderMaterialTile)}</div>
         </details>
@@ -144,6 +146,7 @@ function DestinationFields({ yard, say, form }: SectionProps) {
       {(heaps.length > 0 || form.faults['into']) && (
         <SelectInput form={form} name="into" label={words.into}>
           <option value="">{words.newHeap}</option>
+          {form.fields['into'] === USUAL_HEAP && <option value={USUAL_HEAP}>{words.usualHeap}</option>}
           {heaps.map((heap) => (
             <option value={heap.id}>{`${heap.location}: ${say.what(heap)} (${say.label(heap.id)})`}</option>
           ))}
@@ -183,7 +186,10 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
     (fields) => checkIntake(screen, fields),
   );
   const { unit, isWeighed, net } = calculateWeights(screen, form.fields);
-  const { material } = form.fields;
+  const { material, broughtBy } = form.fields;
+  const goods = screen.save && net && material && material !== NEW_NAME_OPTION && say.what({ quantity: net, material });
+  const act =
+    goods && (broughtBy ? say.words.members.act({ goods, name: say.member(broughtBy) }) : words.act({ goods }));
   const part = { yard, say, form };
   const recent = yard.sources.map((name) => ({ id: name, name }));
   const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
@@ -207,20 +213,23 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
       <div aria-live="polite">
         <ConfirmLargeAmount {...part} />
       </div>
+      <MemberPicker {...part} canSearch={screen.save !== undefined} />
       <MaterialPicker {...part} />
-      <SelectOrNewInput form={form} say={say} name="source" textName="newSource" label={words.source} known={sources} />
+      <SelectOrNewInput
+        form={form}
+        say={say}
+        name="source"
+        textName="newSource"
+        label={broughtBy ? words.optionalSource : words.source}
+        hint={words.sourceHint}
+        known={sources}
+      />
       {isWeighed && <TareFields {...part} unit={say.unit(unit)} />}
       <DestinationFields {...part} />
       <BackdateInput form={form} summary={words.earlier} label={words.when}>
         <span class="hint">{words.whenHint}</span>
       </BackdateInput>
-      <YardSubmitButton
-        text={
-          screen.save && net && material && material !== NEW_NAME_OPTION
-            ? words.act({ goods: say.what({ quantity: net, material }) })
-            : words.title
-        }
-      />
+      <YardSubmitButton text={act || words.title} />
     </form>
   );
 }

@@ -94,6 +94,12 @@ export interface Yard {
   readonly places: readonly (Named & { readonly party: string })[];
   readonly sources: readonly string[];
   readonly heaps: readonly string[];
+  /** Those who brought a load come first, the latest at the top. The others follow by name. */
+  readonly members: readonly Named[];
+  /** The heaps that members' loads last went to, with this keeper's first. */
+  readonly memberHeaps: readonly string[];
+  /** Whether any load names a member. */
+  readonly namesMembers: boolean;
   readonly tares: readonly (Named & { readonly mass: Quantity })[];
   readonly lots: readonly YardLot[];
   readonly offers: readonly YardOffer[];

@@ -1,0 +1,132 @@
+// Each member's statement for a period, on a printed page of its own.
+import { dayOf, FIRST_DAY, LAST_DAY } from '#kernel';
+import type { Page } from '#runtime';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { paginate } from '#web/kit/pager.tsx';
+import { PeriodPicker } from '#web/kit/period-picker.tsx';
+import { PrintButton } from '#web/kit/print-button.tsx';
+import { LedgerPager, materialName } from '../../ledger/pages/links.tsx';
+import { listLoads } from '../brought.queries.ts';
+import type { BroughtTables, LoadRow } from '../brought.view.ts';
+import { broughtHref, describeTotal, sumByMaterial } from './amounts.ts';
+import { findHeapOf } from './bringers.ts';
+import { listLines, type BroughtProps } from './table.page.tsx';
+
+interface Statement {
+  readonly name: string;
+  readonly handedIn: readonly LoadRow[];
+  /** Taken in as the member's property, and in a lot that is theirs to this day. */
+  readonly stillOwned: readonly LoadRow[];
+}
+
+const STATEMENTS_PER_PAGE = 100;
+/** What an A4 page has room for, counted in loads. They are set in columns, so a line of totals displaces several. */
+const ROOM = { page: 132, total: 5, heading: 15 };
+
+export function* loadStatements(
+  { visit, custody, period, sums }: BroughtProps,
+  tables: BroughtTables,
+  only: string | undefined,
+): Generator<void, Page<Statement>> {
+  const members = listLines(visit, sums).members.filter(({ id }) => (only ?? id) === id);
+  const page = paginate(visit, members, STATEMENTS_PER_PAGE);
+  const rows: Statement[] = [];
+  for (const { id: member, name } of page.rows) {
+    const loads = (yield* listLoads(tables, { member, period, limit: Infinity })).rows.toReversed();
+    const { handedIn = [], stillOwned = [] } = Object.groupBy(loads, ({ key, owner }) =>
+      owner === member && findHeapOf(custody, key)?.owner === member ? 'stillOwned' : 'handedIn',
+    );
+    rows.push({ name, handedIn, stillOwned });
+  }
+  return { ...page, rows };
+}
+
+function TotalsAndLoads({
+  visit,
+  custody,
+  loads,
+  isListed,
+}: BroughtProps & { readonly loads: readonly LoadRow[]; readonly isListed: boolean }) {
+  const { brought: words } = visit.words.custody;
+  return loads.length === 0 ? null : (
+    <>
+      <table>
+        <tbody>
+          {sumByMaterial(custody, loads).map((sum) => (
+            <tr>
+              <th scope="row">{sum.name}</th>
+              <td class="n">{formatExactQuantity(visit, sum)}</td>
+            </tr>
+          ))}
+          <tr class="total">
+            <th scope="row">{words.total}</th>
+            <td class="n">{describeTotal(visit, loads)}</td>
+          </tr>
+        </tbody>
+      </table>
+      {isListed ? (
+        <ul aria-label={words.loads}>
+          {loads.map((load) => (
+            <li>
+              <span>{visit.say.short(load.at)}</span> <span>{materialName(custody, load.material)}</span>{' '}
+              <a href={visit.to(`/lots/${load.key}`)}>{formatExactQuantity(visit, load)}</a>
+            </li>
+          ))}
+        </ul>
+      ) : (
+        <p>{words.statements.tooMany}</p>
+      )}
+    </>
+  );
+}
+
+function StatementSheet({ name, handedIn, stillOwned, ...props }: BroughtProps & Statement) {
+  const {
+    visit: { say, community, words },
+    custody,
+    period,
+  } = props;
+  const { statements } = words.custody.brought;
+  const roomFor = (loads: readonly LoadRow[]) => loads.length + ROOM.total * sumByMaterial(custody, loads).length;
+  const isListed = roomFor(handedIn) + (stillOwned.length > 0 ? ROOM.heading + roomFor(stillOwned) : 0) <= ROOM.page;
+  const today = dayOf(say.now, say.timeZone);
+  const [first = today] = [handedIn[0]?.day ?? [], stillOwned[0]?.day ?? []].flat().toSorted();
+  const format = (day: string) => say.dayAndYear(say.noonOn(day));
+  const from = format(period.from === FIRST_DAY ? first : period.from);
+  return (
+    <section class="member-statement">
+      <p class="soft">
+        {community?.name} · {statements.one}
+      </p>
+      <h2>{name}</h2>
+      <p>{statements.period({ from, to: format(period.to === LAST_DAY ? today : period.to) })}</p>
+      <TotalsAndLoads {...props} loads={handedIn} isListed={isListed} />
+      {stillOwned.length > 0 && <h3>{statements.stillOwned({ name })}</h3>}
+      <TotalsAndLoads {...props} loads={stillOwned} isListed={isListed} />
+      <p class="soft">{statements.asOf({ day: format(today) })}</p>
+    </section>
+  );
+}
+
+export function StatementsPage({ page, ...props }: BroughtProps & { readonly page: Page<Statement> }) {
+  const { visit, period } = props;
+  const { title, statements } = visit.words.custody.brought;
+  return (
+    <>
+      <div class="no-print">
+        <p class="when">
+          <a href={broughtHref(visit, '', { period })}>{title}</a>
+        </p>
+        <Headline actions={page.rows.length > 0 && <PrintButton text={statements.print} isMain />}>
+          {statements.heading({ count: page.rows.length })}
+        </Headline>
+        <PeriodPicker {...props} keeps={['member']} />
+        <LedgerPager visit={visit} page={page} />
+      </div>
+      {page.rows.map((statement) => (
+        <StatementSheet {...props} {...statement} />
+      ))}
+    </>
+  );
+}
