@@ -167,6 +167,7 @@ async function bundleAssets(out) {
   const entries = [
     'site/assets/style.css',
     'site/reference/api-reference.css',
+    'custody/trade/pages/browser/prices.island.ts',
     ...scripts.map((name) => `web/browser/${name}`),
   ];
   await build({

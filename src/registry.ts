@@ -28,6 +28,7 @@ import {
   ledgerRegistry,
   limitsRegistry,
   loansRegistry,
+  tradeRegistry,
   lotsRegistry,
   movementsRegistry,
   namesRegistry,
@@ -137,6 +138,7 @@ export const features: readonly Registered[] = [
   myPageRegistry,
   accessKeysRegistry,
   loansRegistry,
+  tradeRegistry,
   factorsRegistry,
 ];
 

@@ -35,6 +35,7 @@ import { BroughtModule } from '#custody/brought/brought.module.ts';
 import { NamesModule } from '#custody/names/names.module.ts';
 import { RunsModule } from '#custody/runs/runs.module.ts';
 import { LoansModule } from '#custody/loans/loans.module.ts';
+import { TradeModule } from '#custody/trade/trade.module.ts';
 import { SalesModule } from '#custody/sales/sales.module.ts';
 import { TicketsModule } from '#custody/tickets/tickets.module.ts';
 import { TrustModule } from '#custody/trust/trust.module.ts';
@@ -110,6 +111,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   BroughtModule,
   FactorsModule,
   SalesModule,
+  TradeModule,
   LoansModule,
   FoundingModule,
   CharterModule,

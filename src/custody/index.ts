@@ -21,4 +21,5 @@ export * from './names/index.ts';
 export * from './runs/index.ts';
 export * from './sales/index.ts';
 export * from './tickets/index.ts';
+export * from './trade/index.ts';
 export * from './trust/index.ts';

@@ -33,6 +33,7 @@ import { brought } from '#custody/brought/texts.ts';
 import { names } from '#custody/names/texts.ts';
 import { runs } from '#custody/runs/texts.ts';
 import { loans } from '#custody/loans/texts.ts';
+import { trade } from '#custody/trade/texts.ts';
 import { sales } from '#custody/sales/texts.ts';
 import { tickets } from '#custody/tickets/texts.ts';
 import { callsForHelp } from '#defence/calls-for-help/texts.ts';
@@ -106,6 +107,7 @@ const textsIn = translatable('', {
     corrections,
     handovers,
     sales,
+    trade,
     loans,
     tickets,
     heaps,

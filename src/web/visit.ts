@@ -178,6 +178,10 @@ export class Visit {
     return submittedFieldsOf(this.facts.request).find(([field]) => field === name)?.[1];
   }
 
+  get submittedNames(): string[] {
+    return submittedFieldsOf(this.facts.request).map(([name]) => name);
+  }
+
   /** The texts in the community's language, for what is stored or shared with all members. */
   get communityWords(): Words {
     return wordsIn(pickNoticeLanguage(this.community?.language ?? null));

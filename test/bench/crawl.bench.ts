@@ -36,6 +36,10 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     '/proposals?from',
     '/gatherings/:',
     '/gatherings/:/material',
+    '/movements?measure=lost',
+    '/movements?measure=lostOrStolen',
+    '/sales',
+    '/sales/totals',
   ],
   'goes through the lots now at a place, or of an owner': [
     '/places',

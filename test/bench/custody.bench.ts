@@ -5,6 +5,7 @@ import { compared, interleaved, median, stated, type Bench, type Emit } from './
 import { COMMUNITY, memberOf } from './history.ts';
 import { copyOf, filledStore, startBare, startProduct, Voters, type Running } from './product.ts';
 import { Subject } from './rebuild.bench.ts';
+import type { Passes } from '#custody';
 
 interface Run extends Trial {
   readonly rounds: number;
@@ -31,6 +32,35 @@ async function handovers(trial: Run, bare: Running): Promise<void> {
     }),
     'Handovers, against bare routes',
   );
+}
+
+/** Each round goes there and back: between two members, and as a sale with its return. */
+async function compareWithBaseline(root: string, rounds: number, emit: Emit): Promise<void> {
+  const start = async (options = {}) => {
+    const data = await filledStore({ members: 10, open: 0, events: 0 });
+    const voters = await Voters.of(data, 2);
+    const trial = { service: await startProduct(data, options), voters };
+    const player = async (holders: readonly [string, string], passes: Passes) => {
+      const handOver = createHandoverPlayer(trial, await newLots(trial, 1_000, holders[0]), holders, passes);
+      return async () => 2 / (1 / (await handOver(trial.service)) + 1 / (await handOver(trial.service)));
+    };
+    return {
+      service: trial.service,
+      Handovers: await player([memberOf(0), memberOf(1)], 'custody'),
+      Sales: await player([COMMUNITY, await representedParty(trial, 'external', 1)], 'ownership-and-custody'),
+    };
+  };
+  const [ours, theirs] = [await start(), await start({ root })];
+  for (const what of ['Handovers', 'Sales'] as const) {
+    const contenders = { ours: ours[what], theirs: theirs[what] };
+    await interleaved(1, contenders);
+    const [name, rates] = [`custody/${what.toLowerCase()}-against-baseline`, await interleaved(rounds, contenders)];
+    emit(
+      compared({ name, unit: 'handovers/s', ...rates, against: 'the baseline build' }),
+      `${what}, against the baseline`,
+    );
+  }
+  for (const { service } of [ours, theirs]) await service.stop();
 }
 
 async function runs(trial: Run): Promise<void> {
@@ -94,7 +124,7 @@ async function rebuild({ rounds, emit }: Run, events: number): Promise<void> {
 
 export const bench: Bench = {
   name: 'custody',
-  async run({ quick }, emit) {
+  async run({ quick, baseline }, emit) {
     const data = await filledStore({ members: 10, open: 0, events: 0 });
     // Before the store is copied: this makes the key that signs tokens.
     const voters = await Voters.of(data, 2);
@@ -105,5 +135,6 @@ export const bench: Bench = {
     await handovers(trial, bare);
     for (const server of [trial.service, bare]) await server.stop();
     await rebuild(trial, quick ? 20_000 : 100_000);
+    if (baseline !== undefined) await compareWithBaseline(baseline, quick ? 3 : 11, emit);
   },
 };

@@ -1,4 +1,4 @@
-// A pickers' cooperative, founded on the pages, weighs in for its members on one phone.
+// A pickers' cooperative, founded on the pages, weighs in for its members on one phone, and sells a truckload.
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Cookie, Page } from 'playwright-core';
@@ -46,6 +46,13 @@ const allAreRecorded = (page: Page, count: number) =>
     .getByRole('listitem')
     .nth(count - 1)
     .waitFor();
+
+async function countPrintedPages(page: Page, name: string): Promise<number | undefined> {
+  const directory = process.env['BIOLITHIC_TEST_SCREENSHOTS'];
+  const margin = { top: '1cm', bottom: '1cm', left: '1cm', right: '1cm' };
+  const pdf = await page.pdf({ format: 'A4', margin, ...(directory && { path: join(directory, `${name}.pdf`) }) });
+  return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length;
+}
 
 inBrowser('a cooperative that lives by what it collects', (browser) => {
   let here: ServiceHere;
@@ -180,8 +187,97 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
     await follow(page, 'Statements');
     await sees(page, '110 kg and 6 pieces');
     await inspect(page, 'trade-statements');
-    const directory = process.env['BIOLITHIC_TEST_SCREENSHOTS'];
-    const pdf = await page.pdf({ format: 'A4', ...(directory && { path: join(directory, 'statements.pdf') }) });
-    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(25);
+    expect(await countPrintedPages(page, 'statements')).toBe(25);
+  });
+
+  let sale = '';
+  const lineOf = (page: Page, material: string) => page.getByRole('group', { name: new RegExp(`^${material},`) });
+
+  /** Opening a list and choosing from it are two taps, which the page does not receive from the driver. */
+  async function choose(page: Page, list: string, label: string): Promise<void> {
+    await page.getByLabel(list, { exact: true }).selectOption({ label });
+    await page.evaluate('sessionStorage.taps = Number(sessionStorage.taps) + 2');
+  }
+
+  async function addLine(page: Page, material: string, price?: string): Promise<void> {
+    await lineOf(page, material).getByRole('checkbox').click();
+    if (price === undefined) return;
+    await lineOf(page, material).getByRole('textbox', { name: 'Price' }).click();
+    await page.keyboard.type(`${price}\n`);
+  }
+
+  test('sells three materials with twelve taps, though the buyer and the currency are new, and adds a gift', async () => {
+    const page = await phoneOf('Zara', '/yard');
+    await inspect(page, 'trade-yard');
+    const filling = await countTaps(page, async () => {
+      await follow(page, 'Sell');
+      await choose(page, 'Who gets it?', 'A new buyer…');
+      await page.keyboard.type('Recicla Sul');
+      await addLine(page, 'PET', '2.35');
+      await addLine(page, 'Cardboard', '415');
+      await lineOf(page, 'Cardboard').getByLabel('per t').click();
+      await addLine(page, 'Cans');
+      await choose(page, 'Currency', 'Brazilian Real (BRL)');
+    });
+    await addLine(page, 'Pallets', '0');
+    await sees(page, 'Total R$1,172.60');
+    await inspect(page, 'trade-sell');
+    expect(filling + (await countTaps(page, () => submit(page, 'Record the sale or gift')))).toBe(12);
+    await sees(page, 'Sold to Recicla Sul for R$1,172.60.');
+    sale = new URL(page.url()).pathname;
+  });
+
+  test('enters the buyer’s weights on one form, which a second keeper confirms once', async () => {
+    const zara = await phoneOf('Zara', sale);
+    await zara.getByText('Enter the buyer’s weights').click();
+    await lineOf(zara, 'PET').getByLabel('Buyer’s scale').fill('271.5');
+    await lineOf(zara, 'Cardboard').getByLabel('Buyer’s scale').fill('1,198');
+    await sees(zara, 'Total R$1,135.20');
+    await inspect(zara, 'trade-weights');
+    await submit(zara, 'Record weights and prices');
+    const oren = await phoneOf('Oren');
+    await oren.locator(`main a[href="${sale}"]`).first().click();
+    await inspect(oren, 'trade-weights-waiting');
+    await submit(oren, 'Confirm');
+    await sees(oren, 'Difference at the buyer’s scale: 50.5 kg');
+    await inspect(oren, 'trade-sale');
+  });
+
+  test('prints the delivery note on one page, with prices only if asked', async () => {
+    const page = await phoneOf('Zara', sale);
+    await follow(page, 'Delivery note');
+    expect(await page.getByRole('main').innerText()).not.toContain('R$');
+    await follow(page, 'Show prices');
+    await inspect(page, 'trade-note');
+    expect(
+      (await page.locator('tbody tr, .sale-total').allInnerTexts()).map((row) => row.replace(/\s+/g, ' ').trim()),
+    ).toEqual([
+      'Cans 42 kg 42 kg no price not recorded',
+      'Cardboard 1,240 kg 1,198 kg R$415.00 per t R$497.17',
+      'Pallets 6 pieces 6 pieces gift R$0.00',
+      'PET 280 kg 271.5 kg R$2.35 per kg R$638.03',
+      'Total R$1,135.20 and 42 kg without a price',
+    ]);
+    // Eleven more lines, each with a name that takes two rows.
+    await page.evaluate(`for (let n = 0; n < 11; n++) {
+      const row = document.querySelector('tbody tr').cloneNode(true);
+      row.cells[0].textContent = 'Mixed paper and cardboard from households, baled and dry';
+      document.querySelector('tbody').append(row);
+    }`);
+    expect(await countPrintedPages(page, 'note')).toBe(1);
+  });
+
+  test('sees what its material fetched, and that it is gone', async () => {
+    const page = await phoneOf('Iva', '/dashboard');
+    await inspect(page, 'trade-dashboard');
+    await follow(page, /fetched R\$1,135.20/);
+    await sees(page, 'No price was recorded for 42 kg.');
+    await inspect(page, 'trade-sales');
+    await follow(page, 'Show by buyer');
+    await sees(page, 'R$0.415 per kg');
+    await inspect(page, 'trade-sales-by-buyer');
+    await turnTo(page, 'Materials');
+    expect(await page.locator('#lots li a').count()).toBe(0);
+    await inspect(page, 'trade-stock');
   });
 });

@@ -31,6 +31,7 @@ import { brought } from '../custody/brought/tour.ts';
 import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
 import { loans } from '../custody/loans/tour.ts';
+import { trade } from '../custody/trade/tour.ts';
 import { sales } from '../custody/sales/tour.ts';
 import { tickets } from '../custody/tickets/tour.ts';
 import { trust } from '../custody/trust/tour.ts';
@@ -103,6 +104,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   corrections,
   handovers,
   sales,
+  trade,
   loans,
   tickets,
   heaps,

@@ -118,6 +118,9 @@ const outflow = {
   wasted: message<{ wasted: string; incoming: string }>(
     '{incoming} came in. Burnt, landfilled, lost or stolen, older stock included: {wasted}.',
   ),
+  wastedOrShort: message<{ incoming: string; wasted: string }>(
+    '{incoming} came in. Disposal, losses and differences at the buyer’s scale, older stock included: {wasted}.',
+  ),
   gotBack: 'We got back more from earlier thefts than was burnt, landfilled, lost or stolen.',
   noShare: 'So there is no share to give.',
   unweighed: 'The bar and the shares leave out litres and pieces:',

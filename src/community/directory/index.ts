@@ -11,6 +11,7 @@ export * from './office.ts';
 export * from './party.rows.ts';
 export * from './party.ts';
 export * from './person.ts';
+export * from './private-buyers.ts';
 export * from './rejections.ts';
 export * from './renaming.ts';
 export * from './row-schema.ts';

@@ -25,6 +25,11 @@ export class InviteRepresentative {
   @Doc('When the appointment ends.')
   @IsInstant()
   readonly until!: string;
+
+  @Doc('Id of a sale to this party. Whoever accepts the invitation in a browser lands on its page.')
+  @Optional()
+  @IsUUID()
+  readonly sale?: string;
 }
 
 export class RevokeInvitation {

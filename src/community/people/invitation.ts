@@ -1,7 +1,7 @@
 // An invitation can be accepted once, until it expires. The invited person proves that it is theirs with a secret code,
 // known only to them and the service.
 import { createHmac, hash } from 'node:crypto';
-import { describeEvents, ignoreUnknown, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import { defined, describeEvents, ignoreUnknown, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
 import type { Scope } from '../directory/party.ts';
 import type { PersonId } from '../directory/person.ts';
@@ -16,6 +16,8 @@ export type InvitationTerms =
       readonly party: string;
       readonly scope: readonly Scope[];
       readonly until: Instant;
+      /** Id of the sale from which a buyer was invited. */
+      readonly sale?: string;
     };
 
 export type InvitationEvent =
@@ -69,7 +71,13 @@ export type Invitation =
 /** Copies only the terms out of a larger object. */
 const pickInvitationTerms = (terms: InvitationTerms): InvitationTerms =>
   terms.purpose === 'representative'
-    ? { purpose: terms.purpose, party: terms.party, scope: terms.scope, until: terms.until }
+    ? {
+        purpose: terms.purpose,
+        party: terms.party,
+        scope: terms.scope,
+        until: terms.until,
+        ...defined({ sale: terms.sale }),
+      }
     : { purpose: terms.purpose };
 
 function evolve(state: Invitation, event: Recorded<InvitationEvent>): Invitation {

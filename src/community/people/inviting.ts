@@ -1,5 +1,5 @@
 // Decides issuing, revoking and accepting invitations, which is how people join the community.
-import { accept, after, decider, instantOf, isUuid, msOf, refuse, type Act, type Instant } from '#kernel';
+import { accept, after, decider, defined, instantOf, isUuid, msOf, refuse, type Act, type Instant } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type {
   AcceptInvitation,
@@ -68,7 +68,13 @@ export const invitationDecider = decider<InvitationEvent, Invitation>()({
       const until = instantOf(msOf(command.until));
       if (until <= now || until > after(now, MAX_TERM)) return refuse(rejections.InvalidTerm());
       return issueInvitation(
-        { purpose: 'representative', party: command.party, scope: command.scope, until },
+        {
+          purpose: 'representative',
+          party: command.party,
+          scope: command.scope,
+          until,
+          ...defined({ sale: command.sale }),
+        },
         false,
         context,
       );

@@ -70,6 +70,7 @@ export class AcceptContainer extends OnContainerOffer {
   readonly place?: string;
 }
 
+export class RecordContainerAcceptance extends OnContainerOffer {}
 export class DeclineContainer extends OnContainerOffer {}
 
 export class WithdrawContainer extends OnContainerOffer {}

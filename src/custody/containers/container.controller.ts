@@ -26,6 +26,7 @@ import {
   MoveContainer,
   OfferContainer,
   PackLots,
+  RecordContainerAcceptance,
   RegisterContainer,
   UnpackLots,
   WithdrawContainer,
@@ -157,6 +158,18 @@ export class ContainerController {
   @Describes('Decline the offer of a container', 'For the recipient.')
   @Rejects(...ANSWER_REJECTIONS, 'NotTheRecipient')
   decline(@Command(DeclineContainer) command: DeclineContainer, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/offers/:offer/collection')
+  @ForLinkedPersons()
+  @Describes(
+    'Record that the recipient took a container',
+    'For keepers, where the recipient is an outside party without a representative for transfers.',
+  )
+  @Rejects(...ANSWER_REJECTIONS, 'OnlyKeepersRecord', 'AnswersForItself', 'ContainerOfferBroken', 'LotMustTravelAlone')
+  @Rejects('CannotHold', 'CustodyHasMoved', 'DeniedByProtocol', 'DeniedByBarrier', 'LotOnHold')
+  collected(@Command(RecordContainerAcceptance) command: RecordContainerAcceptance, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

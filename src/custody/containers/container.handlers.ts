@@ -9,6 +9,7 @@ import {
   MoveContainer,
   OfferContainer,
   PackLots,
+  RecordContainerAcceptance,
   RegisterContainer,
   UnpackLots,
   WithdrawContainer,
@@ -66,6 +67,14 @@ const containerAnswerStreams: StreamsOf<typeof containerAnswerDecider> = {
   stream: ({ container }) => containerStream(container),
   context: (_, load, act, state) => loadContainerAnswerContext(undefined, load, act, requireContainer(state)),
 };
+
+/** Completes an offer whose recipient has no account to accept it with. */
+@CommandHandler(RecordContainerAcceptance)
+export class RecordContainerAcceptanceHandler extends DeciderHandler(
+  containerAnswerDecider,
+  RecordContainerAcceptance,
+  containerAnswerStreams,
+) {}
 
 @CommandHandler(DeclineContainer)
 export class DeclineContainerHandler extends DeciderHandler(

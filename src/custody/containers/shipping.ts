@@ -1,5 +1,5 @@
 // Decides on handing over a container. Each lot is checked separately, and one refused lot stops the whole handover.
-import { accept, decider, refuse, Rejection, type Act, type Decision } from '#kernel';
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { isOutside } from '../lot-state/holder.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import type { AnswerContext, OfferContext } from '../lots/transfer.context.ts';
@@ -10,6 +10,8 @@ import type { AcceptContainer, DeclineContainer, OfferContainer, WithdrawContain
 import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';
 import { countsTowardsLimit } from '../lots/leaving.ts';
+import { decideAllOrNone } from '../lots/all-or-none.ts';
+import { recordAcceptanceDecider } from '../sales/recorded-handover.ts';
 
 type ShippingEvent = ContainerEvent | AnyLotEvent;
 
@@ -22,31 +24,6 @@ interface ContainerAnswerContext extends Act {
   readonly offered: readonly { readonly lot: HeldLot; readonly transfer: string; readonly context: AnswerContext }[];
   /** The lots whose offer has lapsed. */
   readonly lapsed: readonly HeldLot[];
-}
-
-/**
- * Runs `decide` for each lot, and accepts only if every lot is accepted. Otherwise returns the first refusal, with that
- * lot's id and any events that record the refusal.
- */
-function decideAllOrNone<T extends { readonly lot: HeldLot }>(
-  contents: readonly T[],
-  decide: (one: T) => Decision<AnyLotEvent>,
-): Decision<ShippingEvent> {
-  const events: ShippingEvent[] = [];
-  for (const one of contents) {
-    const decision = decide(one);
-    if (!decision.accepted) {
-      const { rejection, record } = decision;
-      // An unauthorised actor must not learn which lots are inside.
-      if (rejection.status === 403) return decision;
-      return refuse(
-        Rejection.fromJSON({ ...rejection.toJSON(), details: { ...rejection.details, lot: one.lot.lot } }),
-        ...record,
-      );
-    }
-    events.push(...decision.events);
-  }
-  return accept(...events);
 }
 
 export const containerOfferDecider = decider<ShippingEvent, Container>()({
@@ -86,24 +63,34 @@ const decideOfferEnd =
     );
   };
 
+const decideReceipt =
+  (decide: (one: ContainerAnswerContext['offered'][number]) => Decision<AnyLotEvent>) =>
+  ({ container, offer: id }: AcceptContainer, state: Container, act: ContainerAnswerContext) => {
+    const offer = requireOpenOffer(id, state, act);
+    const all = decideAllOrNone(act.offered, (one) => {
+      const decision = decide(one);
+      return decision.accepted && decision.first ? refuse(custodyRejections.LotMustTravelAlone()) : decision;
+    });
+    if (!all.accepted) return all;
+    if (act.lapsed[0]) return refuse(rejections.ContainerOfferBroken({ lot: act.lapsed[0].lot }));
+    const { place, recipient } = act.offered[0]?.context ?? {};
+    const data = !place && recipient && isOutside(recipient) ? { ...offer, unplaced: true as const } : offer;
+    const moved: ShippingEvent[] = place
+      ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...placeFieldsOf(place) } }]
+      : [];
+    return accept<ShippingEvent>({ type: 'ContainerAccepted', data }, ...moved, ...all.events);
+  };
+
 export const containerAnswerDecider = decider<ShippingEvent, Container>()({
   ...containerFold,
   decide: {
-    AcceptContainer({ container, offer: id }: AcceptContainer, state, act: ContainerAnswerContext) {
-      const offer = requireOpenOffer(id, state, act);
-      const all = decideAllOrNone(act.offered, ({ lot, transfer, context }) => {
-        const decision = decideAcceptance(lot, { transfer }, context);
-        return decision.accepted && decision.first ? refuse(custodyRejections.LotMustTravelAlone()) : decision;
-      });
-      if (!all.accepted) return all;
-      if (act.lapsed[0]) return refuse(rejections.ContainerOfferBroken({ lot: act.lapsed[0].lot }));
-      const { place, recipient } = act.offered[0]?.context ?? {};
-      const data = !place && recipient && isOutside(recipient) ? { ...offer, unplaced: true as const } : offer;
-      const moved: ShippingEvent[] = place
-        ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...placeFieldsOf(place) } }]
-        : [];
-      return accept<ShippingEvent>({ type: 'ContainerAccepted', data }, ...moved, ...all.events);
-    },
+    AcceptContainer: decideReceipt(({ lot, transfer, context }) => decideAcceptance(lot, { transfer }, context)),
+    RecordContainerAcceptance: decideReceipt(({ lot, transfer, context }) =>
+      recordAcceptanceDecider.decide.RecordAcceptance({ lot: lot.lot, transfer }, asUnpacked(lot), {
+        ...context,
+        keeper: undefined,
+      }),
+    ),
     DeclineContainer: decideOfferEnd('DeclineOffer'),
     WithdrawContainer: decideOfferEnd('WithdrawOffer'),
   },

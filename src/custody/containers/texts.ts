@@ -38,6 +38,7 @@ export const containers = {
   move: { title: 'Move it', to: 'To which place?', act: 'Move' },
   custody: 'Custody only',
   ownership: 'Custody and ownership',
+  atOnce: 'A recipient without an account gets it at once. You can then add prices on the page of the sale.',
   offer: 'Offer the container',
   accept: 'Accept everything',
   stays: 'Where it is now',

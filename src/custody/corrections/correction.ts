@@ -68,7 +68,7 @@ type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 /** The most blocking steps that a rejection lists. It keeps the latest ones. */
 const MAX_BLOCKING_STEPS = 20;
 
-const currentEntryAmount = (trail: Trail): Quantity =>
+export const currentEntryAmount = (trail: Trail): Quantity =>
   findArrivalDetails(trail)?.arrived ??
   absoluteQuantity(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
 export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
@@ -175,7 +175,7 @@ export const correctionMadeEvent = (terms: CorrectionTerms, context: TrailContex
   data: { ...terms, bookedOn: context.lot.lot, told: partiesToNotify(terms, context) },
 });
 
-function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext): Events[] {
+export function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext): Events[] {
   const { trail, lot } = context;
   const { correction: id, was, quantity, reason } = terms;
   const change =
@@ -193,7 +193,7 @@ function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext):
   ];
 }
 
-function buildCorrectionTerms(
+export function buildCorrectionTerms(
   { lot, quantity: stated, reason }: CorrectEntry,
   { trail, newId, actor }: CorrectionContext,
 ): CorrectionTerms {

@@ -17,6 +17,7 @@ export const corrections = {
     lost: 'Loss',
     taken: 'Taken without permission',
     arrival: 'Arrival',
+    sale: 'Sale',
     recovered: 'Recovery',
     split: 'Part split off',
     offered: 'Open offer',
@@ -47,7 +48,7 @@ export const corrections = {
   },
   because: {
     large: 'A change this large needs a second person.',
-    arrival: 'Correcting what arrived always needs a second person.',
+    arrival: 'Correcting what changed hands always needs a second person.',
     'relied-on': 'Later entries depend on this one, so it needs a second person.',
     'not-the-author': 'Correcting what somebody else signed needs a second person.',
   },

@@ -29,7 +29,7 @@ export const DENIAL_DETAILS = {
       barriers: listOf(barrier, 'Every barrier that blocked it, if there are any.'),
       rations: listOf(ration, 'What is left of each ration that denied it. Only for that member and keepers.'),
       attempt: uuid('Id of the refusal’s record, if it was recorded.'),
-      lot: uuid('For a container: the lot in it that was refused.'),
+      lot: uuid('For a sale or a container: the lot in it that was refused.'),
       line: count('For a ticket file: the line that was refused.'),
       material: text('For a ticket file: the material on that line.'),
     },

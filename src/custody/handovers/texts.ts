@@ -21,9 +21,7 @@ export const handovers = {
     blockedBy: sentence<{ link: Link; title: string }>('Blocked by <link>{title}</link>'),
     allBlocked: 'All blocked offers',
     settled: 'Handovers and sales',
-    /** Prices are not recorded, so a sale cannot be told from a gift. */
     outcomes: {
-      sold: 'Sold or given',
       newOwner: 'New owner',
       declined: 'Declined',
       withdrawn: 'Withdrawn',

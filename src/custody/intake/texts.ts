@@ -20,6 +20,7 @@ export const intake = {
     acceptance: message<{ party: string }>('from {party}'),
   },
   home: {
+    sell: 'Sell',
     online: ['What’s coming in?', 'What’s going out?'],
     offline: ['Keep going.', 'Nothing is lost.'],
     noNetwork: message<{ time: string }>('No network since {time}'),

@@ -19,6 +19,7 @@ export const materialsEvents = {
     LotRegistered: '{custodian} took in {what} as lot {lot}.',
     'LotRegistered cause=made': '{custodian} made {what} as lot {lot}.',
     CustodyOffered: '{from} offered {what} (lot {lot}) to {to}.',
+    'CustodyOffered entered isSale': '{owner} set aside {what} (lot {lot}) for {to}.',
     'CustodyOffered loan_returnBy': '{from} offered to lend {what} (lot {lot}) to {to} until {loan_returnBy}.',
     'CustodyOffered loan': '{from} offered to lend {what} (lot {lot}) to {to}.',
     'CustodyOffered loanStep=returned': 'The loan of {what} (lot {lot}) was on its way back from {from} to {to}.',
@@ -28,6 +29,8 @@ export const materialsEvents = {
       '{actor} recorded a [loan](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted entered loanStep=returned':
       '{actor} recorded the [return](/transfers/{transfer}) of the loan of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
+    'OfferAccepted entered isSale':
+      '{actor} recorded a [sale or gift](/transfers/{transfer}) of {what} (lot {lot}) from {owner} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted entered':
       '{actor} recorded a [handover](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted arrival loan':

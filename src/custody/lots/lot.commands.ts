@@ -2,7 +2,7 @@
 import 'reflect-metadata';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID, Matches } from 'class-validator';
 import { AMOUNT, UNITS, type Unit } from '#kernel';
-import { Doc, IsDay, IsInstant, IsSha256, IsText, Nested, Optional } from '#validation';
+import { combineDecorators, Doc, IsDay, IsInstant, IsSha256, IsText, Nested, Optional } from '#validation';
 import {
   CUSTODY_MODELS,
   METHODS,
@@ -17,7 +17,16 @@ import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
  * The format of a purpose code. It must not look like a party id, or an offer could name a party as its purpose and use
  * up that party's allocation.
  */
-export const PURPOSE = /^(?![0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$)[a-z0-9][a-z0-9-]{0,63}$/;
+const PURPOSE = /^(?![0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$)[a-z0-9][a-z0-9-]{0,63}$/;
+
+export const IsPurpose = (): PropertyDecorator =>
+  combineDecorators(
+    Doc('The code of the purpose, if a clause allocates the material by purpose.'),
+    Optional(),
+    Matches(PURPOSE, {
+      message: 'purpose must be up to 64 lower-case letters, digits and hyphens, and must not be a party’s id',
+    }),
+  );
 
 export class StatedQuantity {
   @Doc('A decimal number in a string, such as `"120.5"`, with up to 15 digits before the point and 9 after.')
@@ -104,11 +113,7 @@ export class OfferCustody {
   @IsBoolean()
   readonly moreToCome?: boolean;
 
-  @Doc('The code of the purpose, if a clause allocates the material by purpose.')
-  @Optional()
-  @Matches(PURPOSE, {
-    message: 'purpose must be up to 64 lower-case letters, digits and hyphens, and must not be a party’s id',
-  })
+  @IsPurpose()
   readonly purpose?: string;
 
   @Doc('When the offer expires. By default it stays open until it is answered or withdrawn.')

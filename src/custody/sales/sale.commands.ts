@@ -1,7 +1,7 @@
 // Commands with which a keeper records a handover for somebody without an account.
-import { IsIn, IsUUID, Matches } from 'class-validator';
+import { IsIn, IsUUID } from 'class-validator';
 import { Doc, IsInstant, Nested, Optional } from '#validation';
-import { LoanTerms, OnOffer, PURPOSE, StatedQuantity } from '../lots/lot.commands.ts';
+import { IsPurpose, LoanTerms, OnOffer, StatedQuantity } from '../lots/lot.commands.ts';
 import { PASSES, type Passes } from '../lot-state/lot.events.ts';
 
 export class RecordHandover {
@@ -21,11 +21,7 @@ export class RecordHandover {
   @Nested(() => StatedQuantity)
   readonly quantity?: StatedQuantity;
 
-  @Doc('The code of the purpose, if a clause allocates the material by purpose.')
-  @Optional()
-  @Matches(PURPOSE, {
-    message: 'purpose must be up to 64 lower-case letters, digits and hyphens, and must not be a party’s id',
-  })
+  @IsPurpose()
   readonly purpose?: string;
 
   @Doc('Id of the lot’s new place, such as the yard that it comes back to.')

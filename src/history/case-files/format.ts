@@ -49,6 +49,8 @@ export interface Wording {
   readonly matters: Readonly<Record<string, string>>;
   /** The terms of a loan, by the id of its transfer or lot. */
   readonly loans: Readonly<Record<string, string>>;
+  /** Who sold what to whom, by the id of the transfer. Files from earlier versions tell a sale as an offer. */
+  readonly sales?: Readonly<Record<string, string>>;
   /** Why a refusal was made, as its page says it. */
   readonly grounds: readonly string[];
 }
@@ -128,9 +130,10 @@ const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): un
   ...claims.map(({ text = '' }) => text),
 ];
 
-const listWordedTexts = ({ matters, loans, grounds }: Wording): unknown[] => [
+const listWordedTexts = ({ matters, loans, sales, grounds }: Wording): unknown[] => [
   ...Object.values(matters),
   ...Object.values(loans),
+  ...Object.values(sales ?? {}),
   ...grounds,
 ];
 

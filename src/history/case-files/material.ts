@@ -5,10 +5,14 @@ import {
   isRefusalReproducible,
   lotFold,
   lotStream,
+  saleIdOf,
+  saleStream,
   type AnyLotEvent,
   type AttemptEvent,
   type DifferenceEvent,
   type Lot,
+  type Price,
+  type PriceSet,
 } from '#custody';
 import { contentHash, defined, type Quantity, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
@@ -89,6 +93,8 @@ export interface HandoverFound {
   readonly firstRecorded?: Quantity;
   /** The log position of the latest such correction. */
   readonly correctedAt?: number;
+  /** The latest price, if the file has one. */
+  readonly price?: Price;
   /** The giver's response to a difference between the amounts offered and received. */
   readonly answer?: 'agreed' | 'disputed';
   /** Whether the file has the lot's history up to the offer, so that the offered amount could be checked. */
@@ -101,6 +107,11 @@ function belongsToHandover(transfer: string, event: Recorded): boolean {
   if (type === 'QuantityBooked') return data.partOf?.id === transfer || data.reweighed?.transfer === transfer;
   return 'transfer' in data && data.transfer === transfer;
 }
+
+const pricesOf = (transfer: string, entries: readonly Recorded[]) =>
+  entries.filter(
+    (event): event is Recorded<PriceSet> => event.type === 'PriceSet' && belongsToHandover(transfer, event),
+  );
 
 const quantityOffered = (log: WholeLog, { data, position }: OnLot): Quantity | undefined =>
   toHolding(foldLot(logUpTo(log, position), data.lot))?.quantity;
@@ -130,7 +141,11 @@ export function chooseHandoverEntries(
       (log) => quantityOffered(log, offer),
       ({ position }) => position <= offer.position,
     );
-  return { story: withCorrections(whole, events), stated: defined({ offered: quantityOffered(whole, offer) }) };
+  const prices = pricesOf(transfer, readStreamEvents(whole, saleStream(saleIdOf(offer))));
+  return {
+    story: [...withCorrections(whole, events), ...prices],
+    stated: defined({ offered: quantityOffered(whole, offer) }),
+  };
 }
 
 export function deriveHandoverFindings(
@@ -160,6 +175,7 @@ export function deriveHandoverFindings(
       firstRecorded: reweighed && (arrival?.arrived ?? offered),
       correctedAt: correction?.position,
       refused: arrival?.refused,
+      price: pricesOf(transfer, entries).at(-1)?.data.price,
       answer: explained && (explained.data.agrees ? ('agreed' as const) : ('disputed' as const)),
     }),
     isOfferChecked: view === 'member',

@@ -16,6 +16,7 @@ export const caseFiles = {
     evidence: message<{ size: string }>(
       'That copy also holds the evidence that you can open. Photos go without their GPS position, and documents unchanged. It stays under {size}, and says what it leaves out.',
     ),
+    prices: 'It contains prices.',
     ballots: 'It shows how each person voted, without their names.',
     namedBallots: 'The file also shows how each person voted, including anybody it names.',
     warning: 'Once you pass the file on, it cannot be recalled, even if somebody later has their name or words erased.',

@@ -23,6 +23,7 @@ const LESSER = [
   'LotCounted',
   'LotRegistered',
   'RequestAnswered',
+  'PriceSet',
   'CustodyOffered',
   'OfferAccepted',
   'ContainerMoved',

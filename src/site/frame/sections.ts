@@ -4,7 +4,7 @@ import { liveView } from '#chronicle/live';
 import { neighboursView } from '#chronicle/neighbours';
 import { storiesView } from '#chronicle/stories';
 import { communityView } from '#community';
-import { broughtView, holdsView, loansView, materialCustodyView } from '#custody';
+import { broughtView, holdsView, loansView, materialCustodyView, salesView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
@@ -112,6 +112,7 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     isFor: isKnown,
     content: [lots],
   },
+  sales: { section: 'materials', path: '/sales', isFor: isMember, content: [any(salesView, 'month')] },
   loans: { section: 'materials', path: '/loans', isFor: isKnown, content: [any(loansView, 'loan')] },
   places: {
     section: 'materials',

@@ -71,6 +71,8 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   OfferDeclined: 'The party `to` turned down the offer of `lot`.',
   OfferWithdrawn: 'The party `from` took back its offer of `lot`.',
   OfferAccepted: 'The party `to` accepted `lot`. `passes` says whether ownership passed along with custody.',
+  SaleRecorded: 'The `lines` were sold or offered together to the party `to`. Each has its own events as a handover.',
+  PriceSet: 'The line `transfer` of `sale` got its `price` or, without one, lost it.',
   LotPacked: '`lot` was packed into `container` or, if that is null, unpacked.',
   StayJudged: 'The service checked how long `custodian` has held `lot`. `clauses` lists the time limits exceeded.',
   RequestLapsed: 'A request lapsed because a new protocol forbids it. `because` names the clauses.',

@@ -135,6 +135,12 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
       ],
     },
     {
+      page: 'sales',
+      name: 'Sales and prices',
+      description: 'Sell several lots at once, enter the buyer’s weights, and see what material fetched.',
+      members: ['TradeController'],
+    },
+    {
       page: 'intake',
       name: 'Weighing in',
       description: 'Take in loads at the yard, one by one or from a weighbridge’s file.',

@@ -22,8 +22,16 @@ import {
 import { MEETING_LISTS } from './meetings.lists.ts';
 import { sampleRows } from './survey.ts';
 import { buildWorkbook, type Workbook } from './workbook.ts';
+import { SALES_LISTS } from './sales.lists.ts';
 
-const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...MEETING_LISTS, ...DEFENCE_LISTS, ...FIGURE_LISTS };
+const LISTS: ListSheets = {
+  ...CUSTODY_LISTS,
+  ...SALES_LISTS,
+  ...COMMUNITY_LISTS,
+  ...MEETING_LISTS,
+  ...DEFENCE_LISTS,
+  ...FIGURE_LISTS,
+};
 
 export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
 

@@ -4,7 +4,8 @@ import { fetchPage } from './fetch-page.ts';
 /** How long to wait for further typing. */
 const PAUSE_MS = 250;
 
-const FIELDS = ['to', 'newParty', 'amount', 'unit', 'passes', 'purpose'];
+/** The fields that matter, also on a sale's lines. Prices do not, and stay out of the address. */
+const FIELD = /(^|\.)(to|newParty|chosen|amount|unit|passes|purpose)$/;
 
 /**
  * Returns a function to call whenever the form changes. It fills `notice` from the page at `path`. Without a
@@ -23,7 +24,9 @@ export function watchHandover(notice: Element, path: string): (fields: Readonly<
   }
 
   return (fields) => {
-    const given = FIELDS.flatMap((name) => (typeof fields[name] === 'string' ? [[name, fields[name]]] : []));
+    const given = Object.entries(fields).flatMap(([name, value]) =>
+      FIELD.test(name) && typeof value === 'string' && value ? [[name, value]] : [],
+    );
     const query = fields['to'] ? new URLSearchParams(given).toString() : '';
     if (query === latest) return;
     latest = query;

@@ -15,9 +15,9 @@ export const BackdateField = ({
   readonly summary: string;
   readonly label: string;
 }) => (
-  <details class="load-earlier" open={Boolean(visit.refused?.typed.get('when'))}>
+  <details class="load-earlier" open={Boolean(visit.submittedField('when'))}>
     <summary>{summary}</summary>
-    <Field visit={visit} name="when" label={label} type="datetime-local" />
+    <Field visit={visit} name="when" label={label} type="datetime-local" value={visit.submittedField('when')} />
   </details>
 );
 

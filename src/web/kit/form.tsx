@@ -24,7 +24,7 @@ function describeTooLong({ words: { form }, say, refused }: Visit, property: str
   return over > 0 ? `${rule} ${form.shorten({ excess: say.number(over) })}` : rule;
 }
 
-const NOT_A_NUMBER = ['isInt', 'amount', 'matches'];
+const NOT_A_NUMBER = ['isInt', 'amount', 'price', 'matches'];
 
 /** Number fields take no sign. "Enter a whole number" would puzzle somebody who typed −4, which is one. */
 const isTypedNegative = ({ refused }: Visit, property: string): boolean =>
@@ -217,7 +217,7 @@ export function SelectOrNew({
   ...list
 }: ChoiceProps & { readonly other: string; readonly newName: string; readonly newLabel: string }) {
   const { visit, name, label, hint, options } = list;
-  const text = { visit, name: newName, publicWhen, autocomplete: 'off' };
+  const text = { visit, name: newName, value: visit.submittedField(newName), publicWhen, autocomplete: 'off' };
   if (options.every(([value]) => value === ''))
     return (
       <>

@@ -26,6 +26,7 @@ export const frame = {
     stock: 'Stock',
     brought: 'Who brought what',
     handovers: 'Handovers',
+    sales: 'Sales',
     loans: 'Loans',
     places: 'Places',
     facilities: 'Facilities',
@@ -170,6 +171,7 @@ export const catchingUp = {
 /** Validation messages for form fields, by error code. */
 export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
+  price: 'Enter a number with up to four decimals and no currency sign, such as 2.35.',
   pin: 'Use 4 to 8 digits.',
   samePin: 'The two PINs were not the same. Type both again.',
   missing: 'Fill this in.',

@@ -26,6 +26,11 @@ export const containers: YardTour = {
       const offer = await makes(kim, `POST ${path}/offers`, { to: mara.id, passes: 'custody' });
       await does(who, `POST ${path}/offers/${offer}/${answer}`);
     }
+    const to = await makes(kim, 'POST /parties', { kind: 'external', name: 'Haulier' });
+    await does(
+      kim,
+      `POST ${path}/offers/${await makes(mara, `POST ${path}/offers`, { to, passes: 'custody' })}/collection`,
+    );
     await reads(kim, '/containers');
     await reads(kim, path);
   },

@@ -15,6 +15,7 @@ import { COMPARISONS, readComparedDashboard, type Dashboard } from '../index.ts'
 import { DashboardPage } from './dashboard.page.tsx';
 import { queryOf } from './load.ts';
 import { loadNotes } from './notes.ts';
+import { loadPricedOrWeighed } from '#custody/trade/pages/in-figures.tsx';
 
 const WRONG_DATES = new Set(['InvalidDay', 'PeriodEndsBeforeStart', 'TooManyYears']);
 
@@ -54,13 +55,14 @@ export class DashboardPages {
     if (dashboard.material !== null && !visit.isPast && visit.materialName(dashboard.material) === undefined)
       notFound('material', dashboard.material);
     const governance = await visit.read(protocolStatusView);
+    const sold = await loadPricedOrWeighed(visit, dashboard, dashboard.material ?? undefined);
     const notes = await loadNotes(visit, this.lookups, governance, dashboard);
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,
       status: wrongDates?.status ?? 200,
       marks: visit.isPast ? marksOf(visit, governance, await visit.read(defenceLogView)) : [],
       scripts: ['folds'],
-      main: DashboardPage({ visit, dashboard, wrongDates, notes }),
+      main: DashboardPage({ visit, dashboard, wrongDates, notes, sold }),
     });
   }
 

@@ -19,9 +19,13 @@ import { PeriodChoice, type PeriodChoiceProps } from './period-choice.tsx';
 import { Threats } from './threats.tsx';
 import { Tiles } from './tiles.tsx';
 import { formatPeriod } from './time-axis.tsx';
+import { SalesLine } from '#custody/trade/pages/in-figures.tsx';
+import type { SaleLine } from '#custody';
+import { sumShortfalls } from '#custody';
 
 interface Props extends PeriodChoiceProps {
   readonly notes: ReadonlyMap<string, string>;
+  readonly sold: readonly SaleLine[];
 }
 
 const hasMaterial = ({ custody }: Dashboard): boolean => custody !== null && custody.materials.length > 0;
@@ -93,10 +97,10 @@ function Missing({ visit, dashboard }: ChartProps) {
 }
 
 export function DashboardPage(props: Props) {
-  const { visit, dashboard, notes, wrongDates } = props;
+  const { visit, dashboard, notes, sold, wrongDates } = props;
   const { page, protocols, custody: words } = visit.words.dashboards;
   const { custody } = dashboard;
-  const shown = { visit, dashboard };
+  const shown = { visit, dashboard, shortfalls: sumShortfalls(sold) };
   const actions = listActions(shown);
   return (
     <div class="period-dashboard" data-live={visit.isPast || wrongDates ? undefined : 'in-place'}>
@@ -113,6 +117,7 @@ export function DashboardPage(props: Props) {
       <PeriodChoice {...props} />
       <ComparisonChoice {...shown} />
       <Tiles {...shown} />
+      <SalesLine visit={visit} lines={sold} from={dashboard.from} to={dashboard.to} material={dashboard.material} />
       {custody && <WhereItWent {...shown} custody={custody} />}
       {dashboard.protocols.length > 0 && (
         <Section title={protocols.title}>

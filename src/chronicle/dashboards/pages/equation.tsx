@@ -1,11 +1,12 @@
 // Every term from the stock at the start to the stock at the end, unrounded, so that anybody can add them up.
 import { GAINS } from '#custody';
-import { addDays, subtractAmounts, type Period, type Unit } from '#kernel';
+import { addDays, subtractAmounts, type Period, type Quantity, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import { total, listTerms, showsLosses, type CustodyShown, type ShownAmounts } from '../index.ts';
 import { FoldedTable, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { withMinus } from './wording.ts';
+import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
 
 type Row = ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
 
@@ -18,10 +19,12 @@ const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: Row)
 interface RowsProps extends Omit<ChartProps, 'dashboard'> {
   readonly period: Period;
   readonly rows: readonly Row[];
+  /** The part of the first row's losses that buyers' scales showed. */
+  readonly shortfalls?: readonly Quantity[];
 }
 
 /** The head and body of the equation's table. */
-export function EquationRows({ period, rows, ...props }: RowsProps) {
+export function EquationRows({ period, rows, shortfalls = [], ...props }: RowsProps) {
   const { visit } = props;
   const { custody: words, measures } = visit.words.dashboards;
   const terms = [...new Set(rows.flatMap(listTerms))].filter((term) => rows.some((row) => Number(row[term]) !== 0));
@@ -32,6 +35,8 @@ export function EquationRows({ period, rows, ...props }: RowsProps) {
     if (term === 'stockAtStart') return measures.stockAtStart;
     if (term === 'inStock') return `=\u00A0${words.stockAtEnd}`;
     if (term === 'others') return `+\u00A0${words.otherChanges}`;
+    if (term === 'lost' && rows[0])
+      return `−\u00A0${nameLosses(visit, shortfalls, { amount: rows[0].lost ?? '0', unit: rows[0].unit }, measures.lost)}`;
     return `${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`;
   };
   const columns: Term[] = ['stockAtStart', ...terms, ...(hasOthers ? (['others'] as const) : []), 'inStock'];
@@ -72,7 +77,11 @@ export function EquationRows({ period, rows, ...props }: RowsProps) {
   );
 }
 
-export function Equation({ custody, dashboard, ...props }: ChartProps & { readonly custody: CustodyShown }) {
+export function Equation({
+  custody,
+  dashboard,
+  ...props
+}: ChartProps & Pick<RowsProps, 'shortfalls'> & { readonly custody: CustodyShown }) {
   const { allByWeight, equation } = props.visit.words.dashboards.custody;
   const hasSum = custody.materials.filter(({ unit }) => unit === 'KGM').length > 1;
   const sum: Row[] = hasSum ? [{ ...custody, name: allByWeight, unit: 'KGM' }] : [];

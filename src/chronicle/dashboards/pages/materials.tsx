@@ -1,6 +1,6 @@
 // Each material's figures, who holds it and what protects it.
 import { listInForce } from '#governance';
-import { isInPeriod, countDays } from '#kernel';
+import { isInPeriod, countDays, type Quantity } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import {
   HOLDERS,
@@ -20,6 +20,7 @@ import { formatAlike } from './wording.ts';
 
 interface Props extends ChartProps {
   readonly custody: CustodyShown;
+  readonly shortfalls?: readonly Quantity[];
 }
 
 type RowProps = Props & { readonly of: MaterialShown };

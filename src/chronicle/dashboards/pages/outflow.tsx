@@ -7,10 +7,12 @@ import { Co2eFactors, Co2eFigure, countsForCo2e } from './co2e.tsx';
 import { Earlier } from './comparison.tsx';
 import { dashboardPath } from './links.ts';
 import { formatAlike, formatShare } from './wording.ts';
+import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
+import type { Quantity } from '#kernel';
 
 const OUTFLOWS = ['usedHere', 'passedOn', 'recovered', 'destroyed', 'lostOrStolen'] as const;
 
-type Props = ChartProps & { readonly custody: CustodyShown };
+type Props = ChartProps & { readonly custody: CustodyShown; readonly shortfalls: readonly Quantity[] };
 
 const MAX_UNWEIGHED = 5;
 
@@ -30,11 +32,15 @@ function Outflows({ custody, ...props }: Props) {
   const gone = outflows.filter(({ amount }) => Number(amount) > 0);
   const format = formatAlike(visit, outflows);
   const line = ({ measure, amount, unit }: (typeof outflows)[number]): ComponentChildren => {
+    const name =
+      measure === 'lostOrStolen'
+        ? nameLosses(visit, props.shortfalls, { amount, unit }, measures[measure])
+        : measures[measure];
     const isGain = Number(amount) < 0;
     return (
       <li>
         <span class={isGain ? undefined : measure}>
-          {isGain ? outflow.gains[measure === 'usedHere' ? 'made' : 'found'] : measures[measure]}
+          {isGain ? outflow.gains[measure === 'usedHere' ? 'made' : 'found'] : name}
         </span>
         <Amount
           {...props}
@@ -76,7 +82,10 @@ function Diverted({ custody, ...props }: Props) {
         <Earlier {...props} text={earlier === null ? undefined : formatShare(visit, earlier)} />
         {Number(wasted.amount) < 0
           ? outflow.gotBack
-          : outflow.wasted({ wasted: format(wasted), incoming: format(incoming) })}{' '}
+          : outflow[props.shortfalls.some((one) => one.unit === unit) ? 'wastedOrShort' : 'wasted']({
+              wasted: format(wasted),
+              incoming: format(incoming),
+            })}{' '}
         {diverted === null && outflow.noShare} {custody.passedOn !== '0' && outflow.afterOutsiders}
       </dd>
     </div>

@@ -1,5 +1,5 @@
 // Look-ups for the party pages: representatives, lengths of appointment and possible affiliates.
-import { isActiveParty, readParty, type PartyShown, type RepresentativeShown } from '#community';
+import { isActiveParty, privateBuyersOf, readParty, type PartyShown, type RepresentativeShown } from '#community';
 import { notFound } from '#http';
 import type { Duration, Instant } from '#kernel';
 import { listActiveParties, type Named } from '#web/kit/members.ts';
@@ -22,8 +22,8 @@ export const DEFAULT_TERM_INDEX = 1;
 
 export const appointmentEndOptions = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
 
-export const mayInviteRepresentative = (visit: Visit, party: PartyShown): boolean =>
-  visit.actsAs('steward') && isActiveParty(party);
+export const mayInviteRepresentative = (visit: Visit, party: Pick<PartyShown, 'party' | 'standing'>): boolean =>
+  visit.actsAs('steward') && isActiveParty(party) && party.party !== privateBuyersOf(visit.community?.community);
 
 /** Lists the outside parties that a steward could declare as affiliates of this party. */
 export const possibleAffiliates = (visit: Visit, { party, affiliates }: PartyShown): Named[] =>

@@ -116,11 +116,11 @@ export class JoiningPages {
       ? asNewIdentity(asking, personIdOf(this.issuer.issuer, `invitation:${command.invitation}`))
       : asking;
     if (isNew) this.signIns.assertCanSignIn(request);
-    const { purpose } = await this.acceptAndAwaitLink(command, acting);
+    const { purpose, ...terms } = await this.acceptAndAwaitLink(command, acting);
     // The form sends several commands. Each gets its own derived id, which stays the same if the form is submitted
     // again.
     const actingForStep = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
-    const to = FIRST_PAGES[purpose];
+    const to = 'sale' in terms ? `/sales/${terms.sale}` : FIRST_PAGES[purpose];
     const signIn = Object.assign(new SignIn(), { person: acting.actor });
     const next = isNew ? await this.signIns.signIn(signIn, actingForStep('sign-in'), request, to) : new SeeOther(to);
     // A form that is sent again gets no cookie on a shared phone, where anybody may have changed its address.

@@ -7,6 +7,7 @@ import {
   MoveContainer,
   OfferContainer,
   PackLots,
+  RecordContainerAcceptance,
   RegisterContainer,
   UnpackLots,
   WithdrawContainer,
@@ -20,23 +21,53 @@ import {
   materialCustodyView,
   missingConfirmationRoles,
   transferById,
+  type OfferEnds,
 } from '#custody';
 import { mandatesView, protocolStatusView } from '#governance';
-import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, SeeOther, type Html } from '#http';
+import {
+  Acting,
+  Command,
+  ForLinkedPersons,
+  notFound,
+  PublicUrl,
+  SeeOther,
+  type Acknowledgement,
+  type Html,
+} from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { InlineRegistration, ChosenPlace, ownerOfNewPlace } from '../../lots/pages/inline-registration.ts';
+import {
+  ChosenRecipient,
+  InlineRegistration,
+  ChosenPlace,
+  ownerOfNewPlace,
+} from '../../lots/pages/inline-registration.ts';
 import { listRecipients } from '../../lots/pages/recipients.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { ContainerPage } from './container.page.tsx';
 import { ContainersPage } from './containers.page.tsx';
 import { PackPage } from './pack.page.tsx';
+import { isRecordedOnBehalf, isSale } from '../../sales/pages/sale-options.ts';
+import { derivedId } from '#kernel';
 
 class FilledContainer extends IntersectionType(OmitType(RegisterContainer, ['place'] as const), ChosenPlace) {}
 
 class FilledMove extends IntersectionType(OmitType(MoveContainer, ['place'] as const), ChosenPlace) {}
+
+class FilledOffer extends IntersectionType(OmitType(OfferContainer, ['to'] as const), ChosenRecipient) {}
+
+/** A sold container's delivery note and prices are on the page of its sale. */
+function pathAfterHandover(
+  visit: Visit,
+  { container, offer }: RecordContainerAcceptance,
+  { events }: Acknowledgement,
+): string {
+  // Offering and accepting both end with the event of a lot.
+  const ends = events.at(-1)?.data as OfferEnds;
+  return isSale(visit, ends) ? `/sales/${offer}` : `/containers/${container}`;
+}
 
 async function requireContainerFromPath(visit: Visit): Promise<ContainerRow> {
   const id = visit.params['container'] ?? '';
@@ -159,10 +190,31 @@ export class ContainerPages {
     return this.forms.carryOut(command, acting, `/containers/${command.container}`);
   }
 
+  /** A recipient without an account gets the container at once, unless a second person has to confirm first. */
   @Form(':container/offers', 'container')
   @ForLinkedPersons()
-  offer(@Command(OfferContainer) command: OfferContainer, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `/containers/${command.container}`);
+  async offer(
+    @Command(FilledOffer) filled: FilledOffer,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const { key: container } = await requireContainerFromPath(visit);
+    const to = await this.adding.resolveRecipient(visit, acting, filled);
+    const command = Object.assign(new OfferContainer(), { container, to, passes: filled.passes });
+    if (!isRecordedOnBehalf(visit, filled.to, to))
+      return this.forms.carryOut(command, acting, `/containers/${container}`);
+    const taken = Object.assign(new RecordContainerAcceptance(), { container, offer: derivedId(acting.commandId) });
+    return this.forms.carryOutWith(command, taken, acting, (done) => pathAfterHandover(visit, taken, done));
+  }
+
+  @Form(':container/offers/:offer/collection', 'container')
+  @ForLinkedPersons()
+  collected(
+    @Command(RecordContainerAcceptance) command: RecordContainerAcceptance,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, (done) => pathAfterHandover(visit, command, done));
   }
 
   @Form(':container/offers/:offer/acceptance', 'container')

@@ -1,15 +1,16 @@
 // Offering a container, and answering the offer.
 import type { ContainerRow } from '../containers.queries.ts';
-import { viewerActsFor, type CustodyTables, type LotRow, type TransferRow } from '#custody';
+import { hasNoAccount, viewerActsFor, type CustodyTables, type LotRow, type TransferRow } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { Field, PostForm, Select } from '#web/kit/form.tsx';
+import { Field, PostForm, Radios, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { partyRelativeToReader, partyAsObject } from '../../lots/pages/naming.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { describeWhoSeesPlace, placeOptions } from '../../lots/pages/place-options.ts';
 import type { Recipients } from '../../lots/pages/recipients.ts';
+import { RecipientField } from '../../lots/pages/acts.page.tsx';
+import { isKeeper } from '../../sales/pages/sale-options.ts';
 
 export interface Handover {
   readonly visit: Visit;
@@ -68,6 +69,9 @@ export function OpenContainerOffer({ visit, tables, row, holds, offer }: Handove
             {answer.decline}
           </ActionButton>
         )}
+        {visit.actsAs('keeper') && hasNoAccount(visit, offer.to) && (
+          <ActionButton action={`${path}/collection`}>{visit.words.custody.sales.collected.act}</ActionButton>
+        )}
         {holds && (
           <ActionButton action={`${path}/withdrawal`} variant="secondary">
             {offered.withdraw}
@@ -82,7 +86,6 @@ export function OfferContainerForm({ visit, row, lots, recipients }: Handover) {
   if (!recipients) return null;
   const words = visit.words.materials.offer;
   const { containers } = visit.words.custody;
-  const chosen = visit.refused?.typed.get('to');
   const passes = [
     ['custody', containers.custody],
     ['ownership-and-custody', containers.ownership],
@@ -96,27 +99,13 @@ export function OfferContainerForm({ visit, row, lots, recipients }: Handover) {
         </form>
       )}
       <PostForm action={`/containers/${row.key}/offers`} onBehalfOf={onBehalfOf(visit, row.custodian)}>
-        <div class="field">
-          <label for="to">{words.to}</label>
-          <select class="f" id="to" name="to" required>
-            <option value="">{words.choose}</option>
-            {recipients.groups.map(({ label, isClosed, recipients: some }) => (
-              <optgroup label={label}>
-                {some.map(({ id, name }) => (
-                  <option value={id} disabled={isClosed} selected={id === chosen}>
-                    {name}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
-        </div>
-        <WithoutSignIn visit={visit} need="receiving" />
+        <RecipientField visit={visit} recipients={recipients} mayAddFacility={false} />
         {lots.every(({ owner }) => viewerActsFor(visit, owner, 'transfers')) ? (
-          <Select visit={visit} name="passes" label={words.passes} options={passes} />
+          <Radios visit={visit} name="passes" label={words.passes} options={passes} required />
         ) : (
           <input type="hidden" name="passes" value="custody" />
         )}
+        {isKeeper(visit) && <p class="consequence">{containers.atOnce}</p>}
         <div class="acts">
           <button class="btn">{containers.offer}</button>
         </div>

@@ -45,7 +45,11 @@ function AnswerCorrectionForm({ visit, row }: Props) {
   );
 }
 
-function CorrectionTimeline({ visit, row: { state, proposedBy, proposedAt, settledBy, settledAt, told } }: Props) {
+function CorrectionTimeline({
+  visit,
+  row: { state, proposedBy, proposedAt, settledBy, settledAt },
+  told,
+}: Props & { readonly told: readonly string[] }) {
   const words = visit.words.custody.corrections;
   const settled =
     state === 'made' ? words.confirmedBy : settledBy === proposedBy ? words.withdrawnBy : words.declinedBy;
@@ -73,7 +77,8 @@ export function CorrectionPage({
   ledger,
   row,
   isUnread,
-}: CorrectionPageProps & WithLedger & Props & { readonly isUnread: boolean }) {
+  told,
+}: CorrectionPageProps & WithLedger & Props & { readonly isUnread: boolean; readonly told: readonly string[] }) {
   const words = visit.words.custody.corrections;
   const isMade = row.state === 'made';
   const [before, after] = isMade ? words.figures.made : words.figures.proposed;
@@ -107,7 +112,7 @@ export function CorrectionPage({
           <button class="btn wide">{words.acknowledge}</button>
         </PostForm>
       )}
-      <CorrectionTimeline visit={visit} row={row} />
+      <CorrectionTimeline visit={visit} row={row} told={told} />
       {isMade && (
         <p class="foot">
           <a href={`/lots/${lot}?asOf=${row.since - 1}`}>{words.asItWas}</a>

@@ -22,6 +22,7 @@ import { CorrectionPage } from './correction.page.tsx';
 import { toCorrectEntryCommand, FilledCorrection, FilledStrikingOut } from './entry.form.ts';
 import { EntryPage } from './entry.page.tsx';
 import { EntriesPage } from './lists.page.tsx';
+import { listPartiesTold } from './corrections.ts';
 
 const correctionPathOf = ({ id }: Acknowledgement): string => `/corrections/${id}`;
 
@@ -86,9 +87,16 @@ export class CorrectionPages {
       viewer,
       params: { correction: id = '' },
     } = visit;
-    return this.showToSignedInReader(visit, (tables, custody, ledger) => {
+    return this.showToSignedInReader(visit, async (tables, custody, ledger) => {
       const row = correctionById(tables, viewer, id) ?? notFound('correction', id);
-      return CorrectionPage({ visit, custody, ledger, row, isUnread: isUnread(tables, viewer, id) });
+      return CorrectionPage({
+        visit,
+        custody,
+        ledger,
+        row,
+        told: await listPartiesTold(visit, row),
+        isUnread: isUnread(tables, viewer, id),
+      });
     });
   }
 
@@ -119,10 +127,10 @@ export class CorrectionPages {
    */
   private async showToSignedInReader(
     visit: Visit,
-    draw: (tables: CorrectionTables, custody: CustodyTables, ledger: LedgerTables) => VNode,
+    draw: (tables: CorrectionTables, custody: CustodyTables, ledger: LedgerTables) => VNode | Promise<VNode>,
   ): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const main = draw(
+    const main = await draw(
       await visit.read(correctionsView),
       await visit.read(materialCustodyView),
       await visit.read(ledgerView),

@@ -4,6 +4,8 @@ import type { CustodyTables } from '#custody';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
+import { isWeightOfSale } from '../../sales/pages/sale-options.ts';
+import { communityView } from '#community';
 
 export interface CorrectionPageProps {
   readonly visit: Visit;
@@ -19,10 +21,11 @@ export const mayConfirmCorrection = ({ people, viewer }: Visit, row: CorrectionR
 export function formatEntryTitle(
   visit: Visit,
   custody: CustodyTables,
-  { cause, material }: Pick<EntryRow, 'cause' | 'material'>,
+  { cause, material, lot, entry }: Pick<EntryRow, 'cause' | 'material' | 'lot' | 'entry'>,
 ): string {
   const { entryOf, kinds } = visit.words.custody.corrections;
-  return entryOf({ kind: kinds[cause], material: materialInSentence(visit, custody, material) });
+  const kind = kinds[cause === 'arrival' && isWeightOfSale(visit, custody, lot, entry) ? 'sale' : cause];
+  return entryOf({ kind, material: materialInSentence(visit, custody, material) });
 }
 
 /** For example, `Intake of glass: 12.5 kg instead of 12,500 kg`. */
@@ -30,4 +33,12 @@ export function summariseCorrection(visit: Visit, custody: CustodyTables, row: C
   const { insteadOf, nothing } = visit.words.custody.corrections;
   const right = row.quantity.amount === '0' ? nothing : formatExactQuantity(visit, row.quantity);
   return `${formatEntryTitle(visit, custody, row)}: ${insteadOf({ right, wrong: formatExactQuantity(visit, row.was) })}`;
+}
+
+/** The affected parties that had an account to be told with, when the correction was made. */
+export async function listPartiesTold(visit: Visit, { told, since, settledAt }: CorrectionRow): Promise<string[]> {
+  const { party, member, representative } = await visit.atPosition(since).read(communityView);
+  const isRepresented = (id: string) =>
+    [...representative.scan({ party: id })].some(({ until }) => until > (settledAt ?? ''));
+  return told.filter((id) => (party.get(id) ? isRepresented(id) : !member.get(id)?.onPaper));
 }

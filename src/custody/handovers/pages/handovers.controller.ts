@@ -9,6 +9,8 @@ import {
   materialCustodyView,
   lotActionsFor,
   requestById,
+  saleLineOf,
+  salesView,
   transferById,
   type LotEvent,
   type TransferRow,
@@ -41,6 +43,7 @@ import { OfferPage } from './offer.page.tsx';
 import { HandoversPage } from './overview.page.tsx';
 import { loadHandoversOverview } from './overview.ts';
 import { RecordPage } from './record.page.tsx';
+import { formatSaleName } from '../../trade/pages/wording.ts';
 
 /** Loads the data that all handover pages need. Asks anonymous visitors to sign in. */
 async function loadHandoverPageData(visit: Visit) {
@@ -99,7 +102,7 @@ export class HandoverPages {
         row,
         acts,
         request,
-        foreseen: await renderForeseenRefusal(visit, row, this.executor),
+        foreseen: await renderForeseenRefusal(visit, [{ row, fields: query }], this.executor),
       }),
     });
   }
@@ -139,7 +142,10 @@ export class HandoverPages {
     const defence = await visit.read(defenceLogView);
     const photos = (transfer.evidence ?? []).flatMap((hash) => findEvidence(defence, viewer, hash) ?? []);
     const cases = await renderHandoverCases(visit, transfer);
-    return this.pages.show(visit, { ...page, main: RecordPage({ ...seen, photos, cases }) });
+    const line =
+      transfer.state === 'accepted' ? saleLineOf(await visit.read(salesView), viewer, transfer.key) : undefined;
+    const title = line ? formatSaleName(visit, line.sale) : page.title;
+    return this.pages.show(visit, { title, main: RecordPage({ ...seen, photos, cases, line }) });
   }
 
   @Form('transfers/:transfer/arrival', 'arrival')

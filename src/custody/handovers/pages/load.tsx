@@ -68,10 +68,12 @@ export function LoadBar({
   visit,
   material,
   load,
+  differenceName,
 }: {
   readonly visit: Visit;
   readonly material: string;
   readonly load: Load;
+  readonly differenceName?: string | undefined;
 }) {
   const words = visit.words.custody.handovers.load;
   const [accepted, refused] = [Number(load.accepted.amount), Number(load.refused.amount)];
@@ -80,7 +82,7 @@ export function LoadBar({
   const key = [
     [words.accepted, load.accepted],
     [words.refused, load.refused],
-    [load.isOver ? words.extra : words.missing, load.difference],
+    [load.isOver ? words.extra : (differenceName ?? words.missing), load.difference],
   ] as const;
   return (
     <>

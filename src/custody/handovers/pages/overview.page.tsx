@@ -11,12 +11,14 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { LoanBadge, LoanStepBadge } from '../../loans/pages/loan-badge.tsx';
 import { mayRequestMaterial } from './ask-link.tsx';
 import { BlockedOffers } from './blocked-offers.tsx';
 import type { HandoversOverview } from './overview.ts';
 import { describeRoute } from './route.ts';
+import { saleLineOf, type SaleLine } from '#custody';
+import { dealOf } from '../../trade/pages/wording.ts';
+import { isKeeper } from '../../sales/pages/sale-options.ts';
 
 /** A buyer who already holds the lot gets it from its owner. */
 const giverOf = ({ from, to, owner }: TransferRow): string => (from === to ? owner : from);
@@ -37,16 +39,16 @@ function Tasks({ visit, tasks }: HandoversOverview) {
   );
 }
 
-function OpenOffers({ visit, tables, loans, tasks, open }: HandoversOverview) {
+function OpenOffers({ visit, loans, tasks, open }: HandoversOverview) {
   const { overview: words } = visit.words.custody.handovers;
-  const rows = open.rows.filter(({ lot }) => !tasks.some(({ href }) => href === `/lots/${lot}`));
+  const rows = open.rows.filter((row) => !tasks.some(({ href }) => href === row.href));
   return rows.length === 0 && open.next === undefined ? null : (
     <Section id="open" title={visit.words.materials.offered.title}>
       <List>
         {rows.map((row) => (
           <ListItem
-            href={visit.to(`/lots/${row.lot}`)}
-            title={describeMaterialAmount(visit, tables, row)}
+            href={visit.to(row.href)}
+            title={row.goods}
             detail={describeRoute(visit, giverOf(row), row.to, row.sentAt ?? row.offeredAt)}
           >
             <LoanBadge visit={visit} loans={loans} lot={row.lot} />
@@ -62,30 +64,38 @@ function OpenOffers({ visit, tables, loans, tasks, open }: HandoversOverview) {
 function OutcomeBadge({
   visit,
   loans,
-  row: { key, state, passes, to },
+  line,
+  row: { key, state, passes },
 }: {
   readonly visit: Visit;
   readonly loans: LoanTables;
+  readonly line: SaleLine | undefined;
   readonly row: TransferRow;
 }) {
   const { outcomes } = visit.words.custody.handovers.overview;
   if (state === 'declined' || state === 'withdrawn' || state === 'lapsed') return <Badge>{outcomes[state]}</Badge>;
   if (passes === 'custody') return <LoanStepBadge visit={visit} loans={loans} transfer={key} />;
-  return <Badge tone="good">{isOutsider(visit, to) ? outcomes.sold : outcomes.newOwner}</Badge>;
+  return <Badge tone="good">{line ? visit.words.custody.trade.deals[dealOf([line])] : outcomes.newOwner}</Badge>;
 }
 
-function SettledOffers({ visit, tables, loans, settled: { rows, next } }: HandoversOverview) {
+function SettledOffers({ visit, tables, loans, sales, settled: { rows, next } }: HandoversOverview) {
   const { overview: words } = visit.words.custody.handovers;
+  const lineOf = ({ key }: TransferRow) => saleLineOf(sales, visit.viewer, key);
+  function pathOf(row: TransferRow): string {
+    const line = lineOf(row);
+    if (line) return `/sales/${line.sale}`;
+    return row.state === 'accepted' ? `/transfers/${row.key}/arrival` : `/lots/${row.lot}`;
+  }
   return rows.length === 0 && next === undefined ? null : (
     <Section id="settled" title={words.settled}>
       <List>
         {rows.map((row) => (
           <ListItem
-            href={visit.to(row.state === 'accepted' ? `/transfers/${row.key}/arrival` : `/lots/${row.lot}`)}
+            href={visit.to(pathOf(row))}
             title={describeMaterialAmount(visit, tables, { ...row, amount: row.accepted ?? row.amount })}
             detail={describeRoute(visit, giverOf(row), row.to, row.arrivedAt ?? row.settledAt ?? row.offeredAt)}
           >
-            <OutcomeBadge visit={visit} loans={loans} row={row} />
+            <OutcomeBadge visit={visit} loans={loans} line={lineOf(row)} row={row} />
           </ListItem>
         ))}
       </List>
@@ -112,6 +122,11 @@ export function HandoversPage(seen: HandoversOverview) {
   const actions = (
     <>
       {handsOver && <ButtonLink href="/yard/hand-over">{custody.intake.offer.title}</ButtonLink>}
+      {handsOver && isKeeper(visit) && (
+        <ButtonLink variant="secondary" href="/sales/new">
+          {custody.sales.sale.title}
+        </ButtonLink>
+      )}
       {!handsOver && asks && <ButtonLink href="/requests/new">{asking.title}</ButtonLink>}
       <More visit={visit}>
         {handsOver && asks && <a href="/requests/new">{asking.title}</a>}

@@ -5,6 +5,7 @@ import {
   listTransfers,
   loansView,
   materialCustodyView,
+  salesView,
   type CustodyTables,
   type TransferRow,
   type TransferState,
@@ -14,11 +15,12 @@ import { paginate } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { containerOfferTasks, offersOfUnpackedLots } from '../../containers/pages/offers.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
-import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
+import { partyAsObject } from '../../lots/pages/naming.ts';
 import { describeRequestedMaterial } from '../../lots/pages/requests.ts';
 import type { TaskLine } from '../../lots/pages/waiting.tsx';
 import { loadBlockedOffers } from './blocked-offers.tsx';
 import { handoverTasks } from './stock-parts.tsx';
+import { joinOffersOfSales } from '../../trade/pages/offers.ts';
 
 /** The most offers, and the most requests, that wait for one of the reader's parties. */
 const MAX_TASKS = 20;
@@ -31,17 +33,13 @@ async function loadTasks(visit: Visit, tables: CustodyTables): Promise<TaskLine[
   const { viewer, isPast } = visit;
   const { waits } = visit.words.materials;
   if (isPast) return [];
+  const offers = partiesForReaderTasks(visit).flatMap((party) => listOpenOffersTo(tables, party, MAX_TASKS));
   return [
-    ...partiesForReaderTasks(visit)
-      .flatMap((party) => offersOfUnpackedLots(tables, listOpenOffersTo(tables, party, MAX_TASKS)))
-      .map((offer) => ({
-        title: waits.offer({
-          goods: describeMaterialAmount(visit, tables, offer),
-          receiver: partyAsObject(visit, offer.to),
-        }),
-        href: `/lots/${offer.lot}`,
-        action: waits.answer,
-      })),
+    ...(await joinOffersOfSales(visit, offersOfUnpackedLots(tables, offers))).map(({ goods, to, href }) => ({
+      title: waits.offer({ goods, receiver: partyAsObject(visit, to) }),
+      href,
+      action: waits.answer,
+    })),
     ...(await containerOfferTasks(visit)),
     ...[viewer.person ?? '', ...viewer.parties]
       .flatMap((party) => listOpenRequestsTo(tables, party, MAX_TASKS))
@@ -96,12 +94,14 @@ function listOpenOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> 
 
 export async function loadHandoversOverview(visit: Visit) {
   const tables = await visit.read(materialCustodyView);
+  const open = listOpenOffers(visit, tables);
   return {
     visit,
     tables,
     loans: await visit.read(loansView),
     tasks: await loadTasks(visit, tables),
-    open: listOpenOffers(visit, tables),
+    sales: await visit.read(salesView),
+    open: { ...open, rows: await joinOffersOfSales(visit, open.rows) },
     blocked: await loadBlockedOffers(visit),
     settled: listSettledOffers(visit, tables),
   };

@@ -1,7 +1,7 @@
 // The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
 import type { VNode } from 'preact';
 import { tolerancePercent } from '../../lot-state/tolerance.ts';
-import { viewerActsFor, type TransferRow } from '#custody';
+import { viewerActsFor, type SaleLine, type TransferRow } from '#custody';
 import { isLate } from '../../ledger/index.ts';
 import type { EvidenceRow } from '#defence/defence-log';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
@@ -22,10 +22,14 @@ import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
+import { describePrice, describeSoldLine } from '../../trade/pages/wording.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
 
 interface RecordPageProps extends ArrivalPageProps {
   readonly photos: readonly EvidenceRow[];
   readonly cases: VNode | undefined;
+  /** Set if the handover is a finished sale. */
+  readonly line: SaleLine | undefined;
 }
 
 function DifferenceResponse({ visit, transfer }: RecordPageProps) {
@@ -120,18 +124,21 @@ function buildHandoverTimeline(visit: Visit, transfer: TransferRow) {
  * already ended.
  */
 export function RecordPage(seen: RecordPageProps) {
-  const { visit, tables, transfer, refusal } = seen;
+  const { visit, tables, transfer, refusal, line } = seen;
+  const { trade } = visit.words.custody;
   const { record: words } = visit.words.custody.handovers;
   const load = breakDownLoad(transfer);
   const difference = differenceInWords(visit, load);
   const loan = seen.loans.handover.get(transfer.key);
-  const detail = (loan ?? difference) && (
+  const terms = line ? describePrice(visit, line) : loan && describeLoanHandover(visit, loan, transfer);
+  const detail = (terms ?? difference) && (
     <>
-      {loan && describeLoanHandover(visit, loan, transfer)} {difference && <b>{difference}</b>}
+      {terms} {difference && <b>{difference}</b>}
     </>
   );
   const actions = (
     <>
+      {line && <ButtonLink href={visit.to(`/sales/${line.sale}`)}>{trade.sale.see}</ButtonLink>}
       <ButtonLink variant="secondary" href={visit.to(`/lots/${transfer.lot}`)}>
         {words.lot}
       </ButtonLink>
@@ -143,7 +150,9 @@ export function RecordPage(seen: RecordPageProps) {
   return (
     <>
       <Headline detail={detail} actions={actions}>
-        {offerInWords(visit, tables, transfer, loan)}
+        {line
+          ? describeSoldLine(visit, line, materialInSentence(visit, tables, line.material))
+          : offerInWords(visit, tables, transfer, loan)}
       </Headline>
       <div class="handover">
         <RefusalNotice
@@ -153,7 +162,7 @@ export function RecordPage(seen: RecordPageProps) {
         />
         {transfer.state === 'accepted' && (
           <>
-            <LoadBar visit={visit} material={transfer.material} load={load} />
+            <LoadBar visit={visit} material={transfer.material} load={load} differenceName={line && trade.difference} />
             <DifferenceResponse {...seen} />
             <div class="lead">
               <ReceiverRemarks {...seen} />

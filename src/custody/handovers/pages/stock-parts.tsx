@@ -4,11 +4,12 @@ import { protocolStatusView } from '#governance';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
-import { materialInSentence, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { BlockedOffers, loadBlockedOffers } from './blocked-offers.tsx';
 import { renderEndedOffers } from './ended.page.tsx';
 import { differenceInWords, breakDownLoad } from './load.tsx';
+import { joinOffersOfSales } from '../../trade/pages/offers.ts';
 
 const MAX_TASKS = 20;
 
@@ -17,11 +18,12 @@ async function offerConfirmationTasks(visit: Visit): Promise<Task[]> {
   const { waits } = visit.words.materials;
   if (!viewer.member) return [];
   const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
-  return offersAwaitingConfirmation(tables, { viewer, people, now, governance }, MAX_TASKS).map((offer) => ({
+  const offers = offersAwaitingConfirmation(tables, { viewer, people, now, governance }, MAX_TASKS);
+  return (await joinOffersOfSales(visit, offers)).map((offer) => ({
     kind: 'confirmations',
     urgency: 'normal',
-    title: waits.second({ goods: describeMaterialAmount(visit, tables, offer) }),
-    href: `/lots/${offer.lot}`,
+    title: waits.second({ goods: offer.goods }),
+    href: offer.href,
     action: waits.confirm,
     deadline: offer.expiresAt ?? undefined,
   }));

@@ -227,6 +227,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     recipients: [...groups, ...unregistered],
     notListed: linkToSignIns(visit),
     outsiders: [...parties.filter(({ kind }) => kind === 'external').map(({ key }) => key), ...shared],
+    maySell: isKeeper(visit),
     withoutAccount: [...parties.map(({ key }) => key), ...shared].filter((id) => isRecordedOnBehalf(visit, id)),
     mayAdd: mayManageYard(visit),
     protectedHint: await loadProtectedMaterialsHint(visit),

@@ -14,14 +14,17 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { buildHref, materialName, LedgerPager, type LedgerProps } from './links.tsx';
 import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { inLargeUnits } from '../../lots/pages/stock.ts';
+import { nameLosses } from '../../trade/pages/in-figures.tsx';
+import { accountKey } from '../equation.ts';
+import type { SalesTables } from '#custody';
 
 const PAGE_SIZE = 20;
 
-type Books = LedgerProps & { readonly accounts: readonly CheckedAccount[] };
+type Books = LedgerProps & { readonly accounts: readonly CheckedAccount[]; readonly sales: SalesTables };
 
 const isUnbalanced = ({ difference }: CheckedAccount): boolean => difference !== '0';
 
-function sumSide({ visit, accounts }: Books, terms: readonly Term[]) {
+function sumSide({ visit, accounts, sales }: Books, terms: readonly Term[]) {
   // When all owners are summed, their transfers to each other cancel out.
   const isEverybody = accounts.length > 1 && maySeeBooksOf(visit.viewer);
   const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
@@ -31,10 +34,15 @@ function sumSide({ visit, accounts }: Books, terms: readonly Term[]) {
   const lineOf = (label: string, term: Term, some: readonly CheckedAccount[]) =>
     some.length === 0 ? [] : [{ label, sum: some.map((account) => sumAccountTerms(account, [term])).reduce(add) }];
   const { ours = [], sold = [] } = Object.groupBy(accounts, (account) => (isSold(account) ? 'sold' : 'ours'));
+  const lostOn = (account: CheckedAccount) => sumAccountTerms(account, ['lost']);
+  const shortfalls = accounts.flatMap(
+    (one) => sales.shortfall.get(accountKey({ ...one, quantity: lostOn(one) })) ?? [],
+  );
+  const names = { ...kinds, lost: nameLosses(visit, shortfalls, accounts.map(lostOn).reduce(add), kinds.lost) };
   const lines = shown.flatMap((term) =>
     term === 'held'
       ? [...lineOf(kinds.held, term, ours), ...lineOf(books.ownedOutside, term, sold)]
-      : lineOf(kinds[term], term, accounts),
+      : lineOf(names[term], term, accounts),
   );
   return { lines, total: lines.map(({ sum }) => sum).reduce(add) };
 }
@@ -95,7 +103,7 @@ function AccountEquation({ isByOwner, ...props }: Books & { readonly isByOwner: 
   );
 }
 
-export function BooksPage({ visit, custody, accounts, filter }: Books & { readonly filter: AccountFilter }) {
+export function BooksPage({ visit, custody, sales, accounts, filter }: Books & { readonly filter: AccountFilter }) {
   const { ledger, reports } = visit.words.custody;
   const { books } = ledger;
   const isByOwner = filter.material !== undefined;
@@ -129,7 +137,7 @@ export function BooksPage({ visit, custody, accounts, filter }: Books & { readon
           }
         >
           {page.rows.map((group) => (
-            <AccountEquation visit={visit} custody={custody} accounts={group} isByOwner={isByOwner} />
+            <AccountEquation visit={visit} custody={custody} sales={sales} accounts={group} isByOwner={isByOwner} />
           ))}
           <LedgerPager visit={visit} page={page} />
         </Section>

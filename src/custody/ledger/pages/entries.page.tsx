@@ -16,6 +16,7 @@ import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.t
 import { describeCustodyLink } from '../../lots/pages/lot.ts';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { buildHref, materialName, type LedgerProps } from './links.tsx';
+import { isSale, isWeightOfSale } from '../../sales/pages/sale-options.ts';
 
 interface EntryProps {
   readonly visit: Visit;
@@ -32,7 +33,8 @@ function EntryDescription({
   row,
   heaps,
   ledger,
-}: Pick<Listing, 'visit' | 'heaps' | 'ledger'> & { readonly row: MovementRow }) {
+  custody,
+}: Pick<Listing, 'visit' | 'heaps' | 'ledger' | 'custody'> & { readonly row: MovementRow }) {
   const { kinds, steps, movements } = visit.words.custody.ledger;
   const { kind } = row;
   const side = row.amount.startsWith('-') ? 'down' : 'up';
@@ -49,7 +51,10 @@ function EntryDescription({
     );
   }
   const onArrival = movements.onArrival[kind === 'found' ? 'found' : 'lost'];
-  if (ledger.arrival.get(row.key)) return <>{onArrival}</>;
+  const { difference } = visit.words.custody.trade;
+  if (ledger.arrival.get(row.key))
+    return <>{isWeightOfSale(visit, custody, row.lot, row.since) ? difference : onArrival}</>;
+  if (row.reweighed !== null && isSale(visit, custody.transfer.get(row.reweighed))) return <>{difference}</>;
   // In a list of what changed the stock, a corrected arrival has two rows: the loss, and what it takes off the sale.
   const isLoss = row.counted !== null && row.outsideParty === null;
   if (row.reweighed !== null) return <>{isLoss ? movements.corrected({ kind: onArrival }) : movements.reweighed}</>;
@@ -216,7 +221,7 @@ export function LedgerEntryList({
               {link ? (
                 <SignatureLine visit={visit} custody={custody} loans={loans} link={link} />
               ) : (
-                (wayOut ?? <EntryDescription visit={visit} row={row} heaps={heaps} ledger={ledger} />)
+                (wayOut ?? <EntryDescription visit={visit} row={row} heaps={heaps} ledger={ledger} custody={custody} />)
               )}
               <small>
                 {describeEntryDetails(

@@ -3,13 +3,13 @@ import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { parseChoice } from '#web/kit/query.ts';
 import { heapsView } from '../../heaps/index.ts';
-import { loansView, materialCustodyView } from '#custody';
+import { loansView, materialCustodyView, salesView, sumShortfalls } from '#custody';
 import { collectAllPages, listLedgerAccounts } from '../ledger.queries.ts';
 import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES } from '../index.ts';
 import { listMovements, sumMovements } from '../movements.queries.ts';
 import { traceLot } from '../trace.ts';
 import { parsePeriod, runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
-import { isUuid } from '#kernel';
+import { ALL_TIME, isUuid } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -21,6 +21,7 @@ import { withLaterEntries } from './later.page.tsx';
 import type { LedgerProps } from './links.tsx';
 import { MovementsPage } from './movements.page.tsx';
 import { TracePage } from './trace.page.tsx';
+import { loadPricedOrWeighed } from '../../trade/pages/in-figures.tsx';
 
 const ENTRIES_PER_PAGE = 12;
 
@@ -56,7 +57,8 @@ export class LedgerPages {
         collectAllPages((page) => listLedgerAccounts(tables, visit.viewer, { ...filter, ...page })),
       );
       const about = { material: filter.material, party: filter.owner };
-      return withLaterEntries(visit, this.views, about, BooksPage({ ...reader, accounts, filter }));
+      const sales = await visit.read(salesView);
+      return withLaterEntries(visit, this.views, about, BooksPage({ ...reader, sales, accounts, filter }));
     });
   }
 
@@ -80,7 +82,18 @@ export class LedgerPages {
       });
       const sums = sumMovements(ledger, visit.viewer, filter);
       const loans = await visit.read(loansView);
-      const main = MovementsPage({ ...reader, ledger, filter, page, heaps, loans, sums });
+      const isOfLosses = filter.measure?.startsWith('lost') && !filter.materials;
+      const sold = isOfLosses ? await loadPricedOrWeighed(visit, filter.period ?? ALL_TIME, filter.material) : [];
+      const main = MovementsPage({
+        ...reader,
+        ledger,
+        filter,
+        page,
+        heaps,
+        loans,
+        sums,
+        shortfalls: sumShortfalls(sold),
+      });
       return withLaterEntries(visit, this.views, filter, main);
     });
   }

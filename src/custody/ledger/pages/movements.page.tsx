@@ -14,11 +14,14 @@ import { isTrade, quantityInUnit } from '../index.ts';
 import { listedPeriod, type MovementFilter } from '../movements.queries.ts';
 import { LedgerEntryList, type Listing } from './entries.page.tsx';
 import { LedgerPager, materialName } from './links.tsx';
+import { nameLosses } from '../../trade/pages/in-figures.tsx';
 
 interface Props extends Listing {
   readonly filter: MovementFilter;
   /** What the whole list adds up to, if it is one of the community's figures. */
   readonly sums: readonly Quantity[] | undefined;
+  /** In a list of losses, the part that buyers' scales showed. */
+  readonly shortfalls: readonly Quantity[];
 }
 
 /** The filters that come from a link, and have no field. */
@@ -42,7 +45,7 @@ function MovementFilters({ visit, custody, filter: { material, party, measure } 
   );
 }
 
-function describeList({ visit, custody, filter, sums }: Props) {
+function describeList({ visit, custody, filter, sums, shortfalls }: Props) {
   const { words, say } = visit;
   const { movements } = words.custody.ledger;
   const { lot, measure, material, party, unit = 'KGM' } = filter;
@@ -51,9 +54,14 @@ function describeList({ visit, custody, filter, sums }: Props) {
     return movements.list({ what: lot ? movements.ofLot : movements.title, when: describePeriod(visit, period) });
   const amounts = sums && (sums.length === 0 ? [quantityInUnit(unit)] : sums);
   const named = material === undefined ? filter.materials : [material];
+  const name = words.dashboards.measures[measure];
   const isStockOnDay = measure === 'inStock' && period.to !== LAST_DAY;
   return movements.figure({
-    what: isStockOnDay ? movements.stockOn({ day: formatDay(visit, period.to) }) : words.dashboards.measures[measure],
+    what: isStockOnDay
+      ? movements.stockOn({ day: formatDay(visit, period.to) })
+      : sums?.length === 1 && sums[0]
+        ? nameLosses(visit, shortfalls, sums[0], name)
+        : name,
     material: named && say.list(named.map((code) => materialName(custody, code))),
     party: isTrade(measure) ? party && visit.name(party) : undefined,
     when: isStockOnDay ? undefined : describePeriod(visit, period),

@@ -8,6 +8,7 @@ import type { Visit } from '#web/visit.ts';
 import { onBehalfOf, type LotActionData } from './acts.ts';
 import { describeOwner, partyAsObject, partyRelativeToReader } from './naming.ts';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
+import type { LotParts } from './custody-pages.ts';
 
 export interface Props {
   readonly visit: Visit;
@@ -205,15 +206,16 @@ export function AnswerRequestForm({
 }
 
 /** The offers and requests that await the reader's answer, shown at the top of the page. */
-export function PendingAnswers({ hasOwnAnswer, ...props }: Props & { readonly hasOwnAnswer: boolean }) {
+export function PendingAnswers({ parts, ...props }: Props & { readonly parts: readonly LotParts[] }) {
   const {
     acts: { requests },
   } = props;
+  const isPartOfSale = parts.some((part) => part.isPartOfSale);
   return (
     <>
-      {!hasOwnAnswer && <AnswerOfferForm {...props} />}
-      <ConfirmOfferForm {...props} />
-      <CollectionForm {...props} />
+      {!parts.some(({ answersOffer }) => answersOffer) && <AnswerOfferForm {...props} />}
+      {!isPartOfSale && <ConfirmOfferForm {...props} />}
+      {!isPartOfSale && <CollectionForm {...props} />}
       {requests
         .filter(({ state }) => state === 'open')
         .map((request) => (

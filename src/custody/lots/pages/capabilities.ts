@@ -18,10 +18,12 @@ import { runsParts } from '../../runs/pages/stock-parts.ts';
 import { ledgerParts } from '../../ledger/pages/stock-parts.ts';
 import { namesParts } from '../../names/pages/stock-parts.ts';
 import { reportsParts } from '../../limits/pages/stock-parts.tsx';
+import { tradeParts } from '../../trade/pages/stock-parts.tsx';
 
 const ALL = [
   loansParts,
   salesParts,
+  tradeParts,
   intakeParts,
   correctionsParts,
   broughtParts,

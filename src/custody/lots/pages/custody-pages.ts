@@ -22,6 +22,8 @@ export interface LotParts {
   readonly hasMainButton?: boolean;
   /** True if the notice lets the reader answer or end the open offer, in place of the usual form. */
   readonly answersOffer?: boolean;
+  /** True if the open offer is a line of a sale. It is confirmed on the sale's page, which shows the prices. */
+  readonly isPartOfSale?: boolean;
   readonly section?: VNode | undefined;
   /** True if the lot combines several loads. The first load's source is then not shown as the lot's source. */
   readonly isMixed?: boolean;

@@ -15,7 +15,8 @@ import { Visits } from '#web/visits.ts';
 import { partyCommandId } from './refused-buyers.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
-import { privateBuyersPartyId, privateBuyersCommandId } from '../../sales/pages/sale-options.ts';
+import { privateBuyersPartyId } from '../../sales/pages/sale-options.ts';
+import { privateBuyersCommandId } from '#community';
 
 /** The "add a facility" option in a list of recipients. `NEW_OPTION` adds an outside party there. */
 export const NEW_FACILITY = ':facility';
@@ -117,7 +118,7 @@ export class InlineRegistration {
     if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) {
       const name = visit.communityWords.custody.sales.privateBuyers;
       const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
-      return this.runInOwnName(shared, acting, privateBuyersCommandId(visit));
+      return this.runInOwnName(shared, acting, privateBuyersCommandId(visit.community?.community));
     }
     if (to !== NEW_OPTION && to !== NEW_FACILITY) return to;
     const [kind, name] = [to === NEW_OPTION ? 'external' : 'facility', requireName('newParty', newParty)] as const;

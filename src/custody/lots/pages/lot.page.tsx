@@ -216,7 +216,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
       </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
-      {acts && <PendingAnswers visit={visit} row={row} acts={acts} hasOwnAnswer={hasOwnAnswer} />}
+      {acts && <PendingAnswers visit={visit} row={row} acts={acts} parts={parts} />}
       <div class="lead">
         {seen.mayITake}
         {isFilled && chain.length > 1 && (

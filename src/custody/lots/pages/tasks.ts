@@ -9,6 +9,7 @@ import { offersOfUnpackedLots } from '../../containers/pages/offers.ts';
 import { describeMaterialAmount } from './naming.ts';
 import { describeRequestedMaterial } from './requests.ts';
 import { unrepresentedFacilities } from './handled-parties.ts';
+import { joinOffersOfSales } from '../../trade/pages/offers.ts';
 
 const MAX_OFFERS = 20;
 
@@ -27,24 +28,20 @@ export async function materialsTasks(visit: Visit, waiting: Waiting): Promise<Ta
   const toFacilities = unrepresentedFacilities(visit).flatMap((facility) =>
     listOpenOffersTo(custody, facility, MAX_OFFERS),
   );
-  const offers = offersOfUnpackedLots(custody, [...waiting.offers, ...toFacilities]);
+  const offers = await joinOffersOfSales(visit, offersOfUnpackedLots(custody, [...waiting.offers, ...toFacilities]));
   const { loan: loans } = await visit.read(loansView);
   const { waits } = visit.words.today;
-  const from = createTaskListMapper(visit, { ...waiting, offers });
+  const from = createTaskListMapper(visit, waiting);
   return [
-    ...from('offers', 'normal', ({ lot, from: giver, to, expiresAt }) => ({
-      href: `/lots/${lot}`,
+    ...offers.map(({ lot, from: giver, to, expiresAt, href, goods }): Task => ({
+      kind: 'offers',
+      urgency: 'normal',
+      action: waits.offers.act,
+      href,
       title:
         loans.get(lot)?.lender === to
-          ? visit.words.custody.loans.tasks.confirm({
-              goods: describeLotOrRequest(visit, custody, lot),
-              borrower: visit.name(giver),
-            })
-          : waits.offers.title({
-              lot: describeLotOrRequest(visit, custody, lot),
-              giver: visit.name(giver),
-              receiver: nameUnlessReader(to),
-            }),
+          ? visit.words.custody.loans.tasks.confirm({ goods, borrower: visit.name(giver) })
+          : waits.offers.title({ lot: goods, giver: visit.name(giver), receiver: nameUnlessReader(to) }),
       deadline: expiresAt ?? undefined,
     })),
     ...from('requests', 'normal', ({ key, party, lot }) => ({

@@ -51,6 +51,7 @@ import {
   type RunCorrection,
   type RunStreamEvent,
 } from './run.ts';
+import type { Trail } from '../../corrections/history.ts';
 
 interface Context extends RunContext {
   /** The people who may confirm the waiting correction or, if there is none, review the run. */
@@ -141,11 +142,10 @@ function correctionEventsForLaterHolders(
  * Refuses a correction that increases two lines under the same quota account. The quota check sees one line at a time,
  * so together they could exceed the quota.
  */
-function assertOneIncreasePerAccount(changes: readonly Change[], context: Context): void {
-  const affectedAccountsOf = (line: Change) => [
-    ...new Set(affectedHandoversByAccount(trailContextOf(line, context).trail).map(({ party }) => party)),
-  ];
-  const accounts = changes.filter(({ change }) => isPositive(change)).flatMap(affectedAccountsOf);
+export function assertOneIncreasePerAccount(increased: readonly Trail[]): void {
+  const accounts = increased.flatMap((trail) => [
+    ...new Set(affectedHandoversByAccount(trail).map(({ party }) => party)),
+  ]);
   if (new Set(accounts).size < accounts.length) throw runRejections.RaiseOneLotAtATime();
 }
 
@@ -160,7 +160,9 @@ function bookRunCorrection(run: Run, correction: RunCorrection, context: Context
     .map((line) => ({ lot: line.lot, act: findObstacle(line, trailContextOf(line, context), run) }))
     .filter(({ act }) => act);
   if (obstacles.length > 0) throw runRejections.RunIsBuiltOn({ obstacles });
-  assertOneIncreasePerAccount(changes, context);
+  assertOneIncreasePerAccount(
+    changes.filter(({ change }) => isPositive(change)).map((line) => trailContextOf(line, context).trail),
+  );
   for (const line of changes) {
     const ofLine = trailContextOf(line, context);
     const { lot, trail } = ofLine;

@@ -21,8 +21,14 @@ function chosenRecipient(visit: Visit): string | undefined {
   return isUuid(to) ? to : undefined;
 }
 
-function readPlannedHandover(visit: Visit, row: LotRow) {
-  const { query, now, say } = visit;
+interface PlannedLine {
+  readonly row: LotRow;
+  /** What has been typed for it: `amount`, `unit`, `passes` and `purpose`. */
+  readonly fields: Readonly<Record<string, string | undefined>>;
+}
+
+function readPlannedHandover(visit: Visit, { row, fields: query }: PlannedLine) {
+  const { now, say } = visit;
   const to = chosenRecipient(visit);
   const amount = parseAmount(query['amount'] ?? '', say.language);
   const unit = UNITS.find((one) => one === query['unit']) ?? row.unit;
@@ -34,17 +40,21 @@ function readPlannedHandover(visit: Visit, row: LotRow) {
 }
 
 /** Only members are told. An outsider who holds a lot could otherwise probe the rules without leaving a record. */
-async function explainForeseenRefusal(visit: Visit, row: LotRow, executor: CommandExecutor) {
-  const planned = readPlannedHandover(visit, row);
-  const refusal = visit.viewer.member && planned && foreseeRefusal(planned, executor.folds);
-  if (!refusal) return undefined;
+async function explainForeseenRefusal(visit: Visit, lines: readonly PlannedLine[], executor: CommandExecutor) {
+  const planned = visit.viewer.member ? lines.flatMap((line) => readPlannedHandover(visit, line) || []) : [];
+  const refusals = planned.flatMap((one) => foreseeRefusal(one, executor.folds) ?? []);
+  if (refusals.length === 0) return undefined;
   const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
-  return explainRuleRefusal(visit, governance, mandates, refusal);
+  return refusals.map((refusal) => explainRuleRefusal(visit, governance, mandates, refusal)).find(Boolean);
 }
 
 /** The element is always there, so that the script can fill it and a screen reader announces the change. */
-export async function renderForeseenRefusal(visit: Visit, row: LotRow, executor: CommandExecutor): Promise<VNode> {
-  const refusal = await explainForeseenRefusal(visit, row, executor);
+export async function renderForeseenRefusal(
+  visit: Visit,
+  lines: readonly PlannedLine[],
+  executor: CommandExecutor,
+): Promise<VNode> {
+  const refusal = await explainForeseenRefusal(visit, lines, executor);
   const { refused } = visit.words.materials;
   return (
     <div id="foreseen" role="status">

@@ -1,23 +1,35 @@
 // Decides who a lot can be sold to, and whether it can be returned. The commands still check for themselves.
-import { viewerActsFor, hasNoAccount, type LotRow } from '#custody';
-import { derivedId } from '#kernel';
+import {
+  chainOfCustody,
+  viewerActsFor,
+  hasNoAccount,
+  type CustodyTables,
+  type LotRow,
+  type TransferRow,
+} from '#custody';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import { listActiveParties, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { privateBuyersOf } from '#community';
 
-/**
- * The id of the command that registers the "private buyers" party. All private buyers use that one party, because party
- * names are public. The id is fixed, so the party is registered only once.
- */
-export const privateBuyersCommandId = ({ community }: Visit): string =>
-  derivedId(community?.community ?? '', 'private buyers');
-
-export const privateBuyersPartyId = (visit: Visit): string => derivedId(privateBuyersCommandId(visit));
+export const privateBuyersPartyId = ({ community }: Visit): string => privateBuyersOf(community?.community);
 
 export const isKeeper = ({ viewer }: Visit): boolean => viewer.roles.includes('keeper');
 
 export const isCommunityOrFacility = ({ community, people }: Visit, party: string): boolean =>
   party === community?.community || people.party.get(party)?.kind === 'facility';
+
+/** Whether the community or a facility parts with what it owns. Without a price, a gift looks the same. */
+export const isSale = (visit: Visit, ends: Pick<TransferRow, 'owner' | 'to' | 'passes'> | undefined): boolean =>
+  ends?.passes === 'ownership-and-custody' &&
+  isCommunityOrFacility(visit, ends.owner) &&
+  !isCommunityOrFacility(visit, ends.to);
+
+/** @param position The log position at which a lot was accepted, or weighed just before that. */
+export function isWeightOfSale(visit: Visit, custody: CustodyTables, lot: string, position: number): boolean {
+  const link = chainOfCustody(custody, visit.viewer, lot).find(({ since }) => since >= position);
+  return isSale(visit, custody.transfer.get(link?.transfer ?? ''));
+}
 
 export const isLotAvailable = ({ isPast }: Visit, { amount, transfer, container, inTrustFor }: LotRow): boolean =>
   !isPast && amount !== '0' && transfer === null && container === null && inTrustFor === null;
@@ -28,10 +40,11 @@ export interface Buyers {
   readonly isOpenToAll: boolean;
 }
 
-/** Returns undefined if the reader cannot sell the lot to anybody. */
-export function listBuyers(visit: Visit, lot: LotRow, isLeftOut?: (party: string) => boolean): Buyers | undefined {
-  const { owner, custodian } = lot;
-  if (!isLotAvailable(visit, lot) || !viewerActsFor(visit, owner, 'transfers')) return undefined;
+/** Returns undefined if the reader cannot sell the lot to anybody. Without a lot, it is for any that we own and hold. */
+export function listBuyers(visit: Visit, lot?: LotRow, isLeftOut?: (party: string) => boolean): Buyers | undefined {
+  const { owner = visit.community?.community ?? '', custodian = owner } = lot ?? {};
+  if (visit.isPast || (lot && !isLotAvailable(visit, lot)) || !viewerActsFor(visit, owner, 'transfers'))
+    return undefined;
   const holds = viewerActsFor(visit, custodian, 'transfers');
   const holder =
     custodian === owner || isCommunityOrFacility(visit, custodian)

@@ -20,7 +20,7 @@ class FilledLoad extends PickType(RecordHandover, ['lot', 'purpose'] as const) {
   readonly when?: string;
 }
 
-export class FilledSale extends IntersectionType(FilledLoad, ChosenRecipient) {}
+export class FilledLotSale extends IntersectionType(FilledLoad, ChosenRecipient) {}
 
 export class FilledReturn extends IntersectionType(FilledLoad, ChosenPlace) {
   @IsIn(['custody', 'ownership-and-custody'])

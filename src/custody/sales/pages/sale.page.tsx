@@ -1,20 +1,17 @@
-// The forms for a sale or gift, and for a return.
+// The form for a return, and the layout that it shares with those for loans.
 import type { ComponentChildren } from 'preact';
 import { hasNoAccount, type CustodyTables, type LotRow } from '#custody';
 import { quantityOf } from '#kernel';
-import { humaniseCode } from '#web/kit/clause.ts';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
-import { PostForm, Radios, Select, SelectOrNew } from '#web/kit/form.tsx';
-import type { Named } from '#web/kit/members.ts';
+import { PostForm, Radios } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
-import { isCommunityOrFacility, isRecordedOnBehalf, mayRecordReturn, type Buyers } from './sale-options.ts';
+import { isCommunityOrFacility, mayRecordReturn } from './sale-options.ts';
 import { LoadAmountField } from '../../lots/pages/acts.page.tsx';
 
 export interface SaleFormProps {
@@ -70,67 +67,6 @@ export function SubmitWithNote({
         <a href={`/lots/${row.key}`}>{visit.words.form.cancel}</a>
       </div>
     </>
-  );
-}
-
-interface SalePageProps extends SaleFormProps {
-  readonly buyers: Buyers | undefined;
-  readonly members: readonly Named[];
-  readonly purposes: readonly string[];
-  /** If the lot is on hold, the notice to show instead of the form. */
-  readonly onHold: ComponentChildren;
-  readonly foreseen: ComponentChildren;
-}
-
-export function SalePage(seen: SalePageProps) {
-  const { visit, row, buyers, members, purposes, onHold, foreseen } = seen;
-  const { sale: words } = visit.words.custody.sales;
-  const { offer } = visit.words.materials;
-  const listed = (buyers?.listed ?? []).map(
-    ({ id, name }) => [id, isRecordedOnBehalf(visit, id) ? name : words.withAccount({ name })] as const,
-  );
-  const who = { visit, name: 'to', label: words.to, required: true };
-  return (
-    <SaleFormLayout
-      {...seen}
-      title={words.title}
-      labels={{ to: words.to, newParty: words.name, purpose: offer.purpose }}
-    >
-      {onHold}
-      {buyers && !onHold && (
-        <PostForm action={`/lots/${row.key}/sale`} data-passes="ownership-and-custody">
-          {buyers.isOpenToAll ? (
-            <SelectOrNew
-              {...who}
-              hint={words.toHint}
-              options={[['', offer.choose], ...listed, ...members.map(({ id, name }) => [id, name] as const)]}
-              other={words.other}
-              newName="newParty"
-              newLabel={words.name}
-              publicWhen="always"
-            />
-          ) : (
-            <Select {...who} hint={words.holderOnly} options={listed} />
-          )}
-          {buyers.isOpenToAll && <WithoutSignIn visit={visit} need="receiving" />}
-          {foreseen}
-          {purposes.length > 0 && (
-            <Select
-              visit={visit}
-              name="purpose"
-              label={offer.purpose}
-              options={[['', offer.noPurpose], ...purposes.map((code) => [code, humaniseCode(code)] as const)]}
-            />
-          )}
-          <LoadFields {...seen} />
-          {buyers.isOpenToAll ? (
-            <SubmitWithNote {...seen} text={words.act} note={words.note} />
-          ) : (
-            <SubmitWithNote {...seen} text={offer.act} note={offer.note} />
-          )}
-        </PostForm>
-      )}
-    </SaleFormLayout>
   );
 }
 

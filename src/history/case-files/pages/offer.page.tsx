@@ -11,6 +11,7 @@ interface Props {
   readonly subject: Subject;
   readonly title: string;
   readonly hasBallots: boolean;
+  readonly hasPrices: boolean;
   /** Whether the reader may open any of the evidence. */
   readonly hasEvidence: boolean;
   readonly isDisputed: boolean;
@@ -18,7 +19,16 @@ interface Props {
   readonly mayDisclose: boolean;
 }
 
-export function CaseFileOfferPage({ visit, subject, title, hasBallots, hasEvidence, isDisputed, mayDisclose }: Props) {
+export function CaseFileOfferPage({
+  visit,
+  subject,
+  title,
+  hasBallots,
+  hasPrices,
+  hasEvidence,
+  isDisputed,
+  mayDisclose,
+}: Props) {
   const { link: words } = visit.words.caseFiles;
   const path = `/case-files/${subject.kind}/${subject.id}`;
   return (
@@ -31,6 +41,7 @@ export function CaseFileOfferPage({ visit, subject, title, hasBallots, hasEviden
           {mayDisclose ? words[subject.kind === 'meeting' ? 'ofMeeting' : 'mayInclude'] : words.anonymous}{' '}
           {!mayDisclose && isDisputed && words.partiesOnly}{' '}
           {hasBallots && (mayDisclose ? words.namedBallots : words.ballots)}
+          {hasPrices && <b>{words.prices}</b>}
         </p>
         {mayDisclose && hasEvidence && <p>{words.evidence({ size: formatFileSize(visit, MAX_FILE_BYTES) })}</p>}
         <p class="consequence">{words.warning}</p>

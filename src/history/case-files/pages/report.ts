@@ -19,6 +19,8 @@ import { wordsIn } from '#site/words.ts';
 import { tellAccount, type Chapter, type Telling } from './account.ts';
 import { tellMeeting } from './meeting.ts';
 import { capitalise, CaseFileNames } from './names.ts';
+import { valueAt } from '#custody';
+import { describePrice } from '#custody/trade/pages/wording.ts';
 
 export interface Report {
   readonly title: string;
@@ -183,12 +185,16 @@ class CaseFileReportBuilder {
     const { outcome } = this.words;
     // Files from earlier versions do not say it on their page.
     const missing = this.summary.wording && arrived && !firstRecorded && subtract(offered, arrived);
+    const { price = null } = found;
+    const isSold = price !== null && (state === 'accepted' || state === 'entered');
+    const value = isSold ? valueAt(price, subtract(arrived ?? offered, refused ?? { ...offered, amount: '0' })) : null;
     const sentences = [
-      outcome.offered({
-        giver: this.names.person(from),
-        receiver: this.names.person(to),
-        goods: this.describeMaterial(offered, material),
-      }),
+      this.summary.wording?.sales?.[transfer] ??
+        outcome.offered({
+          giver: this.names.person(from),
+          receiver: this.names.person(to),
+          goods: this.describeMaterial(offered, material),
+        }),
       this.summary.wording?.loans[transfer],
       outcome.states[state],
       arrived &&
@@ -198,6 +204,7 @@ class CaseFileReportBuilder {
       missing && isPositive(missing) && outcome.short({ amount: this.formatAmount(missing) }),
       refused && outcome.refusedPart({ amount: this.formatAmount(refused) }),
       answer && outcome.answers[answer],
+      describePrice({ say: this.say, words: this.all }, { price, value: value ?? null }),
     ];
     return sentences.filter(Boolean).join(' ');
   }

@@ -1,6 +1,15 @@
 // A case file's title and the sentences that need the views. The visit decides what people are called.
 import { listHandoversFound, type CaseOpening, type Selection, type Subject, type Wording } from '../index.ts';
-import { loanOfLot, loansView, lotById, materialCustodyView, findLotUnchecked, type LoanRow } from '#custody';
+import {
+  loanOfLot,
+  loansView,
+  lotById,
+  materialCustodyView,
+  findLotUnchecked,
+  saleLineOf,
+  salesView,
+  type LoanRow,
+} from '#custody';
 import { describeLoanHandover, returnDayOf } from '#custody/loans/pages/describe-loan.ts';
 import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#defence/defence-log/pages/refusal.ts';
@@ -9,6 +18,7 @@ import { RecordNames } from '../../record/pages/record-names.ts';
 import { describeExactAmount } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { capitalise } from './names.ts';
+import { describeSoldLine } from '#custody/trade/pages/wording.ts';
 
 const listOpenings = ({ entries }: Selection): CaseOpening[] =>
   entries.filter((entry): entry is CaseOpening => entry.type === 'CaseOpened');
@@ -92,6 +102,15 @@ async function describeLoans(visit: Visit, things: RecordNames, selection: Selec
   return { ...Object.fromEntries(ofHandovers), ...(lot && terms && { [lot]: terms }) };
 }
 
+async function describeSales(visit: Visit, things: RecordNames, { findings }: Selection) {
+  const sales = await visit.read(salesView);
+  const lines = listHandoversFound(findings).flatMap(({ transfer }) => saleLineOf(sales, visit.viewer, transfer) ?? []);
+  const sold = lines.filter(({ state }) => state === 'accepted');
+  return Object.fromEntries(
+    sold.map((line) => [line.key, describeSoldLine(visit, line, things.material(line.material))]),
+  );
+}
+
 async function describeGrounds(visit: Visit, attempt: string): Promise<string[]> {
   const { defence, people } = visit.words;
   const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, attempt);
@@ -110,6 +129,7 @@ export async function collectSentences(visit: Visit, selection: Selection): Prom
   return {
     matters,
     loans: await describeLoans(visit, things, selection, lot?.lot),
+    sales: await describeSales(visit, things, selection),
     grounds: refusal ? await describeGrounds(visit, refusal.attempt) : [],
   };
 }

@@ -1,6 +1,6 @@
 // What the page of a lot, a handover or a refusal shows about its disputes, and the links to open one.
 import type { VNode } from 'preact';
-import { listTransfers, loansView, type TransferRow } from '#custody';
+import { listTransfers, loansView, salesView, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { Link, StockParts } from '#custody/lots/pages/custody-pages.ts';
 import { DisputeListItem } from '#governance/disputes/pages/layout.tsx';
@@ -15,8 +15,9 @@ import {
   type CaseRow,
   type NamedSubject,
 } from '../index.ts';
-import { InvitationForm, listPartiesToInvite } from './parts.tsx';
+import { listPartiesToInvite } from './parts.tsx';
 import { newCasePath, readSubjectTables, summariseCase } from './subject.ts';
+import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 
 const MAX_ROWS = 10;
 
@@ -64,6 +65,7 @@ async function renderSections(
   const absent = listPartiesToInvite(visit, [...new Set(things.flatMap(({ entitled }) => entitled))]);
   if (rows.length + absent.length === 0) return undefined;
   const tables = await readSubjectTables(visit);
+  const line = (await visit.read(salesView)).line.get(things[0]?.named.transfer ?? '');
   return (
     <>
       {rows.length > 0 && (
@@ -77,7 +79,7 @@ async function renderSections(
       )}
       {absent.map((party) => (
         <Section class="no-print" title={cases.invite.absent({ party: visit.name(party) })}>
-          <InvitationForm visit={visit} party={party} />
+          <InvitationForm visit={visit} party={party} sale={line?.to === party ? line.sale : undefined} />
         </Section>
       ))}
     </>
@@ -104,7 +106,7 @@ export const renderHandoverCases = (visit: Visit, row: TransferRow) =>
 export const renderRefusalCases = (visit: Visit, { key, party }: RefusedRequest) =>
   renderCases(visit, key, { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal });
 
-/** People are sent to a lot's page after a sale, so it also offers to dispute the latest handover. */
+/** A lot's page also offers to dispute the latest handover. */
 export const casesOnLots: StockParts = {
   async onLot(visit, { key: lot, owner, custodian, since }, tables) {
     const { cases: words } = visit.words;

@@ -2,10 +2,10 @@
 import { isOurPartyInView, listSpeakersForParty } from '../index.ts';
 import { isActiveParty } from '#community';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
-import { Field, PostForm } from '#web/kit/form.tsx';
+import { Field } from '#web/kit/form.tsx';
 import { privateBuyersPartyId } from '#custody/sales/pages/sale-options.ts';
-import { appointmentEndOptions, DEFAULT_TERM_INDEX } from '#community/parties/pages/parties.ts';
 import type { Visit } from '#web/visit.ts';
+import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 
 export function StatementFields({ visit, label }: { readonly visit: Visit; readonly label: string }) {
   const { statement } = visit.words.cases;
@@ -36,24 +36,6 @@ export const listPartiesToInvite = (visit: Visit, parties: readonly string[]): s
   visit.viewer.roles.includes('steward')
     ? listUnrepresented(visit, parties).filter((party) => party !== privateBuyersPartyId(visit))
     : [];
-
-/**
- * The invitation does not grant the right to answer offers. With that right, keepers could no longer record a sale to
- * the party in one step.
- */
-export function InvitationForm({ visit, party }: { readonly visit: Visit; readonly party: string }) {
-  const { invite } = visit.words.cases;
-  return (
-    <PostForm action={`/parties/${party}/invitations`}>
-      <p>{invite.gives}</p>
-      <input type="hidden" name="scope[]" value="requests" />
-      <input type="hidden" name="until" value={appointmentEndOptions(visit.now)[DEFAULT_TERM_INDEX]} />
-      <div class="acts">
-        <button class="btn line">{invite.act({ party: visit.name(party) })}</button>
-      </div>
-    </PostForm>
-  );
-}
 
 /** Says why a party to a dispute cannot answer, and lets a steward invite it. */
 export function UnrepresentedParties({

@@ -8,8 +8,9 @@
 // The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
 // `Type property` does so for any value. A key can have several conditions. The first key that can be filled in wins.
 // `{unsignedChange}` is a booking's change without its sign. `loanStep` says what a handover meant for a loan, and
-// `wentTo` who was handed a part that was split off.
-import { loansView, type LoanTables } from '#custody';
+// `wentTo` who was handed a part that was split off. `isSale` marks a sale that a keeper recorded, and `{goods}` lists
+// a sale's lines.
+import { loansView, type LoanTables, type Price } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -18,6 +19,9 @@ import { eventTextsOf } from '#web/words/event-texts.ts';
 import { caseById, casesView, type CaseTables } from '../../cases/index.ts';
 import { RecordNames } from './record-names.ts';
 import { loadThings, type Thing, type Things } from './things.ts';
+import { isSale } from '#custody/sales/pages/sale-options.ts';
+import { describeGoods } from '#custody/trade/pages/offers.ts';
+import { formatPrice } from '#custody/trade/pages/wording.ts';
 
 export type DescribeEvent = (event: Recorded) => Sentence;
 
@@ -34,6 +38,8 @@ interface Lookups {
 const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{\w+\})/;
 const LINK = /^\[(.+)\]\((.+)\)$/;
 const SLOT = /\{(\w+)\}/g;
+/** A second person's command writes these, if somebody else proposed them. */
+const CONFIRMED = ['CorrectionMade', 'SaleCorrected', 'PriceSet'];
 const LOTS = ['lot', 'part', 'into'];
 
 const valueAt = (data: Data, path: string): unknown =>
@@ -70,7 +76,8 @@ class SentenceBuilder {
     const data = event.data as Data;
     const loanStep = isUuid(data['transfer']) ? lookups.loans.handover.get(data['transfer'])?.step : undefined;
     const wentTo = event.type === 'LotSplit' ? lookups.names.firstRecipient(String(data['part'])) : undefined;
-    this.data = { ...data, actor: event.actor, loanStep, wentTo };
+    const isSold = 'entered' in data && isSale(visit, lookups.names.transferRow(String(data['transfer'])));
+    this.data = { ...data, actor: event.actor, loanStep, wentTo, isSale: isSold || undefined };
   }
 
   buildSentence(templates: Templates): Sentence {
@@ -80,7 +87,7 @@ class SentenceBuilder {
     const [first = '', ...rest] = this.fillTemplate(templates).filter((part) => part !== '');
     const name = this.lookups.names.displayName(actor);
     const isSigned = !isUuid(actor) || this.named.has(actor) || name === people.somebody;
-    const signed = type === 'CorrectionMade' ? record.confirmedBy : record.enteredBy;
+    const signed = CONFIRMED.includes(type) && 'proposedBy' in this.data ? record.confirmedBy : record.enteredBy;
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
@@ -123,7 +130,13 @@ class SentenceBuilder {
 
   private renderPlaceholder(name: string): Part | undefined {
     const { say, words } = this.visit;
-    if (name === 'what') return this.describeAmount();
+    if (name === 'what') return this.describeAmount(this.data);
+    if (name === 'goods')
+      return describeGoods(
+        this.visit,
+        (this.data['lines'] as Data[]).flatMap((line) => this.describeAmount(line) ?? []),
+      );
+    if (name === 'price') return formatPrice(this.visit, this.data[name] as Price | undefined);
     if (name === 'unsignedChange')
       return isQuantity(this.data['change']) ? this.formatSize(this.data['change']) : undefined;
     const value = valueAt(this.data, name);
@@ -175,9 +188,8 @@ class SentenceBuilder {
   }
 
   /** Formats the amount and material. Handover events do not carry the amount, so it is taken from the transfer. */
-  private describeAmount(): string | undefined {
+  private describeAmount({ material, quantity, change, transfer }: Data): string | undefined {
     const { names } = this.lookups;
-    const { material, quantity, change, transfer } = this.data;
     if (typeof material !== 'string') return undefined;
     const row = isUuid(transfer) ? names.transferRow(transfer) : undefined;
     const amount = [quantity, change, row && quantityOf(row)].find(isQuantity);

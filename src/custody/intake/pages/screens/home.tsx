@@ -1,4 +1,4 @@
-// The yard's home screen: three main actions, and whatever needs the keeper's attention.
+// The yard's home screen: the main actions, and whatever needs the keeper's attention.
 import type { ComponentChildren } from 'preact';
 import { WaitingList } from '#custody/lots/pages/waiting.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -15,6 +15,7 @@ const GROUND = 'M2 30h36M2 38h36';
 const ICONS = {
   in: `M20 0v20M10 11l10 10 10-10${GROUND}`,
   out: `M20 24V4M10 13 20 3l10 10${GROUND}`,
+  sell: 'M3 3h17l17 17-17 17L3 20zM10 12h4',
   scan: 'M2 13V2h11M27 2h11v11M38 27v11H27M13 38H2V27M9 20h22',
 };
 
@@ -61,6 +62,9 @@ export function YardHomeScreen({
       </h1>
       <div class="yard-acts">
         <ActionTile href="/yard/take-in" icon={ICONS.in} text={takeIn.title} />
+        {yard.maySell && offlineSince === undefined && (
+          <ActionTile href="/sales/new" icon={ICONS.sell} text={words.sell} />
+        )}
         <ActionTile href="/yard/hand-over" icon={ICONS.out} text={offer.title} />
         <ActionTile href="/yard/scan" icon={ICONS.scan} text={scan.title} />
       </div>

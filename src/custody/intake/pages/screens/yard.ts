@@ -83,6 +83,7 @@ export interface Yard {
   readonly outsiders: readonly string[];
   /** The recipients whose handovers this keeper records, because they have no account. */
   readonly withoutAccount?: readonly string[];
+  readonly maySell?: boolean;
   /** Whether the keeper can add materials and buyers. */
   readonly mayAdd?: boolean;
   /** A hint that tells the keeper which materials are protected by protocols. */

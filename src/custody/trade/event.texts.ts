@@ -1,0 +1,18 @@
+// What the record and My page say about this feature's events.
+export const tradeEvents = {
+  acts: {
+    SaleRecorded: 'Recorded a sale',
+    SaleCorrectionProposed: 'Entered weights or prices of a sale',
+    SaleCorrected: 'Corrected a sale',
+  },
+  recordSentences: {
+    SaleRecorded: '{actor} recorded a [sale or gift](/sales/{sale}) of {goods} to {to}.',
+    'SaleRecorded waits': '{actor} began a [sale or gift](/sales/{sale}) of {goods} to {to}.',
+    PriceSet: 'The price of {material} (lot {lot}) in a [sale](/sales/{sale}) to {to} was recorded: {price}.',
+    'PriceSet proposedBy':
+      '{proposedBy} changed the price of {material} (lot {lot}) in a [sale](/sales/{sale}) to {to}: {price}.',
+    SaleCorrectionProposed: '{proposedBy} proposed new weights or prices for a [sale](/sales/{sale}) to {to}.',
+    SaleCorrected: '{proposedBy} corrected the weights or prices of a [sale](/sales/{sale}) to {to}.',
+    SaleCorrectionDropped: '{actor} dropped the proposed weights or prices for a [sale](/sales/{sale}) to {to}.',
+  },
+};

@@ -1,0 +1,11 @@
+import type { Registered } from '#runtime';
+import { saleEvents } from './sale.events.ts';
+import { salesView } from './sales.view.ts';
+
+export { valueAt, type Price } from './price.ts';
+export { saleIdOf, saleStream, type PriceSet } from './sale.events.ts';
+export { saleLineOf, type SaleLine, type SalesTables } from './sales.queries.ts';
+export { sumSales, sumShortfalls, type MaterialTotal } from './totals.ts';
+export { salesView };
+
+export const tradeRegistry: Registered = { events: [saleEvents], views: [salesView] };

@@ -1,0 +1,221 @@
+// The fields that the forms for selling and for correcting share.
+import type { ComponentChildren } from 'preact';
+import { convert, type Quantity } from '#kernel';
+import { formatExactNumber, formatExactQuantity, unitName } from '#web/kit/amount.tsx';
+import { Field, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
+import { basesFor, CURRENCIES, valueAt, type Price } from '../price.ts';
+import { fieldOf, isAmbiguous, joinPriceFields, typedIn, type PricedLine, type PricesToCheck } from './lines.form.ts';
+import { formatMoney, formatPrice, materialNameOf } from './wording.ts';
+
+interface LineProps {
+  readonly visit: Visit;
+  readonly lot: string;
+  /** What the line comes to if no amount is typed. */
+  readonly quantity: Quantity;
+}
+
+const NUMBER = { inputMode: 'decimal', autocomplete: 'off', enterKeyHint: 'next' } as const;
+
+/** A line's fields. The script reads the attributes, to show its value while it is typed. */
+export const LineFields = ({
+  visit,
+  lot,
+  quantity,
+  label,
+  children,
+}: LineProps & { readonly label: string; readonly children?: ComponentChildren }) => (
+  <div class="line-fields" data-lot={lot} data-amount={quantity.amount}>
+    <Field
+      visit={visit}
+      name={fieldOf(lot, 'amount')}
+      label={`${label} (${unitName(visit, quantity.unit)})`}
+      value={typedIn(visit, fieldOf(lot, 'amount'))}
+      placeholder={formatExactNumber(visit, quantity.amount)}
+      {...NUMBER}
+    />
+    {children}
+  </div>
+);
+
+/** A line that can be ticked. Its fields show only then. */
+export const LineChoice = ({
+  lot,
+  isChosen,
+  title,
+  detail,
+  children,
+}: {
+  readonly lot: string;
+  readonly isChosen: boolean;
+  readonly title: string;
+  readonly detail: string;
+  readonly children: ComponentChildren;
+}) => (
+  <div class="sale-line" role="group" aria-label={title}>
+    <input type="checkbox" id={`line-${lot}`} name={fieldOf(lot, 'chosen')} checked={isChosen} />
+    <label for={`line-${lot}`}>
+      <b>{title}</b> <span class="hint">{detail}</span>
+    </label>
+    {children}
+  </div>
+);
+
+/** Writes a price so that it can be read in only one way. */
+function toFieldValue({ say }: Visit, { amount }: Price): string {
+  const text = amount.replace('.', say.decimal(0.5).charAt(1));
+  return isAmbiguous(text) || /[.,]\d$/.test(text) ? `${text}0` : text;
+}
+
+interface PriceProps extends LineProps {
+  readonly price: Price | null | undefined;
+  readonly currency: string | undefined;
+  readonly hint?: string | undefined;
+}
+
+export function PriceFields({ visit, lot, quantity: { unit }, price, currency, hint }: PriceProps) {
+  const { price: words, columns } = visit.words.custody.trade;
+  const bases = basesFor(unit);
+  const [amount, per] = [
+    price ? toFieldValue(visit, price) : '',
+    price?.currency ? price.per : (bases.find((one) => one === unit) ?? bases[0]),
+  ];
+  const typed = (field: 'price' | 'per' | 'shown') => typedIn(visit, fieldOf(lot, field));
+  return (
+    <>
+      <Field
+        visit={visit}
+        name={fieldOf(lot, 'price')}
+        label={columns.price}
+        value={typed('price') ?? amount}
+        {...NUMBER}
+      />
+      <div class="per" role="radiogroup" aria-label={columns.basis}>
+        {bases.map((one) => (
+          <label class="tick-box option">
+            <input
+              type="radio"
+              name={fieldOf(lot, 'per')}
+              value={one}
+              checked={one === (typed('per') ?? per)}
+              data-factor={one === 'line' ? undefined : convert({ amount: '1', unit }, one).amount}
+            />
+            {words.per[one]}
+          </label>
+        ))}
+      </div>
+      <input
+        type="hidden"
+        name={fieldOf(lot, 'shown')}
+        value={typed('shown') ?? joinPriceFields([amount, per, currency])}
+      />
+      <span class="hint">{hint}</span>
+      <output />
+    </>
+  );
+}
+
+const optionsByLocale = new Map<string, (readonly [string, string])[]>();
+
+/** Leaves out the currencies whose name says in which years they were used. */
+function listCurrencies(locale: string) {
+  const names = new Intl.DisplayNames(locale, { type: 'currency' });
+  const options =
+    optionsByLocale.get(locale) ??
+    CURRENCIES.map((code) => [code, `${names.of(code)} (${code})`] as const)
+      .filter(([, name]) => !/\d/.test(name))
+      .toSorted(([, a], [, b]) => a.localeCompare(b, locale));
+  optionsByLocale.set(locale, options);
+  return options;
+}
+
+/** The currency, which is folded away once there has been a price, and the total that the script fills in. */
+export function CurrencyAndTotal({ visit, currency }: Pick<PriceProps, 'visit' | 'currency'>) {
+  const { price: words, columns } = visit.words.custody.trade;
+  const value = typedIn(visit, 'currency') ?? currency;
+  const options = [['', visit.words.materials.offer.choose] as const, ...listCurrencies(visit.say.locale)];
+  const field = (
+    <Select
+      visit={visit}
+      name="currency"
+      label={columns.currency}
+      hint={currency ? undefined : words.currencyHint}
+      value={value}
+      options={options}
+    />
+  );
+  return (
+    <>
+      {currency === undefined ? (
+        field
+      ) : (
+        <details class="load-earlier" open={value !== currency}>
+          <summary>{words.otherCurrency({ currency })}</summary>
+          {field}
+        </details>
+      )}
+      <p class="sale-total" id="total" data-locale={visit.say.locale} hidden>
+        {columns.total} <output />
+      </p>
+    </>
+  );
+}
+
+function PriceCheck({ visit, lines, checked }: PricesToCheck & { readonly visit: Visit }) {
+  const words = visit.words.custody.trade.price;
+  return (
+    <div class="yours" role="alert" tabindex={-1} id="mend" autofocus>
+      <h2>{words.check}</h2>
+      {lines.map((line) => (
+        <p>
+          {words.reading({
+            material: materialNameOf(visit, line),
+            typed: line.typed,
+            price: formatPrice(visit, line.price),
+            amount: formatExactQuantity(visit, line.quantity),
+            value: formatMoney(visit, ...[valueAt(line.price, line.quantity) ?? []].flat()),
+          })}
+        </p>
+      ))}
+      <p>{words.notRecordedYet}</p>
+      <input type="hidden" form="priced" name="checked" value={checked} />
+    </div>
+  );
+}
+
+interface RefusalProps {
+  readonly visit: Visit;
+  readonly refusal: RefusalExplained | undefined;
+  readonly lines: readonly Pick<PricedLine, 'lot' | 'material'>[];
+}
+
+/** Says why a form was not recorded, and for which line. The form with prices must have the id `priced`. */
+export function LinesRefusal({ visit, refusal, lines }: RefusalProps) {
+  const { name, details = {} } = visit.refused?.rejection ?? {};
+  const { trade, sales } = visit.words.custody;
+  if (name === 'PriceIsAmbiguous') return <PriceCheck visit={visit} {...(details as unknown as PricesToCheck)} />;
+  const refused = lines.find(({ lot }) => lot === details['lot']);
+  const ofLines = lines.flatMap((line) =>
+    (['amount', 'price', 'per'] as const).map((field) => [fieldOf(line.lot, field), materialNameOf(visit, line)]),
+  );
+  const labels = {
+    to: sales.sale.to,
+    newParty: sales.sale.name,
+    amount: sales.amount,
+    when: sales.when,
+    currency: trade.columns.currency,
+  };
+  return (
+    <>
+      {refused && (
+        <p class="err">
+          {trade.refusedLine({ material: materialNameOf(visit, refused), lot: formatLotName(visit, refused.lot) })}
+        </p>
+      )}
+      <RefusalNotice visit={visit} refusal={refusal} labels={{ ...labels, ...Object.fromEntries(ofLines) }} />
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+// A sale's lines and total, as its page and its delivery note both show them.
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Money } from '../money.ts';
+import { isGift, sumMoney, valueAt } from '../price.ts';
+import type { SaleLine } from '../sales.queries.ts';
+import { sumByUnit } from '../totals.ts';
+import type { Column } from './table.tsx';
+import { formatAmounts, formatMoney, formatPrice } from './wording.ts';
+
+export const isOnOffer = ({ state }: SaleLine): boolean => state === 'offered';
+export const isSold = ({ state }: SaleLine): boolean => state === 'accepted';
+
+/** What the lines would fetch if they were accepted as they were sent. */
+export const sumAsOffered = (lines: readonly SaleLine[]): Money[] =>
+  sumMoney(lines.map(({ price, sent, unit }) => valueAt(price, { amount: sent, unit })));
+
+export function amountColumns(visit: Visit, lines: readonly SaleLine[]): Column<SaleLine>[] {
+  const { columns } = visit.words.custody.trade;
+  const isWeighed = lines.some(({ sent, arrived }) => (arrived ?? sent) !== sent);
+  const format = (amount: string | null, { unit }: SaleLine) =>
+    amount !== null && formatExactQuantity(visit, { amount, unit });
+  return [
+    { heading: columns.sent, of: (line) => format(line.sent, line) },
+    { heading: columns.arrived, of: (line) => isWeighed && format(line.arrived, line) },
+    { heading: columns.refused, of: (line) => line.refused !== '0' && format(line.refused, line) },
+  ];
+}
+
+export function priceColumns(visit: Visit, lines: readonly SaleLine[]): Column<SaleLine>[] {
+  const { columns, price: words } = visit.words.custody.trade;
+  const currency = lines.find(({ value }) => value)?.value?.currency;
+  function formatValue(line: SaleLine) {
+    if (!isSold(line) || currency === undefined) return undefined;
+    return line.value || isGift(line.price)
+      ? formatMoney(visit, line.value ?? { amount: '0', currency })
+      : words.notRecorded;
+  }
+  if (!lines.some(({ price }) => price)) return [];
+  return [
+    { heading: columns.price, of: ({ price }) => formatPrice(visit, price) },
+    { heading: columns.value, of: formatValue },
+  ];
+}
+
+/** Nothing unless a line has a value. */
+export function SaleTotal({ visit, lines }: { readonly visit: Visit; readonly lines: readonly SaleLine[] }) {
+  const { columns, price: words } = visit.words.custody.trade;
+  const total = sumMoney(lines.map(({ value }) => value));
+  const unpriced = sumByUnit(lines.filter((line) => isSold(line) && !line.price));
+  return total.length === 0 ? null : (
+    <p class="sale-total">
+      {columns.total} <b>{formatMoney(visit, ...total)}</b>{' '}
+      {unpriced.length > 0 && <span class="hint">{words.andUnpriced({ amount: formatAmounts(visit, unpriced) })}</span>}
+    </p>
+  );
+}

@@ -1,0 +1,70 @@
+// The delivery note: one sheet for the driver, with or without prices.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { PrintButton } from '#web/kit/print-button.tsx';
+import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
+import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
+import type { SaleProps } from './sale.ts';
+import { FiguresTable } from './table.tsx';
+import { formatSaleName, materialNameOf } from './wording.ts';
+
+export function DeliveryNotePage({ visit, custody, sale, to, lines: all }: SaleProps) {
+  const { say, community } = visit;
+  const { note: words, columns } = visit.words.custody.trade;
+  const lines = all.filter((line) => isSold(line) || isOnOffer(line));
+  const showsPrices = visit.query['prices'] === 'yes';
+  const listOnce = (texts: readonly string[]) => say.list([...new Set(texts)]);
+  const facts = [
+    [columns.seller, [...new Set([community?.name, ...lines.map(({ owner }) => visit.name(owner))])].join(' · ')],
+    [columns.buyer, visit.name(to)],
+    [columns.day, listOnce(lines.map(({ day }) => say.dayAndYear(say.noonOn(day))))],
+    [columns.reference, formatNonBreakingLotNumber(sale)],
+  ];
+  const actions = (
+    <>
+      <PrintButton text={words.print} isMain />
+      {lines.some(({ price }) => price) && (
+        <ButtonLink variant="secondary" href={visit.to(`/sales/${sale}/note${showsPrices ? '' : '?prices=yes'}`)}>
+          {showsPrices ? words.hidePrices : words.showPrices}
+        </ButtonLink>
+      )}
+    </>
+  );
+  return (
+    <div class="sale delivery-note">
+      <p class="when no-print">
+        <a href={visit.to(`/sales/${sale}`)}>{formatSaleName(visit, sale)}</a>
+      </p>
+      <Headline actions={actions} detail={lines.some(isOnOffer) && words.waits}>
+        <b>{words.title}</b>
+      </Headline>
+      <section>
+        <dl>
+          {facts.map(([name, text]) => (
+            <div>
+              <dt>{name}</dt>
+              <dd>{text}</dd>
+            </div>
+          ))}
+        </dl>
+        <FiguresTable
+          rows={lines}
+          columns={[
+            { heading: columns.material, of: (line) => materialNameOf(visit, line) },
+            {
+              heading: visit.words.spreadsheets.headings.wasteCode,
+              of: ({ material }) => custody.material.get(material)?.wasteCode,
+            },
+            ...amountColumns(visit, lines),
+            ...(showsPrices ? priceColumns(visit, lines) : []),
+          ]}
+        />
+        {showsPrices && <SaleTotal visit={visit} lines={lines} />}
+        <div class="sign-here">
+          <span>{words.handedOver}</span>
+          <span>{words.received}</span>
+        </div>
+      </section>
+    </div>
+  );
+}

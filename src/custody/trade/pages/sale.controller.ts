@@ -1,0 +1,143 @@
+// Routes for a sale's page, its delivery note, and the forms on it.
+import { Controller } from '@nestjs/common';
+import { mandatesView } from '#governance';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { defined } from '#kernel';
+import { Forms } from '#web/forms.ts';
+import { Pages, type Tab } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { tradeRejections } from '../rejections.ts';
+import {
+  AcceptSale,
+  ConfirmSale,
+  ConfirmSaleCorrection,
+  CorrectSale,
+  DeclineSale,
+  DropSaleCorrection,
+  WithdrawSale,
+} from '../trade.commands.ts';
+import { assertPricesChecked, FilledAnswer, listChosenLots, parseChangedPrice, parseLineAmount } from './lines.form.ts';
+import { isOnOffer, isSold } from './lines.tsx';
+import { DeliveryNotePage } from './note.page.tsx';
+import { SalePage } from './sale.page.tsx';
+import { loadSale, type SaleProps } from './sale.ts';
+import { acceptedWith } from './weights.tsx';
+import { formatSaleName } from './wording.ts';
+
+const tabOf = ({ visit, lines }: SaleProps): Tab =>
+  visit.viewer.member && lines.some((line) => isSold(line) && line.kind !== 'other') ? 'sales' : 'handovers';
+
+@Controller('sales/:sale')
+export class TradePages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async sale(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const seen = await loadSale(visit);
+    // A lot or a container that was offered by itself is answered on its own page.
+    const alone = seen.sales.whole.get(seen.sale) || visit.refused ? undefined : seen.lines.find(isOnOffer);
+    const container = alone && seen.custody.lot.get(alone.lot)?.container;
+    if (alone) return new SeeOther(visit.to(container ? `/containers/${container}` : `/lots/${alone.lot}`));
+    const refusal = explainRuleRefusal(visit, seen.governance, await visit.read(mandatesView));
+    return this.pages.show(visit, {
+      title: formatSaleName(visit, seen.sale),
+      tab: tabOf(seen),
+      scripts: visit.actsAs('keeper') ? ['prices'] : [],
+      main: SalePage({ ...seen, refusal }),
+    });
+  }
+
+  @Page('note')
+  async note(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const seen = await loadSale(visit);
+    if (!seen.lines.some((line) => isSold(line) || isOnOffer(line)))
+      return new SeeOther(visit.to(`/sales/${seen.sale}`));
+    const { title } = visit.words.custody.trade.note;
+    return this.pages.show(visit, { title, tab: tabOf(seen), main: DeliveryNotePage(seen) });
+  }
+
+  /** A keeper's button for a buyer without an account has no lines, and accepts all. */
+  @Form('acceptance', 'sale')
+  @ForLinkedPersons()
+  async accept(
+    @Command(FilledAnswer) { sale }: FilledAnswer,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const [chosen, hasLines] = [listChosenLots(visit), visit.submittedNames.some((name) => name.startsWith('lines.'))];
+    const lines = (await loadSale(visit)).lines
+      .filter(({ lot }) => chosen.includes(lot))
+      .map(({ lot, unit }) => ({ lot, ...defined({ arrived: parseLineAmount(visit, lot, unit) }) }));
+    if (hasLines && lines.length === 0) throw tradeRejections.NoLineChosen();
+    return this.carryOut(Object.assign(new AcceptSale(), { sale, ...(hasLines && { lines }) }), acting);
+  }
+
+  @Form('confirmation', 'sale')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmSale) command: ConfirmSale, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.carryOut(command, acting);
+  }
+
+  @Form('refusal', 'sale')
+  @ForLinkedPersons()
+  decline(@Command(DeclineSale) command: DeclineSale, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.carryOut(command, acting);
+  }
+
+  @Form('withdrawal', 'sale')
+  @ForLinkedPersons()
+  withdraw(@Command(WithdrawSale) command: WithdrawSale, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.carryOut(command, acting);
+  }
+
+  @Form('corrections', 'sale')
+  @ForLinkedPersons()
+  async correct(
+    @Command(FilledAnswer) { sale }: FilledAnswer,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const sold = (await loadSale(visit)).lines.filter(isSold);
+    const lines = sold.map(({ lot, unit }) => ({
+      lot,
+      ...defined({ arrived: parseLineAmount(visit, lot, unit) }),
+      ...parseChangedPrice(visit, lot, unit),
+    }));
+    assertPricesChecked(
+      visit,
+      sold.map((line, index) => ({
+        ...line,
+        price: lines[index]?.price,
+        quantity: acceptedWith(line, lines[index]?.arrived),
+      })),
+    );
+    return this.carryOut(Object.assign(new CorrectSale(), { sale, lines }), acting);
+  }
+
+  @Form('corrections/:correction/confirmation', 'sale')
+  @ForLinkedPersons()
+  confirmCorrection(
+    @Command(ConfirmSaleCorrection) command: ConfirmSaleCorrection,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.carryOut(command, acting);
+  }
+
+  @Form('corrections/:correction/refusal', 'sale')
+  @ForLinkedPersons()
+  dropCorrection(
+    @Command(DropSaleCorrection) command: DropSaleCorrection,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.carryOut(command, acting);
+  }
+
+  private carryOut(command: { readonly sale: string }, acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/sales/${command.sale}`);
+  }
+}

@@ -1,0 +1,116 @@
+// A sale's page: what went to whom, what it fetched, and what is still to do.
+import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { Badge } from '#web/kit/list.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import type { SaleLine } from '../sales.queries.ts';
+import { sumShortfalls, sumValues } from '../totals.ts';
+import { Answers } from './answers.tsx';
+import { LinesRefusal } from './line-fields.tsx';
+import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
+import type { SaleProps } from './sale.ts';
+import { FiguresTable } from './table.tsx';
+import { LaterChanges, WaitingWeights, WeightsForm } from './weights.tsx';
+import { dealOf, formatAmounts, formatMoney, formatSaleName, materialNameOf } from './wording.ts';
+import { hasNoAccount } from '#custody';
+import { mayInviteRepresentative } from '#community/parties/pages/parties.ts';
+
+function SaleHeadline({ visit, custody, sale, to, lines }: SaleProps) {
+  const { say, words } = visit;
+  const { sale: texts, note } = words.custody.trade;
+  const [sold, open] = [lines.filter(isSold), lines.filter(isOnOffer)];
+  const [first] = [...sold, ...lines];
+  const total = sold.length > 0 ? sumValues(sold) : sumAsOffered(open);
+  const heading = texts.headings[sold.length > 0 ? dealOf(sold) : open.length > 0 ? 'offered' : 'ended'];
+  const transfer = first && custody.transfer.get(first.key);
+  const seconds = transfer?.confirmedBy.flatMap((person) => visit.nameOf(person) ?? []) ?? [];
+  const detail = [
+    first &&
+      texts.seller({
+        seller: say.list([...new Set(lines.map(({ owner }) => visit.name(owner)))]),
+        day: say.day(say.noonOn(first.day)),
+      }),
+    describeRecordedOnBehalf(visit, transfer),
+    seconds.length > 0 && words.materials.offered.confirmed({ who: say.list(seconds) }),
+  ];
+  const actions = sold.length + open.length > 0 && (
+    <ButtonLink href={visit.to(`/sales/${sale}/note`)} variant={open.length > 0 ? 'secondary' : 'primary'}>
+      {note.title}
+    </ButtonLink>
+  );
+  return (
+    <Headline detail={detail.filter(Boolean).join(' ')} actions={actions}>
+      <Phrase
+        of={heading({ buyer: visit.name(to), total: total.length > 0 ? formatMoney(visit, ...total) : undefined })}
+      />
+    </Headline>
+  );
+}
+
+function Lines({ visit, lines }: SaleProps) {
+  const { trade, handovers } = visit.words.custody;
+  const shortfall = sumShortfalls(lines);
+  const states = { ...handovers.overview.outcomes, offered: trade.sale.waiting };
+  const nameLine = ({ key, lot, material, state }: SaleLine) => (
+    <>
+      {state === 'accepted' || state === 'offered' ? (
+        <a href={visit.to(state === 'accepted' ? `/transfers/${key}/arrival` : `/lots/${lot}`)}>
+          {materialNameOf(visit, { material })}
+        </a>
+      ) : (
+        materialNameOf(visit, { material })
+      )}{' '}
+      {state !== 'accepted' && <Badge tone={state === 'offered' ? 'due' : undefined}>{states[state]}</Badge>}
+    </>
+  );
+  const formatReturned = ({ returned: amount, unit }: SaleLine) =>
+    amount !== '0' && formatExactQuantity(visit, { amount, unit });
+  return (
+    <section>
+      <FiguresTable
+        rows={lines}
+        columns={[
+          { heading: trade.columns.material, of: nameLine },
+          ...amountColumns(visit, lines),
+          { heading: trade.columns.returned, of: formatReturned },
+          ...priceColumns(visit, lines),
+        ]}
+      />
+      <SaleTotal visit={visit} lines={lines} />
+      {shortfall.length > 0 && (
+        <p class="quote">
+          {trade.difference}: {formatAmounts(visit, shortfall)}
+        </p>
+      )}
+    </section>
+  );
+}
+
+export function SalePage({ refusal, ...props }: SaleProps & { readonly refusal: RefusalExplained | undefined }) {
+  const { visit, sale, to, lines } = props;
+  const buyer = visit.people.party.get(to);
+  return (
+    <div class="sale">
+      <p class="when">{formatSaleName(visit, sale)}</p>
+      <SaleHeadline {...props} />
+      <LinesRefusal visit={visit} refusal={refusal} lines={lines} />
+      <WaitingWeights {...props} />
+      <Lines {...props} />
+      <Answers {...props} />
+      <WeightsForm {...props} />
+      <LaterChanges {...props} />
+      {buyer && hasNoAccount(visit, to) && mayInviteRepresentative(visit, { ...buyer, party: to }) && (
+        <section class="fold no-print">
+          <details>
+            <summary>{visit.words.custody.trade.sale.invite}</summary>
+            <InvitationForm visit={visit} party={to} sale={sale} />
+          </details>
+        </section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,173 @@
+// The Sales tab: what a period's material fetched, by material and by buyer, and the sales that add up to it.
+import type { CustodyTables } from '#custody';
+import { defined } from '#kernel';
+import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
+import { Pager, paginate } from '#web/kit/pager.tsx';
+import { PeriodPicker, type PickedPeriod } from '#web/kit/period-picker.tsx';
+import { describePeriod } from '#web/kit/period.ts';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
+import { basesFor, sumMoney } from '../price.ts';
+import type { SaleLine, SalesFilter } from '../sales.queries.ts';
+import { sumSales, sumValues, type MaterialTotal } from '../totals.ts';
+import { describeGoods } from './offers.ts';
+import { FiguresTable } from './table.tsx';
+import { dealOf, formatAmounts, formatMoney, formatPrice, materialNameOf } from './wording.ts';
+
+const SALES_PER_PAGE = 10;
+
+interface Props {
+  readonly visit: Visit;
+  readonly custody: CustodyTables;
+  readonly filter: SalesFilter & PickedPeriod;
+  readonly lines: readonly SaleLine[];
+}
+
+const pathOf = (visit: Visit, { period: { from, to }, material, buyer }: SalesFilter, path = '/sales'): string =>
+  visit.to(`${path}?${new URLSearchParams({ from, to, ...defined({ material, buyer }) }).toString()}`);
+
+function Totals({
+  visit,
+  filter,
+  rows,
+}: Pick<Props, 'visit' | 'filter'> & { readonly rows: readonly MaterialTotal[] }) {
+  const { columns } = visit.words.custody.trade;
+  const amountOf = (part: 'amount' | 'given' | 'withoutPrice' | 'returned') => ({
+    heading: columns[part],
+    of: (row: MaterialTotal) => row[part] !== '0' && formatExactQuantity(visit, { ...row, amount: row[part] }),
+  });
+  const formatAverages = ({ unit, values }: MaterialTotal) =>
+    values.flatMap(({ average: amount, currency }) =>
+      amount === null ? [] : formatPrice(visit, { amount, currency, per: basesFor(unit)[0] ?? 'line' }),
+    );
+  return (
+    <FiguresTable
+      rows={rows.toSorted((a, b) => materialNameOf(visit, a).localeCompare(materialNameOf(visit, b), visit.say.locale))}
+      columns={[
+        {
+          heading: columns.material,
+          of: (row) => <a href={pathOf(visit, { ...filter, material: row.material })}>{materialNameOf(visit, row)}</a>,
+        },
+        ...(['amount', 'given', 'withoutPrice', 'returned'] as const).map(amountOf),
+        { heading: columns.average, of: (row) => visit.say.list(formatAverages(row)) },
+        { heading: columns.value, of: ({ values }) => values.length > 0 && <b>{formatMoney(visit, ...values)}</b> },
+      ]}
+    />
+  );
+}
+
+function Buyer({
+  visit,
+  filter,
+  buyer,
+  rows,
+}: Props & { readonly buyer: string; readonly rows: readonly MaterialTotal[] }) {
+  return (
+    <>
+      <h3 class="buyer">
+        <a href={pathOf(visit, { ...filter, buyer })}>{visit.name(buyer)}</a>{' '}
+        <span>{formatMoney(visit, ...sumMoney(rows.flatMap(({ values }) => values)))}</span>
+      </h3>
+      <Totals visit={visit} filter={{ ...filter, buyer }} rows={rows} />
+    </>
+  );
+}
+
+function SaleList({ visit, custody, lines }: Props) {
+  const { say } = visit;
+  const { report, price } = visit.words.custody.trade;
+  const { rows, next } = paginate(visit, [...Map.groupBy(lines, ({ sale }) => sale).values()], SALES_PER_PAGE);
+  return (
+    <Section id="each" title={report.each}>
+      <List>
+        {rows.map((some) => {
+          const [last] = some;
+          const goods = some
+            .toReversed()
+            .map((line) => describeExactAmount(visit, line, materialInSentence(visit, custody, line.material)));
+          return (
+            last && (
+              <ListItem
+                href={visit.to(`/sales/${last.sale}`)}
+                title={`${visit.name(last.to)}, ${say.day(say.noonOn(last.day))}`}
+                detail={describeGoods(visit, goods)}
+              >
+                <span>
+                  {formatMoney(visit, ...sumValues(some)) || (dealOf(some) === 'given' ? price.gift : price.none)}
+                </span>
+              </ListItem>
+            )
+          );
+        })}
+      </List>
+      <Pager visit={visit} next={next} query={visit.query} anchor="each" />
+    </Section>
+  );
+}
+
+export function SalesPage(props: Props) {
+  const { visit, filter, lines } = props;
+  const { trade, sales } = visit.words.custody;
+  const { report: words } = trade;
+  const { period, material, buyer } = filter;
+  const { total, withoutPrice, byMaterial, byBuyer, toMembers } = sumSales(lines);
+  const when = describePeriod(visit, period) ?? words.soFar;
+  const only = [material && materialNameOf(visit, { material }), buyer && visit.name(buyer)]
+    .filter(Boolean)
+    .join(' · ');
+  const heading =
+    total.length > 0
+      ? words.fetched({ when, total: formatMoney(visit, ...total) })
+      : words[lines.length > 0 ? 'noPrices' : 'none']({ when });
+  const isByBuyer = visit.query['by'] === 'buyer';
+  const actions = (
+    <>
+      {visit.actsAs('keeper') && <ButtonLink href="/sales/new">{sales.sale.title}</ButtonLink>}
+      <More visit={visit}>
+        {lines.length > 0 && <a href={pathOf(visit, filter, '/sales.xlsx')}>{visit.words.readable.spreadsheet}</a>}
+      </More>
+    </>
+  );
+  return (
+    <>
+      {only && (
+        <p class="when">
+          <a href={pathOf(visit, { period })}>{words.all}</a> · <b>{only}</b>
+        </p>
+      )}
+      <Headline
+        actions={actions}
+        detail={withoutPrice.length > 0 && words.unpriced({ amount: formatAmounts(visit, withoutPrice) })}
+      >
+        <Phrase of={heading} />
+      </Headline>
+      <PeriodPicker visit={visit} {...filter} keeps={['material', 'buyer', 'by']} />
+      {byMaterial.length > 0 && (
+        <Section title={isByBuyer ? words.byBuyer : words.byMaterial}>
+          <p class="no-print">
+            <a href={`${pathOf(visit, filter)}${isByBuyer ? '' : '&by=buyer'}`}>
+              {isByBuyer ? words.showByMaterial : words.showByBuyer}
+            </a>
+          </p>
+          {isByBuyer ? (
+            [...Map.groupBy(byBuyer, ({ to }) => to)].map(([to, rows]) => <Buyer {...props} buyer={to} rows={rows} />)
+          ) : (
+            <Totals {...props} rows={byMaterial} />
+          )}
+        </Section>
+      )}
+      {toMembers.length > 0 && (
+        <Section title={words.toMembers}>
+          <Totals {...props} rows={toMembers} />
+        </Section>
+      )}
+      {lines.length > 0 && <SaleList {...props} />}
+    </>
+  );
+}

@@ -1,0 +1,163 @@
+// The form for a sale or gift: one buyer, and a line for each lot.
+import type { ComponentChildren } from 'preact';
+import type { LotRow } from '#custody';
+import { quantityOf } from '#kernel';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
+import { humaniseCode } from '#web/kit/clause.ts';
+import { Folded } from '#web/kit/folded.tsx';
+import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
+import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
+import { allocationPurposesFor } from '../../lots/pages/acts.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
+import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
+import { lastPriceKey, SETTINGS } from '../sales.view.ts';
+import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields } from './line-fields.tsx';
+import { fieldOf, typedIn } from './lines.form.ts';
+import type { SellForm } from './sell.ts';
+import { materialNameOf } from './wording.ts';
+
+const usualCurrencyOf = ({ sales }: SellForm) => sales.settings.get(SETTINGS)?.currency ?? undefined;
+
+function BuyerField({ visit, buyers, members }: SellForm) {
+  const { sale: words } = visit.words.custody.sales;
+  const listed = (buyers?.listed ?? []).map(
+    ({ id, name }) => [id, isRecordedOnBehalf(visit, id) ? name : words.withAccount({ name })] as const,
+  );
+  const who = { visit, name: 'to', label: words.to, value: typedIn(visit, 'to'), required: true };
+  if (!buyers?.isOpenToAll) return <Select {...who} hint={words.holderOnly} options={listed} />;
+  return (
+    <>
+      <SelectOrNew
+        {...who}
+        hint={words.toHint}
+        options={[
+          ['', visit.words.materials.offer.choose],
+          ...listed,
+          ...members.map(({ id, name }) => [id, name] as const),
+        ]}
+        other={words.other}
+        newName="newParty"
+        newLabel={words.name}
+        publicWhen="always"
+      />
+      <WithoutSignIn visit={visit} need="receiving" />
+    </>
+  );
+}
+
+function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
+  const { visit, sales, governance, chosen } = form;
+  const { words, say } = visit;
+  const { offer } = words.materials;
+  const [line, currency] = [{ visit, lot: row.key, quantity: quantityOf(row) }, usualCurrencyOf(form)];
+  const last = sales.lastPrice.get(lastPriceKey(row.material, row.unit));
+  const suggested = last?.price.currency === currency ? last : undefined;
+  const hint = suggested && words.custody.trade.price.suggested({ day: say.day(say.noonOn(suggested.day)) });
+  const purposes = row.owner === visit.community?.community ? allocationPurposesFor(governance, row) : [];
+  return (
+    <LineChoice
+      lot={row.key}
+      isChosen={chosen.includes(row)}
+      title={`${materialNameOf(visit, row)}, ${formatExactQuantity(visit, row)}`}
+      detail={`${row.location} · ${formatLotName(visit, row.key)}`}
+    >
+      <LineFields {...line} label={words.custody.sales.amount}>
+        {visit.viewer.member && <PriceFields {...line} price={suggested?.price} currency={currency} hint={hint} />}
+        {purposes.length > 0 && (
+          <Select
+            visit={visit}
+            name={fieldOf(row.key, 'purpose')}
+            label={offer.purpose}
+            value={typedIn(visit, fieldOf(row.key, 'purpose'))}
+            options={[['', offer.noPurpose], ...purposes.map((code) => [code, humaniseCode(code)] as const)]}
+          />
+        )}
+      </LineFields>
+    </LineChoice>
+  );
+}
+
+function Lots(form: SellForm) {
+  const { visit, start, chosen, others, hasMore } = form;
+  const { sell: words } = visit.words.custody.trade;
+  const search = typedIn(visit, 'search');
+  const further = (
+    <>
+      {hasMore && (
+        <div class="seek">
+          <Field
+            visit={visit}
+            name="search"
+            type="search"
+            label={words.search}
+            value={search}
+            autofocus={Boolean(search) && !visit.refused}
+          />
+          <button class="btn line" formaction="/sales/new" formnovalidate>
+            {visit.words.materials.offer.find}
+          </button>
+        </div>
+      )}
+      {others.map((row) => (
+        <LotLine {...form} row={row} />
+      ))}
+      {search && others.length === 0 && <p class="hint">{words.noneFound}</p>}
+    </>
+  );
+  return (
+    <fieldset class="field">
+      <legend>{words.what}</legend>
+      <span class="hint">{words.whatHint}</span>
+      {chosen.map((row) => (
+        <LotLine {...form} row={row} />
+      ))}
+      {start && (hasMore || others.length > 0) ? <Folded label={words.more}>{further}</Folded> : further}
+    </fieldset>
+  );
+}
+
+interface Props extends SellForm {
+  /** If the lot is on hold, the notice to show instead of the form. */
+  readonly onHold: ComponentChildren;
+  readonly foreseen: ComponentChildren;
+}
+
+export function SellPage({ onHold, foreseen, ...form }: Props) {
+  const { visit, buyers, start, chosen, others, hasMore, refusal } = form;
+  const { sales, trade } = visit.words.custody;
+  const { act, note } = buyers?.isOpenToAll ? sales.sale : visit.words.materials.offer;
+  const hasLots = hasMore || chosen.length + others.length > 0;
+  return (
+    <div class="slim selling">
+      <h1>
+        <b>{sales.sale.title}</b>
+      </h1>
+      <LinesRefusal
+        visit={visit}
+        refusal={refusal}
+        lines={chosen.map(({ key, material }) => ({ lot: key, material }))}
+      />
+      {onHold}
+      {buyers && !hasLots && (
+        <p class="big">
+          {trade.sell.nothing} <a href="/lots">{visit.words.frame.tabs.stock}</a>
+        </p>
+      )}
+      {buyers && hasLots && !onHold && (
+        <PostForm id="priced" action="/sales" data-foreseen="/sales/new">
+          <BuyerField {...form} />
+          {foreseen}
+          <Lots {...form} />
+          <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />
+          {visit.viewer.member && <CurrencyAndTotal visit={visit} currency={usualCurrencyOf(form)} />}
+          <p class="consequence">{note}</p>
+          <div class="acts">
+            <button class="btn">{act}</button>
+            <a href={start ? `/lots/${start.key}` : '/transfers'}>{visit.words.form.cancel}</a>
+          </div>
+        </PostForm>
+      )}
+    </div>
+  );
+}

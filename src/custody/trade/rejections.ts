@@ -1,0 +1,38 @@
+import { defineRejections } from '#kernel';
+
+export const tradeRejections = defineRejections({
+  NoLineChosen: [422, 'no lot was chosen', 'Choose at least one.'],
+  TooManyLines: [422, 'a sale can have at most 50 lines', 'Record the rest as a second sale.'],
+  LotOnTwoLines: [422, 'this lot is on two lines', 'Add the amounts up, and enter them on one line.'],
+  TooManyLimitedLines: [
+    422,
+    'more than five lines count towards a quota, a ration or a share',
+    'Take five of them now, and the rest in a second sale.',
+  ],
+  PriceDoesNotFit: [
+    422,
+    'the price is for a unit that this lot is not measured in',
+    'Choose a unit that fits the lot, or give a price for the whole line.',
+  ],
+  PriceIsAmbiguous: [422, 'a price can be read in two ways', 'Check its total, and send the form again.'],
+  CurrencyNeeded: [422, 'a price needs a known currency', 'Choose one, such as BRL or EUR.'],
+  OnlyMembersSetPrices: [403, 'only a member can record a price', 'Leave it out, and ask a keeper to add it later.'],
+  NoSuchSaleLine: [404, 'this lot is not part of the sale', 'Check the link, or choose one of the sale’s lines.'],
+  LineNotSold: [
+    409,
+    'this line has not been sold, so its price and weight cannot change',
+    'Wait for the answer or the confirmation, or withdraw the offer and make a new one.',
+  ],
+  OnlyKeepersCorrectSales: [403, 'only a keeper can change a sale’s weights and prices', 'Ask a keeper.'],
+  SaleSaysSoAlready: [422, 'the sale already has these weights and prices', 'Change what differs, or go back.'],
+  SaleCorrectionWaits: [
+    409,
+    'other weights or prices for this sale are waiting for a second person',
+    'Have them confirmed or withdrawn first.',
+  ],
+  LinesShareAHeap: [
+    422,
+    'two of these lines have since gone onto the same heap',
+    'Change the weight of one of them at a time.',
+  ],
+});

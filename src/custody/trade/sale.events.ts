@@ -1,0 +1,116 @@
+// A sale is the handovers of ownership that one command offers. These events add what a handover lacks: which lines
+// belong together, and their prices. They touch no lot, because carriers and later owners read a lot's history.
+import { privateBuyersOf, type Charter, type PartyId } from '#community';
+import { derivedId, describeEvents, type Event, type Fold, type Quantity, type Recorded } from '#kernel';
+import { membersAnd, type LotId, type TransferId } from '../lot-state/lot.events.ts';
+import type { Price } from './price.ts';
+
+export const saleStream = (sale: string): string => `sale-${sale}`;
+
+/** The id that the offer's command returned. So a container, or a lot that was handed over alone, is a sale too. */
+export const saleIdOf = (offered: Pick<Recorded, 'commandId'>): string => derivedId(offered.commandId);
+
+export const MAX_LINES = 50;
+
+export interface OnLine {
+  /** The lot that changes hands. For a part of a lot, this is the new lot. */
+  readonly lot: LotId;
+  readonly transfer: TransferId;
+  readonly material: string;
+}
+
+interface OnSale {
+  /** The sale’s id. */
+  readonly sale: string;
+  /** The buyer’s id. */
+  readonly to: PartyId;
+}
+
+export interface LineChange {
+  readonly lot: LotId;
+  /** What the buyer’s scale showed. Left out if that stays. */
+  readonly arrived?: Quantity;
+  /** The amount that `arrived` replaces. */
+  readonly was?: Quantity;
+  /** Null takes the price away. Left out if it stays. */
+  readonly price?: Price | null;
+}
+
+export interface SaleCorrection extends OnSale {
+  readonly correction: string;
+  readonly proposedBy: string;
+  readonly lines: readonly LineChange[];
+}
+
+export type PriceSet = Event<
+  'PriceSet',
+  OnSale &
+    OnLine & {
+      /** Left out if the price was taken away. */
+      readonly price?: Price;
+      /** Who entered the price, if that was after the sale. */
+      readonly proposedBy?: string;
+      /** Set for the entry that all private buyers share. Whoever represents it must not see what the others paid. */
+      readonly isPrivate?: true;
+    }
+>;
+
+export type SaleEvent =
+  | PriceSet
+  | Event<
+      'SaleRecorded',
+      OnSale & {
+        readonly lines: readonly OnLine[];
+        /** Set if the lines still have to be accepted or confirmed. */
+        readonly waits?: true;
+      }
+    >
+  | Event<'SaleCorrectionProposed', SaleCorrection>
+  /** Each new weight and price follows as an event of its own. */
+  | Event<'SaleCorrected', Omit<SaleCorrection, 'lines'>>
+  | Event<'SaleCorrectionDropped', OnSale & { readonly correction: string }>;
+
+export const whoMaySeePrice = ({ to, isPrivate }: { readonly to: PartyId; readonly isPrivate?: boolean }) =>
+  isPrivate ? membersAnd() : membersAnd(to);
+
+export const saleEvents = describeEvents<SaleEvent>({
+  SaleRecorded: { wire: 'custody.sale-recorded.v1', visibility: ({ to }) => membersAnd(to) },
+  PriceSet: { wire: 'custody.price-set.v1', visibility: whoMaySeePrice },
+  SaleCorrectionProposed: { wire: 'custody.sale-correction-proposed.v1', visibility: 'community' },
+  SaleCorrected: { wire: 'custody.sale-corrected.v1', visibility: ({ to }) => membersAnd(to) },
+  SaleCorrectionDropped: { wire: 'custody.sale-correction-dropped.v1', visibility: 'community' },
+});
+
+export function priceSetEvent(data: Omit<PriceSet['data'], 'isPrivate'>, charter: Charter): PriceSet {
+  const isPrivate = charter.status !== 'absent' && data.to === privateBuyersOf(charter.community);
+  return { type: 'PriceSet', data: { ...data, ...(isPrivate && { isPrivate }) } };
+}
+
+export interface Sale {
+  /** Empty unless the sale was made with `Sell`. */
+  readonly lines: readonly OnLine[];
+  readonly prices: Readonly<Record<LotId, Price | undefined>>;
+  readonly waiting?: SaleCorrection | undefined;
+}
+
+export const saleFold: Fold<Event, Sale> = {
+  name: 'sale',
+  initial: { lines: [], prices: {} },
+  evolve(state, event) {
+    // The stream also has the events of the sale's lots, accounts and corrections.
+    const { type, data } = event as Recorded<SaleEvent>;
+    switch (type) {
+      case 'SaleRecorded':
+        return { ...state, lines: data.lines };
+      case 'PriceSet':
+        return { ...state, prices: { ...state.prices, [data.lot]: data.price } };
+      case 'SaleCorrectionProposed':
+        return { ...state, waiting: data };
+      case 'SaleCorrected':
+      case 'SaleCorrectionDropped':
+        return { ...state, waiting: undefined };
+      default:
+        return state;
+    }
+  },
+};

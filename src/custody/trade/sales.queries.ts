@@ -1,0 +1,112 @@
+// Reads sales. A line is visible to whoever may see its handover, and its price only to members and the buyer.
+import { isInPeriod, maySee, subtractAmounts, type Period, type Viewer } from '#kernel';
+import { cursorRejections, type Page, type Read, type ReaderOf } from '#runtime';
+import { membersAnd } from '../lot-state/lot.events.ts';
+import type { Money } from './money.ts';
+import { valueAt } from './price.ts';
+import { whoMaySeePrice } from './sale.events.ts';
+import type { salesView } from './sales.view.ts';
+
+type Tables = typeof salesView.tables;
+export type SalesTables = ReaderOf<Tables>;
+type LineRow = Read<Tables['line']['columns']>;
+
+export interface SaleLine extends Omit<LineRow, 'since' | 'isPrivate' | 'month' | 'isPricedOrWeighed'> {
+  /** What was accepted, as corrected. */
+  readonly amount: string;
+  readonly value: Money | null;
+}
+
+function toSaleLine(row: LineRow, viewer: Viewer): SaleLine {
+  const { since: _since, isPrivate: _private, month: _month, isPricedOrWeighed: _listed, ...line } = row;
+  const price = maySee(viewer, whoMaySeePrice(row)) ? row.price : null;
+  const amount = subtractAmounts(row.arrived ?? '0', row.refused);
+  const value = row.state === 'accepted' ? valueAt(price, { amount, unit: row.unit }) : undefined;
+  return { ...line, amount, price, value: value ?? null };
+}
+
+const isVisible = (viewer: Viewer, { from, owner, to }: LineRow): boolean =>
+  maySee(viewer, membersAnd(from, owner, to));
+
+export function saleLineOf({ line }: SalesTables, viewer: Viewer, transfer: string): SaleLine | undefined {
+  const row = line.get(transfer);
+  return row && isVisible(viewer, row) ? toSaleLine(row, viewer) : undefined;
+}
+
+export function saleById(tables: SalesTables, viewer: Viewer, sale: string) {
+  const rows = [...tables.line.scan({ sale })].filter((row) => isVisible(viewer, row));
+  const [first] = rows;
+  if (!first) return undefined;
+  const changes = rows.flatMap((row) =>
+    [...tables.change.scan({ transfer: row.key })].filter(
+      ({ arrived }) => arrived ?? maySee(viewer, whoMaySeePrice(row)),
+    ),
+  );
+  return {
+    sale,
+    to: first.to,
+    lines: rows.map((row) => toSaleLine(row, viewer)),
+    changes: changes.toSorted((a, b) => a.since - b.since),
+    waiting: (maySee(viewer, ['community']) && tables.waiting.get(sale)) || null,
+  };
+}
+
+export type SaleShown = NonNullable<ReturnType<typeof saleById>>;
+
+export interface SalesFilter {
+  readonly period: Period;
+  readonly material?: string | undefined;
+  readonly buyer?: string | undefined;
+  readonly isPricedOrWeighed?: true;
+}
+
+const LINES_PER_TURN = 250;
+
+/**
+ * The community's and its facilities' accepted lines, newest first. Only for members. Run it with `runInSteps`.
+ * @param isEnough Ends the reading after a month.
+ */
+export function* readSoldLines(
+  tables: SalesTables,
+  viewer: Viewer,
+  { period, material, buyer, isPricedOrWeighed }: SalesFilter,
+  isEnough?: (lines: readonly SaleLine[]) => boolean,
+): Generator<void, SaleLine[]> {
+  const span = { from: period.from.slice(0, 7), to: period.to.slice(0, 7) };
+  const months = maySee(viewer, ['community']) ? [...tables.month.scan()].map(({ key }) => key) : [];
+  let [lines, read]: [SaleLine[], number] = [[], 0];
+  for (const month of months
+    .filter((one) => isInPeriod(one, span))
+    .toSorted()
+    .toReversed()) {
+    const found: SaleLine[] = [];
+    for (const row of tables.line.scan({ month, ...(isPricedOrWeighed && { isPricedOrWeighed }) })) {
+      if (++read % LINES_PER_TURN === 0) yield;
+      const isAsked = (material ?? row.material) === row.material && (buyer ?? row.to) === row.to;
+      if (isAsked && isInPeriod(row.day, period)) found.push(toSaleLine(row, viewer));
+    }
+    lines = lines.concat(found.toSorted((a, b) => a.day.localeCompare(b.day)).toReversed());
+    if (isEnough?.(lines)) break;
+  }
+  return lines;
+}
+
+/**
+ * One page of `readSoldLines`. The cursor is the last line's key.
+ * @throws Rejection InvalidCursor
+ */
+export function* listSoldLines(
+  tables: SalesTables,
+  viewer: Viewer,
+  filter: SalesFilter,
+  { cursor, limit = 50 }: { readonly cursor?: string | undefined; readonly limit?: number | undefined },
+): Generator<void, Page<SaleLine>> {
+  const last = cursor === undefined ? filter.period.to : tables.line.get(cursor)?.day;
+  if (last === undefined || !isInPeriod(last, filter.period)) throw cursorRejections.InvalidCursor();
+  const afterCursor = (lines: readonly SaleLine[]) => lines.slice(lines.findIndex(({ key }) => key === cursor) + 1);
+  const period = { from: filter.period.from, to: last };
+  const isEnough = (lines: readonly SaleLine[]) => afterCursor(lines).length > limit;
+  const rest = afterCursor(yield* readSoldLines(tables, viewer, { ...filter, period }, isEnough));
+  const next = rest.length > limit ? rest[limit - 1]?.key : undefined;
+  return { rows: rest.slice(0, limit), ...(next && { next }) };
+}

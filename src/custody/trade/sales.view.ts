@@ -1,0 +1,242 @@
+// The view of sales: each line's amounts as corrected, its price, and what came back of it. It has the sales that were
+// made with `Sell`, and every other handover by which the community or a facility parted with what it owned.
+import type { CharterEvent, PartyEvent } from '#community';
+import {
+  add,
+  convert,
+  countingDayOf,
+  inBaseUnit,
+  instantOf,
+  msOf,
+  negated,
+  type Quantity,
+  type Recorded,
+  type Unit,
+} from '#kernel';
+import { facts, json, nullable, oneOf, temporal, view, type RowsOf } from '#runtime';
+import type { CorrectionEvent } from '../corrections/correction.events.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
+import type { TransferState } from '../material-custody/transfer.rows.ts';
+import type { Price } from './price.ts';
+import { saleIdOf, type LineChange, type SaleEvent } from './sale.events.ts';
+import { accountKey } from '../ledger/equation.ts';
+
+export const SALE_KINDS = ['outside', 'member', 'other'] as const;
+
+const tables = {
+  /** Keyed by transfer. */
+  line: temporal(
+    {
+      sale: 'text',
+      lot: 'text',
+      material: 'text',
+      from: 'text',
+      owner: 'text',
+      to: 'text',
+      kind: oneOf<(typeof SALE_KINDS)[number]>(),
+      state: oneOf<TransferState>(),
+      day: 'text',
+      unit: oneOf<Unit>(),
+      sent: 'text',
+      arrived: 'text?',
+      refused: 'text',
+      returned: 'text',
+      price: nullable(json<Price>()),
+      isPrivate: 'boolean',
+      /** Set once the line counts among our sales. */
+      month: 'text?',
+      /** The dashboard reads only these lines. */
+      isPricedOrWeighed: 'boolean',
+    },
+    [['sale'], ['month'], ['month', 'isPricedOrWeighed']],
+  ),
+  /** The sales that were made with `Sell`, and so are answered as a whole. */
+  whole: temporal({}),
+  /** The months that have sales. */
+  month: temporal({}),
+  /** The correction that waits for a second person, keyed by sale. */
+  waiting: temporal({ correction: 'text', proposedBy: 'text', lines: json<readonly LineChange[]>() }),
+  /** A later change of a line's weight or, if `arrived` is null, of its price. */
+  change: facts(
+    {
+      transfer: 'text',
+      at: 'instant',
+      proposedBy: 'text',
+      confirmedBy: 'text',
+      was: nullable(json<Quantity>()),
+      arrived: nullable(json<Quantity>()),
+      formerPrice: nullable(json<Price>()),
+      price: nullable(json<Price>()),
+    },
+    [['transfer']],
+  ),
+  /** What buyers' scales have taken off each seller's books, by `accountKey`. */
+  shortfall: temporal({ amount: 'text', unit: oneOf<Unit>() }),
+  /** The last price for a unit of each material, by `lastPriceKey`. */
+  lastPrice: temporal({ price: json<Price>(), day: 'text' }),
+  /** One row. `currency` is that of the last price. */
+  settings: temporal({ timeZone: 'text', currency: 'text?' }),
+  party: temporal({ isOurs: 'boolean' }),
+  /** Each lot's amount, and the line by which its owner bought it. */
+  lot: temporal({ amount: 'text', unit: oneOf<Unit>(), boughtBy: 'text?' }),
+  /** Corrections name an acceptance or a weighing by its log position. This finds the line that it sold or returned. */
+  entry: temporal({ transfer: 'text', isReturn: 'boolean' }),
+};
+
+type Rows = RowsOf<typeof tables>;
+type Of<T extends AnyLotEvent['type']> = Recorded<Extract<AnyLotEvent, { type: T }>>;
+
+export const SETTINGS = 'settings';
+
+export const lastPriceKey = (material: string, unit: Unit): string =>
+  `${material} ${inBaseUnit({ amount: '0', unit }).unit}`;
+
+const isOurs = (rows: Rows, party: string): boolean => rows.party.cell(party, 'isOurs') === true;
+
+const dayOfEvent = ({ data, time }: Of<'CustodyOffered' | 'OfferAccepted'>, rows: Rows): string =>
+  countingDayOf(data.occurredAt ? msOf(data.occurredAt) : time, rows.settings.cell(SETTINGS, 'timeZone') ?? 'UTC');
+
+function addToLine(rows: Rows, transfer: string, column: 'sent' | 'arrived' | 'returned', change: Quantity): void {
+  const { unit, [column]: before } = rows.line.require(transfer);
+  rows.line.change(transfer, { [column]: add({ amount: before ?? '0', unit }, change).amount });
+}
+
+function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
+  const { transfer, lot, material, from, owner, to, passes } = event.data;
+  if (passes === 'custody') return;
+  const sale = saleIdOf(event);
+  const kind = !isOurs(rows, owner) || isOurs(rows, to) ? 'other' : rows.party.current(to) ? 'outside' : 'member';
+  if (kind === 'other' && !rows.whole.current(sale)) return;
+  const { amount: sent, unit } = rows.lot.require(lot);
+  const amounts = { unit, sent, arrived: null, refused: '0', returned: '0' };
+  const open = { state: 'offered', price: null, isPrivate: false, month: null, isPricedOrWeighed: false } as const;
+  const day = dayOfEvent(event, rows);
+  rows.line.open(transfer, { sale, lot, material, from, owner, to, kind, day, ...amounts, ...open });
+}
+
+/** A lot that its buyer hands back to us is a return. Once it has gone to anybody else, it cannot become one. */
+function passOwnership({ data, position }: Of<'OfferAccepted' | 'OwnershipGivenUp'>, to: string, rows: Rows): void {
+  const { boughtBy, ...held } = rows.lot.require(data.lot);
+  if (boughtBy === null || rows.line.cell(boughtBy, 'to') === to) return;
+  rows.lot.change(data.lot, { boughtBy: null });
+  if (!isOurs(rows, to)) return;
+  addToLine(rows, boughtBy, 'returned', held);
+  rows.entry.open(String(position), { transfer: boughtBy, isReturn: true });
+}
+
+function projectAcceptance(event: Of<'OfferAccepted'>, rows: Rows): void {
+  const { lot, transfer, to, passes, arrival } = event.data;
+  if (passes === 'custody') return;
+  passOwnership(event, to, rows);
+  const line = rows.line.current(transfer);
+  if (!line) return;
+  const day = dayOfEvent(event, rows);
+  const month = line.kind === 'other' ? null : day.slice(0, 7);
+  const arrived = convert(arrival?.arrived ?? rows.lot.require(lot), line.unit).amount;
+  rows.line.change(transfer, { state: 'accepted', day, month, arrived, refused: arrival?.refused?.amount ?? '0' });
+  rows.entry.put(String(event.position), { transfer, isReturn: false });
+  if (month === null) return;
+  rows.lot.change(lot, { boughtBy: transfer });
+  if (!rows.month.current(month)) rows.month.open(month, {});
+}
+
+function addShortfall(rows: Rows, transfer: string, change: Quantity): void {
+  const quantity = inBaseUnit(negated(change));
+  const key = accountKey({ ...rows.line.require(transfer), quantity });
+  const before = rows.shortfall.current(key);
+  rows.shortfall.put(key, before ? add(before, quantity) : quantity);
+}
+
+function projectBooking({ data, position }: Of<'QuantityBooked'>, rows: Rows): void {
+  const { lot, left, cause, change, partOf, corrects, reweighed, passedOn = [] } = data;
+  rows.lot.change(lot, left);
+  const weighed = partOf?.kind === 'transfer' ? partOf.id : reweighed?.transfer;
+  if (weighed !== undefined && rows.line.current(weighed)) {
+    rows.line.change(weighed, { isPricedOrWeighed: true });
+    if (reweighed) addToLine(rows, weighed, 'arrived', change);
+    else rows.entry.open(String(position), { transfer: weighed, isReturn: false });
+  }
+  const corrected = corrects === undefined ? undefined : rows.entry.current(String(corrects));
+  const weight = rows.entry.current(String(corrects ?? position));
+  if (weight?.isReturn === false && cause === 'lost') addShortfall(rows, weight.transfer, change);
+  if (corrected?.isReturn && reweighed) addToLine(rows, corrected.transfer, 'returned', change);
+  // An earlier entry of the lot was wrong. If the buyer has weighed it since, that only changes what was sent.
+  if (corrected?.isReturn === false && !reweighed) addToLine(rows, corrected.transfer, 'sent', negated(change));
+  for (const { transfer, isReturn } of passedOn.flatMap((one) => rows.entry.current(String(one)) ?? [])) {
+    // A sale's own weight also passes on to its return.
+    const columns = isReturn ? (['returned'] as const) : transfer === weighed ? [] : (['sent', 'arrived'] as const);
+    for (const column of columns) addToLine(rows, transfer, column, change);
+  }
+}
+
+const endAs =
+  (state: TransferState) =>
+  ({ data: { transfer } }: Of<'OfferDeclined' | 'OfferWithdrawn' | 'OfferLapsed'>, rows: Rows): void => {
+    if (rows.line.current(transfer)) rows.line.change(transfer, { state });
+  };
+
+function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
+  if (rows.waiting.current(sale)) rows.waiting.close(sale);
+}
+
+const emptyChange = ({ actor, time }: Recorded, transfer: string, proposedBy: string) => ({
+  transfer,
+  at: instantOf(time),
+  proposedBy,
+  confirmedBy: actor,
+  was: null,
+  arrived: null,
+  formerPrice: null,
+  price: null,
+});
+
+export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
+  name: 'sales',
+  version: 1,
+  tables,
+  project: {
+    CommunityFounded({ data: { community, timeZone } }, rows) {
+      rows.settings.open(SETTINGS, { timeZone, currency: null });
+      rows.party.open(community, { isOurs: true });
+    },
+    PartyRegistered: ({ data: { party, kind } }, rows) => rows.party.open(party, { isOurs: kind === 'facility' }),
+    LotRegistered: ({ data: { lot, quantity } }, rows) => rows.lot.open(lot, { ...quantity, boughtBy: null }),
+    LotSplit({ data: { lot, part, quantity, left } }, rows) {
+      rows.lot.open(part, { ...rows.lot.require(lot), ...quantity });
+      rows.lot.change(lot, left);
+    },
+    LotMerged({ data: { lot, into, total } }, rows) {
+      // Nobody can tell which sale a part of a mixed heap came from.
+      const isMixed = rows.lot.cell(lot, 'boughtBy') !== rows.lot.cell(into, 'boughtBy');
+      rows.lot.change(into, { ...total, ...(isMixed && { boughtBy: null }) });
+    },
+    QuantityBooked: projectBooking,
+    SaleRecorded: ({ data }, rows) => rows.whole.open(data.sale, {}),
+    CustodyOffered: projectOffer,
+    OfferAccepted: projectAcceptance,
+    OfferDeclined: endAs('declined'),
+    OfferWithdrawn: endAs('withdrawn'),
+    OfferLapsed: endAs('lapsed'),
+    OwnershipGivenUp: (event, rows) => passOwnership(event, event.data.community, rows),
+    PriceSet(event, rows) {
+      const { transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
+      const { price: formerPrice, unit, day } = rows.line.require(transfer);
+      rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });
+      if (proposedBy) rows.change.add({ ...emptyChange(event, transfer, proposedBy), formerPrice, price });
+      if (price?.currency === undefined) return;
+      rows.settings.change(SETTINGS, { currency: price.currency });
+      const key = lastPriceKey(material, unit);
+      if (price.per !== 'line' && day >= (rows.lastPrice.cell(key, 'day') ?? day))
+        rows.lastPrice.put(key, { price, day });
+    },
+    CorrectionMade(event, rows) {
+      const { entry, proposedBy, was, quantity: arrived } = event.data;
+      const { transfer, isReturn } = rows.entry.current(String(entry)) ?? {};
+      if (transfer && !isReturn) rows.change.add({ ...emptyChange(event, transfer, proposedBy), was, arrived });
+    },
+    SaleCorrectionProposed: ({ data: { sale, correction, proposedBy, lines } }, rows) =>
+      rows.waiting.open(sale, { correction, proposedBy, lines }),
+    SaleCorrected: endWaiting,
+    SaleCorrectionDropped: endWaiting,
+  },
+});

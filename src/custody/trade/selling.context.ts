@@ -1,0 +1,89 @@
+// Loads a sale's lines, so that each is checked against quotas, rations and shares as if those before it were taken.
+import { defined, inBaseUnit, massOf, type Act, type Event, type Fold, type Quantity } from '#kernel';
+import type { Load } from '#runtime';
+import { accountFold, type AccountTaking } from '../limits/account.events.ts';
+import { accountStream, lotStream } from '../lot-state/lot.events.ts';
+import { lotFold, type HeldLot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
+import { buildRecipientCheck, drawsOnAllowance } from '../lots/receiving.ts';
+import { loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
+import { loadRecordedHandoverContext } from '../sales/recorded-handover.ts';
+import { tradeRejections } from './rejections.ts';
+import type { Sale } from './sale.events.ts';
+import type { AcceptSale, Sell } from './trade.commands.ts';
+
+const passes = 'ownership-and-custody' as const;
+
+export function assertDifferentLots(lines: readonly { readonly lot: string }[]): void {
+  const twice = lines.find(({ lot }, index) => lines.findIndex((other) => other.lot === lot) < index);
+  if (twice) throw tradeRejections.LotOnTwoLines({ lot: twice.lot });
+}
+
+/** What the lines so far would take, though it may not be reserved yet. */
+class PlannedTakings {
+  private readonly byStream = new Map<string, AccountTaking[]>();
+
+  /** A loader whose accounts include these takings. */
+  addTo(load: Load): Load {
+    const loadWithPlanned = (fold: Fold<Event, unknown>, stream: string): unknown => {
+      const planned = this.byStream.get(stream);
+      if (!planned || fold.name !== accountFold.name) return load(fold, stream);
+      const account = load(accountFold, stream);
+      const others = account.takings.filter(({ transfer }) => !planned.some((one) => one.transfer === transfer));
+      return { ...account, takings: [...others, ...planned] };
+    };
+    return Object.assign(loadWithPlanned, load);
+  }
+
+  /** Returns whether the line counts towards any limit. */
+  plan(whole: HeldLot, part: Quantity | undefined, transfer: string, context: TransferContext): boolean {
+    const { lot, material } = whole;
+    const amount = part ?? whole.quantity;
+    const check = { ...buildRecipientCheck({ ...whole, quantity: amount }, passes, context), act: 'offer' } as const;
+    const [buyer, share] = [context.recipient.id, check.allotted?.to];
+    const accounts = new Set([drawsOnAllowance(check, context) ? buyer : [], share ?? []].flat());
+    for (const account of accounts) {
+      const quantity = check.rationed && account !== share ? inBaseUnit(amount) : massOf(amount);
+      if (!quantity) continue;
+      const taking: AccountTaking = { lot, transfer, material, quantity, ...(account === share && { owned: true }) };
+      this.byStream.set(accountStream(account), [...(this.byStream.get(accountStream(account)) ?? []), taking]);
+    }
+    return accounts.size > 0;
+  }
+}
+
+function requireLot(id: string, load: Load): HeldLot {
+  const lot = load(lotFold, lotStream(id));
+  if (lot.status === 'absent') throw custodyRejections.NoSuchLot({ lot: id });
+  return lot;
+}
+
+export function loadLinesToSell({ to, lines, occurredAt }: Sell, load: Load, act: Act) {
+  assertDifferentLots(lines);
+  const planned = new PlannedTakings();
+  return lines.map(({ lot: id, quantity, purpose, price }) => {
+    const lot = requireLot(id, load);
+    // A handover takes its id from `newId()`, which here would be the sale's.
+    const newId = (label = `transfer of ${id}`) => act.newId(label);
+    const terms = { lot: id, to, passes, ...defined({ quantity, purpose, occurredAt }) };
+    const loaded = loadOfferContext(lot, { ...terms, transfer: newId() }, planned.addTo(load), act);
+    const context = { ...loaded, ...act, newId, destination: undefined };
+    return { lot, terms, price, context, isLimited: planned.plan(lot, quantity, newId(), context) };
+  });
+}
+
+/** The lines that the command names or, if it names none, all that are still on offer. */
+export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: Act, sale: Sale) {
+  const chosen: NonNullable<AcceptSale['lines']> =
+    named ?? sale.lines.filter(({ lot, transfer }) => requireLot(lot, load).offer?.transfer === transfer);
+  if (chosen.length === 0) throw custodyRejections.NoSuchOffer();
+  assertDifferentLots(chosen);
+  const planned = new PlannedTakings();
+  return chosen.map(({ lot: id, arrived }) => {
+    const { transfer } = sale.lines.find(({ lot }) => lot === id) ?? {};
+    if (transfer === undefined) throw tradeRejections.NoSuchSaleLine({ lot: id });
+    const [lot, terms] = [requireLot(id, load), { lot: id, transfer, ...defined({ arrived }) }];
+    const context = { ...loadRecordedHandoverContext(lot, terms, planned.addTo(load), act), ...act };
+    return { lot, terms, context, isLimited: planned.plan(lot, arrived, transfer, context) };
+  });
+}

@@ -1,0 +1,88 @@
+// Adds up sold lines. Totals add the lines' rounded values, and never mix currencies or units.
+import {
+  addAmounts,
+  inBaseUnit,
+  isPositive,
+  multiplyAmounts,
+  subtractAmounts,
+  type Quantity,
+  type Unit,
+} from '#kernel';
+import { PRICE_PLACES, roundProduct, type Money } from './money.ts';
+import { isGift, sumMoney } from './price.ts';
+import type { SaleLine } from './sales.queries.ts';
+
+export interface Proceeds extends Money {
+  /** The amount that was sold in this currency. */
+  readonly priced: string;
+  /** For one kilogram, litre or piece. Null if corrections have left no amount. */
+  readonly average: string | null;
+}
+
+export interface MaterialTotal extends Quantity {
+  readonly material: string;
+  readonly given: string;
+  readonly withoutPrice: string;
+  readonly returned: string;
+  readonly values: readonly Proceeds[];
+}
+
+export interface SalesTotals {
+  readonly total: readonly Money[];
+  readonly withoutPrice: readonly Quantity[];
+  readonly byMaterial: readonly MaterialTotal[];
+  readonly byBuyer: readonly (MaterialTotal & { readonly to: string })[];
+  readonly toMembers: readonly MaterialTotal[];
+}
+
+const baseUnitOf = ({ unit }: Quantity): Unit => inBaseUnit({ amount: '0', unit }).unit;
+
+const sumInBaseUnit = (all: readonly Quantity[]): string =>
+  all.map((one) => inBaseUnit(one).amount).reduce(addAmounts, '0');
+
+/** One sum each for kilograms, litres and pieces, if there are any. */
+export const sumByUnit = (all: readonly Quantity[]): Quantity[] =>
+  [...Map.groupBy(all, baseUnitOf)].map(([unit, some]) => ({ amount: sumInBaseUnit(some), unit }));
+
+export const sumValues = (lines: readonly SaleLine[]): Money[] => sumMoney(lines.map(({ value }) => value));
+
+/** How much less the buyer's scale showed than was sent. A line that weighed more is a find, and is left out. */
+export const sumShortfalls = (lines: readonly SaleLine[]): Quantity[] =>
+  sumByUnit(
+    lines
+      .map(({ sent, arrived, unit }) => ({ amount: subtractAmounts(sent, arrived ?? sent), unit }))
+      .filter(isPositive),
+  );
+
+function toProceeds(total: Money, lines: readonly SaleLine[]): Proceeds {
+  const priced = sumInBaseUnit(lines.filter(({ value }) => value?.currency === total.currency));
+  const average = priced === '0' ? null : multiplyAmounts(roundProduct([total.amount], PRICE_PLACES, priced), '1');
+  return { ...total, priced, average };
+}
+
+const sumByMaterial = (all: readonly SaleLine[]): MaterialTotal[] =>
+  [...Map.groupBy(all, ({ material }) => material)].flatMap(([material, ofMaterial]) =>
+    [...Map.groupBy(ofMaterial, baseUnitOf)].map(([unit, lines]) => ({
+      material,
+      unit,
+      amount: sumInBaseUnit(lines),
+      given: sumInBaseUnit(lines.filter(({ price }) => isGift(price))),
+      withoutPrice: sumInBaseUnit(lines.filter(({ price }) => !price)),
+      returned: sumInBaseUnit(lines.map((line) => ({ amount: line.returned, unit: line.unit }))),
+      values: sumValues(lines).map((total) => toProceeds(total, lines)),
+    })),
+  );
+
+export function sumSales(lines: readonly SaleLine[]): SalesTotals {
+  const sorted = lines.toSorted((a, b) => a.material.localeCompare(b.material));
+  const { outside = [], member = [] } = Object.groupBy(sorted, ({ kind }) => kind);
+  return {
+    total: sumValues(lines),
+    withoutPrice: sumByUnit(lines.filter(({ price }) => !price)),
+    byMaterial: sumByMaterial(outside),
+    byBuyer: [...Map.groupBy(outside, ({ to }) => to)].flatMap(([to, some]) =>
+      sumByMaterial(some).map((sum) => ({ to, ...sum })),
+    ),
+    toMembers: sumByMaterial(member),
+  };
+}

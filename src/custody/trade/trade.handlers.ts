@@ -1,0 +1,73 @@
+import { CommandHandler } from '@nestjs/cqrs';
+import { DeciderHandler } from '#http';
+import { defined } from '#kernel';
+import type { StreamsOf } from '#runtime';
+import { loadSaleCorrectionContext } from './correcting.context.ts';
+import { requireWaiting, saleCorrectionDecider } from './correcting.ts';
+import { saleStream } from './sale.events.ts';
+import { loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
+import { saleAnswerDecider, sellingDecider } from './selling.ts';
+import {
+  AcceptSale,
+  ConfirmSale,
+  ConfirmSaleCorrection,
+  CorrectSale,
+  DeclineSale,
+  DropSaleCorrection,
+  Sell,
+  WithdrawSale,
+} from './trade.commands.ts';
+
+/** Sells all lines or none. A line that a protocol forbids is recorded as a denied offer. */
+@CommandHandler(Sell)
+export class SellHandler extends DeciderHandler(sellingDecider, Sell, {
+  stream: (_, act) => saleStream(act.newId()),
+  context: (command, load, act) => ({ lines: loadLinesToSell(command, load, act) }),
+}) {}
+
+const answerStreams: StreamsOf<typeof saleAnswerDecider> = {
+  stream: ({ sale }) => saleStream(sale),
+  context: (command, load, act, sale) => ({ lines: loadLinesOnOffer(command, load, act, sale) }),
+};
+
+/** An outsider's acceptance that a protocol forbids is recorded as a siphon attempt. */
+@CommandHandler(AcceptSale)
+export class AcceptSaleHandler extends DeciderHandler(saleAnswerDecider, AcceptSale, answerStreams) {}
+
+@CommandHandler(ConfirmSale)
+export class ConfirmSaleHandler extends DeciderHandler(saleAnswerDecider, ConfirmSale, answerStreams) {}
+
+@CommandHandler(DeclineSale)
+export class DeclineSaleHandler extends DeciderHandler(saleAnswerDecider, DeclineSale, answerStreams) {}
+
+@CommandHandler(WithdrawSale)
+export class WithdrawSaleHandler extends DeciderHandler(saleAnswerDecider, WithdrawSale, answerStreams) {}
+
+const correctionStreams: StreamsOf<typeof saleCorrectionDecider> = {
+  stream: ({ sale }) => saleStream(sale),
+  context(command, load, act, state) {
+    if ('correction' in command) return loadSaleCorrectionContext(requireWaiting(command, state), load, act, state);
+    const lines = command.lines.map(({ lot, arrived, clearPrice, price = clearPrice ? null : undefined }) => ({
+      lot,
+      ...defined({ arrived, price }),
+    }));
+    return loadSaleCorrectionContext({ sale: command.sale, lines, proposedBy: act.actor }, load, act, state);
+  },
+};
+
+@CommandHandler(CorrectSale)
+export class CorrectSaleHandler extends DeciderHandler(saleCorrectionDecider, CorrectSale, correctionStreams) {}
+
+@CommandHandler(ConfirmSaleCorrection)
+export class ConfirmSaleCorrectionHandler extends DeciderHandler(
+  saleCorrectionDecider,
+  ConfirmSaleCorrection,
+  correctionStreams,
+) {}
+
+@CommandHandler(DropSaleCorrection)
+export class DropSaleCorrectionHandler extends DeciderHandler(
+  saleCorrectionDecider,
+  DropSaleCorrection,
+  correctionStreams,
+) {}

@@ -1,0 +1,18 @@
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { tradeRegistry } from './index.ts';
+import { TradePages } from './pages/sale.controller.ts';
+import { SellPages } from './pages/sell.controller.ts';
+import { TradeController } from './trade.controller.ts';
+import * as handlers from './trade.handlers.ts';
+import { SalesReportPages } from './pages/sales.controller.ts';
+
+@Module(
+  featureModule({
+    registry: tradeRegistry,
+    handlers: [handlers],
+    controllers: [TradeController],
+    pages: [SellPages, SalesReportPages, TradePages],
+  }),
+)
+export class TradeModule {}

@@ -1,0 +1,117 @@
+import { namesSchema } from '#community/directory/names.service.ts';
+import { instant, listOf, objectOf, orNull, quantity, rowOf, text, textOrNull, uuid } from '#http';
+import { UNITS } from '#kernel';
+import { TRANSFER_STATES } from '../material-custody/transfer.rows.ts';
+import type { Money } from './money.ts';
+import { PRICE_BASES, type Price } from './price.ts';
+import type { LineChange } from './sale.events.ts';
+import type { SaleLine, SaleShown } from './sales.queries.ts';
+import { SALE_KINDS, salesView } from './sales.view.ts';
+import type { MaterialTotal, Proceeds, SalesTotals } from './totals.ts';
+
+export const NAMED = ['owner', 'to'] as const;
+
+const [sale, to] = [uuid('The sale’s id.'), uuid('The buyer’s id.')];
+const currency = text('The ISO 4217 code.');
+const money = { amount: text('An exact decimal, rounded half up to the currency’s smallest unit.'), currency };
+const price = (description: string) => ({
+  ...objectOf<Price, 'currency'>(
+    {
+      amount: text('An exact decimal. A gift has the price 0, and no currency.'),
+      per: { enum: PRICE_BASES, description: 'The unit that the price is for, or the whole line.' },
+    },
+    { currency },
+  ),
+  description,
+});
+
+export const lineSchema = objectOf<SaleLine & { names: unknown }>({
+  key: uuid('Id of the line’s transfer.'),
+  sale,
+  lot: uuid('Id of the lot that changes hands.'),
+  material: text(),
+  from: uuid('Id of the party that held the lot.'),
+  owner: uuid('The seller’s id.'),
+  to,
+  kind: {
+    enum: SALE_KINDS,
+    description:
+      'Whether the community or a facility sold it to an outsider or to a member. `other` counts in no total.',
+  },
+  state: { enum: TRANSFER_STATES, description: 'What became of the line’s offer.' },
+  day: text('The day on which it changed hands or, until then, was offered.'),
+  unit: { enum: UNITS },
+  sent: text('How much was sent.'),
+  arrived: textOrNull('What the buyer’s scale showed, or else what was sent. Null unless the line is accepted.'),
+  refused: text('How much of that the buyer refused.'),
+  amount: text('How much was accepted, after all corrections.'),
+  returned: text('How much the buyer has given back since. It changes neither the amount nor the value.'),
+  price: orNull(price('The agreed price.'), 'Null if none was recorded, or you may not see it.'),
+  value: orNull(objectOf<Money>(money), 'Null for a gift, without a price, or unless the line is accepted.'),
+  names: namesSchema(NAMED),
+});
+
+const proposedBy = 'Id of the person who entered it.';
+
+const change = rowOf(salesView.tables.change, {
+  key: 'A unique key for this row.',
+  at: instant('When it took effect.'),
+  proposedBy,
+  confirmedBy: 'Id of the person who confirmed it.',
+  was: quantity('The weight before. Null if the price changed.'),
+  arrived: quantity('The new weight. Null if the price changed.'),
+  formerPrice: price('The price before, if there was one.'),
+  price: price('The new price, if there is one.'),
+});
+
+const lineChange = objectOf<LineChange, 'arrived' | 'was' | 'price'>(
+  { lot: uuid() },
+  {
+    arrived: quantity('The new weight.'),
+    was: quantity('The weight that it replaces.'),
+    price: orNull(price('The new price.'), 'Null takes the price away.'),
+  },
+);
+
+const waiting = rowOf(salesView.tables.waiting, {
+  key: sale,
+  correction: uuid('The correction’s id.'),
+  proposedBy,
+  lines: listOf(lineChange, 'What would change.'),
+});
+
+const total = listOf(objectOf<Money>(money), 'The sum of the lines’ values in each currency.');
+
+export const saleSchema = objectOf<SaleShown & { total: unknown; names: unknown }>({
+  sale,
+  to,
+  lines: listOf(lineSchema, 'The lines that you may see.'),
+  total,
+  changes: listOf(change, 'Later changes of weights and prices, oldest first.'),
+  waiting: orNull(waiting, 'The correction that waits for a second person. Only members see it.'),
+  names: namesSchema(['to']),
+});
+
+const proceeds = objectOf<Proceeds>({
+  ...money,
+  priced: text('How much was sold in this currency.'),
+  average: textOrNull('The average price of a kilogram, litre or piece, to four places.'),
+});
+
+const ofMaterial = {
+  material: text(),
+  unit: { enum: UNITS },
+  amount: text('All that was accepted, in kilograms, litres or pieces.'),
+  given: text('How much of it was a gift.'),
+  withoutPrice: text('How much of it has no price.'),
+  returned: text('How much of it has come back since.'),
+  values: listOf(proceeds, 'What it fetched in each currency.'),
+};
+
+export const totalsSchema = objectOf<SalesTotals>({
+  total,
+  withoutPrice: listOf(quantity(), 'How much has no price.'),
+  byMaterial: listOf(objectOf<MaterialTotal>(ofMaterial), 'Sales to outsiders.'),
+  byBuyer: listOf(objectOf({ to, ...ofMaterial }), 'The same sales, by buyer and material.'),
+  toMembers: listOf(objectOf<MaterialTotal>(ofMaterial), 'Sales to members.'),
+});

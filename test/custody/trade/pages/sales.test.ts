@@ -1,0 +1,187 @@
+// Selling on the pages, without JavaScript.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { strFromU8, unzipSync } from 'fflate';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { brl, correct, lineFields, OWN, sell } from '../selling.ts';
+
+let town: TownWithYard;
+let [dealer, glass] = ['', ''];
+let kim: Browser;
+let lee: Browser;
+let beforeAnySale: string[];
+
+beforeAll(async () => {
+  town = await openTownWithYard();
+  [dealer, glass] = [await town.party('external', 'Dealer'), await town.material()];
+  [kim, lee] = [await browserOf(town.service, town.kim.id), await browserOf(town.service, town.lee.id)];
+  await town.lot(glass, 1);
+  beforeAnySale = await Promise.all(
+    ['/', '/dashboard', '/lots', '/transfers'].map(async (path) => (await kim.open(path)).html),
+  );
+});
+afterAll(() => town.close());
+
+const textOf = async (path: string | null, who = kim) => (await who.open(path ?? '')).text;
+const hidden = (html: string, name: string) => new RegExp(`name="${name}" value="([^"]*)"`).exec(html)?.[1] ?? '';
+const send = (fields: Record<string, string>, who = kim) =>
+  who.send('/sales', { to: dealer, currency: 'BRL', ...fields });
+
+test('a community that has sold nothing has no tab or line for sales, and one without prices no line', async () => {
+  for (const html of beforeAnySale) expect(html).not.toMatch(/href="\/sales["?]/);
+  const material = await town.material();
+  await sell(town, dealer, { lot: await town.lot(material, 5) });
+  expect(await textOf(`/dashboard?material=${material}`)).not.toContain('fetched');
+  expect(await textOf(`/sales?material=${material}`)).toContain('Material Amount Without a price Glass 5 kg 5 kg');
+});
+
+describe('the form', () => {
+  test.each([
+    ['en', '1.250', 'R$12.50'],
+    ['en', '1,250', 'R$12,500.00'],
+    ['de', '1.250', '12.500,00 R$'],
+  ])('in %s shows “%s” back as %s before it is recorded', async (language, price, value) => {
+    const reader = Object.assign(new Browser(town.url, { 'accept-language': language }), { cookie: kim.cookie });
+    const lot = await town.lot(glass, 10);
+    const asked = await send(lineFields(lot, { price }), reader);
+    expect([asked.status, asked.text]).toEqual([422, expect.stringContaining(value)]);
+    const checked = hidden(asked.html, 'checked');
+    expect((await send({ ...lineFields(lot, { price: '2.250' }), checked }, reader)).status).toBe(422);
+    expect(await textOf((await send({ ...lineFields(lot, { price }), checked }, reader)).location, reader)).toContain(
+      value,
+    );
+  });
+
+  test.each([
+    [{ price: 'R$ 2' }, {}, 'Glass : Enter a number with up to four decimals'],
+    [{ price: '2.12345' }, {}, 'up to four decimals'],
+    [{ price: '2' }, { currency: '' }, 'Currency :'],
+    [{ amount: '11' }, {}, 'This concerns the line Glass'],
+  ])('refuses %j %j, and keeps what was typed', async (fields, more, message) => {
+    const { text, html } = await send({ ...lineFields(await town.lot(glass, 10), fields), ...more });
+    expect(text).toContain(message);
+    expect(html).toContain(`value="${Object.values(fields)[0]}"`);
+  });
+
+  test('suggests the last price of a material, but never a gift', async () => {
+    const lot = await town.lot(await town.material(), 10);
+    for (const price of [brl('415', 'TNE'), brl('0')]) await sell(town, dealer, { lot, quantity: kg(1), price });
+    const [, first] = (await kim.open(`/lots/${lot}/sale`)).html.split('class="sale-line"');
+    expect(first).toMatch(/value="415".*value="TNE" checked.*Last price/);
+  });
+
+  test('finds an older lot, and keeps the lines so far', async () => {
+    const old = await town.lot(await town.material('Slate'), 10);
+    const [lot] = await Promise.all(Array.from({ length: 21 }, () => town.lot(glass, 1)));
+    expect((await kim.open('/sales/new')).html).not.toContain(old);
+    const { html } = await kim.send('/sales/new', {
+      to: ':new',
+      newParty: 'Roofer',
+      search: 'slate',
+      ...lineFields(lot!, { price: '7.5' }),
+    });
+    expect(html).toMatch(new RegExp(`value="Roofer".*${lot}.chosen" checked.*value="7.5".*${old}`, 's'));
+  });
+});
+
+describe('a sale’s page', () => {
+  test('is the one task of the second person, and shows the prices', async () => {
+    const gold = await town.material('Gold');
+    await town.enacts(gold, [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
+    const lots = [await town.lot(gold, 1), await town.lot(gold, 2)];
+    const sale = await sell(town, dealer, ...lots.map((lot) => ({ lot, price: brl('9') })));
+    const { tasks } = await town.reads<{ tasks: { title: string }[] }>(town.lee, '/my-page');
+    expect(tasks.filter(({ title }) => title.includes('gold'))).toMatchObject([{ href: sale }]);
+    expect((await lee.open(`/lots/${lots[0]}`)).html).not.toContain('/confirmation');
+    expect(await textOf(sale, lee)).toMatch(/for R\$27.00.*R\$9.00 per kg.*Confirm the sale/);
+    expect(await textOf((await lee.send(`${sale}/confirmation`)).location)).toContain('Sold to Dealer for R$27.00');
+  });
+
+  test('does not undo a price that changed while its form was open, and can take a price away', async () => {
+    const lot = await town.lot(glass, 10);
+    const sale = await sell(town, dealer, { lot, price: brl('2') });
+    const shown = hidden((await kim.open(sale)).html, `lines.${lot}.shown`);
+    await correct(town, sale, { lot, price: brl('3') });
+    const enter = (fields: object) =>
+      kim.send(`${sale}/corrections`, { currency: 'BRL', ...lineFields(lot, { shown, ...fields }) });
+    await enter({ amount: '9', price: '2' });
+    const { text, html } = await lee.open(sale);
+    expect(text).toContain('Glass: 9 kg instead of 10 kg The sale then comes to R$27.00.');
+    await lee.send(/action="([^"]*refusal)"/.exec(html)![1]!);
+    await enter({ price: '' });
+    expect(await textOf(sale)).toContain('no price instead of R$3.00 per kg');
+  });
+
+  test('is where an invited buyer lands, who can then accept a part of the next sale', async () => {
+    const [to, zara, buyer] = [
+      await town.party('external', 'Mill'),
+      await browserOf(town.service, town.zara.id),
+      new Browser(town.url),
+    ];
+    const sale = await sell(town, to, { lot: await town.lot(glass, 10), price: brl('2') });
+    const form = /action="(\/parties[^"]*)".*?<\/form>/s.exec((await zara.open(sale)).html)!;
+    const fields = [...form[0].matchAll(/name="([^"]+)" value="([^"]*)"/g)].map(([, name, value]): [string, string] => [
+      name!,
+      value!,
+    ]);
+    const [, path, code] = /(\/join\/[\w-]+)#([\w-]+)/.exec(
+      (await zara.open((await zara.send(form[1]!, fields)).location!)).html,
+    )!;
+    expect((await buyer.send(path!, { code: code!, name: 'Milo' })).location).toBe(sale);
+    expect(await textOf(sale, buyer)).toContain('Sold to Mill for R$20.00');
+    const [lot, other] = [await town.lot(glass, 5), await town.lot(glass, 6)];
+    const next = await sell(town, to, { lot, price: brl('2') }, { lot: other });
+    expect((await buyer.open('/')).html).toContain(next);
+    expect((await buyer.send(`${next}/acceptance`, { [`lines.${lot}.amount`]: '' })).text).toContain(
+      'No lot was chosen',
+    );
+    await buyer.send(`${next}/acceptance`, lineFields(lot));
+    expect(await textOf(next)).toMatch(/Sold to Mill for R\$10.00.*Glass Waiting/);
+  });
+
+  test('follows from a container that a new buyer takes', async () => {
+    const lots = [await town.lot(glass, 5), await town.lot(glass, 6)];
+    const path = `/containers/${await town.makes(town.kim, 'POST /containers', { name: 'Pallet', place: town.place, lots })}`;
+    const { location } = await kim.send(`${path}/offers`, { to: ':new', newParty: 'Carter', passes: OWN });
+    expect(await textOf(path)).toContain('held by Carter');
+    await correct(town, location!, ...lots.map((lot) => ({ lot, price: brl('2') })));
+    expect(await textOf(location)).toContain('Sold to Carter for R$22.00');
+  });
+});
+
+describe('a finished sale that weighed less', () => {
+  let [material, lot, sale] = ['', '', ''];
+  beforeAll(async () => {
+    lot = await town.lot((material = await town.material('=Tin')), 10);
+    sale = await sell(town, dealer, { lot, price: brl('2') });
+    await correct(town, sale, { lot, arrived: kg(9) });
+  });
+
+  test('is called a sale, and nobody without an account is said to have been told', async () => {
+    const { rows } = await town.reads<{ rows: { key: string }[] }>(town.kim, `/corrections?lot=${lot}`);
+    const handover = /\/transfers\/[\w-]+\/arrival/.exec((await kim.open(sale)).html)![0];
+    for (const path of [sale, handover, `/corrections/${rows[0]!.key}`, `/lots/${lot}`, `/record?about=${lot}`])
+      expect(await textOf(path)).toMatch(/^(?!.*(offered|arrival|Notified)).*\bsale\b/i);
+  });
+
+  test.each(['/dashboard?', '/ledger?', '/movements?measure=lostOrStolen&'])(
+    'is not called lost on %s',
+    async (path) => {
+      expect(await textOf(`${path}material=${material}`)).toMatch(/^(?!.*Lost).*Difference at the buyer’s scale/);
+    },
+  );
+
+  test('has the same figures on the dashboard and in the downloads', async () => {
+    expect(await textOf(`/dashboard?material=${material}`)).toContain('fetched R$18.00');
+    expect(await textOf(`/sales?material=${material}&by=buyer`)).toMatch(
+      /Dealer R\$18.00 .* 9 kg R\$2.00 per kg R\$18.00/,
+    );
+    expect((await kim.open(`/sales.csv?material=${material}`)).html).toMatch(
+      /Dealer,No,'=Tin,.*,10,9,2,per kg,BRL,18.00/i,
+    );
+    const file = await fetch(`${town.url}/sales.xlsx?material=${material}`, { headers: { cookie: kim.cookie } });
+    const parts = unzipSync(new Uint8Array(await file.arrayBuffer()));
+    for (const n of [1, 2, 3])
+      expect(strFromU8(parts[`xl/worksheets/sheet${n}.xml`]!)).toMatch(/<v>9<.*<v>2<.*<v>18(.00)?</);
+  });
+});

@@ -1,0 +1,228 @@
+// In a random history, the tables of sales equal a plain list of the lines, at every moment.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import type { Dashboard } from '#chronicle/dashboards';
+import type { SaleLine } from '#custody';
+import type { MaterialTotal, SalesTotals } from '#custody/trade/totals.ts';
+import { differingViews } from '../../support/rebuilt.ts';
+import { SEED } from '../../support/seed.ts';
+import { THOROUGH } from '../../support/thorough.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
+import { correct, OWN } from './selling.ts';
+
+const PRICES = [
+  undefined,
+  { amount: '0', currency: 'BRL', per: 'KGM' },
+  { amount: '2.355', currency: 'BRL', per: 'KGM' },
+  { amount: '415', currency: 'BRL', per: 'TNE' },
+  { amount: '19.9', currency: 'BRL', per: 'line' },
+  { amount: '0.4', currency: 'EUR', per: 'KGM' },
+] as const;
+
+interface Line {
+  readonly sale: string;
+  readonly lot: string;
+  readonly to: string;
+  readonly material: string;
+  readonly day: string;
+  readonly isWhole: boolean;
+  price: (typeof PRICES)[number];
+  sent: number;
+  weighed?: number;
+  returned: number;
+}
+
+const TODAY = '2147-07-03';
+/** Lisbon is an hour ahead of UTC in summer. */
+const TIMES = [
+  ['2147-05-31T22:30:00Z', '2147-05-31'],
+  ['2147-05-31T23:30:00Z', '2147-06-01'],
+  [undefined, TODAY],
+] as const;
+const KINDS = ['sell', 'accept', 'member', 'decline', 'facility', 'weigh', 'price', 'intake', 'return'] as const;
+
+const steps = fc.sample(
+  fc.record({
+    kind: fc.constantFrom('sell', 'weigh', ...KINDS),
+    pick: fc.nat(),
+    amount: fc.integer({ min: 200, max: 399 }).map((quarters) => quarters / 4),
+    prices: fc.array(fc.constantFrom(...PRICES), { minLength: 1, maxLength: 3 }),
+    time: fc.constantFrom(...TIMES),
+  }),
+  { seed: SEED, numRuns: THOROUGH ? 480 : 160, unbiased: true },
+);
+type Step = (typeof steps)[number];
+
+let town: TownWithYard;
+let [dealers, materials] = [[''], ['']];
+const lines: Line[] = [];
+const done = new Set<string>();
+const moments: { position: number; known: Line[] }[] = [];
+
+async function playSale({ kind, pick, amount, prices, time: [occurredAt, day] }: Step) {
+  const { kim, mara, rana, community, place, does, makes } = town;
+  const to = { sell: dealers[pick % 2], member: mara.id, facility: town.loom }[kind as string] ?? town.meridian;
+  const asked = [];
+  for (const [n, price] of prices.entries()) {
+    const load = {
+      material: materials[(pick + n) % 2],
+      quantity: n === 2 ? { amount: '0.1', unit: 'TNE' } : kg(100),
+      provenance: 'Quay',
+    };
+    const lot = await makes(kim, 'POST /intakes', {
+      ...load,
+      owner: community,
+      custodian: community,
+      place,
+      occurredAt: '2147-05-01T10:00:00Z',
+      confirmed: true,
+    });
+    asked.push({ lot, price, ...(n === 1 && { quantity: kg(amount) }) });
+  }
+  const sale = `/sales/${await makes(kim, 'POST /sales', { to, lines: asked, occurredAt })}`;
+  const made = (await town.reads<{ lines: SaleLine[] }>(kim, sale)).lines;
+  if (kind === 'decline') return does(rana, `POST ${sale}/refusal`);
+  if (kind === 'facility') return does(kim, `POST ${sale}/acceptance`);
+  // A buyer with an account weighs the first line, and leaves the others on offer.
+  if (kind === 'accept')
+    await does(rana, `POST ${sale}/acceptance`, { lines: [{ lot: made[0]!.lot, arrived: kg(amount) }] });
+  if (kind === 'member') await does(mara, `POST ${sale}/acceptance`);
+  const ofSale = {
+    sale,
+    to,
+    day: kind === 'sell' ? day : TODAY,
+    returned: 0,
+    ...(kind === 'accept' && { weighed: amount }),
+  };
+  return lines.push(
+    ...made.slice(0, kind === 'accept' ? 1 : 3).map(({ lot, material }, n) => ({
+      ...ofSale,
+      lot,
+      material,
+      price: prices[n],
+      isWhole: n !== 1,
+      sent: n === 1 ? amount : 100,
+    })),
+  );
+}
+
+const amountOf = ({ weighed, sent }: Line) => weighed ?? sent;
+
+/** Returns false if the step does not apply. */
+async function play(step: Step) {
+  const {
+    kind,
+    pick,
+    amount,
+    prices: [price],
+  } = step;
+  if (KINDS.indexOf(kind) < KINDS.indexOf('weigh')) return playSale(step);
+  // Recent lines, so that several steps meet on one.
+  const line = lines.at(-1 - (pick % 4));
+  if (!line) return false;
+  const { sale, lot } = line;
+  if (kind === 'weigh' && amount !== amountOf(line))
+    await correct(town, sale, { lot, arrived: kg((line.weighed = amount)) });
+  else if (kind === 'price' && price?.amount !== line.price?.amount)
+    await correct(town, sale, { lot, clearPrice: true, price: (line.price = price) });
+  else if (kind === 'intake' && line.isWhole && amount !== line.sent) {
+    const id = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg((line.sent = amount)) });
+    await town.does(town.lee, `POST /corrections/${id}/confirmation`);
+  } else if (kind === 'return' && dealers.includes(line.to)) {
+    await town.does(town.kim, `POST /lots/${lot}/handovers`, { to: town.community, passes: OWN, quantity: kg(2) });
+    line.returned += 2;
+  } else return false;
+  return true;
+}
+
+beforeAll(async () => {
+  town = await openTownWithYard({ begins: `${TODAY}T09:00:00.000Z` });
+  dealers = [await town.party('external', 'North'), await town.party('external', 'South')];
+  materials = [await town.material('PET'), await town.material('Cans')];
+  for (const [n, step] of steps.entries()) {
+    if (await play(step)) done.add(step.kind);
+    if (n % 40 === 39) moments.push({ position: await town.head(), known: structuredClone(lines) });
+  }
+});
+afterAll(() => town.close());
+
+const sum = (some: readonly Line[], of = amountOf) => some.reduce((total, line) => total + of(line), 0);
+
+/** In whole numbers: thousandths of the currency, and grams. */
+function centsOf(line: Line): number {
+  const { amount = '0', per = 'line' } = line.price ?? {};
+  const grams = { KGM: amountOf(line) * 1_000_000, TNE: amountOf(line) * 1000, line: 1_000_000 }[per];
+  return Math.floor((Math.round(Number(amount) * 1000) * grams + 5_000_000) / 10_000_000);
+}
+
+const expected = (some: readonly Line[], keyOf: (line: Line) => string) =>
+  [...Map.groupBy(some, keyOf)]
+    .map(([key, all]) => {
+      const values = [...Map.groupBy(all.filter(centsOf), ({ price }) => price?.currency)].map(([currency, priced]) =>
+        [
+          currency,
+          (sum(priced, centsOf) / 100).toFixed(2),
+          Math.round((100 * sum(priced, centsOf)) / sum(priced)) / 10_000,
+        ].join(),
+      );
+      const parts = [all, all.filter(({ price }) => price?.amount === '0'), all.filter(({ price }) => !price)];
+      return [key, ...parts.map((part) => sum(part)), sum(all, ({ returned }) => returned), ...values.toSorted()].join(
+        ' ',
+      );
+    })
+    .toSorted();
+
+const shown = (rows: readonly (MaterialTotal & { to?: string })[]) =>
+  rows
+    .map(({ to = '', material, amount, given, withoutPrice, returned, values }) =>
+      [
+        to + material,
+        amount,
+        given,
+        withoutPrice,
+        returned,
+        ...values.map((one) => [one.currency, one.amount, one.average].join()).toSorted(),
+      ].join(' '),
+    )
+    .toSorted();
+
+async function readLines(query: string, cursor = ''): Promise<string[]> {
+  const { rows, next } = await town.reads<{ rows: SaleLine[]; next?: string }>(
+    town.mara,
+    `/sales?limit=17&${query}${cursor}`,
+  );
+  const own = rows.map(({ lot, day, sent, unit }) => `${lot} ${day} ${Number(unit === 'TNE' ? `${sent}e3` : sent)}`);
+  return [...own, ...(next ? await readLines(query, `&cursor=${next}`) : [])];
+}
+
+test('the history has every kind of step', () => {
+  expect([...done].toSorted()).toEqual(KINDS.toSorted());
+});
+
+test.each([
+  ['2147-01-01', TODAY],
+  ['2147-05-13', '2147-05-31'],
+  ['2147-06-01', '2147-07-02'],
+])('from %s to %s, each table is its lines, and they add up to what went to outsiders', async (from, to) => {
+  for (const { position, known } of moments) {
+    const query = `from=${from}&to=${to}&asOf=${position}`;
+    const counted = known.filter(({ day }) => from <= day && day <= to);
+    const { outside = [], member = [] } = Object.groupBy(counted, (line) =>
+      line.to === town.mara.id ? 'member' : 'outside',
+    );
+    const totals = await town.reads<SalesTotals>(town.mara, `/sales/totals?${query}`);
+    expect(shown(totals.byMaterial)).toEqual(expected(outside, ({ material }) => material));
+    expect(shown(totals.byBuyer)).toEqual(expected(outside, (line) => line.to + line.material));
+    expect(shown(totals.toMembers)).toEqual(expected(member, ({ material }) => material));
+    expect((await readLines(query)).toSorted()).toEqual(
+      counted.map(({ lot, day, sent }) => `${lot} ${day} ${sent}`).toSorted(),
+    );
+    expect((await town.reads<Dashboard>(town.mara, `/dashboard?${query}`)).custody?.passedOn).toBe(
+      String(sum(outside)),
+    );
+  }
+});
+
+test('rebuilt views equal the live ones', async () => {
+  expect(await differingViews(town.service.data)).toEqual([]);
+});
