@@ -10,9 +10,9 @@ import {
   Command,
   Creates,
   Describes,
-  edgeRejections,
   ForIdentified,
   ForLinkedPersons,
+  malformedField,
   Rejects,
   type Commands,
   type LocalIssuer,
@@ -79,9 +79,7 @@ export class TokenController {
     @Req() request: FastifyRequest,
   ): Promise<TokenAnswer> {
     if (acting.actor === OPERATOR && command.person === undefined)
-      throw edgeRejections.MalformedRequest({
-        problems: [{ property: 'person', problem: 'the operator must name a person' }],
-      });
+      throw malformedField('person', 'the operator must name a person');
     return this.tokens.mint(command, acting, callerOf(request).identity);
   }
 

@@ -9,7 +9,6 @@ import {
   ignoreUnknown,
   refuse,
   type Act,
-  type Decision,
   type Event,
 } from '#kernel';
 import { intakeRejections } from '../intake/rejections.ts';
@@ -56,17 +55,13 @@ export const bringerDecider = decider<BringerCorrected, Naming | null>()({
   evolve: (state, { type, data }) =>
     type === 'BringerCorrected' ? { member: data.member ?? null } : ignoreUnknown(state, type),
   decide: {
-    CorrectBringer(
-      { lot, member }: CorrectBringer,
-      corrected: Naming | null,
-      { membership, load, isBringerKnown }: Context,
-    ): Decision<BringerCorrected> {
+    CorrectBringer({ lot, member }: CorrectBringer, corrected, { membership, load, isBringerKnown }: Context) {
       if (!holdsRole(membership, 'keeper')) return refuse(rejections.MayNotCorrectBringer());
       if (!load) return refuse(rejections.NoSuchLoad());
       if (member !== undefined && !isBringerKnown) return refuse(intakeRejections.BringerNotAMember());
       const former = (corrected ?? load).member ?? undefined;
       if (member === former) return refuse(rejections.BringerUnchanged());
-      return accept({ type: 'BringerCorrected', data: { lot, ...defined({ member, former }) } });
+      return accept<BringerCorrected>({ type: 'BringerCorrected', data: { lot, ...defined({ member, former }) } });
     },
   },
 });

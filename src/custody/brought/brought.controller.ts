@@ -82,13 +82,9 @@ export class BroughtController {
   @Describes('List the loads that `/brought` adds up', 'For members. Latest first, without those that were struck out.')
   @Answers('BroughtLoad', LOAD, 'page')
   @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart')
-  async loads(
-    @Reading() at: Reading,
-    @Listing(LoadListing) { cursor, ...filter }: LoadListing,
-    @Viewing() viewer: Viewer,
-  ) {
-    const { position, tables, period } = await this.read(at, filter, viewer);
-    const page = await runInSteps(listLoads(tables, { ...filter, period, after: cursor }));
+  async loads(@Reading() at: Reading, @Listing(LoadListing) query: LoadListing, @Viewing() viewer: Viewer) {
+    const { position, tables, period } = await this.read(at, query, viewer);
+    const page = await runInSteps(listLoads(tables, { ...query, period, after: query.cursor }));
     return this.names.answerPage(position, viewer, LOAD_PARTIES, page);
   }
 

@@ -1,43 +1,32 @@
 import { namesSchema } from '#community/directory/names.service.ts';
-import { objectOf, rowOf } from '#http';
+import { listOf, objectOf, orNull, rowOf, text, textOrNull, uuid } from '#http';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
 import { broughtView } from './brought.view.ts';
 
 export const LOAD_PARTIES = ['member', 'owner', 'by'] as const;
 
 const shared = {
-  group: {
-    type: 'string',
-    description: 'The same for one member, or for one source whatever its case, accents, spaces and punctuation.',
-  },
-  member: {
-    type: ['string', 'null'],
-    format: 'uuid',
-    description: 'Id of the member who brought it, if one is named.',
-  },
-  material: { type: 'string', description: 'The material’s code in the catalogue.' },
-  amount: { type: 'string', description: 'An exact decimal, after all corrections.' },
+  group: text('The same for one member, or for one source whatever its case, accents, spaces and punctuation.'),
+  member: uuid('Id of the member who brought it.'),
+  material: text('The material’s code in the catalogue.'),
+  amount: text('An exact decimal, after all corrections.'),
   unit: { enum: FIGURE_UNITS, description: 'Kilograms, litres or pieces.' },
 };
 
-export const BROUGHT = objectOf({
-  sums: {
-    type: 'array',
-    description: 'One for each group, material and unit.',
-    items: objectOf({
-      ...shared,
-      source: { type: ['string', 'null'], description: 'One spelling of the source. Null for a member’s loads.' },
-      loads: { type: 'integer', description: 'How many loads it adds up.' },
-      names: namesSchema(['member']),
-    }),
-  },
+const sum = objectOf({
+  ...shared,
+  member: orNull(shared.member, 'Null if no member is named.'),
+  source: textOrNull('One spelling of the source. Null for a member’s loads.'),
+  loads: { type: 'integer', description: 'How many loads it adds up.' },
+  names: namesSchema(['member']),
 });
+
+export const BROUGHT = objectOf({ sums: listOf(sum, 'One for each group, material and unit.') });
 
 export const LOAD = rowOf(
   broughtView.tables.load,
   {
     ...shared,
-    member: { ...shared.member, type: 'string' },
     key: { format: 'uuid', description: 'Id of the load’s lot.' },
     source: 'Where it came from. Empty if that was not entered.',
     at: 'When it arrived.',

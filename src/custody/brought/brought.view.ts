@@ -88,17 +88,8 @@ export const broughtView = view<
       const { lot, material, quantity, owner, provenance: source, occurredAt: at = instantOf(time) } = data;
       const timeZone = rows.calendar.cell(CALENDAR, 'timeZone') ?? 'UTC';
       const day = rows.outsider.current(owner) ? null : countingDayOf(msOf(at), timeZone);
-      const load = {
-        group: groupOfSource(source),
-        member: null,
-        source,
-        material,
-        ...inBaseUnit(quantity),
-        at,
-        day,
-        owner,
-        by,
-      };
+      const from = { group: groupOfSource(source), member: null, source };
+      const load = { ...from, material, ...inBaseUnit(quantity), at, day, owner, by };
       rows.load.open(lot, load);
       if (day === null) return;
       addToSums(rows, load, 1);

@@ -139,7 +139,7 @@ export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';
 export { FEED_EVENT } from './feed/events.controller.ts';
 export { withTotal } from './responses/totals.ts';
-export { edgeRejections } from './problems/rejections.ts';
+export { edgeRejections, malformedField } from './problems/rejections.ts';
 export { ApiSchemas, type Schema as JsonSchema } from './openapi/api-schemas.ts';
 export { AccessGuard } from './auth/guard.ts';
 export { ClockDial } from './operations/clock.controller.ts';

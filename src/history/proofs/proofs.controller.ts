@@ -8,9 +8,9 @@ import {
   answer,
   Answers,
   Describes,
-  edgeRejections,
   Listing,
   LogReader,
+  malformedField,
   notFound,
   objectOf,
   PathId,
@@ -102,10 +102,7 @@ export class ProofsController {
   @Answers('ConsistencyProof', consistency)
   @Rejects('CommunityNotFounded', 'PositionBeyondHead')
   async consistency(@Listing(Sizes) { from, to }: Sizes, @Reading() at: Reading) {
-    if (from > to)
-      throw edgeRejections.MalformedRequest({
-        problems: [{ property: 'from', problem: 'from must not be greater than to' }],
-      });
+    if (from > to) throw malformedField('from', 'from must not be greater than to');
     // A replica that is behind must catch up before it answers. If it refused `to` as too large, a witness would
     // conclude that we had lost log entries.
     if (to > (await this.resolveLogSize(at))) await this.log.catchUp();

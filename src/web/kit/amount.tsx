@@ -1,5 +1,5 @@
 // Renders and parses amount fields, and formats amounts exactly where rounding would hide a difference.
-import { edgeRejections } from '#http';
+import { malformedField } from '#http';
 import { quantity, type Quantity, type Unit } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { Field } from './form.tsx';
@@ -25,9 +25,7 @@ export const unitName = ({ words }: Visit, unit: Unit): string =>
 export function parseTypedQuantity(visit: Visit, property: string, typed: string, unit: Unit): Quantity {
   const amount = parseAmount(typed, visit.say.language);
   if (amount !== undefined) return quantity(amount, unit);
-  throw edgeRejections.MalformedRequest({
-    problems: [{ property, problem: `${property} must be a number`, code: 'amount' }],
-  });
+  throw malformedField(property, `${property} must be a number`, 'amount');
 }
 
 /** A field for an amount, with the unit in its label. `value` is an unformatted decimal string, such as `1200.5`. */

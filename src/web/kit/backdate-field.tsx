@@ -1,5 +1,5 @@
 // A field for backdating an entry. The time is typed in the community's time zone.
-import { edgeRejections } from '#http';
+import { malformedField } from '#http';
 import { instantOf, type Instant } from '#kernel';
 import { parseLocalTime } from '../formats.ts';
 import type { Visit } from '../visit.ts';
@@ -25,9 +25,6 @@ export const BackdateField = ({
 export function parseTypedTime({ say }: Visit, when: string | undefined): Instant | undefined {
   if (when === undefined) return undefined;
   const ms = parseLocalTime(when, say.timeZone);
-  if (ms === undefined)
-    throw edgeRejections.MalformedRequest({
-      problems: [{ property: 'when', problem: 'when must be a date and time' }],
-    });
+  if (ms === undefined) throw malformedField('when', 'when must be a date and time');
   return instantOf(ms);
 }

@@ -1,4 +1,4 @@
-// The dashboard's row of periods, for pages whose figures are settled by the month.
+// The row of periods to choose from, and the form for any other.
 import { parsePeriod } from '#http';
 import { addDays, dayOf, FIRST_DAY, LAST_DAY, Rejection, stepAround, type Period } from '#kernel';
 import { refusalText } from '../refused.tsx';
@@ -8,7 +8,7 @@ import { Field } from './form.tsx';
 export interface PickedPeriod {
   readonly period: Period;
   /** Why the dates that were asked for cannot be shown. The last 30 days have then taken their place. */
-  readonly wrongDates?: Rejection;
+  readonly wrongDates?: Rejection | undefined;
 }
 
 function last30Days({ say }: Visit): Period {
@@ -32,45 +32,53 @@ export function readPickedPeriod(visit: Visit): PickedPeriod {
   }
 }
 
-/** `keeps` names the query parameters that stay when the period changes. */
-export function PeriodPicker({
-  visit,
-  period,
-  wrongDates,
-  keeps = [],
-}: PickedPeriod & { readonly visit: Visit; readonly keeps?: readonly string[] }) {
+export interface PeriodOption {
+  readonly name: string;
+  /** Takes the name's place on a phone. */
+  readonly short?: string;
+  readonly path: string;
+  readonly isChosen: boolean;
+}
+
+interface Props extends PickedPeriod {
+  readonly visit: Visit;
+  /** The query parameters that stay when the period changes. */
+  readonly keeps?: readonly string[];
+  /** By default, the last 30 days and the recent months. */
+  readonly options?: readonly PeriodOption[];
+}
+
+const renderName = (name: string, short?: string) =>
+  short ? [<span class="long">{name}</span>, <span class="short">{short}</span>] : name;
+
+export function PeriodPicker({ visit, period, wrongDates, keeps = [], options }: Props) {
   const { periods: words } = visit.words.dashboards;
-  const kept = Object.entries(visit.query).flatMap(([name, value = '']) =>
-    keeps.includes(name) ? [[name, value]] : [],
-  );
-  const choices = [{ period: last30Days(visit), short: words.shortNames.last30Days }, ...listRecentMonths(visit)];
-  const chosen = choices.find(({ period: { from, to } }) => from === period.from && to === period.to);
-  const shown = (end: keyof Period) => ([FIRST_DAY, LAST_DAY].includes(period[end]) ? '' : period[end]);
+  const kept = keeps.flatMap((name) => (visit.query[name] === undefined ? [] : [[name, visit.query[name]]]));
+  const recent = [{ period: last30Days(visit), name: words.names.last30Days, short: words.shortNames.last30Days }];
+  options ??= [...recent, ...listRecentMonths(visit)].map(({ period: { from, to }, ...names }) => ({
+    ...names,
+    path: `${visit.path}?${new URLSearchParams([...kept, ['from', from], ['to', to]]).toString()}`,
+    isChosen: from === period.from && to === period.to,
+  }));
+  const chosen = options.find(({ isChosen }) => isChosen);
+  const shown = (end: keyof Period) =>
+    wrongDates ? visit.query[end] : [FIRST_DAY, LAST_DAY].includes(period[end]) ? '' : period[end];
   return (
-    <nav class="periods picker no-print" aria-label={words.title}>
-      {choices.map((one) => (
-        <a
-          href={visit.to(`${visit.path}?${new URLSearchParams([...kept, ...Object.entries(one.period)]).toString()}`)}
-          aria-current={one === chosen || undefined}
-        >
-          {one.short}
+    <nav class="periods no-print" aria-label={words.title}>
+      {options.map((one) => (
+        <a href={visit.to(one.path)} aria-current={one === chosen || undefined}>
+          {renderName(one.name, one.short)}
         </a>
       ))}
       <details id="other-dates" open={wrongDates !== undefined}>
-        <summary aria-current={!chosen || undefined}>{words.shortNames.other}</summary>
+        <summary aria-current={!chosen || undefined}>{renderName(words.names.other, words.shortNames.other)}</summary>
         <form action={visit.path}>
           {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
           {kept.map(([name, value]) => (
             <input type="hidden" name={name} value={value} />
           ))}
           {(['from', 'to'] as const).map((end) => (
-            <Field
-              visit={visit}
-              name={end}
-              label={words[end]}
-              type="date"
-              value={wrongDates ? visit.query[end] : shown(end)}
-            />
+            <Field visit={visit} name={end} label={words[end]} type="date" value={shown(end)} required />
           ))}
           <button class="btn">{words.show}</button>
           {wrongDates && (

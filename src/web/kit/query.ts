@@ -1,5 +1,5 @@
 // Reads a page's query parameters.
-import { edgeRejections } from '#http';
+import { malformedField } from '#http';
 import type { Visit } from '../visit.ts';
 
 /** @throws Rejection MalformedRequest */
@@ -11,7 +11,7 @@ export function parseChoice<T extends string>(
   const chosen = choices.find((choice) => choice === query[property]);
   if (chosen !== undefined || !query[property]) return chosen;
   const problem = `${property} must be one of the following values: ${choices.join(', ')}`;
-  throw edgeRejections.MalformedRequest({ problems: [{ property, problem }] });
+  throw malformedField(property, problem);
 }
 
 /** Parses a comma-separated query value, as in `materials=glass,copper`. */

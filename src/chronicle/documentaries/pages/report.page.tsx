@@ -12,6 +12,7 @@ import type { Report } from './report.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Instant, Quantity } from '#kernel';
 import { LOCALES } from '#messages';
+import { FiguresTable } from '#web/kit/figures-table.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -40,35 +41,13 @@ function MaterialTotalsTable({ visit, figures, totals, isOnline }: TotalsProps) 
   const { weighed = [], others = [] } = Object.groupBy(sortByName(totals.materials), ({ inStock }) =>
     inStock.unit === 'KGM' ? 'weighed' : 'others',
   );
-  const renderRow = (row: Masses & { readonly name: string }, isTotal = false) => (
-    <tr class={isTotal ? 'sum' : undefined}>
-      <th scope="row">{row.name}</th>
-      {MASSES.map((mass) => (
-        <td class="n" data-label={nameFigure(visit, figures, mass)}>
-          {isOnline ? <Figure visit={visit} of={row[mass]} /> : formatExactFigure(visit, row[mass])}
-        </td>
-      ))}
-    </tr>
-  );
-  return (
-    <table class="report-table">
-      <thead>
-        <tr>
-          <th scope="col">{material}</th>
-          {MASSES.map((mass) => (
-            <th scope="col" class="n">
-              {nameFigure(visit, figures, mass)}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {weighed.map((row) => renderRow(row))}
-        {weighed.length > 0 && renderRow({ ...totals, name: allByWeight }, true)}
-        {others.map((row) => renderRow(row))}
-      </tbody>
-    </table>
-  );
+  const sum: Masses & { readonly name: string } = { ...totals, name: allByWeight };
+  const rows = [...weighed, ...(weighed.length > 0 ? [sum] : []), ...others];
+  const masses = MASSES.map((mass) => ({
+    heading: nameFigure(visit, figures, mass),
+    of: (row: Masses) => (isOnline ? <Figure visit={visit} of={row[mass]} /> : formatExactFigure(visit, row[mass])),
+  }));
+  return <FiguresTable rows={rows} sum={sum} columns={[{ heading: material, of: ({ name }) => name }, ...masses]} />;
 }
 
 function TonnageSummary(props: TotalsProps) {

@@ -1,5 +1,5 @@
 // Adds up loads for the pages. Amounts stay exact, because members may be paid by them.
-import { FIGURE_UNITS, type CustodyTables } from '#custody';
+import { type CustodyTables } from '#custody';
 import { addAmounts, type Period, type Quantity } from '#kernel';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import { sortByName } from '#web/kit/order.ts';
@@ -8,10 +8,10 @@ import type { Visit } from '#web/visit.ts';
 import { buildHref, materialName } from '../../ledger/pages/links.tsx';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import type { LoadFilter } from '../brought.queries.ts';
+import { sumByUnit } from '../../ledger/figures.queries.ts';
+import { materialKey } from '../../ledger/figures.ts';
 
 export type Amount = Quantity & { readonly material: string };
-
-export const materialKey = ({ material, unit }: Amount): string => `${material} ${unit}`;
 
 /** Sorted by the material's name. */
 export function sumByMaterial(custody: CustodyTables, some: readonly Amount[]) {
@@ -23,12 +23,6 @@ export function sumByMaterial(custody: CustodyTables, some: readonly Amount[]) {
   return sortByName(Array.from(sums.values(), (sum) => ({ ...sum, name: materialName(custody, sum.material) })));
 }
 
-export const sumByUnit = (some: readonly Quantity[]): Quantity[] =>
-  FIGURE_UNITS.map((unit) => ({
-    unit,
-    amount: some.reduce((sum, one) => (one.unit === unit ? addAmounts(sum, one.amount) : sum), '0'),
-  })).filter(({ amount }) => amount !== '0');
-
 /** For example, `1,562 kg and 6 pieces`. */
 export const describeTotal = (visit: Visit, some: readonly Quantity[]): string =>
   visit.say.list(sumByUnit(some).map((sum) => formatExactQuantity(visit, sum))) || visit.words.custody.brought.noLoads;
@@ -39,8 +33,5 @@ export const describeLoad = (visit: Visit, custody: CustodyTables, load: Amount)
 export const describeWhen = (visit: Visit, period: Period): string =>
   describePeriod(visit, period) ?? visit.words.custody.brought.ever;
 
-export const broughtHref = (
-  visit: Visit,
-  page: '' | '.xlsx' | '/loads' | '/loads.xlsx' | '/statements',
-  { period, ...filter }: LoadFilter,
-): string => buildHref(visit, `/brought${page}`, { ...filter, from: period?.from, to: period?.to });
+export const broughtHref = (visit: Visit, page: string, { period, ...filter }: LoadFilter): string =>
+  buildHref(visit, `/brought${page}`, { ...filter, ...period });

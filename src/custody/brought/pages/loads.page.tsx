@@ -13,12 +13,9 @@ import { broughtHref, describeLoad, describeTotal, describeWhen } from './amount
 import { nameBringer } from './bringers.ts';
 import type { BroughtProps } from './table.page.tsx';
 
-export const LoadList = ({
-  visit,
-  custody,
-  loads,
-  isOfOne,
-}: LedgerProps & { readonly loads: readonly LoadRow[]; readonly isOfOne: boolean }) => (
+type ListProps = LedgerProps & { readonly loads: readonly LoadRow[]; readonly isOfOne: boolean };
+
+export const LoadList = ({ visit, custody, loads, isOfOne }: ListProps) => (
   <List>
     {loads.map((load) => (
       <ListItem
@@ -37,11 +34,9 @@ export const LoadList = ({
   </List>
 );
 
-export function LoadsPage({
-  filter,
-  page,
-  ...props
-}: BroughtProps & { readonly filter: LoadFilter; readonly page: Page<LoadRow> }) {
+type PageProps = BroughtProps & { readonly filter: LoadFilter; readonly page: Page<LoadRow> };
+
+export function LoadsPage({ filter, page, ...props }: PageProps) {
   const { visit, custody, period, sums } = props;
   const { brought: words } = visit.words.custody;
   const { member, source, material } = filter;

@@ -42,12 +42,9 @@ export function* loadStatements(
   return { ...page, rows };
 }
 
-function TotalsAndLoads({
-  visit,
-  custody,
-  loads,
-  isListed,
-}: BroughtProps & { readonly loads: readonly LoadRow[]; readonly isListed: boolean }) {
+type PartProps = BroughtProps & { readonly loads: readonly LoadRow[]; readonly isListed: boolean };
+
+function TotalsAndLoads({ visit, custody, loads, isListed }: PartProps) {
   const { brought: words } = visit.words.custody;
   return loads.length === 0 ? null : (
     <>
@@ -82,11 +79,8 @@ function TotalsAndLoads({
 }
 
 function StatementSheet({ name, handedIn, stillOwned, ...props }: BroughtProps & Statement) {
-  const {
-    visit: { say, community, words },
-    custody,
-    period,
-  } = props;
+  const { visit, custody, period } = props;
+  const { say, community, words } = visit;
   const { statements } = words.custody.brought;
   const roomFor = (loads: readonly LoadRow[]) => loads.length + ROOM.total * sumByMaterial(custody, loads).length;
   const isListed = roomFor(handedIn) + (stillOwned.length > 0 ? ROOM.heading + roomFor(stillOwned) : 0) <= ROOM.page;

@@ -1,4 +1,5 @@
 // Who brought what: members and other sources, by material.
+import type { VNode } from 'preact';
 import type { Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -11,23 +12,17 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LedgerPager, type LedgerProps } from '../../ledger/pages/links.tsx';
 import type { BroughtSum, LoadFilter } from '../brought.queries.ts';
-import {
-  broughtHref,
-  describeTotal,
-  describeWhen,
-  materialKey,
-  sumByMaterial,
-  sumByUnit,
-  type Amount,
-} from './amounts.ts';
+import { broughtHref, describeTotal, describeWhen, sumByMaterial, type Amount } from './amounts.ts';
 import { nameBringer, tellApart } from './bringers.ts';
+import { FiguresTable, type Column } from '#web/kit/figures-table.tsx';
+import { sumByUnit } from '../../ledger/figures.queries.ts';
 
 export interface BroughtProps extends LedgerProps, PickedPeriod {
   readonly sums: readonly BroughtSum[];
 }
 
 interface Line {
-  readonly name: string;
+  readonly name: VNode | string;
   readonly filter: LoadFilter;
   readonly amounts: readonly Amount[];
 }
@@ -35,19 +30,12 @@ interface Line {
 const LINES_PER_PAGE = 100;
 
 export function listLines(visit: Visit, sums: readonly BroughtSum[]) {
-  const lines = Array.from(
-    Map.groupBy(sums, ({ group }) => group),
-    ([id, amounts]) => {
-      const source = amounts[0]?.source ?? null;
-      const filter: LoadFilter = source === null ? { member: id } : { source };
-      return {
-        id,
-        amounts,
-        filter,
-        name: source === null ? nameBringer(visit, id) : source || visit.words.custody.brought.noSource,
-      };
-    },
-  );
+  const lines = [...Map.groupBy(sums, ({ group }) => group)].map(([id, amounts]) => {
+    const source = amounts[0]?.source ?? null;
+    const filter: LoadFilter = source === null ? { member: id } : { source };
+    const name = source === null ? nameBringer(visit, id) : source || visit.words.custody.brought.noSource;
+    return { id, amounts, filter, name };
+  });
   return {
     members: sortByName(tellApart(lines.filter(({ filter }) => filter.member))),
     sources: sortByName(lines.filter(({ filter }) => !filter.member)),
@@ -56,61 +44,28 @@ export function listLines(visit: Visit, sums: readonly BroughtSum[]) {
 
 function BroughtTable({ visit, custody, period, sums }: BroughtProps) {
   const { brought: words } = visit.words.custody;
-  const columns = sumByMaterial(custody, sums);
   const { members, sources } = listLines(visit, sums);
-  const page = paginate(visit, [...members, ...sources], LINES_PER_PAGE);
-  const others = page.rows.filter(({ filter }) => !filter.member);
-  function renderLine({ name, filter, amounts }: Line) {
-    const renderFigure = (sum: Quantity, material?: string) => (
-      <a href={broughtHref(visit, '/loads', { ...filter, material, unit: sum.unit, period })}>
-        {formatExactQuantity(visit, sum)}
-      </a>
-    );
-    const byMaterial = new Map(amounts.map((one) => [materialKey(one), one]));
-    return (
-      <tr>
-        <th scope="row">{name}</th>
-        <td class="n total">{sumByUnit(amounts).map((sum) => renderFigure(sum))}</td>
-        {columns.map((column) => {
-          const sum = byMaterial.get(materialKey(column));
-          return sum ? (
-            <td class="n" data-label={column.name}>
-              {renderFigure(sum, sum.material)}
-            </td>
-          ) : (
-            <td />
-          );
-        })}
-      </tr>
-    );
-  }
+  const heading = sources.length > 0 ? [{ name: <i class="soft">{words.sources}</i>, filter: {}, amounts: [] }] : [];
+  const page = paginate<Line>(visit, [...members, ...heading, ...sources], LINES_PER_PAGE);
+  const total = { name: words.total, filter: {}, amounts: sumByMaterial(custody, sums) };
+  const renderFigure = ({ filter }: Line, sum: Quantity & Partial<Amount>) => (
+    <a href={broughtHref(visit, '/loads', { ...filter, material: sum.material, unit: sum.unit, period })}>
+      {formatExactQuantity(visit, sum)}
+    </a>
+  );
+  const columns: [Column<Line>, ...Column<Line>[]] = [
+    { heading: words.member, of: ({ name }) => name },
+    { heading: words.total, of: (line) => sumByUnit(line.amounts).map((sum) => <b>{renderFigure(line, sum)}</b>) },
+    ...total.amounts.map(({ name, material, unit }) => ({
+      heading: name,
+      of: (line: Line) =>
+        line.amounts.map((sum) => sum.material === material && sum.unit === unit && renderFigure(line, sum)),
+    })),
+  ];
   return (
     <section class="brought">
       <div class="wide" role="group" aria-label={words.title} tabindex={0}>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">{words.member}</th>
-              {[{ name: words.total }, ...columns].map(({ name }) => (
-                <th scope="col" class="n">
-                  {name}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>{page.rows.filter(({ filter }) => filter.member).map(renderLine)}</tbody>
-          {others.length > 0 && (
-            <tbody>
-              <tr>
-                <th scope="rowgroup" colSpan={columns.length + 2}>
-                  {words.sources}
-                </th>
-              </tr>
-              {others.map(renderLine)}
-            </tbody>
-          )}
-          <tbody class="total">{renderLine({ name: words.total, filter: {}, amounts: columns })}</tbody>
-        </table>
+        <FiguresTable<Line> rows={[...page.rows, total]} sum={total} columns={columns} />
       </div>
       <LedgerPager visit={visit} page={page} />
     </section>

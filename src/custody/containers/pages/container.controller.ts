@@ -59,14 +59,10 @@ class FilledMove extends IntersectionType(OmitType(MoveContainer, ['place'] as c
 class FilledOffer extends IntersectionType(OmitType(OfferContainer, ['to'] as const), ChosenRecipient) {}
 
 /** A sold container's delivery note and prices are on the page of its sale. */
-function pathAfterHandover(
-  visit: Visit,
-  { container, offer }: RecordContainerAcceptance,
-  { events }: Acknowledgement,
-): string {
+function pathAfterHandover(visit: Visit, taken: RecordContainerAcceptance, done: Acknowledgement): string {
   // Offering and accepting both end with the event of a lot.
-  const ends = events.at(-1)?.data as OfferEnds;
-  return isSale(visit, ends) ? `/sales/${offer}` : `/containers/${container}`;
+  const ends = done.events.at(-1)?.data as OfferEnds;
+  return isSale(visit, ends) ? `/sales/${taken.offer}` : `/containers/${taken.container}`;
 }
 
 async function requireContainerFromPath(visit: Visit): Promise<ContainerRow> {

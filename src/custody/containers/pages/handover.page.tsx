@@ -2,14 +2,14 @@
 import type { ContainerRow } from '../containers.queries.ts';
 import { hasNoAccount, viewerActsFor, type CustodyTables, type LotRow, type TransferRow } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { Field, PostForm, Radios, Select } from '#web/kit/form.tsx';
+import { PostForm, Radios, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partyRelativeToReader, partyAsObject } from '../../lots/pages/naming.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { describeWhoSeesPlace, placeOptions } from '../../lots/pages/place-options.ts';
 import type { Recipients } from '../../lots/pages/recipients.ts';
-import { RecipientField } from '../../lots/pages/acts.page.tsx';
+import { MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 
 export interface Handover {
@@ -92,12 +92,7 @@ export function OfferContainerForm({ visit, row, lots, recipients }: Handover) {
   ] as const;
   return (
     <Section id="hand-over" title={words.title}>
-      {recipients.areMany && (
-        <form class="seek" action={`/containers/${row.key}#hand-over`}>
-          <Field visit={visit} name="member" label={words.name} value={visit.query['member']} />
-          <button class="btn line">{words.find}</button>
-        </form>
-      )}
+      <MemberSearch visit={visit} recipients={recipients} action={`/containers/${row.key}#hand-over`} />
       <PostForm action={`/containers/${row.key}/offers`} onBehalfOf={onBehalfOf(visit, row.custodian)}>
         <RecipientField visit={visit} recipients={recipients} mayAddFacility={false} />
         {lots.every(({ owner }) => viewerActsFor(visit, owner, 'transfers')) ? (

@@ -4,7 +4,7 @@ import { IsUUID, ValidateIf } from 'class-validator';
 import { RegisterParty } from '#community/parties/party.commands.ts';
 import { RegisterPlace } from '../../movements/place.commands.ts';
 import { materialCustodyView } from '#custody';
-import { Commands, edgeRejections, toValidatedCommand, type Acting } from '#http';
+import { Commands, malformedField, toValidatedCommand, type Acting } from '#http';
 import { defined, derivedId } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { NEW_OPTION } from '#web/kit/form.tsx';
@@ -67,9 +67,7 @@ export const ownerOfNewPlace = (
 /** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
 export function requireName(property: string, name: string | undefined): string {
   if (name?.trim()) return name.trim();
-  throw edgeRejections.MalformedRequest({
-    problems: [{ property, problem: `${property} is missing`, code: 'missing' }],
-  });
+  throw malformedField(property, `${property} is missing`, 'missing');
 }
 
 export const findPartyNamed = (visit: Visit, kind: 'external' | 'facility', name: string): Named | undefined =>

@@ -1,11 +1,12 @@
 // What sales add to the dashboard and the books. Only members see either.
-import { compare, defined, dimensionOf, isPositive, maySee, type Period, type Quantity } from '#kernel';
+import { compare, dimensionOf, isPositive, maySee, type Period, type Quantity } from '#kernel';
 import { runInSteps } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { readSoldLines, type SaleLine } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { sumByUnit, sumValues } from '../totals.ts';
 import { formatMoney } from './wording.ts';
+import { buildHref } from '../../ledger/pages/links.tsx';
 
 /** The period's lines that have a price or a buyer's weight. */
 export async function loadPricedOrWeighed(visit: Visit, period: Period, material?: string): Promise<SaleLine[]> {
@@ -35,10 +36,9 @@ interface Props extends Period {
 /** Nothing unless there are prices. */
 export function SalesLine({ visit, lines, from, to, material }: Props) {
   const total = sumValues(lines);
-  const query = new URLSearchParams({ from, to, ...defined({ material: material ?? undefined }) });
   return total.length === 0 ? null : (
     <p class="fetched">
-      <a href={visit.to(`/sales?${query.toString()}`)}>
+      <a href={buildHref(visit, '/sales', { from, to, material: material ?? undefined })}>
         {visit.words.custody.trade.report.onDashboard({ total: formatMoney(visit, ...total) })}
       </a>
     </p>

@@ -20,14 +20,10 @@ interface LineProps {
 
 const NUMBER = { inputMode: 'decimal', autocomplete: 'off', enterKeyHint: 'next' } as const;
 
+type FieldsProps = LineProps & { readonly label: string; readonly children?: ComponentChildren };
+
 /** A line's fields. The script reads the attributes, to show its value while it is typed. */
-export const LineFields = ({
-  visit,
-  lot,
-  quantity,
-  label,
-  children,
-}: LineProps & { readonly label: string; readonly children?: ComponentChildren }) => (
+export const LineFields = ({ visit, lot, quantity, label, children }: FieldsProps) => (
   <div class="line-fields" data-lot={lot} data-amount={quantity.amount}>
     <Field
       visit={visit}
@@ -41,20 +37,16 @@ export const LineFields = ({
   </div>
 );
 
-/** A line that can be ticked. Its fields show only then. */
-export const LineChoice = ({
-  lot,
-  isChosen,
-  title,
-  detail,
-  children,
-}: {
+interface ChoiceProps {
   readonly lot: string;
   readonly isChosen: boolean;
   readonly title: string;
   readonly detail: string;
   readonly children: ComponentChildren;
-}) => (
+}
+
+/** A line that can be ticked. Its fields show only then. */
+export const LineChoice = ({ lot, isChosen, title, detail, children }: ChoiceProps) => (
   <div class="sale-line" role="group" aria-label={title}>
     <input type="checkbox" id={`line-${lot}`} name={fieldOf(lot, 'chosen')} checked={isChosen} />
     <label for={`line-${lot}`}>

@@ -1,7 +1,7 @@
 // Reads the lines of the forms for selling, accepting and correcting. A line's fields are named `lines.<lot>.<field>`.
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsObject, IsString, IsUUID } from 'class-validator';
-import { edgeRejections } from '#http';
+import { malformedField } from '#http';
 import { defined, type Quantity, type Unit } from '#kernel';
 import { Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
@@ -54,8 +54,7 @@ export const listChosenLots = (visit: Visit): string[] =>
     (name) => /^lines\.([\w-]+)\.chosen$/.exec(name)?.[1] ?? [],
   );
 
-const malformed = (property: string, code: string) =>
-  edgeRejections.MalformedRequest({ problems: [{ property, problem: `${property} is not valid`, code }] });
+const malformed = (property: string, code: string) => malformedField(property, `${property} is not valid`, code);
 
 const typedOnLine = (visit: Visit, lot: string, field: LineField): string | undefined =>
   typedIn(visit, fieldOf(lot, field))?.trim() || undefined;

@@ -1,11 +1,11 @@
 // A sale's lines and total, as its page and its delivery note both show them.
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import type { Column } from '#web/kit/figures-table.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Money } from '../money.ts';
 import { isGift, sumMoney, valueAt } from '../price.ts';
 import type { SaleLine } from '../sales.queries.ts';
 import { sumByUnit } from '../totals.ts';
-import type { Column } from './table.tsx';
 import { formatAmounts, formatMoney, formatPrice } from './wording.ts';
 
 export const isOnOffer = ({ state }: SaleLine): boolean => state === 'offered';

@@ -1,11 +1,11 @@
 // The delivery note: one sheet for the driver, with or without prices.
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { FiguresTable } from './table.tsx';
 import { formatSaleName, materialNameOf } from './wording.ts';
 
 export function DeliveryNotePage({ visit, custody, sale, to, lines: all }: SaleProps) {

@@ -2,6 +2,7 @@
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Badge } from '#web/kit/list.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -13,7 +14,6 @@ import { Answers } from './answers.tsx';
 import { LinesRefusal } from './line-fields.tsx';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { FiguresTable } from './table.tsx';
 import { LaterChanges, WaitingWeights, WeightsForm } from './weights.tsx';
 import { dealOf, formatAmounts, formatMoney, formatSaleName, materialNameOf } from './wording.ts';
 import { hasNoAccount } from '#custody';

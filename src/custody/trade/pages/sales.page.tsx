@@ -1,8 +1,8 @@
 // The Sales tab: what a period's material fetched, by material and by buyer, and the sales that add up to it.
 import type { CustodyTables } from '#custody';
-import { defined } from '#kernel';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
@@ -17,8 +17,8 @@ import { basesFor, sumMoney } from '../price.ts';
 import type { SaleLine, SalesFilter } from '../sales.queries.ts';
 import { sumSales, sumValues, type MaterialTotal } from '../totals.ts';
 import { describeGoods } from './offers.ts';
-import { FiguresTable } from './table.tsx';
 import { dealOf, formatAmounts, formatMoney, formatPrice, materialNameOf } from './wording.ts';
+import { buildHref } from '../../ledger/pages/links.tsx';
 
 const SALES_PER_PAGE = 10;
 
@@ -30,13 +30,11 @@ interface Props {
 }
 
 const pathOf = (visit: Visit, { period: { from, to }, material, buyer }: SalesFilter, path = '/sales'): string =>
-  visit.to(`${path}?${new URLSearchParams({ from, to, ...defined({ material, buyer }) }).toString()}`);
+  buildHref(visit, path, { from, to, material, buyer });
 
-function Totals({
-  visit,
-  filter,
-  rows,
-}: Pick<Props, 'visit' | 'filter'> & { readonly rows: readonly MaterialTotal[] }) {
+type TotalsProps = Pick<Props, 'visit' | 'filter'> & { readonly rows: readonly MaterialTotal[] };
+
+function Totals({ visit, filter, rows }: TotalsProps) {
   const { columns } = visit.words.custody.trade;
   const amountOf = (part: 'amount' | 'given' | 'withoutPrice' | 'returned') => ({
     heading: columns[part],
@@ -62,12 +60,7 @@ function Totals({
   );
 }
 
-function Buyer({
-  visit,
-  filter,
-  buyer,
-  rows,
-}: Props & { readonly buyer: string; readonly rows: readonly MaterialTotal[] }) {
+function Buyer({ visit, filter, buyer, rows }: TotalsProps & { readonly buyer: string }) {
   return (
     <>
       <h3 class="buyer">

@@ -2,19 +2,17 @@
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { describeRoute } from '../openapi/metadata.ts';
-import { edgeRejections } from '../problems/rejections.ts';
+import { malformedField } from '../problems/rejections.ts';
 import { createValidationPipe } from '../requests/validation.ts';
 
 const bodyAndPathParameter = createParamDecorator((_: unknown, context: ExecutionContext): object => {
   const { body, params } = context.switchToHttp().getRequest<FastifyRequest>();
   if (body !== undefined && (typeof body !== 'object' || body === null || Array.isArray(body))) {
-    throw edgeRejections.MalformedRequest({ problems: [{ property: '', problem: 'the body must be a JSON object' }] });
+    throw malformedField('', 'the body must be a JSON object');
   }
   for (const name in params) {
     if (body && Object.hasOwn(body, name)) {
-      throw edgeRejections.MalformedRequest({
-        problems: [{ property: name, problem: `${name} is already in the path, so leave it out of the body` }],
-      });
+      throw malformedField(name, `${name} is already in the path, so leave it out of the body`);
     }
   }
   return { ...body, ...params };

@@ -5,7 +5,7 @@ import type { FastifyReply } from 'fastify';
 import { maySee, type Rejection, type Viewer } from '#kernel';
 import type { Rehearsal } from '#runtime';
 import { Doc, Optional } from '#validation';
-import { edgeRejections } from '../problems/rejections.ts';
+import { malformedField } from '../problems/rejections.ts';
 import { POSITION_HEADER } from '../responses/responses.ts';
 
 export const DRY_RUN_HEADER = 'biolithic-dry-run';
@@ -20,10 +20,7 @@ const HEADER_VALUES: Readonly<Record<string, boolean>> = { '?1': true, true: tru
 export function isDryRun(header: string | readonly string[] | undefined): boolean {
   if (header === undefined) return false;
   const said = typeof header === 'string' ? HEADER_VALUES[header.toLowerCase()] : undefined;
-  if (said === undefined)
-    throw edgeRejections.MalformedRequest({
-      problems: [{ property: 'Biolithic-Dry-Run', problem: 'Biolithic-Dry-Run must be true or false' }],
-    });
+  if (said === undefined) throw malformedField('Biolithic-Dry-Run', 'Biolithic-Dry-Run must be true or false');
   return said;
 }
 

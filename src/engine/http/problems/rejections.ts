@@ -155,3 +155,7 @@ export const edgeRejections = defineRejections({
     'Try again in a moment. If it keeps happening, tell whoever runs the service.',
   ],
 });
+
+/** Refuses one field. A form that is shown again marks it, and finds its own wording by `code`. */
+export const malformedField = (property: string, problem: string, code?: string) =>
+  edgeRejections.MalformedRequest({ problems: [{ property, problem, ...(code && { code }) }] });

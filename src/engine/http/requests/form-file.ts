@@ -14,7 +14,7 @@ import { from, switchMap, type Observable } from 'rxjs';
 import { callerOf } from '../auth/caller.ts';
 import { fileIn, type FileContent } from './file-content.ts';
 import { applyFormToRequest } from './form-body.ts';
-import { edgeRejections } from '../problems/rejections.ts';
+import { edgeRejections, malformedField } from '../problems/rejections.ts';
 import { isByAnother, rejectAuthor } from '../auth/shared-phone.ts';
 
 const SENT = Symbol('sent');
@@ -32,9 +32,7 @@ function createMultipartParser({ headers }: FastifyRequest, fieldSize: number): 
   try {
     return new Busboy({ headers: headers as BusboyHeaders, limits: { ...LIMITS, fieldSize } });
   } catch {
-    throw edgeRejections.MalformedRequest({
-      problems: [{ property: 'content-type', problem: 'multipart/form-data needs a valid boundary' }],
-    });
+    throw malformedField('content-type', 'multipart/form-data needs a valid boundary');
   }
 }
 

@@ -7,7 +7,7 @@ import { boundsOfDay, INSTANT, msOf } from '#kernel';
 import type { ReadAt } from '#runtime';
 import { isForbiddenName } from './body.ts';
 import { describeRoute, routeMetadata } from '../openapi/metadata.ts';
-import { edgeRejections } from '../problems/rejections.ts';
+import { edgeRejections, malformedField } from '../problems/rejections.ts';
 import { createValidationPipe } from './validation.ts';
 import { Doc, Optional } from '#validation';
 
@@ -77,8 +77,7 @@ function parseAsOfTime(asOf: string, timeline: Timeline): number {
   return day ? Math.min(day.end - 1, timeline.now()) : start;
 }
 
-const unknownPropertyError = (name: string): Error =>
-  edgeRejections.MalformedRequest({ problems: [{ property: name, problem: `property ${name} should not exist` }] });
+const unknownPropertyError = (name: string): Error => malformedField(name, `property ${name} should not exist`);
 
 /** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
 export function parseReading(request: FastifyRequest): Reading {

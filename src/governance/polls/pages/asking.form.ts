@@ -1,6 +1,6 @@
 // The fields of the form that opens a poll, and their conversion to its command.
 import { IsObject } from 'class-validator';
-import { edgeRejections, toValidatedCommand } from '#http';
+import { malformedField, toValidatedCommand } from '#http';
 import { instantOf } from '#kernel';
 import { IsText, Optional, IsLines, nonEmptyLinesOf } from '#validation';
 import { parseLocalTime } from '#web/formats.ts';
@@ -22,7 +22,7 @@ export class FilledPoll {
 }
 
 function rejectField(property: string, code: string): never {
-  throw edgeRejections.MalformedRequest({ problems: [{ property, code, problem: `${property} is not valid` }] });
+  throw malformedField(property, `${property} is not valid`, code);
 }
 
 /** @throws Rejection MalformedRequest */

@@ -11,12 +11,9 @@ const FIRST_MEMBERS = 30;
 /** These fill the top row. The rest are sorted by name, because an order that shifts with each load cannot be learnt. */
 const LATEST_MEMBERS = 2;
 
-export function MemberPicker({
-  yard,
-  say,
-  form,
-  canSearch,
-}: Screen & { readonly form: Form; readonly canSearch: boolean }) {
+type Props = Screen & { readonly form: Form; readonly canSearch: boolean };
+
+export function MemberPicker({ yard, say, form, canSearch }: Props) {
   const { members: words } = say.words;
   const chosen = form.fields['broughtBy'] ?? '';
   const [sought, setSought] = useState('');

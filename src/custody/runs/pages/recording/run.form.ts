@@ -7,7 +7,7 @@ import { CorrectRun, RecordRun, RunMistake } from '../../recording/run.commands.
 import { MAX_LINES } from '../../balance.commands.ts';
 import { MAX_LOTS } from '#custody/movements/movement.ts';
 import { NamedRecipe, OnFacility } from '../../facilities/facility.commands.ts';
-import { edgeRejections } from '#http';
+import { malformedField } from '#http';
 import { defined, UNITS, type Unit } from '#kernel';
 import { materialCodeOf, type Named } from '#custody/intake/pages/screens';
 import { IsText, Optional } from '#validation';
@@ -88,9 +88,7 @@ export class FilledRecipe extends NamedRecipe {
 }
 
 function throwMissingField(property: string): never {
-  throw edgeRejections.MalformedRequest({
-    problems: [{ property, problem: `${property} is missing`, code: 'missing' }],
-  });
+  throw malformedField(property, `${property} is missing`, 'missing');
 }
 
 /** A typed amount takes precedence over the "all of it" checkbox. */

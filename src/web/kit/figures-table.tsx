@@ -8,14 +8,16 @@ export interface Column<R> {
 
 interface Props<R> {
   readonly rows: readonly R[];
-  /** The first names the row. Those that are false, or empty in every row, are left out. */
-  readonly columns: readonly [Column<R>, ...(Column<R> | false)[]];
+  /** The row that adds up the others. */
+  readonly sum?: R;
+  /** The first names the row. Those that are empty in every row are left out. */
+  readonly columns: readonly [Column<R>, ...Column<R>[]];
 }
 
-export function FiguresTable<R>({ rows, columns: [first, ...rest] }: Props<R>) {
-  const columns = rest.flatMap((column) => (column && rows.some((row) => column.of(row)) ? column : []));
+export function FiguresTable<R>({ rows, sum, columns: [first, ...rest] }: Props<R>) {
+  const columns = rest.filter(({ of }) => rows.some(of));
   return (
-    <table class="sale-table">
+    <table class="figures-table">
       <thead>
         <tr>
           <th>{first.heading}</th>
@@ -26,7 +28,7 @@ export function FiguresTable<R>({ rows, columns: [first, ...rest] }: Props<R>) {
       </thead>
       <tbody>
         {rows.map((row) => (
-          <tr>
+          <tr class={row === sum ? 'sum' : undefined}>
             <th scope="row">{first.of(row)}</th>
             {columns.map(({ heading, of }) => (
               <td class="n" data-label={heading}>
