@@ -239,7 +239,7 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
     await oren.locator(`main a[href="${sale}"]`).first().click();
     await inspect(oren, 'trade-weights-waiting');
     await submit(oren, 'Confirm');
-    await sees(oren, 'Difference at the buyer’s scale: 50.5 kg');
+    await sees(oren, 'Difference at the buyer’s scale: 50.5 kg less');
     await inspect(oren, 'trade-sale');
   });
 
@@ -258,7 +258,7 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
       'PET 280 kg 271.5 kg R$2.35 per kg R$638.03',
       'Total R$1,135.20 and 42 kg without a price',
     ]);
-    // Eleven more lines, each with a name that takes two rows.
+    // Eleven more lines, each with a long name.
     await page.evaluate(`for (let n = 0; n < 11; n++) {
       const row = document.querySelector('tbody tr').cloneNode(true);
       row.cells[0].textContent = 'Mixed paper and cardboard from households, baled and dry';

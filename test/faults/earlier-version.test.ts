@@ -166,7 +166,9 @@ test('an early close, a show of hands, sales without accounts and corrected name
   const { log, clock } = running.stores;
   const founded = log.readAll(0).find(({ type }) => type === 'community.founded.v2');
   const { firstFounder } = founded!.data as { firstFounder: string };
-  const token = (await running.issuer?.mint(firstFounder, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
+  const tokenOf = async (person: string) =>
+    (await running.issuer?.mint(person, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
+  const token = await tokenOf(firstFounder);
   const read = async (path: string) =>
     (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
   const rows = async (path: string) => (await read(path))['rows'] as Record<string, unknown>[];
@@ -255,9 +257,11 @@ async function openedAsFounder(sample: string, later?: Duration) {
   const read = async (path: string) =>
     (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
   const rows = async (path: string) => (await read(path))['rows'] as { key: string; title?: string }[];
-  const addParty = (name: string) => done(url, 'POST', '/parties', { token, body: { kind: 'external', name } });
+  const post = async (path: string, body: object, by = firstFounder) =>
+    done(url, 'POST', path, { token: await tokenOf(by), body });
+  const addParty = (name: string) => post('/parties', { kind: 'external', name });
   const text = async (path: string) => (await new Person(url, { token: token! }).reads(path, log.head().position)).text;
-  return { read, rows, text, addParty, log };
+  return { read, rows, text, post, addParty, log };
 }
 
 test('attachments, a loan, corrected texts and a changed charter read as before', async () => {
@@ -408,4 +412,19 @@ test('a shared phone keeps its PINs, its wait and its alarm', async () => {
   expect(await phone.reader()).toBe(oren);
   const [incident] = await rows('/incidents');
   expect(await read(`/incidents/${incident!.key}`)).toMatchObject({ alarms: [{ lockedPhoneOf: zara }] });
+});
+
+test('prices, the buyer’s weights and who brought a load read as before', async () => {
+  const { rows, read } = await openedAsFounder('prices.json.br');
+  expect(await rows('/brought/loads')).toMatchObject([{ amount: '280', names: { member: 'Lee' } }]);
+  expect(await read('/sales/totals')).toMatchObject({ total: [{ amount: '638.03', currency: 'BRL' }] });
+});
+
+test('a sale from before there were prices is listed, and can be given one', async () => {
+  const { read, post } = await openedAsFounder('meetings-and-sales.json.br');
+  const { sale, lot } = ((await read('/sales'))['rows'] as { sale: string; lot: string }[])[0]!;
+  const lines = [{ lot, price: { amount: '12', currency: 'EUR', per: 'line' } }];
+  const members = (await read('/members'))['rows'] as { key: string; roles: string[] }[];
+  await post(`/sales/${sale}/corrections`, { lines }, members.find(({ roles }) => roles.includes('keeper'))!.key);
+  expect(await read(`/sales/${sale}`)).toMatchObject({ waiting: { lines } });
 });

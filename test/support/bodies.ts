@@ -44,6 +44,7 @@ const SAMPLES = [
 const BY_NAME: Readonly<Record<string, string>> = {
   timeZone: 'Europe/Lisbon',
   language: 'pt-BR',
+  currency: 'BRL',
   views: 'material-custody',
   endpoint: 'https://push.invalid/device',
   p256dh: createECDH('prime256v1').generateKeys('base64url'),

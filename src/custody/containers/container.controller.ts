@@ -164,8 +164,8 @@ export class ContainerController {
   @Post(':container/offers/:offer/collection')
   @ForLinkedPersons()
   @Describes(
-    'Record that the recipient took a container',
-    'For keepers, where the recipient is an outside party without a representative for transfers.',
+    'Record that the recipient took all that is in a container',
+    'For keepers, if the recipient has no representative for transfers. The empty container stays with its holder.',
   )
   @Rejects(...ANSWER_REJECTIONS, 'OnlyKeepersRecord', 'AnswersForItself', 'ContainerOfferBroken', 'LotMustTravelAlone')
   @Rejects('CannotHold', 'CustodyHasMoved', 'DeniedByProtocol', 'DeniedByBarrier', 'LotOnHold')

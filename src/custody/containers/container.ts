@@ -50,6 +50,7 @@ export interface KnownContainer extends Omit<Placed, 'place'> {
 export type Container = KnownContainer | null;
 
 function afterPacking(state: KnownContainer, { lot, container, custodian }: LotPacked['data']): KnownContainer {
+  if (container === null && !state.lots.includes(lot)) return state;
   const others = state.lots.filter((id) => id !== lot);
   return { ...state, custodian, lots: container === null ? others : [...others, lot] };
 }
@@ -64,6 +65,8 @@ export const containerFold: Fold<ContainerEvent | AnyLotEvent, Container> = {
     if (type === 'ContainerOffered') return { ...state, offer: data };
     if (type === 'ContainerAccepted')
       return { ...state, custodian: data.to, place: data.unplaced ? null : state.place };
+    // The lot has gone without its container, so unpacking it says nothing about who holds that.
+    if (type === 'OfferAccepted' && data.entered) return { ...state, lots: state.lots.filter((id) => id !== data.lot) };
     return type === 'LotPacked' ? afterPacking(state, data) : state;
   },
 };

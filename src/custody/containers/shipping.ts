@@ -63,34 +63,49 @@ const decideOfferEnd =
     );
   };
 
-const decideReceipt =
-  (decide: (one: ContainerAnswerContext['offered'][number]) => Decision<AnyLotEvent>) =>
-  ({ container, offer: id }: AcceptContainer, state: Container, act: ContainerAnswerContext) => {
-    const offer = requireOpenOffer(id, state, act);
-    const all = decideAllOrNone(act.offered, (one) => {
-      const decision = decide(one);
-      return decision.accepted && decision.first ? refuse(custodyRejections.LotMustTravelAlone()) : decision;
-    });
-    if (!all.accepted) return all;
-    if (act.lapsed[0]) return refuse(rejections.ContainerOfferBroken({ lot: act.lapsed[0].lot }));
-    const { place, recipient } = act.offered[0]?.context ?? {};
-    const data = !place && recipient && isOutside(recipient) ? { ...offer, unplaced: true as const } : offer;
-    const moved: ShippingEvent[] = place
-      ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...placeFieldsOf(place) } }]
-      : [];
-    return accept<ShippingEvent>({ type: 'ContainerAccepted', data }, ...moved, ...all.events);
-  };
+function decideReceipts(
+  { offered, lapsed }: ContainerAnswerContext,
+  decide: (one: ContainerAnswerContext['offered'][number]) => Decision<AnyLotEvent>,
+): Decision<AnyLotEvent> {
+  const all = decideAllOrNone(offered, (one) => {
+    const decision = decide(one);
+    return decision.accepted && decision.first ? refuse(custodyRejections.LotMustTravelAlone()) : decision;
+  });
+  return all.accepted && lapsed[0] ? refuse(rejections.ContainerOfferBroken({ lot: lapsed[0].lot })) : all;
+}
+
+function withUnpacking(event: AnyLotEvent): AnyLotEvent[] {
+  if (event.type !== 'OfferAccepted') return [event];
+  const { lot, material, owner, to, passes } = event.data;
+  const data = { lot, material, owner: passes === 'custody' ? owner : to, custodian: to, container: null };
+  return [event, { type: 'LotPacked', data }];
+}
 
 export const containerAnswerDecider = decider<ShippingEvent, Container>()({
   ...containerFold,
   decide: {
-    AcceptContainer: decideReceipt(({ lot, transfer, context }) => decideAcceptance(lot, { transfer }, context)),
-    RecordContainerAcceptance: decideReceipt(({ lot, transfer, context }) =>
-      recordAcceptanceDecider.decide.RecordAcceptance({ lot: lot.lot, transfer }, asUnpacked(lot), {
-        ...context,
-        keeper: undefined,
-      }),
-    ),
+    AcceptContainer({ container, offer: id }: AcceptContainer, state, act: ContainerAnswerContext) {
+      const offer = requireOpenOffer(id, state, act);
+      const all = decideReceipts(act, ({ lot, transfer, context }) => decideAcceptance(lot, { transfer }, context));
+      if (!all.accepted) return all;
+      const { place, recipient } = act.offered[0]?.context ?? {};
+      const data = !place && recipient && isOutside(recipient) ? { ...offer, unplaced: true as const } : offer;
+      const moved: ShippingEvent[] = place
+        ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...placeFieldsOf(place) } }]
+        : [];
+      return accept<ShippingEvent>({ type: 'ContainerAccepted', data }, ...moved, ...all.events);
+    },
+
+    /** Only the lots change hands, because nobody could unpack or return a container for a party without an account. */
+    RecordContainerAcceptance({ offer }: AcceptContainer, state, act: ContainerAnswerContext) {
+      requireOpenOffer(offer, state, act);
+      const { decide } = recordAcceptanceDecider;
+      const all = decideReceipts(act, ({ lot, transfer, context }) =>
+        decide.RecordAcceptance({ lot: lot.lot, transfer }, asUnpacked(lot), { ...context, keeper: undefined }),
+      );
+      return all.accepted ? accept(...all.events.flatMap(withUnpacking)) : all;
+    },
+
     DeclineContainer: decideOfferEnd('DeclineOffer'),
     WithdrawContainer: decideOfferEnd('WithdrawOffer'),
   },

@@ -38,7 +38,7 @@ export const containers = {
   move: { title: 'Move it', to: 'To which place?', act: 'Move' },
   custody: 'Custody only',
   ownership: 'Custody and ownership',
-  atOnce: 'A recipient without an account gets it at once. You can then add prices on the page of the sale.',
+  atOnce: 'A recipient without an account gets the lots at once, and the container is empty again. Prices come next.',
   offer: 'Offer the container',
   accept: 'Accept everything',
   stays: 'Where it is now',

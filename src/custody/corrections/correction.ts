@@ -52,6 +52,7 @@ import { correctionRejections as rejections } from './rejections.ts';
 export interface TrailContext extends IntakeContext {
   readonly trail: Trail;
   readonly lot: HeldLot;
+  readonly share?: IntakeContext['reckoning']['allotted'];
 }
 
 export interface CorrectionContext extends TrailContext {
@@ -90,22 +91,16 @@ function whyConfirmationIsNeeded(
 
 /**
  * Checks an increase against the protocols. If the holder took the lot under a quota or ration, the increase must fit
- * it. Otherwise it is checked like an intake.
+ * it. Otherwise it is checked like an intake. A higher arrival must also fit the share that it counted against.
  */
 function checkIncrease(quantity: Quantity, context: TrailContext): Violations | undefined {
-  const {
-    lot,
-    trail,
-    charter,
-    now,
-    custodian: holder,
-    owner,
-    reckoning: { takings, rationed },
-  } = context;
+  const { lot, trail, charter, now, custodian: holder, owner, share } = context;
+  const { takings, rationed } = context.reckoning;
   const isUnderQuota =
     affectedHandoversByAccount(trail).some(({ party }) => party === holder.id) &&
     (owner.id === holder.id || !isOutside(owner));
-  if (!isUnderQuota) return findIntakeViolations(lot, context);
+  const asIntake = isUnderQuota ? undefined : findIntakeViolations(lot, context);
+  if (asIntake || !(isUnderQuota || share)) return asIntake;
   // The corrected arrival is within what was offered, so skip the quota check. Otherwise a receiver could understate a
   // load, use up the rest of the quota, and make the correction impossible.
   if (isWithinOffer(trail, lot, quantity)) return undefined;
@@ -119,6 +114,7 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
     gets,
     takings,
     rationed,
+    allotted: share,
     remedies: [],
   } as const;
   return checkTransferLimits(charter, now, isOutside(holder) ? { ...check, leaves: {} } : check);

@@ -13,6 +13,7 @@ import { affectedHandoversByAccount } from './correction-effects.ts';
 import type { CorrectionContext, TrailContext } from './correction.ts';
 import { entryPartyOf, findArrivalDetails, loadTrail } from './history.ts';
 import { correctionRejections } from './rejections.ts';
+import { loadAccountSummary } from '../limits/account.ts';
 
 type EntryToCorrect = { readonly lot: string; readonly entry?: number | undefined; readonly proposedBy?: string };
 
@@ -27,11 +28,21 @@ export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): 
   return { ...act, ...loadIntakeContext(lot, load, { ...act, actor: proposedBy }), trail, lot };
 }
 
+/** The share that an arrival counted against, if the entry is such an arrival. */
+function loadShareOfArrival({ trail, charter, custodian, lot: { material }, now }: TrailContext, load: Load) {
+  const arrival = findArrivalDetails(trail)?.transfer;
+  const allotTo = affectedHandoversByAccount(trail).find(({ party }) =>
+    load(accountFold, accountStream(party)).takings.some(({ transfer, owned }) => owned && transfer === arrival),
+  )?.party;
+  return allotTo ? loadAccountSummary(custodian, { charter, material, now, allotTo }, load).allotted : undefined;
+}
+
 export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: Act): CorrectionContext {
   const context = loadTrailContext(target, load, act);
   const heldBy = loadHolder(entryPartyOf(context.trail), context.charter, load);
   const isOthersWord = heldBy.kind === 'member' && heldBy.id !== (target.proposedBy ?? act.actor);
   const arrival = isOthersWord ? findArrivalDetails(context.trail) : undefined;
   const shortfallEnd = arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
-  return { ...context, heldBy, shortfallEnd, seconds: loadEligibleConfirmers(target.proposedBy ?? act.actor, load) };
+  const seconds = loadEligibleConfirmers(target.proposedBy ?? act.actor, load);
+  return { ...context, heldBy, shortfallEnd, seconds, share: loadShareOfArrival(context, load) };
 }

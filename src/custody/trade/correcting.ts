@@ -1,7 +1,7 @@
 // Decides on the buyer's weights and on later prices. A keeper enters them for a whole sale, and one second person
 // confirms them all.
 import { holdsRole, isOnlyEligibleConfirmer } from '#community';
-import { accept, compare, decider, defined, quantity, refuse, type Act, type Event } from '#kernel';
+import { accept, add, compare, decider, defined, quantity, refuse, subtract, type Act, type Event } from '#kernel';
 import { buildCorrectionTerms, carryOutCorrection, currentEntryAmount } from '../corrections/correction.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
@@ -22,6 +22,9 @@ type Terms = Omit<SaleCorrection, 'lines'>;
 function keepDifferences({ line, change, context }: Line, { prices }: Sale): Line[] {
   const was = currentEntryAmount(context.trail);
   const arrived = change.arrived && quantity(change.arrived.amount, change.arrived.unit);
+  const { weighed, change: difference } = context.trail.entry;
+  const sent = weighed ? subtract(weighed.arrived, difference) : was;
+  if (arrived && compare(arrived, was) > 0 && compare(arrived, add(sent, sent)) > 0) throw rejections.FarMoreThanSent();
   const price = change.price && requireValidPrice(change.price, was.unit);
   const weight = arrived && compare(arrived, was) !== 0 && { arrived, was };
   const priced = price !== undefined && !isSamePrice(price, prices[line.lot]) && { price };

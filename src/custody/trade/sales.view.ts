@@ -35,6 +35,7 @@ const tables = {
       to: 'text',
       kind: oneOf<(typeof SALE_KINDS)[number]>(),
       state: oneOf<TransferState>(),
+      sentOn: 'text',
       day: 'text',
       unit: oneOf<Unit>(),
       sent: 'text',
@@ -79,8 +80,10 @@ const tables = {
   party: temporal({ isOurs: 'boolean' }),
   /** Each lot's amount, and the line by which its owner bought it. */
   lot: temporal({ amount: 'text', unit: oneOf<Unit>(), boughtBy: 'text?' }),
-  /** Corrections name an acceptance or a weighing by its log position. This finds the line that it sold or returned. */
-  entry: temporal({ transfer: 'text', isReturn: 'boolean' }),
+  /** Corrections name an acceptance or a weighing by its log position. This finds the line that it sold. */
+  entry: temporal({ transfer: 'text' }),
+  /** Likewise, the line that it returned. */
+  returning: temporal({ transfer: 'text' }),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -111,7 +114,7 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   const amounts = { unit, sent, arrived: null, refused: '0', returned: '0' };
   const open = { state: 'offered', price: null, isPrivate: false, month: null, isPricedOrWeighed: false } as const;
   const day = dayOfEvent(event, rows);
-  rows.line.open(transfer, { sale, lot, material, from, owner, to, kind, day, ...amounts, ...open });
+  rows.line.open(transfer, { sale, lot, material, from, owner, to, kind, sentOn: day, day, ...amounts, ...open });
 }
 
 /** A lot that its buyer hands back to us is a return. Once it has gone to anybody else, it cannot become one. */
@@ -121,7 +124,7 @@ function passOwnership({ data, position }: Of<'OfferAccepted' | 'OwnershipGivenU
   rows.lot.change(data.lot, { boughtBy: null });
   if (!isOurs(rows, to)) return;
   addToLine(rows, boughtBy, 'returned', held);
-  rows.entry.open(String(position), { transfer: boughtBy, isReturn: true });
+  rows.returning.open(String(position), { transfer: boughtBy });
 }
 
 function projectAcceptance(event: Of<'OfferAccepted'>, rows: Rows): void {
@@ -134,7 +137,7 @@ function projectAcceptance(event: Of<'OfferAccepted'>, rows: Rows): void {
   const month = line.kind === 'other' ? null : day.slice(0, 7);
   const arrived = convert(arrival?.arrived ?? rows.lot.require(lot), line.unit).amount;
   rows.line.change(transfer, { state: 'accepted', day, month, arrived, refused: arrival?.refused?.amount ?? '0' });
-  rows.entry.put(String(event.position), { transfer, isReturn: false });
+  rows.entry.open(String(event.position), { transfer });
   if (month === null) return;
   rows.lot.change(lot, { boughtBy: transfer });
   if (!rows.month.current(month)) rows.month.open(month, {});
@@ -154,19 +157,17 @@ function projectBooking({ data, position }: Of<'QuantityBooked'>, rows: Rows): v
   if (weighed !== undefined && rows.line.current(weighed)) {
     rows.line.change(weighed, { isPricedOrWeighed: true });
     if (reweighed) addToLine(rows, weighed, 'arrived', change);
-    else rows.entry.open(String(position), { transfer: weighed, isReturn: false });
+    else rows.entry.open(String(position), { transfer: weighed });
   }
   const corrected = corrects === undefined ? undefined : rows.entry.current(String(corrects));
   const weight = rows.entry.current(String(corrects ?? position));
-  if (weight?.isReturn === false && cause === 'lost') addShortfall(rows, weight.transfer, change);
-  if (corrected?.isReturn && reweighed) addToLine(rows, corrected.transfer, 'returned', change);
+  if (weight && cause === 'lost') addShortfall(rows, weight.transfer, change);
   // An earlier entry of the lot was wrong. If the buyer has weighed it since, that only changes what was sent.
-  if (corrected?.isReturn === false && !reweighed) addToLine(rows, corrected.transfer, 'sent', negated(change));
-  for (const { transfer, isReturn } of passedOn.flatMap((one) => rows.entry.current(String(one)) ?? [])) {
-    // A sale's own weight also passes on to its return.
-    const columns = isReturn ? (['returned'] as const) : transfer === weighed ? [] : (['sent', 'arrived'] as const);
-    for (const column of columns) addToLine(rows, transfer, column, change);
-  }
+  if (corrected && !reweighed) addToLine(rows, corrected.transfer, 'sent', negated(change));
+  for (const { transfer } of passedOn.flatMap((one) => rows.entry.current(String(one)) ?? []))
+    if (transfer !== weighed) for (const part of ['sent', 'arrived'] as const) addToLine(rows, transfer, part, change);
+  const returns = [...passedOn, ...(reweighed ? [corrects] : [])].map((one) => rows.returning.current(String(one)));
+  for (const one of returns) if (one) addToLine(rows, one.transfer, 'returned', change);
 }
 
 const endAs =
@@ -192,7 +193,7 @@ const emptyChange = ({ actor, time }: Recorded, transfer: string, proposedBy: st
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 1,
+  version: 2,
   tables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -220,10 +221,11 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     OwnershipGivenUp: (event, rows) => passOwnership(event, event.data.community, rows),
     PriceSet(event, rows) {
       const { transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
-      const { price: formerPrice, unit, day } = rows.line.require(transfer);
+      const { price: formerPrice, unit, day, kind } = rows.line.require(transfer);
       rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });
       if (proposedBy) rows.change.add({ ...emptyChange(event, transfer, proposedBy), formerPrice, price });
-      if (price?.currency === undefined) return;
+      // What a member asks for their own lot must not become what keepers are offered as our price.
+      if (price?.currency === undefined || kind === 'other') return;
       rows.settings.change(SETTINGS, { currency: price.currency });
       const key = lastPriceKey(material, unit);
       if (price.per !== 'line' && day >= (rows.lastPrice.cell(key, 'day') ?? day))
@@ -231,8 +233,8 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     },
     CorrectionMade(event, rows) {
       const { entry, proposedBy, was, quantity: arrived } = event.data;
-      const { transfer, isReturn } = rows.entry.current(String(entry)) ?? {};
-      if (transfer && !isReturn) rows.change.add({ ...emptyChange(event, transfer, proposedBy), was, arrived });
+      const transfer = rows.entry.cell(String(entry), 'transfer');
+      if (transfer) rows.change.add({ ...emptyChange(event, transfer, proposedBy), was, arrived });
     },
     SaleCorrectionProposed: ({ data: { sale, correction, proposedBy, lines } }, rows) =>
       rows.waiting.open(sale, { correction, proposedBy, lines }),

@@ -5,12 +5,14 @@ import { tradeEvents } from './event.texts.ts';
 export const trade = {
   ...tradeEvents,
   refusedLine: message<{ material: string; lot: string }>(
-    'This concerns the line {material} ({lot}). Nothing on the form has taken effect.',
+    'This concerns the line {material} ({lot}). None of the lines has taken effect.',
   ),
   difference: 'Difference at the buyer’s scale',
   withDifference: message<{ losses: string; amount: string }>(
     '{losses}, with {amount} of difference at the buyer’s scale',
   ),
+  less: message<{ amount: string }>('{amount} less'),
+  more: message<{ amount: string }>('{amount} more'),
   columns: {
     day: 'Date',
     reference: 'Reference',
@@ -45,14 +47,11 @@ export const trade = {
     none: 'no price',
     notRecorded: 'not recorded',
     andUnpriced: message<{ amount: string }>('and {amount} without a price'),
-    suggested: message<{ day: string }>('Last price, {day}'),
+    suggested: message<{ price: string }>('Last time: {price}'),
     currencyHint: 'Needed only with a price. It is kept for next time.',
-    otherCurrency: message<{ currency: string }>('The prices are not in {currency}'),
-    check: 'Is this the price that you mean?',
-    reading: message<{ material: string; typed: string; price: string; amount: string; value: string }>(
-      '{material}: “{typed}” is read as {price}. For {amount}, that makes {value}.',
-    ),
-    notRecordedYet: 'Nothing is recorded yet. If that is right, send the form again. If not, change the price first.',
+    otherCurrency: message<{ currency: string }>('Use a currency other than {currency}'),
+    check: 'Are these the figures that you mean?',
+    notRecordedYet: 'Nothing is recorded yet. If that is right, send the form again. If not, change them first.',
   },
   sell: {
     what: 'What do they get?',
@@ -60,7 +59,8 @@ export const trade = {
     more: 'Add other lots',
     search: 'Find other lots by number, material or place',
     noneFound: 'No other lot was found that can be sold.',
-    nothing: 'We hold no lot that can be sold now. A packed lot is sold from its container’s page.',
+    nothing: 'We hold no lot that can be sold now.',
+    packed: 'To sell packed lots, hand over their container',
   },
   sale: {
     name: message<{ number: string }>('Sale {number}'),
@@ -96,19 +96,20 @@ export const trade = {
   },
   answer: {
     title: 'Do you accept this?',
-    how: 'Untick what you do not want. Enter an amount only if another one arrived.',
+    how: 'Untick what you do not want, and decline it next. Enter an amount only if another one arrived.',
     arrived: 'Arrived',
     accept: 'Accept what is ticked',
     decline: 'Decline all of this',
+    declineRest: 'Decline the rest',
     covers: 'You confirm all the lines above, with their prices.',
     confirm: 'Confirm the sale',
-    waits: message<{ buyer: string }>('{buyer} has yet to accept.'),
+    waits: message<{ buyer: string }>('{buyer} has yet to answer the waiting lines.'),
   },
   weights: {
     open: 'Enter the buyer’s weights, or change prices',
-    how: 'Leave a weight empty if it stays as it is.',
+    how: 'Leave a weight empty if it stays as it is. If the sale was a mistake, empty its prices here, and record a return on each lot’s page.',
     shortfall:
-      'A lower weight is booked as a difference at the buyer’s scale, and does not go back into stock. If some of it never left, record that as a find.',
+      'A lower weight is booked as a difference at the buyer’s scale, and does not go back into stock. If some of it never left, record that as a find. A higher weight is booked as found, and takes nothing out of stock.',
     second: 'It takes effect once a second person confirms it.',
     act: 'Record weights and prices',
     newTotal: message<{ total: string }>('The sale then comes to {total}.'),

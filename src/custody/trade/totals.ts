@@ -4,6 +4,7 @@ import {
   inBaseUnit,
   isPositive,
   multiplyAmounts,
+  negated,
   subtractAmounts,
   type Quantity,
   type Unit,
@@ -11,6 +12,7 @@ import {
 import { PRICE_PLACES, roundProduct, type Money } from './money.ts';
 import { isGift, sumMoney } from './price.ts';
 import type { SaleLine } from './sales.queries.ts';
+import { sumByUnit } from '../ledger/figures.queries.ts';
 
 export interface Proceeds extends Money {
   /** The amount that was sold in this currency. */
@@ -41,18 +43,17 @@ const sumInBaseUnit = (all: readonly Quantity[]): string =>
   all.map((one) => inBaseUnit(one).amount).reduce(addAmounts, '0');
 
 /** One sum each for kilograms, litres and pieces, if there are any. */
-export const sumByUnit = (all: readonly Quantity[]): Quantity[] =>
-  [...Map.groupBy(all, baseUnitOf)].map(([unit, some]) => ({ amount: sumInBaseUnit(some), unit }));
+export const sumAmounts = (all: readonly Quantity[]): Quantity[] => sumByUnit(all.map(inBaseUnit));
 
 export const sumValues = (lines: readonly SaleLine[]): Money[] => sumMoney(lines.map(({ value }) => value));
 
+const differenceOf = ({ sent, arrived, unit }: SaleLine) => ({ amount: subtractAmounts(arrived ?? sent, sent), unit });
+
+export const sumSurpluses = (lines: readonly SaleLine[]) => sumAmounts(lines.map(differenceOf).filter(isPositive));
+
 /** How much less the buyer's scale showed than was sent. A line that weighed more is a find, and is left out. */
 export const sumShortfalls = (lines: readonly SaleLine[]): Quantity[] =>
-  sumByUnit(
-    lines
-      .map(({ sent, arrived, unit }) => ({ amount: subtractAmounts(sent, arrived ?? sent), unit }))
-      .filter(isPositive),
-  );
+  sumAmounts(lines.map(differenceOf).map(negated).filter(isPositive));
 
 function toProceeds(total: Money, lines: readonly SaleLine[]): Proceeds {
   const priced = sumInBaseUnit(lines.filter(({ value }) => value?.currency === total.currency));
@@ -78,7 +79,7 @@ export function sumSales(lines: readonly SaleLine[]): SalesTotals {
   const { outside = [], member = [] } = Object.groupBy(sorted, ({ kind }) => kind);
   return {
     total: sumValues(lines),
-    withoutPrice: sumByUnit(lines.filter(({ price }) => !price)),
+    withoutPrice: sumAmounts(lines.filter(({ price }) => !price)),
     byMaterial: sumByMaterial(outside),
     byBuyer: [...Map.groupBy(outside, ({ to }) => to)].flatMap(([to, some]) =>
       sumByMaterial(some).map((sum) => ({ to, ...sum })),

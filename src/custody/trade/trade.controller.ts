@@ -179,6 +179,7 @@ export class TradeController {
   @Creates()
   @Rejects('NoSuchSaleLine', 'LineNotSold', 'OnlyKeepersCorrectSales', 'SaleCorrectionWaits', 'SaleSaysSoAlready')
   @Rejects('PriceDoesNotFit', 'CurrencyNeeded', 'ArrivalTooSmall', ...BY_AMOUNTS, ...BY_RULES, ...BY_LATER_ENTRIES)
+  @Rejects('FarMoreThanSent')
   correct(@Command(CorrectSale) command: CorrectSale, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -39,6 +39,7 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
       'Whether the community or a facility sold it to an outsider or to a member. `other` counts in no total.',
   },
   state: { enum: TRANSFER_STATES, description: 'What became of the line’s offer.' },
+  sentOn: text('The day on which it was offered.'),
   day: text('The day on which it changed hands or, until then, was offered.'),
   unit: { enum: UNITS },
   sent: text('How much was sent.'),

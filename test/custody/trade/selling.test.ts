@@ -8,11 +8,14 @@ import { brl, correct, OWN, sell } from './selling.ts';
 let town: TownWithYard;
 let [dealer, glass] = ['', ''];
 
-beforeAll(async () => {
-  town = await openTownWithYard();
-  [dealer, glass] = [await town.party('external', 'Dealer'), await town.material()];
-});
-afterAll(() => town.close());
+/** Each vote takes days, so one town's tokens would not last for all tests. */
+function inNewTown() {
+  beforeAll(async () => {
+    town = await openTownWithYard();
+    [dealer, glass] = [await town.party('external', 'Dealer'), await town.material()];
+  });
+  afterAll(() => town.close());
+}
 
 const read = (sale: string) => town.reads<SaleShown & { total: { amount: string }[] }>(town.mara, sale);
 const statesOf = async (sale: string) => (await read(sale)).lines.map(({ state }) => state).join();
@@ -39,6 +42,8 @@ const quota = (party: string, most: number) => ({
 const share = (to: string) => ({ kind: 'allocation', days: 30, shares: [{ to, share: { n: 1, d: 2 } }] });
 
 describe('a sale', () => {
+  inNewTown();
+
   test('of 50 parts makes a buyer without an account their owner, once however often it is sent', async () => {
     const lines = (await several(50)).map((one) => ({ ...one, quantity: kg(4) }));
     const key = randomUUID();
@@ -109,6 +114,8 @@ describe('a sale', () => {
 });
 
 describe('lines are checked together', () => {
+  inNewTown();
+
   test.each([
     ['a quota', () => [dealer, quota(dealer, 15)] as const],
     ['a share', () => [dealer, share(dealer)] as const],
@@ -142,8 +149,20 @@ describe('lines are checked together', () => {
         town.tries(keeper, 'POST /sales', { to: dealer, lines: lines.slice(2 * n, 2 * n + 2) }),
       ),
     );
-    expect(replies.filter(({ status }) => status === 200).length).toBeLessThan(2);
     expect(replies.filter(({ status }) => status >= 500)).toEqual([]);
+    // Each may have reserved a part, and so stopped the other for a minute.
+    await town.passes({ minutes: 2 });
+    for (const n of [0, 2])
+      replies.push(await town.tries(town.kim, 'POST /sales', { to: dealer, lines: lines.slice(n, n + 2) }));
+    expect(replies.filter(({ status }) => status === 200)).toHaveLength(1);
+  });
+
+  test.each([undefined, 'market'])('a higher weight must fit its share, with the purpose %s', async (purpose) => {
+    const { lot } = (await several(3, 10, await materialUnder(share(purpose ?? dealer))))[0]!;
+    await town.passes({});
+    const sale = await sell(town, dealer, { lot, purpose });
+    await town.refuses('DeniedByProtocol', town.kim, `POST ${sale}/corrections`, { lines: [{ lot, arrived: kg(16) }] });
+    await correct(town, sale, { lot, arrived: kg(15) });
   });
 
   test('weights on one quota are raised one at a time', async () => {
@@ -157,6 +176,8 @@ describe('lines are checked together', () => {
 });
 
 describe('the buyer’s weights and later prices', () => {
+  inNewTown();
+
   test('wait for one second person, and keep their history', async () => {
     const { kim, lee, mara, refuses } = town;
     const [first, second] = [await line(), { ...(await line()), price: brl('50', 'line') }];
@@ -205,6 +226,16 @@ describe('the buyer’s weights and later prices', () => {
     await town.refuses('LinesShareAHeap', town.kim, `POST ${sale}/corrections`, { lines });
     for (const one of lines) await correct(town, sale, one);
     expect(await totalOf(sale)).toBe('36.00');
+  });
+
+  test('of a sale back to us change what came back of the first', async () => {
+    const { lot } = await line();
+    const sale = await sell(town, town.meridian, { lot });
+    await town.does(town.rana, `POST ${sale}/acceptance`);
+    const back = `/sales/${await town.makes(town.rana, 'POST /sales', { to: town.community, lines: [{ lot }] })}`;
+    await town.does(town.kim, `POST ${back}/acceptance`);
+    await correct(town, back, { lot, arrived: kg(7) });
+    expect((await read(sale)).lines).toMatchObject([{ amount: '10', returned: '7' }]);
   });
 
   test('work on a plain handover, but not on its return', async () => {

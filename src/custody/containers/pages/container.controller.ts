@@ -60,8 +60,7 @@ class FilledOffer extends IntersectionType(OmitType(OfferContainer, ['to'] as co
 
 /** A sold container's delivery note and prices are on the page of its sale. */
 function pathAfterHandover(visit: Visit, taken: RecordContainerAcceptance, done: Acknowledgement): string {
-  // Offering and accepting both end with the event of a lot.
-  const ends = done.events.at(-1)?.data as OfferEnds;
+  const ends = done.events.map(({ data }) => data as OfferEnds).find(({ passes }) => passes);
   return isSale(visit, ends) ? `/sales/${taken.offer}` : `/containers/${taken.container}`;
 }
 
@@ -120,6 +119,10 @@ export class ContainerPages {
           ...partiesBarredFrom(rules, material),
         ]),
       );
+    const listUnconfirmed = (taker?: string) =>
+      offers.filter(
+        (one) => missingConfirmationRoles(rules, { ...one, madeOf: tables.lot.get(one.lot)?.madeOf }, taker).length > 0,
+      );
     const mayOffer = holds && row.offer === null && lots.length > 0;
     const main = ContainerPage({
       visit,
@@ -128,12 +131,8 @@ export class ContainerPages {
       lots,
       holds,
       offer: offers[0],
-      unconfirmed: offers
-        .filter(
-          (offer) =>
-            missingConfirmationRoles(rules, { ...offer, madeOf: tables.lot.get(offer.lot)?.madeOf }).length > 0,
-        )
-        .map(({ lot }) => lot),
+      unconfirmed: listUnconfirmed().map(({ lot }) => lot),
+      isConfirmedByOthers: listUnconfirmed(viewer.person).length === 0,
       recipients: mayOffer
         ? await listRecipients(visit, row.custodian, findBarredParties(), query['member'] || undefined)
         : undefined,
@@ -186,7 +185,7 @@ export class ContainerPages {
     return this.forms.carryOut(command, acting, `/containers/${command.container}`);
   }
 
-  /** A recipient without an account gets the container at once, unless a second person has to confirm first. */
+  /** A recipient without an account gets the lots at once, unless a second person has to confirm first. */
   @Form(':container/offers', 'container')
   @ForLinkedPersons()
   async offer(

@@ -117,7 +117,7 @@ export function ContainerPage(seen: ContainerPageProps) {
       </h1>
       <p class="quote">
         {words.stands({
-          place: seen.tables.place.get(row.place ?? '')?.name ?? row.location,
+          place: row.place ? (seen.tables.place.get(row.place)?.name ?? row.location) : visit.name(row.custodian),
           holder: partyAsObject(visit, row.custodian),
         })}
       </p>

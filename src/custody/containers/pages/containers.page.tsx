@@ -29,10 +29,10 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
       {rows.length > 0 && (
         <section>
           <List>
-            {rows.map(({ key, name, lots, location, custodian }) => (
+            {rows.map(({ key, name, lots, place, location, custodian: by }) => (
               <ListItem
                 title={<Phrase of={words.holds({ link: linkTo(visit.to(`/containers/${key}`)), name, count: lots })} />}
-                detail={words.stands({ place: location, holder: partyAsObject(visit, custodian) })}
+                detail={words.stands({ place: place ? location : visit.name(by), holder: partyAsObject(visit, by) })}
               />
             ))}
           </List>

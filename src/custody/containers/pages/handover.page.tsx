@@ -21,11 +21,12 @@ export interface Handover {
   readonly holds: boolean;
   /** The open offer for one of the container's lots. All of its lots are offered on the same terms. */
   readonly offer: TransferRow | undefined;
+  readonly isConfirmedByOthers: boolean;
   /** Undefined unless the reader can offer the container. */
   readonly recipients: Recipients | undefined;
 }
 
-export function OpenContainerOffer({ visit, tables, row, holds, offer }: Handover) {
+export function OpenContainerOffer({ visit, tables, row, holds, offer, isConfirmedByOthers }: Handover) {
   if (!offer || row.offer === null) return null;
   const { answer, offered } = visit.words.materials;
   const words = visit.words.custody.containers;
@@ -69,7 +70,7 @@ export function OpenContainerOffer({ visit, tables, row, holds, offer }: Handove
             {answer.decline}
           </ActionButton>
         )}
-        {visit.actsAs('keeper') && hasNoAccount(visit, offer.to) && (
+        {visit.actsAs('keeper') && hasNoAccount(visit, offer.to) && isConfirmedByOthers && (
           <ActionButton action={`${path}/collection`}>{visit.words.custody.sales.collected.act}</ActionButton>
         )}
         {holds && (

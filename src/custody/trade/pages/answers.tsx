@@ -9,9 +9,9 @@ import { ActionPanel } from '../../lots/pages/answers.page.tsx';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 import { LineChoice, LineFields } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
-import { isOnOffer } from './lines.tsx';
+import { isOnOffer, isSold } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { formatPrice, materialNameOf } from './wording.ts';
+import { formatPrice, nameLine } from './wording.ts';
 
 function AcceptForm({ visit, sale, to, lines }: SaleProps) {
   const { answer: words } = visit.words.custody.trade;
@@ -22,8 +22,8 @@ function AcceptForm({ visit, sale, to, lines }: SaleProps) {
         {lines.filter(isOnOffer).map(({ lot, material, sent: amount, unit, price }) => (
           <LineChoice
             lot={lot}
-            isChosen={visit.refused?.typed.has(fieldOf(lot, 'chosen')) ?? true}
-            title={`${materialNameOf(visit, { material })}, ${formatExactQuantity(visit, { amount, unit })}`}
+            isChosen={visit.refused?.typed.has(fieldOf(lot, 'chosen')) ?? !lines.some(isSold)}
+            title={`${nameLine(visit, lines, { lot, material })}, ${formatExactQuantity(visit, { amount, unit })}`}
             detail={price ? formatPrice(visit, price) : ''}
           >
             <LineFields visit={visit} lot={lot} quantity={{ amount, unit }} label={words.arrived} />
@@ -35,7 +35,7 @@ function AcceptForm({ visit, sale, to, lines }: SaleProps) {
           {words.accept}
         </button>
         <ActionButton action={`/sales/${sale}/refusal`} onBehalfOf={onBehalfOf(visit, to)} variant="secondary">
-          {words.decline}
+          {lines.some(isSold) ? words.declineRest : words.decline}
         </ActionButton>
       </div>
     </Section>

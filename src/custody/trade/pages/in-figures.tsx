@@ -4,7 +4,7 @@ import { runInSteps } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { readSoldLines, type SaleLine } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
-import { sumByUnit, sumValues } from '../totals.ts';
+import { sumAmounts, sumValues } from '../totals.ts';
 import { formatMoney } from './wording.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
 
@@ -18,7 +18,7 @@ export async function loadPricedOrWeighed(visit: Visit, period: Period, material
 /** A shortfall is booked as lost. A figure that includes one says so in its name. */
 export function nameLosses(visit: Visit, shortfalls: readonly Quantity[], lost: Quantity, usual: string): string {
   const { difference, withDifference } = visit.words.custody.trade;
-  const shortfall = sumByUnit(shortfalls.filter(isPositive)).find(
+  const shortfall = sumAmounts(shortfalls.filter(isPositive)).find(
     ({ unit }) => dimensionOf(unit) === dimensionOf(lost.unit),
   );
   if (!shortfall) return usual;

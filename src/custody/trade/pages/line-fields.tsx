@@ -8,8 +8,8 @@ import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { basesFor, CURRENCIES, valueAt, type Price } from '../price.ts';
-import { fieldOf, isAmbiguous, joinPriceFields, typedIn, type PricedLine, type PricesToCheck } from './lines.form.ts';
-import { formatMoney, formatPrice, materialNameOf } from './wording.ts';
+import { fieldOf, isAmbiguous, joinPriceFields, typedIn, type PricedLine, type FiguresToCheck } from './lines.form.ts';
+import { describePrice, materialNameOf } from './wording.ts';
 
 interface LineProps {
   readonly visit: Visit;
@@ -156,20 +156,15 @@ export function CurrencyAndTotal({ visit, currency }: Pick<PriceProps, 'visit' |
   );
 }
 
-function PriceCheck({ visit, lines, checked }: PricesToCheck & { readonly visit: Visit }) {
+function FigureCheck({ visit, lines, checked }: FiguresToCheck & { readonly visit: Visit }) {
   const words = visit.words.custody.trade.price;
   return (
     <div class="yours" role="alert" tabindex={-1} id="mend" autofocus>
       <h2>{words.check}</h2>
       {lines.map((line) => (
         <p>
-          {words.reading({
-            material: materialNameOf(visit, line),
-            typed: line.typed,
-            price: formatPrice(visit, line.price),
-            amount: formatExactQuantity(visit, line.quantity),
-            value: formatMoney(visit, ...[valueAt(line.price, line.quantity) ?? []].flat()),
-          })}
+          <b>{`${materialNameOf(visit, line)}, ${formatExactQuantity(visit, line.quantity)}.`}</b>{' '}
+          {describePrice(visit, { price: line.price ?? null, value: valueAt(line.price, line.quantity) ?? null })}
         </p>
       ))}
       <p>{words.notRecordedYet}</p>
@@ -188,7 +183,7 @@ interface RefusalProps {
 export function LinesRefusal({ visit, refusal, lines }: RefusalProps) {
   const { name, details = {} } = visit.refused?.rejection ?? {};
   const { trade, sales } = visit.words.custody;
-  if (name === 'PriceIsAmbiguous') return <PriceCheck visit={visit} {...(details as unknown as PricesToCheck)} />;
+  if (name === 'FigureInDoubt') return <FigureCheck visit={visit} {...(details as unknown as FiguresToCheck)} />;
   const refused = lines.find(({ lot }) => lot === details['lot']);
   const ofLines = lines.flatMap((line) =>
     (['amount', 'price', 'per'] as const).map((field) => [fieldOf(line.lot, field), materialNameOf(visit, line)]),

@@ -8,8 +8,10 @@ import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
-import { basesFor, CURRENCIES, PRICE_AMOUNT, type Price } from '../price.ts';
+import { basesFor, CURRENCIES, PRICE_AMOUNT, valueAt, type Price } from '../price.ts';
 import { tradeRejections } from '../rejections.ts';
+import type { SalesTables } from '../sales.queries.ts';
+import { lastPriceKey, salesView } from '../sales.view.ts';
 
 class FilledLines {
   @Optional()
@@ -20,7 +22,7 @@ class FilledLines {
   @IsString()
   readonly currency?: string;
 
-  /** The ambiguous prices that have been shown back. */
+  /** The doubtful figures that have been shown back. */
   @Optional()
   @IsString()
   readonly checked?: string;
@@ -89,22 +91,29 @@ export interface PricedLine {
   readonly price?: Price | undefined;
 }
 
-export interface PricesToCheck {
-  readonly lines: readonly (PricedLine & { readonly typed: string })[];
+export interface FiguresToCheck {
+  readonly lines: readonly PricedLine[];
   readonly checked: string;
 }
 
-/** @throws Rejection PriceIsAmbiguous, unless the form has already shown how it reads these prices */
-export function assertPricesChecked(visit: Visit, priced: readonly PricedLine[]): void {
-  const lines = priced
-    .map((line) => ({ ...line, typed: typedOnLine(visit, line.lot, 'price') ?? '' }))
-    .filter(({ price, typed }) => price && isAmbiguous(typed));
-  const checked = lines
-    .map(({ lot, typed, price }) => `${lot} ${typed} ${price?.per}`)
-    .toSorted()
-    .join();
+/** The form keeps the last price's unit, so a price for a kilogram is easily entered for a tonne. */
+function isFarFromLastPrice({ lastPrice }: SalesTables, { material, quantity, price }: PricedLine): boolean {
+  const [last, now] = [lastPrice.get(lastPriceKey(material, quantity.unit))?.price, price].map((one) =>
+    valueAt(one, quantity),
+  );
+  const ratio = Number(now?.amount) / Number(last?.amount);
+  return last?.currency === now?.currency && (ratio > 20 || ratio < 1 / 20);
+}
+
+/** @throws Rejection FigureInDoubt, unless the form has already shown how it reads these figures */
+export async function assertFiguresChecked(visit: Visit, all: readonly PricedLine[]): Promise<void> {
+  const sales = await visit.read(salesView);
+  const typed = ({ lot }: PricedLine) =>
+    (['amount', 'price', 'per'] as const).map((one) => typedOnLine(visit, lot, one) ?? '');
+  const lines = all.filter((line) => typed(line).some(isAmbiguous) || isFarFromLastPrice(sales, line));
+  const checked = String(lines.map((line) => [line.lot, ...typed(line)].join(' ')).toSorted());
   if (lines.length > 0 && checked !== typedIn(visit, 'checked'))
-    throw tradeRejections.PriceIsAmbiguous({ lines, checked } satisfies PricesToCheck);
+    throw tradeRejections.FigureInDoubt({ lines, checked } satisfies FiguresToCheck);
 }
 
 /** Only a price that was edited is sent. So a form that has been open for a while does not undo another's change. */

@@ -5,7 +5,7 @@ import type { Visit } from '#web/visit.ts';
 import type { Money } from '../money.ts';
 import { isGift, sumMoney, valueAt } from '../price.ts';
 import type { SaleLine } from '../sales.queries.ts';
-import { sumByUnit } from '../totals.ts';
+import { sumAmounts } from '../totals.ts';
 import { formatAmounts, formatMoney, formatPrice } from './wording.ts';
 
 export const isOnOffer = ({ state }: SaleLine): boolean => state === 'offered';
@@ -47,7 +47,7 @@ export function priceColumns(visit: Visit, lines: readonly SaleLine[]): Column<S
 export function SaleTotal({ visit, lines }: { readonly visit: Visit; readonly lines: readonly SaleLine[] }) {
   const { columns, price: words } = visit.words.custody.trade;
   const total = sumMoney(lines.map(({ value }) => value));
-  const unpriced = sumByUnit(lines.filter((line) => isSold(line) && !line.price));
+  const unpriced = sumAmounts(lines.filter((line) => isSold(line) && !line.price));
   return total.length === 0 ? null : (
     <p class="sale-total">
       {columns.total} <b>{formatMoney(visit, ...total)}</b>{' '}

@@ -6,7 +6,7 @@ import { PrintButton } from '#web/kit/print-button.tsx';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { formatSaleName, materialNameOf } from './wording.ts';
+import { formatSaleName, nameLine } from './wording.ts';
 
 export function DeliveryNotePage({ visit, custody, sale, to, lines: all }: SaleProps) {
   const { say, community } = visit;
@@ -17,7 +17,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all }: SaleP
   const facts = [
     [columns.seller, [...new Set([community?.name, ...lines.map(({ owner }) => visit.name(owner))])].join(' · ')],
     [columns.buyer, visit.name(to)],
-    [columns.day, listOnce(lines.map(({ day }) => say.dayAndYear(say.noonOn(day))))],
+    [columns.day, listOnce(lines.map(({ sentOn }) => say.dayAndYear(say.noonOn(sentOn))))],
     [columns.reference, formatNonBreakingLotNumber(sale)],
   ];
   const actions = (
@@ -50,7 +50,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all }: SaleP
         <FiguresTable
           rows={lines}
           columns={[
-            { heading: columns.material, of: (line) => materialNameOf(visit, line) },
+            { heading: columns.material, of: (line) => nameLine(visit, lines, line) },
             {
               heading: visit.words.spreadsheets.headings.wasteCode,
               of: ({ material }) => custody.material.get(material)?.wasteCode,

@@ -18,7 +18,13 @@ import {
   DropSaleCorrection,
   WithdrawSale,
 } from '../trade.commands.ts';
-import { assertPricesChecked, FilledAnswer, listChosenLots, parseChangedPrice, parseLineAmount } from './lines.form.ts';
+import {
+  assertFiguresChecked,
+  FilledAnswer,
+  listChosenLots,
+  parseChangedPrice,
+  parseLineAmount,
+} from './lines.form.ts';
 import { isOnOffer, isSold } from './lines.tsx';
 import { DeliveryNotePage } from './note.page.tsx';
 import { SalePage } from './sale.page.tsx';
@@ -108,7 +114,7 @@ export class TradePages {
       ...defined({ arrived: parseLineAmount(visit, lot, unit) }),
       ...parseChangedPrice(visit, lot, unit),
     }));
-    assertPricesChecked(
+    await assertFiguresChecked(
       visit,
       sold.map((line, index) => ({
         ...line,

@@ -9,13 +9,13 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import type { SaleLine } from '../sales.queries.ts';
-import { sumShortfalls, sumValues } from '../totals.ts';
+import { sumShortfalls, sumSurpluses, sumValues } from '../totals.ts';
 import { Answers } from './answers.tsx';
 import { LinesRefusal } from './line-fields.tsx';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
 import { LaterChanges, WaitingWeights, WeightsForm } from './weights.tsx';
-import { dealOf, formatAmounts, formatMoney, formatSaleName, materialNameOf } from './wording.ts';
+import { dealOf, formatMoney, formatSaleName, nameLine } from './wording.ts';
 import { hasNoAccount } from '#custody';
 import { mayInviteRepresentative } from '#community/parties/pages/parties.ts';
 
@@ -53,20 +53,21 @@ function SaleHeadline({ visit, custody, sale, to, lines }: SaleProps) {
 
 function Lines({ visit, lines }: SaleProps) {
   const { trade, handovers } = visit.words.custody;
-  const shortfall = sumShortfalls(lines);
+  const differences = [
+    ...sumShortfalls(lines).map((sum) => trade.less({ amount: formatExactQuantity(visit, sum) })),
+    ...sumSurpluses(lines).map((sum) => trade.more({ amount: formatExactQuantity(visit, sum) })),
+  ];
   const states = { ...handovers.overview.outcomes, offered: trade.sale.waiting };
-  const nameLine = ({ key, lot, material, state }: SaleLine) => (
-    <>
-      {state === 'accepted' || state === 'offered' ? (
-        <a href={visit.to(state === 'accepted' ? `/transfers/${key}/arrival` : `/lots/${lot}`)}>
-          {materialNameOf(visit, { material })}
-        </a>
-      ) : (
-        materialNameOf(visit, { material })
-      )}{' '}
-      {state !== 'accepted' && <Badge tone={state === 'offered' ? 'due' : undefined}>{states[state]}</Badge>}
-    </>
-  );
+  function renderName({ key, lot, material, state }: SaleLine) {
+    const name = nameLine(visit, lines, { lot, material });
+    if (state === 'accepted') return <a href={visit.to(`/transfers/${key}/arrival`)}>{name}</a>;
+    return (
+      <>
+        {state === 'offered' ? <a href={visit.to(`/lots/${lot}`)}>{name}</a> : name}{' '}
+        <Badge tone={state === 'offered' ? 'due' : undefined}>{states[state]}</Badge>
+      </>
+    );
+  }
   const formatReturned = ({ returned: amount, unit }: SaleLine) =>
     amount !== '0' && formatExactQuantity(visit, { amount, unit });
   return (
@@ -74,18 +75,14 @@ function Lines({ visit, lines }: SaleProps) {
       <FiguresTable
         rows={lines}
         columns={[
-          { heading: trade.columns.material, of: nameLine },
+          { heading: trade.columns.material, of: renderName },
           ...amountColumns(visit, lines),
           { heading: trade.columns.returned, of: formatReturned },
           ...priceColumns(visit, lines),
         ]}
       />
       <SaleTotal visit={visit} lines={lines} />
-      {shortfall.length > 0 && (
-        <p class="quote">
-          {trade.difference}: {formatAmounts(visit, shortfall)}
-        </p>
-      )}
+      {differences.length > 0 && <p class="quote">{`${trade.difference}: ${visit.say.list(differences)}`}</p>}
     </section>
   );
 }

@@ -20,7 +20,7 @@ import { tradeRejections } from '../rejections.ts';
 import { MAX_LINES } from '../sale.events.ts';
 import { Sell } from '../trade.commands.ts';
 import {
-  assertPricesChecked,
+  assertFiguresChecked,
   fieldOf,
   FilledSale,
   listChosenLots,
@@ -78,7 +78,7 @@ export class SellPages {
       }),
     }));
     const occurredAt = parseTypedTime(visit, filled.when);
-    assertPricesChecked(
+    await assertFiguresChecked(
       visit,
       rows.map((row, index) => ({ lot: row.key, material: row.material, quantity: quantityOf(row), ...lines[index] })),
     );

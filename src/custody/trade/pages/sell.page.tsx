@@ -15,7 +15,7 @@ import { lastPriceKey, SETTINGS } from '../sales.view.ts';
 import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields } from './line-fields.tsx';
 import { fieldOf, typedIn } from './lines.form.ts';
 import type { SellForm } from './sell.ts';
-import { materialNameOf } from './wording.ts';
+import { formatPrice, materialNameOf } from './wording.ts';
 
 const usualCurrencyOf = ({ sales }: SellForm) => sales.settings.get(SETTINGS)?.currency ?? undefined;
 
@@ -48,12 +48,12 @@ function BuyerField({ visit, buyers, members }: SellForm) {
 
 function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
   const { visit, sales, governance, chosen } = form;
-  const { words, say } = visit;
+  const { words } = visit;
   const { offer } = words.materials;
   const [line, currency] = [{ visit, lot: row.key, quantity: quantityOf(row) }, usualCurrencyOf(form)];
   const last = sales.lastPrice.get(lastPriceKey(row.material, row.unit));
   const suggested = last?.price.currency === currency ? last : undefined;
-  const hint = suggested && words.custody.trade.price.suggested({ day: say.day(say.noonOn(suggested.day)) });
+  const hint = suggested && words.custody.trade.price.suggested({ price: formatPrice(visit, suggested.price) });
   const purposes = row.owner === visit.community?.community ? allocationPurposesFor(governance, row) : [];
   return (
     <LineChoice
@@ -157,6 +157,11 @@ export function SellPage({ onHold, foreseen, ...form }: Props) {
             <a href={start ? `/lots/${start.key}` : '/transfers'}>{visit.words.form.cancel}</a>
           </div>
         </PostForm>
+      )}
+      {form.hasPacked && (
+        <p>
+          <a href="/containers">{trade.sell.packed}</a>
+        </p>
       )}
     </div>
   );

@@ -20,6 +20,7 @@ import { MAX_LINES } from '../sale.events.ts';
 import { salesView } from '../sales.view.ts';
 import { listChosenLots, typedIn } from './lines.form.ts';
 import { materialNameOf } from './wording.ts';
+import { containersView } from '../../containers/containers.view.ts';
 
 /** The most lots that are listed besides the chosen ones. A search finds the others. */
 const MAX_LISTED = 20;
@@ -68,6 +69,7 @@ export async function loadSellForm(visit: Visit, start?: LotRow) {
     chosen,
     others: found.filter(({ key }) => !chosen.some((lot) => lot.key === key)),
     hasMore,
+    hasPacked: !start && (await visit.read(containersView)).packed.list({ limit: 1 }).rows.length > 0,
     buyers,
     members: buyers?.isOpenToAll ? await listMembersToSellTo(visit, first) : [],
     refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),

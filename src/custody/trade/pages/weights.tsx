@@ -13,7 +13,7 @@ import { SETTINGS } from '../sales.view.ts';
 import { CurrencyAndTotal, LineFields, PriceFields } from './line-fields.tsx';
 import { isSold } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { formatMoney, formatPrice, materialNameOf } from './wording.ts';
+import { formatMoney, formatPrice, nameLine } from './wording.ts';
 
 /** What the line would have been accepted with, if this much had arrived. */
 export const acceptedWith = ({ amount, refused, unit }: SaleLine, arrived: Quantity | undefined): Quantity =>
@@ -35,13 +35,14 @@ export function WeightsForm({ visit, sales, sale, lines, waiting }: SaleProps) {
           <p class="hint">{words.how}</p>
           {sold.map(({ lot, material, sent, arrived, refused, unit, price }) => {
             const line = { visit, lot, quantity: { amount: arrived ?? sent, unit } };
+            const other = price?.currency && price.currency !== currency ? formatPrice(visit, price) : undefined;
             return (
               <fieldset class="field" data-refused={refused !== '0' || undefined}>
                 <legend>
-                  {materialNameOf(visit, { material })}, {formatExactQuantity(visit, { amount: sent, unit })}
+                  {nameLine(visit, lines, { lot, material })}, {formatExactQuantity(visit, { amount: sent, unit })}
                 </legend>
                 <LineFields {...line} label={columns.arrived}>
-                  <PriceFields {...line} price={price} currency={currency} />
+                  <PriceFields {...line} price={price} currency={currency} hint={other} />
                 </LineFields>
               </fieldset>
             );
@@ -93,7 +94,7 @@ export function WaitingWeights({ visit, sale, lines, waiting }: SaleProps) {
             (text) =>
               text && (
                 <li>
-                  <b>{materialNameOf(visit, line)}:</b> {text}
+                  <b>{nameLine(visit, lines, line)}:</b> {text}
                 </li>
               ),
           ),
@@ -115,7 +116,7 @@ export function WaitingWeights({ visit, sale, lines, waiting }: SaleProps) {
   );
 }
 
-export function LaterChanges({ visit, sales, changes }: SaleProps) {
+export function LaterChanges({ visit, sales, lines, changes }: SaleProps) {
   const { corrections: words } = visit.words.custody;
   return changes.length === 0 ? null : (
     <Section title={words.title}>
@@ -130,7 +131,7 @@ export function LaterChanges({ visit, sales, changes }: SaleProps) {
           ];
           return (
             <ListItem
-              title={`${materialNameOf(visit, sales.line.require(transfer))}: ${text}`}
+              title={`${nameLine(visit, lines, sales.line.require(transfer))}: ${text}`}
               detail={detail.join(' · ')}
             />
           );

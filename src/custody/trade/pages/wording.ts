@@ -55,3 +55,9 @@ export const describeSoldLine = (visit: Visit, line: SaleLine, material: string)
     goods: describeExactAmount(visit, { ...line, amount: line.sent }, material),
     buyer: visit.name(line.to),
   });
+
+/** Adds the lot's number if the sale has several lines of this material. */
+export function nameLine(visit: Visit, lines: readonly SaleLine[], line: Pick<SaleLine, 'lot' | 'material'>): string {
+  const hasTwin = lines.some(({ lot, material }) => material === line.material && lot !== line.lot);
+  return `${materialNameOf(visit, line)}${hasTwin ? ` (${formatNonBreakingLotNumber(line.lot)})` : ''}`;
+}

@@ -42,7 +42,7 @@ describe('the form', () => {
     ['de', '1.250', '12.500,00 R$'],
   ])('in %s shows “%s” back as %s before it is recorded', async (language, price, value) => {
     const reader = Object.assign(new Browser(town.url, { 'accept-language': language }), { cookie: kim.cookie });
-    const lot = await town.lot(glass, 10);
+    const lot = await town.lot(await town.material(), 10);
     const asked = await send(lineFields(lot, { price }), reader);
     expect([asked.status, asked.text]).toEqual([422, expect.stringContaining(value)]);
     const checked = hidden(asked.html, 'checked');
@@ -63,11 +63,22 @@ describe('the form', () => {
     expect(html).toContain(`value="${Object.values(fields)[0]}"`);
   });
 
+  test.each([
+    [{ amount: '1.200' }, 'Glass, 1.2 kg.'],
+    [{ price: '0.65', per: 'TNE' }, 'Price: R$0.65 per t, which makes R$1.30.'],
+  ])('asks before it records %j, after a sale at 650 a tonne', async (typed, reading) => {
+    const lot = await town.lot(await town.material(), 2001);
+    await sell(town, dealer, { lot, quantity: kg(1), price: brl('650', 'TNE') });
+    const { text, html } = await send(lineFields(lot, typed));
+    expect(text).toContain(reading);
+    expect((await send({ ...lineFields(lot, typed), checked: hidden(html, 'checked') })).status).toBe(303);
+  });
+
   test('suggests the last price of a material, but never a gift', async () => {
     const lot = await town.lot(await town.material(), 10);
     for (const price of [brl('415', 'TNE'), brl('0')]) await sell(town, dealer, { lot, quantity: kg(1), price });
     const [, first] = (await kim.open(`/lots/${lot}/sale`)).html.split('class="sale-line"');
-    expect(first).toMatch(/value="415".*value="TNE" checked.*Last price/);
+    expect(first).toMatch(/value="415".*value="TNE" checked.*Last time/);
   });
 
   test('finds an older lot, and keeps the lines so far', async () => {
@@ -136,16 +147,47 @@ describe('a sale’s page', () => {
       'No lot was chosen',
     );
     await buyer.send(`${next}/acceptance`, lineFields(lot));
-    expect(await textOf(next)).toMatch(/Sold to Mill for R\$10.00.*Glass Waiting/);
+    expect(await textOf(next)).toMatch(/Sold to Mill for R\$10.00.*Glass \S+\s\S+ Waiting/);
+    expect(await textOf(next, buyer)).toContain('Decline the rest');
   });
 
   test('follows from a container that a new buyer takes', async () => {
     const lots = [await town.lot(glass, 5), await town.lot(glass, 6)];
     const path = `/containers/${await town.makes(town.kim, 'POST /containers', { name: 'Pallet', place: town.place, lots })}`;
     const { location } = await kim.send(`${path}/offers`, { to: ':new', newParty: 'Carter', passes: OWN });
-    expect(await textOf(path)).toContain('held by Carter');
-    await correct(town, location!, ...lots.map((lot) => ({ lot, price: brl('2') })));
-    expect(await textOf(location)).toContain('Sold to Carter for R$22.00');
+    expect(await textOf(path)).toContain('Pallet is empty');
+    await correct(town, location!, ...lots.map((lot) => ({ lot, price: brl('2'), arrived: kg(4) })));
+    expect(await textOf(location)).toContain('Sold to Carter for R$16.00');
+    expect((await textOf(`${location}/note`)).match(/Glass \(\w{4}\s\w{4}\)/g)).toHaveLength(2);
+    await town.does(town.kim, `POST /lots/${lots[0]}/handovers`, { to: town.community, passes: OWN });
+    await town.does(town.kim, `POST ${path}/packings`, { lots: [lots[0]] });
+  });
+
+  test('says what weighed less and what more, and refuses more than twice what was sent', async () => {
+    const [lot, other] = [await town.lot(glass, 10), await town.lot(glass, 10)];
+    const sale = await sell(town, dealer, { lot }, { lot: other });
+    await correct(town, sale, { lot, arrived: kg(1) }, { lot: other, arrived: kg(8) });
+    await correct(town, sale, { lot, arrived: kg(20) });
+    await town.refuses('FarMoreThanSent', town.kim, `POST ${sale}/corrections`, { lines: [{ lot, arrived: kg(21) }] });
+    expect(await textOf(sale)).toContain('2 kg less and 10 kg more');
+  });
+
+  test('keeps the date of its note when the buyer accepts it later', async () => {
+    const sale = await sell(town, town.meridian, { lot: await town.lot(glass, 5) });
+    const [date] = /Date .* Reference/.exec(await textOf(`${sale}/note`))!;
+    await town.passes({ days: 2 });
+    await town.does(town.rana, `POST ${sale}/acceptance`);
+    expect(await textOf(`${sale}/note`)).toContain(date);
+  });
+
+  test('of a member’s own lot suggests neither its price nor its currency to keepers', async () => {
+    const lot = await town.lot(glass, 5);
+    await town.does(town.mara, `POST ${await sell(town, town.mara.id, { lot, price: brl('7.77') })}/acceptance`);
+    await town.does(town.mara, 'POST /sales', {
+      to: dealer,
+      lines: [{ lot, price: { ...brl('1'), currency: 'USD' } }],
+    });
+    expect((await kim.open(`/lots/${await town.lot(glass, 5)}/sale`)).html).toContain('7.77|KGM|BRL');
   });
 });
 
