@@ -50,6 +50,7 @@ inBrowser('a disputed weight', (browser) => {
     await zara.getByLabel('Who gets it?').selectOption(':new');
     await zara.locator('[name=newParty]').fill('Bottle Works');
     await submit(zara, 'Record the sale or gift');
+    await zara.getByText('Invite the buyer').click();
     await submit(zara, 'Invite Bottle Works');
 
     const buyer = await browser.page(PHONE);

@@ -42,6 +42,7 @@ inBrowser('a container', (browser) => {
     await press('Move');
     await kim.getByText('At Quay').waitFor();
     await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });
+    await kim.getByLabel('Custody only').check();
     await press('Offer the container');
     await kim.getByRole('heading', { name: 'On offer' }).waitFor();
 

@@ -100,7 +100,7 @@ inBrowser('the API reference', (browser) => {
     ['AcknowledgedEvent', '/docs/types#AcknowledgedEvent'],
     ['cast a vote', '/docs/voting#BallotController.cast'],
     ['lend a tool', '/docs/handovers#LotController.offer'],
-    ['sell', '/docs/handovers#SaleController.record'],
+    ['sell', '/docs/sales#TradeController.sell'],
     ['why refused', '/docs/siphon-attempts#RefusalController.why'],
     ['pagination', '/docs/shared#pagination'],
     ['csv', '/docs/shared#spreadsheets'],

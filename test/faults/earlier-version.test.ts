@@ -166,9 +166,7 @@ test('an early close, a show of hands, sales without accounts and corrected name
   const { log, clock } = running.stores;
   const founded = log.readAll(0).find(({ type }) => type === 'community.founded.v2');
   const { firstFounder } = founded!.data as { firstFounder: string };
-  const tokenOf = async (person: string) =>
-    (await running.issuer?.mint(person, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
-  const token = await tokenOf(firstFounder);
+  const token = (await running.issuer?.mint(firstFounder, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
   const read = async (path: string) =>
     (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
   const rows = async (path: string) => (await read(path))['rows'] as Record<string, unknown>[];
@@ -253,7 +251,9 @@ async function openedAsFounder(sample: string, later?: Duration) {
   const { firstFounder } = history.find(({ type }) => type === 'community.founded.v2')!.data as {
     firstFounder: string;
   };
-  const token = (await running.issuer?.mint(firstFounder, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
+  const tokenOf = async (person: string) =>
+    (await running.issuer?.mint(person, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
+  const token = await tokenOf(firstFounder);
   const read = async (path: string) =>
     (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
   const rows = async (path: string) => (await read(path))['rows'] as { key: string; title?: string }[];

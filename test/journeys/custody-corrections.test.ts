@@ -249,7 +249,7 @@ describe('in a town with two keepers', () => {
     const headers = { accept: 'text/html', authorization: `Bearer ${rana.token}` };
     const page = async (path: string) => (await fetch(`${town.service.url}${path}`, { headers })).text();
     expect(await page(`/lots/${lot}`)).toContain(`/lots/${lot}/entries/${String(entry)}`);
-    expect(await page(`/lots/${lot}/entries/${String(entry)}`)).toMatch(/Arrival of.*Correct the amount/s);
+    expect(await page(`/lots/${lot}/entries/${String(entry)}`)).toMatch(/Sale of.*Correct the amount/s);
     for (const body of [STRIKE, to(10)]) expect(await refused(lot, { entry, ...body })).toBe('ArrivalTooSmall');
     expect(await refused(lot, { entry, ...to(1000) }, town.mara)).toBe('MayNotCorrect');
 

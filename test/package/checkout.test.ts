@@ -109,6 +109,7 @@ describe('a build', () => {
       'site/assets/yard.webmanifest',
       'web/browser/a.island.ts',
       'custody/intake/pages/browser/yard.island.ts',
+      'custody/trade/pages/browser/prices.island.ts',
       'site/reference/api-reference.css',
     ])
       write(`src/${file}`);

@@ -42,7 +42,9 @@ describe('the task list', () => {
     'has a task for each of the %s',
     async (kind) => {
       const isOfIds = ['applications', 'relinkings', 'strikings'].includes(kind);
-      const row = isOfIds ? 'id' : { key: 'k', lot: 'l', proposal: 'p', title: 'T', sabotage: 's' };
+      const row = isOfIds
+        ? 'id'
+        : { key: 'k', lot: 'l', proposal: 'p', title: 'T', sabotage: 's', material: 'm', amount: '1', unit: 'KGM' };
       expect(await waits({ [kind]: [row] })).toMatchObject([{ kind }]);
     },
   );

@@ -43,8 +43,7 @@ export async function enforceRation({ zara, oren, iva, mara }: Group): Promise<v
   await give(/80 kg of compost/, '4');
   await home(mara);
   await follow(mara, '4 kg of compost from Rivermouth');
-  await follow(mara, 'Check and accept');
-  await submit(mara, 'Accept 4 kg');
+  await submit(mara, 'Accept what is ticked');
   await give(/76 kg of compost/, '2');
   await sees(zara, 'Mara has 1 kg of their ration left.');
   expect(await barriers(zara)).toEqual([]);

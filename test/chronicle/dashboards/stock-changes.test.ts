@@ -136,11 +136,14 @@ test('they get no figure once the charter keeps the totals to members', async ()
   }
 });
 
-test('a delivery that arrives short is not called lost', async () => {
+test.each([
+  ['custody', /Short on arrival .* −10 kg/],
+  ['ownership-and-custody', /Difference at the buyer’s scale .* −10 kg/],
+])('a delivery with %s that arrives short is not called lost', async (passes, name) => {
   const sand = await town.material('Sand');
   const lot = await town.lot(sand, 100);
-  const offer = { to: town.meridian, passes: 'ownership-and-custody' };
+  const offer = { to: town.meridian, passes };
   const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, offer);
   await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`, { arrived: kg(90) });
-  expect((await member.open(`/stock/changes?material=${sand}`)).text).toMatch(/Short on arrival .* −10 kg/);
+  expect((await member.open(`/stock/changes?material=${sand}`)).text).toMatch(name);
 });

@@ -8,7 +8,15 @@ import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { basesFor, CURRENCIES, valueAt, type Price } from '../price.ts';
-import { fieldOf, isAmbiguous, joinPriceFields, typedIn, type PricedLine, type FiguresToCheck } from './lines.form.ts';
+import {
+  fieldOf,
+  isAmbiguous,
+  joinPriceFields,
+  typedIn,
+  typedOnLine,
+  type PricedLine,
+  type FiguresToCheck,
+} from './lines.form.ts';
 import { describePrice, materialNameOf } from './wording.ts';
 
 interface LineProps {
@@ -25,14 +33,18 @@ type FieldsProps = LineProps & { readonly label: string; readonly children?: Com
 /** A line's fields. The script reads the attributes, to show its value while it is typed. */
 export const LineFields = ({ visit, lot, quantity, label, children }: FieldsProps) => (
   <div class="line-fields" data-lot={lot} data-amount={quantity.amount}>
-    <Field
-      visit={visit}
-      name={fieldOf(lot, 'amount')}
-      label={`${label} (${unitName(visit, quantity.unit)})`}
-      value={typedIn(visit, fieldOf(lot, 'amount'))}
-      placeholder={formatExactNumber(visit, quantity.amount)}
-      {...NUMBER}
-    />
+    {quantity.unit === 'H87' && quantity.amount === '1' ? (
+      <input type="hidden" name={fieldOf(lot, 'amount')} />
+    ) : (
+      <Field
+        visit={visit}
+        name={fieldOf(lot, 'amount')}
+        label={`${label} (${unitName(visit, quantity.unit)})`}
+        value={typedOnLine(visit, lot, 'amount')}
+        placeholder={formatExactNumber(visit, quantity.amount)}
+        {...NUMBER}
+      />
+    )}
     {children}
   </div>
 );

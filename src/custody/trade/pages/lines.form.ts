@@ -58,8 +58,9 @@ export const listChosenLots = (visit: Visit): string[] =>
 
 const malformed = (property: string, code: string) => malformedField(property, `${property} is not valid`, code);
 
-const typedOnLine = (visit: Visit, lot: string, field: LineField): string | undefined =>
-  typedIn(visit, fieldOf(lot, field))?.trim() || undefined;
+/** A refused form of version 1.0 has its one lot in the path, and plain field names. */
+export const typedOnLine = (visit: Visit, lot: string, field: LineField): string | undefined =>
+  typedIn(visit, visit.params['lot'] === lot ? field : fieldOf(lot, field))?.trim() || undefined;
 
 /** @throws Rejection MalformedRequest */
 export function parseLineAmount(visit: Visit, lot: string, unit: Unit): Quantity | undefined {
@@ -110,7 +111,11 @@ export async function assertFiguresChecked(visit: Visit, all: readonly PricedLin
   const sales = await visit.read(salesView);
   const typed = ({ lot }: PricedLine) =>
     (['amount', 'price', 'per'] as const).map((one) => typedOnLine(visit, lot, one) ?? '');
-  const lines = all.filter((line) => typed(line).some(isAmbiguous) || isFarFromLastPrice(sales, line));
+  const lines = all.filter((line) => {
+    const [amount, price] = typed(line).map(isAmbiguous);
+    // An amount that is read a thousand times too high seldom fits the lot, so only a low one is in doubt.
+    return price || (amount && Number(line.quantity.amount) < 1000) || isFarFromLastPrice(sales, line);
+  });
   const checked = String(lines.map((line) => [line.lot, ...typed(line)].join(' ')).toSorted());
   if (lines.length > 0 && checked !== typedIn(visit, 'checked'))
     throw tradeRejections.FigureInDoubt({ lines, checked } satisfies FiguresToCheck);

@@ -21,12 +21,11 @@ import { MAX_LINES } from '../sale.events.ts';
 import { Sell } from '../trade.commands.ts';
 import {
   assertFiguresChecked,
-  fieldOf,
   FilledSale,
   listChosenLots,
   parseLineAmount,
   parseLinePrice,
-  typedIn,
+  typedOnLine,
 } from './lines.form.ts';
 import { SellPage } from './sell.page.tsx';
 import { loadSellForm } from './sell.ts';
@@ -74,7 +73,7 @@ export class SellPages {
       ...defined({
         quantity: parseLineAmount(visit, lot, unit),
         price: parseLinePrice(visit, lot, unit),
-        purpose: typedIn(visit, fieldOf(lot, 'purpose')) || undefined,
+        purpose: typedOnLine(visit, lot, 'purpose'),
       }),
     }));
     const occurredAt = parseTypedTime(visit, filled.when);
@@ -120,8 +119,8 @@ export class SellPages {
       row,
       fields: {
         passes: 'ownership-and-custody',
-        amount: visit.query[fieldOf(row.key, 'amount')],
-        purpose: visit.query[fieldOf(row.key, 'purpose')],
+        amount: typedOnLine(visit, row.key, 'amount'),
+        purpose: typedOnLine(visit, row.key, 'purpose'),
       },
     }));
     return this.pages.show(visit, {

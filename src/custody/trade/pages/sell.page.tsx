@@ -13,7 +13,7 @@ import { formatLotName } from '../../lots/pages/naming.ts';
 import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
 import { lastPriceKey, SETTINGS } from '../sales.view.ts';
 import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields } from './line-fields.tsx';
-import { fieldOf, typedIn } from './lines.form.ts';
+import { fieldOf, typedIn, typedOnLine } from './lines.form.ts';
 import type { SellForm } from './sell.ts';
 import { formatPrice, materialNameOf } from './wording.ts';
 
@@ -69,7 +69,7 @@ function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
             visit={visit}
             name={fieldOf(row.key, 'purpose')}
             label={offer.purpose}
-            value={typedIn(visit, fieldOf(row.key, 'purpose'))}
+            value={typedOnLine(visit, row.key, 'purpose')}
             options={[['', offer.noPurpose], ...purposes.map((code) => [code, humaniseCode(code)] as const)]}
           />
         )}

@@ -168,7 +168,7 @@ describe('a sale', () => {
   test('of a single piece asks for no amount', async () => {
     const terms = { quantity: { amount: '1', unit: 'H87' }, method: 'counted' };
     const lot = `/lots/${await town.lot(await town.material('Anvil'), 1, terms)}`;
-    expect((await kim.open(`${lot}/sale`)).text).toMatch(/Who gets it\?(?!.*Amount)/);
+    expect((await kim.open(`${lot}/sale`)).text).toMatch(/Anvil, 1 piece((?!Amount).)* Price/);
     expect((await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Smithy' })).location).toBe(lot);
   });
 
@@ -279,13 +279,14 @@ test('an offer to a facility that nobody represents is a task for the keepers, w
   expect((await lee.open(lot)).text).toContain('held by Pottery');
 });
 
-test('under a two-person clause, another keeper confirms a sale and its return on the lot’s page', async () => {
+test('under a two-person clause, another keeper confirms a sale on its page, and its return on the lot’s', async () => {
   const gold = await town.material('Gold');
   await town.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
   const lot = await lotOf(gold);
   await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Goldsmith' });
   expect((await kim.open(lot)).text).toContain('takes effect once a second person confirms it');
-  await lee.send(actionIn((await lee.open(lot)).html, 'confirmation'));
+  const [sale] = /\/sales\/[\w-]{36}/.exec((await lee.open(lot)).html)!;
+  await lee.send(actionIn((await lee.open(sale)).html, 'confirmation'));
   expect((await kim.open(lot)).text).toContain('held and owned by Goldsmith');
   await kim.send(`${lot}/return`, { place: town.place, passes: 'ownership-and-custody' });
   await lee.send(actionIn((await lee.open(lot)).html, 'confirmation'));

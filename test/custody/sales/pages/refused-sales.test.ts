@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { lineFields } from '../../trade/selling.ts';
 
 const WARNING = 'This will be refused, and recorded as a blocked offer.';
 
@@ -69,6 +70,9 @@ describe('before a handover is sent', () => {
     expect(await ask(path, { to: smithy, amount: '11' })).toContain(WARNING);
     expect(await ask(path, { to: smithy, amount: '10' })).not.toContain(WARNING);
     expect(await ask(path, { to: ':new', newParty: 'smithy', amount: '10' })).not.toContain(WARNING);
+    const line = (amount: string) => ({ to: smithy, ...lineFields(path.split('/')[2]!, { amount }) });
+    expect(await ask('/sales/new', line('11'))).toContain(WARNING);
+    expect(await ask('/sales/new', line('10'))).not.toContain(WARNING);
   });
 
   test('a sale that only waits for a second person gets no warning', async () => {

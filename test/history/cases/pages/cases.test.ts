@@ -92,9 +92,9 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   expect(history).toMatch(
     /Kim corrected .* from 100 kg to 90 kg\. Confirmed by Lee\..* upheld the complaint .* 2 to 0/,
   );
-  expect((await kim.open(`/lots/${named.lot}`)).text).toContain('Amount on arrival corrected');
+  expect((await kim.open(`/lots/${named.lot}`)).text).toContain('Sale of glass: 90 kg instead of 100 kg');
   expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).toContain(
-    'Accepted 90 kg Refused 0 kg Missing 10 kg',
+    'Accepted 90 kg Refused 0 kg Difference at the buyer’s scale 10 kg',
   );
 
   const late = await kim.send(`${path}/statements`, { statement: 'One more thing.' });
@@ -175,7 +175,7 @@ describe('the case file of a disputed handover', () => {
 
   test('has a correction that the stock explains as a shortfall, and as less sold', async () => {
     expect((await mara.open(`/stock/changes?material=${material}`)).text).toMatch(
-      /Amount on arrival corrected .* \+10 kg .* Short on arrival \(correction\) .* −10 kg/,
+      /Changes what went to Meridian .* \+10 kg .* Difference at the buyer’s scale .* −10 kg/,
     );
   });
 
@@ -273,7 +273,7 @@ test('a private sale offers no invitation, and nothing says that its buyer accep
   }
 });
 
-test('keepers can still record sales to a buyer who was invited from a sale’s page', async () => {
+test('a buyer who was invited from a sold lot’s page answers later sales themselves', async () => {
   const { does, makes } = town;
   const to = await makes(town.kim, 'POST /parties', { kind: 'external', name: 'Bottle Works' });
   const [sold, next] = [await town.lot(material, 5), await town.lot(material, 6)];
@@ -286,7 +286,7 @@ test('keepers can still record sales to a buyer who was invited from a sale’s 
   });
   await town.mara.accepts(body.invitation, body.code, 'Mara');
   await town.passes({});
-  expect((await town.tries(town.kim, `POST /lots/${next}/handovers`, { to, passes: SOLD })).status).toBe(200);
+  await town.refuses('AnswersForItself', town.kim, `POST /lots/${next}/handovers`, { to, passes: SOLD });
 });
 
 test('a subject has one open case at a time, and reopening it draws the same judges', async () => {
