@@ -15,6 +15,7 @@
 // `objected-minutes.json.br` has the first items with ids, secretary, apology, corrected attendance and objection.
 // `signed-in.json.br` has a browser's sign-in from 1.0.0, with its cookie.
 // `shared-phone.json.br` has the first shared phone with its cookie, alarm from a locked phone, and list of names.
+// `prices.json.br` has the first load that names a member, priced sale, buyer's weights and invitation from a sale.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -424,7 +425,7 @@ test('a sale from before there were prices is listed, and can be given one', asy
   const { read, post } = await openedAsFounder('meetings-and-sales.json.br');
   const { sale, lot } = ((await read('/sales'))['rows'] as { sale: string; lot: string }[])[0]!;
   const lines = [{ lot, price: { amount: '12', currency: 'EUR', per: 'line' } }];
-  const members = (await read('/members'))['rows'] as { key: string; roles: string[] }[];
-  await post(`/sales/${sale}/corrections`, { lines }, members.find(({ roles }) => roles.includes('keeper'))!.key);
+  const members = (await read('/members'))['rows'] as { person: string; roles: string[] }[];
+  await post(`/sales/${sale}/corrections`, { lines }, members.find(({ roles }) => roles.includes('keeper'))!.person);
   expect(await read(`/sales/${sale}`)).toMatchObject({ waiting: { lines } });
 });
