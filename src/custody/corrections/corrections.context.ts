@@ -31,6 +31,7 @@ export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): 
 /** The share that an arrival counted against, if the entry is such an arrival. */
 function loadShareOfArrival({ trail, charter, custodian, lot: { material }, now }: TrailContext, load: Load) {
   const arrival = findArrivalDetails(trail)?.transfer;
+  if (arrival === undefined) return undefined;
   const allotTo = affectedHandoversByAccount(trail).find(({ party }) =>
     load(accountFold, accountStream(party)).takings.some(({ transfer, owned }) => owned && transfer === arrival),
   )?.party;

@@ -20,9 +20,11 @@ export function FiguresTable<R>({ rows, sum, columns: [first, ...rest] }: Props<
     <table class="figures-table">
       <thead>
         <tr>
-          <th>{first.heading}</th>
+          <th scope="col">{first.heading}</th>
           {columns.map(({ heading }) => (
-            <th class="n">{heading}</th>
+            <th scope="col" class="n">
+              {heading}
+            </th>
           ))}
         </tr>
       </thead>

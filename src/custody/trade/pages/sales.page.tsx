@@ -17,7 +17,7 @@ import { basesFor, sumMoney } from '../price.ts';
 import type { SaleLine, SalesFilter } from '../sales.queries.ts';
 import { sumSales, sumValues, type MaterialTotal } from '../totals.ts';
 import { describeGoods } from './offers.ts';
-import { dealOf, formatAmounts, formatMoney, formatPrice, materialNameOf } from './wording.ts';
+import { dealOf, formatAmounts, formatMoney, formatPrice, materialNameOf, sortByMaterial } from './wording.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
 
 const SALES_PER_PAGE = 10;
@@ -46,7 +46,7 @@ function Totals({ visit, filter, rows }: TotalsProps) {
     );
   return (
     <FiguresTable
-      rows={rows.toSorted((a, b) => materialNameOf(visit, a).localeCompare(materialNameOf(visit, b), visit.say.locale))}
+      rows={sortByMaterial(visit, rows)}
       columns={[
         {
           heading: columns.material,

@@ -19,7 +19,7 @@ import { isKeeper, isLotAvailable, listBuyers } from '../../sales/pages/sale-opt
 import { MAX_LINES } from '../sale.events.ts';
 import { salesView } from '../sales.view.ts';
 import { listChosenLots, typedIn } from './lines.form.ts';
-import { materialNameOf } from './wording.ts';
+import { sortByMaterial } from './wording.ts';
 import { containersView } from '../../containers/containers.view.ts';
 
 /** The most lots that are listed besides the chosen ones. A search finds the others. */
@@ -35,9 +35,7 @@ async function findLotsToSell(visit: Visit, tables: CustodyTables): Promise<{ fo
     .filter((lot) => isLotAvailable(visit, lot) && viewerActsFor(visit, lot.custodian, 'transfers'))
     .filter((lot) => !findActiveHoldOnLot(holds, lot, visit.now));
   return {
-    found: all
-      .slice(0, MAX_LISTED)
-      .toSorted((a, b) => materialNameOf(visit, a).localeCompare(materialNameOf(visit, b), visit.say.locale)),
+    found: sortByMaterial(visit, all.slice(0, MAX_LISTED)),
     hasMore: search !== undefined || all.length > MAX_LISTED || pages.some(({ next }) => next),
   };
 }

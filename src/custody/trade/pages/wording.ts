@@ -61,3 +61,6 @@ export function nameLine(visit: Visit, lines: readonly SaleLine[], line: Pick<Sa
   const hasTwin = lines.some(({ lot, material }) => material === line.material && lot !== line.lot);
   return `${materialNameOf(visit, line)}${hasTwin ? ` (${formatNonBreakingLotNumber(line.lot)})` : ''}`;
 }
+
+export const sortByMaterial = <T extends { readonly material: string }>(visit: Visit, some: readonly T[]): T[] =>
+  some.toSorted((a, b) => materialNameOf(visit, a).localeCompare(materialNameOf(visit, b), visit.say.locale));
