@@ -23,8 +23,8 @@ export class LocalTimeQueryHook {
   }
 
   private async translateAtToAsOf(request: FastifyRequest): Promise<void> {
-    const { isPast, position } = await this.visits.begin(request);
+    const { isPast, asOf } = await this.visits.begin(request);
     const { at: _at, ...rest } = request.query;
-    request.query = isPast ? { ...rest, asOf: String(position) } : rest;
+    request.query = isPast ? { ...rest, asOf } : rest;
   }
 }

@@ -48,6 +48,8 @@ export interface VisitFacts {
   readonly viewer: Viewer;
   readonly position: number;
   readonly isPast: boolean;
+  /** True if the reader chose the past moment by its time, and not by an entry of the record. */
+  readonly isTimeChosen?: boolean;
   /** The current time, or the past moment being viewed, in milliseconds since the epoch. */
   readonly now: number;
   /** Undefined for a page that is shown although the community view cannot answer. */
@@ -288,9 +290,14 @@ export class Visit {
     return this.formatDayAndTime(at, this.say.end);
   }
 
+  /** The value of `asOf` that leads to the same past moment. A position alone would lose a time that was chosen. */
+  get asOf(): string {
+    return this.facts.isTimeChosen ? this.now : String(this.position);
+  }
+
   /** Adds `asOf` to a link when viewing the past, so that the reader stays at the same moment. */
   to(path: string): string {
-    return this.isPast ? `${path}${path.includes('?') ? '&' : '?'}asOf=${this.position}` : path;
+    return this.isPast ? `${path}${path.includes('?') ? '&' : '?'}asOf=${this.asOf}` : path;
   }
 
   /** The sign-in URL that returns the user to this page afterwards. On a shared phone, it lists the names. */

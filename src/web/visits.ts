@@ -8,6 +8,7 @@ import {
   LocalIssuer,
   LogReader,
   parseReading,
+  type Reading,
   Secrets,
   ServiceClock,
   createPositionTimeLookup,
@@ -69,12 +70,15 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
    * @throws Rejection InvalidAsOf, InstantInFuture
    */
   async begin(request: FastifyRequest, refused?: Rejection): Promise<Visit> {
-    const reading = request.method === 'POST' ? {} : parseReading(request);
+    const reading: Reading = request.method === 'POST' ? {} : parseReading(request);
     const present = await this.views.read(
       communityView,
       reading.waitFor === undefined ? PRESENT : { waitFor: reading.waitFor },
     );
-    const chosen = this.requestedMoment(request, present.tables.community.get(SELF)?.timeZone);
+    const chosen =
+      reading.asOf === undefined
+        ? this.requestedMoment(request, present.tables.community.get(SELF)?.timeZone)
+        : reading.time;
     const asOf = reading.asOf ?? (chosen === undefined ? undefined : this.log.positionAt(chosen));
     const { position, tables: people } =
       asOf === undefined ? present : await this.views.read(communityView, { asOf, waitFor: asOf });
@@ -84,6 +88,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       position,
       people,
       isPast,
+      isTimeChosen: chosen !== undefined,
       now: isPast ? (chosen ?? createPositionTimeLookup(this.log)(position)) : this.clock.now(),
     };
     const visit = await this.createVisit({ ...facts, refused: undefined });

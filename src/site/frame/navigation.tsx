@@ -50,7 +50,7 @@ function Tools({ visit }: { readonly visit: Visit }) {
   return (
     <div class="bar tools">
       <form action="/search" role="search" aria-label={frame.searchAll}>
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
         <input type="search" name="q" aria-label={frame.searchAll} placeholder={frame.search} />
       </form>
       <a class="on-phone" href={visit.to('/search')}>

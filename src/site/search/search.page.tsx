@@ -84,7 +84,7 @@ export function SearchPage(props: Props) {
     <div class="search-page">
       <Headline>{search.title}</Headline>
       <form action="/search" role="search" aria-label={search.label}>
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
         <input
           class="f"
           type="search"

@@ -13,7 +13,7 @@ export const searchQueryOf = ({ query }: Visit): string => query['search']?.trim
 export function SearchForm({ visit, label, path = visit.path }: Props) {
   return (
     <form class="find" action={path} role="search">
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
       <input
         class="f"
         type="search"

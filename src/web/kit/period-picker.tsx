@@ -73,7 +73,7 @@ export function PeriodPicker({ visit, period, wrongDates, keeps = [], options }:
       <details id="other-dates" open={wrongDates !== undefined}>
         <summary aria-current={!chosen || undefined}>{renderName(words.names.other, words.shortNames.other)}</summary>
         <form action={visit.path}>
-          {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+          {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
           {kept.map(([name, value]) => (
             <input type="hidden" name={name} value={value} />
           ))}

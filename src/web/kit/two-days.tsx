@@ -79,7 +79,7 @@ export function SpanForm({ visit, span: { earlier, later, isMistyped }, children
         </p>
       )}
       <form class="filters no-print" action={visit.path}>
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
         <Field visit={visit} name="from" type="date" label={compare.earlier} value={earlier.day} />
         <Field visit={visit} name="to" type="date" label={compare.later} value={later.day} />
         {children}

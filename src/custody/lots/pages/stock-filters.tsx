@@ -65,7 +65,7 @@ export function StockSearchForm({
   const { stock: words } = visit.words.materials;
   return (
     <form class="sift" action="/lots" role="search">
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
       <input
         class="f"
         name="search"

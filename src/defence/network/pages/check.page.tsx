@@ -69,7 +69,7 @@ function CheckedLotItem({ leaving, ...props }: Props & { readonly leaving: LotLe
 
 /** When viewing the past, this hidden field keeps a GET form at the same log position. */
 const AsOfField = ({ visit }: Pick<Props, 'visit'>) =>
-  visit.isPast ? <input type="hidden" name="asOf" value={visit.position} /> : null;
+  visit.isPast ? <input type="hidden" name="asOf" value={visit.asOf} /> : null;
 
 function RecipientForm({ visit, checked }: Props) {
   const { check } = visit.words.network;

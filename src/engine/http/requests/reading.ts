@@ -14,6 +14,8 @@ import { Doc, Optional } from '#validation';
 export interface Reading extends ReadAt {
   /** The position to read as of. Omitted for the present. */
   readonly asOf?: number;
+  /** The time that was asked for, in milliseconds, if `asOf` was given as a day or a time. */
+  readonly time?: number;
   /** Position that the view must have reached. */
   readonly waitFor?: number;
 }
@@ -60,11 +62,12 @@ export function parsePosition(text: unknown): number | undefined {
   return typeof text === 'string' && POSITION.test(text) ? Number(text) : undefined;
 }
 
-function parseAsOf(text: unknown, timeline: Timeline): number {
+function parseAsOf(text: unknown, timeline: Timeline): Reading {
   const position = parsePosition(text);
-  if (position !== undefined) return position;
+  if (position !== undefined) return { asOf: position };
   if (typeof text !== 'string') throw edgeRejections.InvalidAsOf();
-  return timeline.positionAt(parseAsOfTime(mendTimestamp(text), timeline));
+  const time = parseAsOfTime(mendTimestamp(text), timeline);
+  return { asOf: timeline.positionAt(time), time };
 }
 
 /** A date without a time means the end of that day in the community's time zone. Today's date means now. */
@@ -82,14 +85,11 @@ const unknownPropertyError = (name: string): Error => malformedField(name, `prop
 /** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
 export function parseReading(request: FastifyRequest): Reading {
   const { query } = request;
-  const reading: { asOf?: number; waitFor?: number } = {};
-  if (query['asOf'] !== undefined) reading.asOf = parseAsOf(query['asOf'], timelines.get(request.server) as Timeline);
-  if (query['waitFor'] !== undefined) {
-    const position = parsePosition(query['waitFor']);
-    if (position === undefined) throw edgeRejections.InvalidWaitFor();
-    reading.waitFor = position;
-  }
-  return reading;
+  const past = query['asOf'] === undefined ? {} : parseAsOf(query['asOf'], timelines.get(request.server) as Timeline);
+  if (query['waitFor'] === undefined) return past;
+  const waitFor = parsePosition(query['waitFor']);
+  if (waitFor === undefined) throw edgeRejections.InvalidWaitFor();
+  return { ...past, waitFor };
 }
 
 const readingParameter = createParamDecorator((_: unknown, context: ExecutionContext): Reading => {

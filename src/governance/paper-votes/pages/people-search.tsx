@@ -17,7 +17,7 @@ export function PeopleSearchForm({ visit, label, found, most }: Props) {
   return (
     <>
       <form action={visit.path} role="search" class="lookup">
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
         <Field visit={visit} name="search" type="search" label={label} value={search} autocomplete="off" />
         <button class="btn">{words.find}</button>
       </form>

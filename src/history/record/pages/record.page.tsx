@@ -77,7 +77,7 @@ function RecordFilterForm(props: Props) {
       <details open={!seen.told || [by, from, to].some(Boolean)}>
         <summary>{filters.title}</summary>
         <form class="record-filters" action="/record" role="search">
-          {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+          {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
           <NameFilterField {...props} name="about" chosen={about && (seen.subject?.name ?? thisMatter)} />
           {visit.viewer.person !== undefined && (
             <NameFilterField {...props} name="by" chosen={by && visit.capitalisedName(by)} />
