@@ -42,7 +42,7 @@ export function founding(s: Script): void {
     corroborations: 3,
     showOfHands: true,
     holds: true,
-    publicity: { totals: true, names: true, pictures: true },
+    publicity: { totals: true, outflows: true, names: true, pictures: true },
     // The river rises faster than people read.
     emergency: {
       conveners: ['steward'],

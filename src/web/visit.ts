@@ -131,8 +131,9 @@ export class Visit {
 
   /** A copy of this visit without a signed-in viewer, for text that leaves the service. */
   asVisitor(): Visit {
-    const { decisionsArePublic = false, totalsArePublic = false } = this.viewer;
-    return new Visit({ ...this.facts, viewer: { ...PUBLIC, decisionsArePublic, totalsArePublic }, signIn: undefined });
+    const { decisionsArePublic = false, totalsArePublic = false, outflowsArePublic = false } = this.viewer;
+    const viewer = { ...PUBLIC, decisionsArePublic, totalsArePublic, outflowsArePublic };
+    return new Visit({ ...this.facts, viewer, signIn: undefined });
   }
 
   /** The community view's tables: members, parties and roles. @throws Rejection ViewLagging in a visit without views */

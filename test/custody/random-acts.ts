@@ -78,8 +78,10 @@ export function randomActs(
     history.findLast(({ type }) => type === 'OfferAccepted'),
   ]);
   const weighedLot = (weighed?.data as { lot: string } | undefined)?.lot;
-  const [product] = (run['outputs'] ?? []) as readonly { lot: string }[];
-  const outputs = [{ material: pick(materials), quantity: kg(6) }];
+  const [hasRejects, correctsRejects] = dice.slice(-2).map((die) => die % 2 === 0);
+  const product = ((run['outputs'] ?? []) as readonly { lot: string }[]).at(correctsRejects ? -1 : 0);
+  const rejects = hasRejects ? [{ material: materials[0], quantity: kg(1), operation: 'D1' }] : [];
+  const outputs = [{ material: pick(materials), quantity: kg(6 - rejects.length) }, ...rejects];
   return {
     intake: [
       kim,
@@ -154,7 +156,11 @@ export function randomActs(
     correctRun: [
       kim,
       `POST /runs/${run['run']}/corrections`,
-      { lots: [{ lot: product?.lot, quantity: kg(pick([5, 7])) }], losses: [], reason: 'Tare' },
+      {
+        lots: [{ lot: product?.lot, quantity: kg(pick([5, 7]) - (correctsRejects ? 5 : 0)) }],
+        losses: [],
+        reason: 'Tare',
+      },
     ],
     strikeRun: [kim, `POST /runs/${run['run']}/cancellation`, { reason: 'Entered twice' }],
     confirmRun: [lee, `POST /runs/${proposed['run']}/corrections/${proposed['correction']}/confirmation`],

@@ -16,12 +16,15 @@
 // `signed-in.json.br` has a browser's sign-in from 1.0.0, with its cookie.
 // `shared-phone.json.br` has the first shared phone with its cookie, alarm from a locked phone, and list of names.
 // `prices.json.br` has the first load that names a member, priced sale, buyer's weights and invitation from a sale.
+// `net-figures.json.br` has a report and quotes that 1.0.0 published in a year with a large gift from an outsider.
+// `gross-figures.json.br` has the first gross report and quotes, public outflows, dated factor and rejects.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { brotliDecompressSync } from 'node:zlib';
+import { unzipSync } from 'fflate';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { accountsView, lotFold, lotStream, totalMassOfFlows } from '#custody';
 import { checkCustody } from '#custody/ledger';
@@ -30,6 +33,7 @@ import { instantOf, msOfDuration, SimulatedClock, VERSION, type Duration } from 
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { Person } from '../support/person.ts';
+import { Browser } from '../support/plain-browser.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
@@ -428,4 +432,49 @@ test('a sale from before there were prices is listed, and can be given one', asy
   const members = (await read('/members'))['rows'] as { person: string; roles: string[] }[];
   await post(`/sales/${sale}/corrections`, { lines }, members.find(({ roles }) => roles.includes('keeper'))!.person);
   expect(await read(`/sales/${sale}`)).toMatchObject({ waiting: { lines } });
+});
+
+/** What a visitor reads of a sample's report and story. */
+async function readPublications(sample: string) {
+  const { rows, read } = await openedAsFounder(sample);
+  const [[report], [story]] = [await rows('/documentaries'), await rows('/stories')];
+  const textOf = async (path: string) => (await new Browser(service!.url).open(path)).text;
+  const zip = await (await fetch(`${service!.url}/documentaries/${report!.key}/zip`)).arrayBuffer();
+  const { figures } = JSON.parse(Buffer.from(unzipSync(new Uint8Array(zip))['proof/record.json']!).toString());
+  return {
+    read,
+    report: await textOf(`/documentaries/${report!.key}/report`),
+    story: await textOf(`/stories/${story!.key}`),
+    signed: (figures as { text: string }[]).map(({ text }) => text.split('2025. ')[1]),
+  };
+}
+
+test('a report and quotes that 1.0 published keep their numbers, and say which are net', async () => {
+  const { report, story, signed } = await readPublications('net-figures.json.br');
+  expect(signed).toEqual([
+    'Taken in: 2,620 kg',
+    'Made: 0 kg',
+    'Went to outsiders, net: -900 kg',
+    'In stock: 7,980 kg',
+    'Siphon attempts: 0',
+    'Blocked offers in all: 0',
+  ]);
+  for (const figures of [
+    'Taken in 2,620 kg Made 0 kg Went to outsiders, net -900 kg In stock 7,980 kg',
+    'When Taken in Went to outsiders, net January 2025 0 kg 0 kg February 2025 2,620 kg 0 kg',
+    'April 2025 0 kg −2,000 kg May 2025 0 kg 500 kg June 2025 0 kg 600 kg',
+    'Steel 0 kg 0 kg -1,500 kg 1,500 kg Timber 2,620 kg 0 kg 600 kg 6,480 kg',
+  ])
+    expect(report).toContain(figures);
+  expect(story).toMatch(/We took in 12,980 kg , and -900 kg went out\..*Went to outsiders, net As of/);
+});
+
+test('a gross report and quotes, a dated factor and rejects read as before', async () => {
+  const { read, signed, story } = await readPublications('gross-figures.json.br');
+  expect(signed).toEqual(
+    expect.arrayContaining(['Went to outsiders: 1,100 kg', 'Diverted from disposal: 22% by weight']),
+  );
+  expect(story).toContain('We took in 10,980 kg , and 1,100 kg went out.');
+  expect(await read('/carbon-factors')).toMatchObject({ rows: [{ from: null }, { from: '2026-01-01' }] });
+  expect(await read('/dashboard')).toMatchObject({ custody: { destroyed: '3780', usedHere: '300' } });
 });

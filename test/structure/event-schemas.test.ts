@@ -17,7 +17,7 @@ test('every event has a schema', () => {
 });
 
 /** What the events of each format look like. */
-const FINGERPRINTS: Readonly<Record<number, string>> = { 2: '236246c5764c427d', 3: '08a21a1801e64f4c' };
+const FINGERPRINTS: Readonly<Record<number, string>> = { 2: '236246c5764c427d', 3: 'd9ee832f3071b3d7' };
 
 test('the events are those of their format', () => {
   const wireNames = catalogue.types().flatMap((type) => catalogue.wireNamesOf(type));

@@ -32,14 +32,14 @@ export function compareBeforeAndAfter(
   scope: Scope,
   course: ProtocolCourse,
 ): BeforeAndAfter | null {
-  const { material, clearance } = scope;
+  const { material } = scope;
   const effect = findFirstEffect(scope, course);
   if (!effect || (material !== undefined && !coversMaterial(effect, material))) return null;
   const days = Math.min(effect.daysBefore, effect.daysAfter, MAX_SPAN_DAYS);
   if (days < MIN_SPAN_DAYS) return null;
   const before = { from: addDays(effect.day, -days), to: addDays(effect.day, -1) };
   const after = { from: addDays(effect.day, 1), to: addDays(effect.day, days) };
-  const measure = clearance.everything ? 'passedOn' : 'wentOut';
+  const measure = 'passedOn';
   const materials = material === undefined ? effect.materials : [material];
   const filter = materials === 'all' ? {} : materials.length === 1 ? { material: materials[0] } : { materials };
   const [amountsBefore = [], amountsAfter = []] = sumMeasure(ledger, measure, [before, after], filter);

@@ -4,8 +4,10 @@ import { maySee, seesAllDecisions, type Viewer } from '#kernel';
 export interface Clearance {
   /** Every figure, also by party. Members, auditors and access keys have it. */
   readonly everything: boolean;
-  /** The measures of `/totals`, but never by party. */
+  /** The public measures and the refusals, but never by party. */
   readonly totals: boolean;
+  /** Every measure of material, and the shares and CO₂e that follow from them. */
+  readonly outflows: boolean;
   /** Proposals and votes. Protocols that have been in force are always public. */
   readonly decisions: boolean;
 }
@@ -15,6 +17,7 @@ export function clearanceOf(viewer: Viewer): Clearance {
   return {
     everything,
     totals: everything || viewer.totalsArePublic === true,
+    outflows: everything || viewer.outflowsArePublic === true,
     decisions: everything || seesAllDecisions(viewer),
   };
 }

@@ -16,18 +16,17 @@ import {
 } from '#custody';
 import type { ProtocolCourse } from '#governance';
 import { UNITS, type Period, type Unit } from '#kernel';
-import type { ReadView } from '../stories/index.ts';
-import type { CustodyShown, CustodyTotals, ForMembers, Masses, MaterialCo2e, ShownAmounts } from './dashboard.ts';
+import type { ReadView } from '#runtime';
+import { createEstimate, sumCo2e } from './co2e.ts';
+import type { CustodyShown, CustodyTotals, Masses, MaterialCo2e, ShownAmounts, Withheld } from './dashboard.ts';
 import { readHolders } from './holders.queries.ts';
 import { periodBefore } from './periods.ts';
 import { createProtectionLookup } from './protection.ts';
 import type { Scope } from './scope.ts';
-import { computeShares, estimateMaterialCo2e, sumCo2e, total } from './shares.ts';
+import { computeShares, total } from './shares.ts';
 
-const WITHHELD: Readonly<Record<ForMembers, null>> = {
-  received: null,
+const WITHHELD: Readonly<Record<Withheld, null>> = {
   found: null,
-  passedOn: null,
   used: null,
   recovered: null,
   destroyed: null,
@@ -41,7 +40,7 @@ const WITHHELD: Readonly<Record<ForMembers, null>> = {
 function sumMasses({ clearance }: Pick<Scope, 'clearance'>, materials: readonly MaterialFigures[], unit: Unit): Masses {
   const rows = materials.filter((one) => one.unit === unit);
   const amounts = completeAmounts(total(rows.map(({ stockAtStart }) => stockAtStart)), sumChanges(rows));
-  return clearance.everything
+  return clearance.outflows
     ? { ...amounts, ...computeShares(amounts) }
     : { ...amounts, ...WITHHELD, keptHere: null, diverted: null };
 }
@@ -77,23 +76,27 @@ export function sumStock(ledger: LedgerTables, scope: Pick<Scope, 'period' | 'ma
   const units = FIGURE_UNITS.filter((unit) => materials.some((one) => one.unit === unit));
   return {
     totals: units.map((unit) => ({ unit, ...sumMasses(scope, materials, unit) })),
-    materials: materials.map((one) => ({ ...one, ...(!scope.clearance.everything && WITHHELD) })),
+    materials: materials.map((one) => ({ ...one, ...(!scope.clearance.outflows && WITHHELD) })),
   };
 }
 
-type Estimate = (of: MaterialFigures) => MaterialCo2e;
+type Estimated = MaterialFigures & { readonly co2e: MaterialCo2e | null };
 
-/** Undefined for a reader who may not see the terms of the estimate. */
-async function readEstimate(read: ReadView, { clearance }: Scope): Promise<Estimate | undefined> {
-  if (!clearance.everything) return undefined;
-  const { factor } = await read(factorsView);
-  return (of) => estimateMaterialCo2e(of, factor.get(materialKey(of)));
+/** The estimate is null for a reader who may not see its terms. */
+async function withCo2e<T extends MaterialFigures>(
+  read: ReadView,
+  scope: Scope,
+  period: Period,
+  materials: readonly T[],
+) {
+  const estimate = scope.clearance.outflows && createEstimate(await read(ledgerView), await read(factorsView), period);
+  return materials.map((one) => ({ ...one, co2e: estimate ? estimate(one) : null }));
 }
 
-const sumTotals = (scope: Scope, materials: readonly MaterialFigures[], unit: Unit, estimate?: Estimate) => ({
+const sumTotals = (scope: Scope, materials: readonly Estimated[], unit: Unit) => ({
   ...sumMasses(scope, materials, unit),
   intake: sumByUnit(materials.map((one) => ({ amount: one.takenIn, unit: one.unit }))),
-  co2e: estimate ? sumCo2e(materials.map((one) => ({ unit: one.unit, ...estimate(one) }))) : null,
+  co2e: scope.clearance.outflows ? sumCo2e(materials) : null,
 });
 
 /** The totals of another period, to compare with. */
@@ -104,7 +107,7 @@ export async function readCustodyTotals(
   unit: Unit,
 ): Promise<CustodyTotals> {
   const materials = sumMaterials(await read(ledgerView), [period], scope).flat();
-  return sumTotals(scope, materials, unit, await readEstimate(read, scope));
+  return sumTotals(scope, await withCo2e(read, scope, period, materials), unit);
 }
 
 export async function readCustody(
@@ -113,30 +116,28 @@ export async function readCustody(
   courses: readonly ProtocolCourse[],
 ): Promise<CustodyShown> {
   const { period, steps, today, material, clearance } = scope;
-  const [ledger, custody, estimate, holdersOf] = await Promise.all([
+  const [ledger, custody, holdersOf] = await Promise.all([
     read(ledgerView),
     read(materialCustodyView),
-    readEstimate(read, scope),
     clearance.everything && period.to >= today ? readHolders(read) : () => ({ holders: null, lent: null }),
   ]);
   const sums = sumMaterials(ledger, steps, scope);
-  const materials = joinSteps(sums).toSorted(largestFirst);
+  const materials = await withCo2e(read, scope, period, joinSteps(sums).toSorted(largestFirst));
   const unit = (material !== undefined && materials[0]?.unit) || 'KGM';
   const before = periodBefore(period);
   const sumIntakeBefore = () => sumMeasure(ledger, 'takenIn', [before], { material, unit }).flat()[0]?.amount ?? '0';
   const protecting = createProtectionLookup(scope, courses);
   return {
     unit,
-    ...sumTotals(scope, materials, unit, estimate),
+    ...sumTotals(scope, materials, unit),
     bySteps: sums.map((step) => sumMasses(scope, step, unit)),
     before: scope.foundedOn <= before.from && period.to <= today ? { ...before, takenIn: sumIntakeBefore() } : null,
     materials: materials.map((one) => ({
       ...one,
-      ...(!clearance.everything && WITHHELD),
+      ...(!clearance.outflows && WITHHELD),
       name: custody.material.get(one.material)?.name ?? one.material,
       ...holdersOf(one),
       protectedBy: protecting(one.material),
-      co2e: estimate?.(one) ?? null,
     })),
   };
 }

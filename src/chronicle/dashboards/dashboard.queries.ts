@@ -5,7 +5,7 @@ import { countSabotageReports, defenceLogView, listSabotageReportsIn, type Defen
 import { countReportedAttempts, siphoningView } from '#defence/siphoning';
 import { countVotes, listProtocolCourses, protocolStatusView, type VoteCount } from '#governance';
 import type { Period } from '#kernel';
-import type { ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
 import { compareBeforeAndAfter } from './before-and-after.ts';
 import { readCustody, readCustodyTotals } from './custody.queries.ts';
 import type { Comparison, Dashboard, DashboardQuery, SabotageShown, VotesShown } from './dashboard.ts';

@@ -22,14 +22,14 @@ export interface Counted {
   readonly bySteps: readonly number[];
 }
 
-/** The material measures that `/totals` has, and that the charter can therefore release. */
-export const PUBLIC_MEASURES = ['takenIn', 'made', 'wentOut', 'inStock'] as const;
-export type ForMembers = Exclude<keyof Amounts, (typeof PUBLIC_MEASURES)[number] | 'stockAtStart'>;
+/** The material measures that the charter's `totals` releases. */
+export const PUBLIC_MEASURES = ['takenIn', 'received', 'made', 'passedOn', 'wentOut', 'inStock'] as const;
+export type Withheld = Exclude<keyof Amounts, (typeof PUBLIC_MEASURES)[number] | 'stockAtStart'>;
 
-/** Visitors get only the measures that `/totals` has, so for them the equation has gaps. */
-export type ShownAmounts = Omit<Amounts, ForMembers> & Readonly<Record<ForMembers, string | null>>;
+/** The equation has gaps for a reader who may not see the outflows. */
+export type ShownAmounts = Omit<Amounts, Withheld> & Readonly<Record<Withheld, string | null>>;
 
-/** The sums of all materials in the custody's unit. Both shares would reveal losses, so visitors get neither. */
+/** The sums of all materials in the custody's unit. Both shares would reveal losses, so they come with the outflows. */
 export interface Masses extends ShownAmounts {
   /** The share of what came in that was not passed on, disposed of, lost or stolen. Null unless between 0 and 1. */
   readonly keptHere: number | null;
@@ -37,13 +37,19 @@ export interface Masses extends ShownAmounts {
   readonly diverted: number | null;
 }
 
-export interface MaterialCo2e {
+export interface Co2eEstimate {
   /** What came in, less what was destroyed, lost or stolen. Wasting older stock can make it negative. */
   readonly counted: string;
   /** Kilograms of CO₂e for each unit. */
   readonly factor: string | null;
   readonly source: string | null;
   readonly avoided: string | null;
+}
+
+/** With several parts, `factor` is the mean of theirs, weighted by what they count. */
+export interface MaterialCo2e extends Co2eEstimate {
+  /** The period, divided on the days on which a factor begins. */
+  readonly parts: readonly (Period & Co2eEstimate)[];
 }
 
 export interface Co2e {
@@ -101,8 +107,7 @@ export interface KeptShown extends Kept, Counted {
 
 /** What went to outsiders of a protocol's materials, in two equal spans around the day it first took effect. */
 export interface BeforeAndAfter {
-  /** `wentOut` for visitors. */
-  readonly measure: 'passedOn' | 'wentOut';
+  readonly measure: 'passedOn';
   readonly materials: ProtocolCourse['materials'];
   readonly before: Period & { readonly amounts: readonly Quantity[] };
   readonly after: Period & { readonly amounts: readonly Quantity[] };

@@ -22,7 +22,7 @@ import {
 } from '#http';
 import { dayOf, msOf, STEPS, type Step, type Unit, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import type { ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
 import { clearanceOf } from './clearance.ts';
 import { readComparedDashboard } from './dashboard.queries.ts';
 import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
@@ -88,6 +88,9 @@ class DashboardListing extends PeriodQuery {
 const PERIOD =
   'An entry counts on the day it happened, even if it was recorded later. Without `from` and `to`, the period ' +
   'is the last twelve months.';
+const PUBLICITY =
+  'Without a token, you get what the charter makes public. `totals` releases the refusals, `takenIn`, `received`, ' +
+  '`made`, `passedOn`, `wentOut` and `inStock`, and `outflows` the other figures of material.';
 const BAD_PERIOD = ['InvalidDay', 'PeriodEndsBeforeStart'];
 
 @Controller()
@@ -104,7 +107,7 @@ export class DashboardsController {
   @Describes(
     'Get a time series, such as stock, intake or siphon attempts',
     `Returns one \`measure\` for each day, week, month, quarter or year, ready to chart. ${PERIOD} ` +
-      `Steps in which nothing happened are included. Without a token, you get the measures of \`/totals\` if the charter makes totals public, and votes if decisions are public.`,
+      `Steps in which nothing happened are included. ${PUBLICITY}`,
   )
   @Answers('Series', seriesSchema)
   @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'UnknownSeriesFilter', 'SeriesTooLong')
@@ -122,7 +125,7 @@ export class DashboardsController {
   @ForAccessKeys('read')
   @Describes(
     'Get protocol status and material custody for a period',
-    `${PERIOD} Figures that you may not see are null.`,
+    `${PERIOD} ${PUBLICITY} Withheld figures are null.`,
   )
   @Answers('Dashboard', dashboardSchema)
   @Rejects(...BAD_PERIOD, 'TooManyYears', 'UnknownSeriesFilter')

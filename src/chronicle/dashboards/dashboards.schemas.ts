@@ -47,28 +47,28 @@ const amounts = {
   stockAtStart: text('The stock before the first day.'),
   takenIn: text('What was taken in.'),
   made: text('What runs made.'),
-  found: textOrNull('What was found, for example in a count. Null for visitors.'),
+  found: textOrNull('What was found, for example in a count. Null if withheld.'),
   wentOut: text('What became the property of outside parties, minus what came from them.'),
-  used: textOrNull('What was used up. Null for visitors.'),
-  disposed: textOrNull('What was disposed of. Null for visitors.'),
-  lost: textOrNull('What was lost. Null for visitors.'),
-  stolen: textOrNull('What was stolen. Null for visitors.'),
+  used: textOrNull('What was used up. Null if withheld.'),
+  disposed: textOrNull('What was disposed of. Null if withheld.'),
+  lost: textOrNull('What was lost. Null if withheld.'),
+  stolen: textOrNull('What was stolen, less what came back. Null if withheld.'),
   inStock: text('The stock after the last day.'),
-  passedOn: textOrNull('What became the property of outside parties. Null for visitors.'),
-  received: textOrNull('What came from outside parties, returns included. Null for visitors.'),
-  recovered: textOrNull('The part of `disposed` with a code from R2 to R13. Null for visitors.'),
-  destroyed: textOrNull('The part of `disposed` with a D code or R1. Null for visitors.'),
-  usedHere: textOrNull('`used − made`, because a run books its inputs as used. Null for visitors.'),
-  lostOrStolen: textOrNull('`lost + stolen`. Null for visitors.'),
+  passedOn: text('What became the property of outside parties.'),
+  received: text('What came from outside parties, returns included.'),
+  recovered: textOrNull('The part of `disposed` with a code from R2 to R13. Null if withheld.'),
+  destroyed: textOrNull('The part of `disposed` with a D code or R1. Null if withheld.'),
+  usedHere: textOrNull('`used − made`, because a run books its inputs as used. Null if withheld.'),
+  lostOrStolen: textOrNull('`lost + stolen`. Null if withheld.'),
 };
 
 const masses = {
   ...amounts,
   keptHere: share(
-    '`1 − (passedOn + disposed + lost + stolen) / (takenIn + received)`. Null for visitors, and unless it is between 0 and 1.',
+    '`1 − (passedOn + disposed + lost + stolen) / (takenIn + received)`. Null if withheld, and unless it is between 0 and 1.',
   ),
   diverted: share(
-    '`1 − (destroyed + lost + stolen) / (takenIn + received)`. Null for visitors, and unless it is between 0 and 1.',
+    '`1 − (destroyed + lost + stolen) / (takenIn + received)`. Null if withheld, and unless it is between 0 and 1.',
   ),
 };
 
@@ -81,8 +81,15 @@ const totals = {
       withoutFactor: listOf(quantity(), 'What counts but has no factor, by unit.'),
       shareWithoutFactor: share('The same as a share of the mass that counts. Null if none does.'),
     }),
-    'An estimate from the community’s own factors. Null for visitors.',
+    'An estimate from the community’s own factors. Null if withheld.',
   ),
+};
+
+const estimate = {
+  counted: text('What came in, less what was destroyed, lost or stolen. Wasting older stock can make it negative.'),
+  factor: textOrNull('Kilograms of CO₂e avoided for each unit, if a steward has entered that.'),
+  source: textOrNull('Where the factor comes from.'),
+  avoided: textOrNull('`counted × factor`.'),
 };
 
 const material = objectOf<MaterialShown>({
@@ -108,12 +115,17 @@ const material = objectOf<MaterialShown>({
   ),
   co2e: orNull(
     objectOf<MaterialCo2e>({
-      counted: text('What came in, less what was destroyed, lost or stolen. Wasting older stock can make it negative.'),
-      factor: textOrNull('Kilograms of CO₂e avoided for each unit, if a steward has entered that.'),
-      source: textOrNull('Where the factor comes from.'),
-      avoided: textOrNull('`counted × factor`.'),
+      ...estimate,
+      factor: textOrNull(
+        'Kilograms of CO₂e avoided for each unit. With several parts, the weighted mean of their factors, or null if nothing counts.',
+      ),
+      avoided: textOrNull('The sum of its parts.'),
+      parts: listOf(
+        objectOf<MaterialCo2e['parts'][number]>({ ...period, ...estimate }),
+        'The period, divided on the days on which a factor begins.',
+      ),
     }),
-    'Its part of the estimate of CO₂e avoided. Null for visitors.',
+    'Its part of the estimate of CO₂e avoided. Null if withheld.',
   ),
 });
 
@@ -144,7 +156,7 @@ const span = (description: string) => ({
 });
 
 const beforeAndAfter = objectOf<BeforeAndAfter>({
-  measure: { enum: ['passedOn', 'wentOut'], description: 'What is compared. Visitors get `wentOut`.' },
+  measure: { enum: ['passedOn'], description: 'What is compared.' },
   materials: materialCodes('The materials that its first text covered.'),
   before: span('The days before the one on which it first took effect: at least 14, and at most 90.'),
   after: span('As many days after that one.'),

@@ -2,7 +2,7 @@
 import { communityView, readCommunity } from '#community';
 import { loansView, materialCustodyView, materialKey, type MaterialFigures } from '#custody';
 import { addAmounts, inBaseUnit, quantityOf, subtractAmounts } from '#kernel';
-import type { ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
 import type { MaterialShown } from './dashboard.ts';
 import { total } from './shares.ts';
 

@@ -8,3 +8,4 @@ export * from './protection.ts';
 export * from './rejections.ts';
 export * from './scope.ts';
 export * from './shares.ts';
+export * from './so-far.queries.ts';

@@ -19,7 +19,7 @@ import {
 import { countReportedAttempts, siphoningView } from '#defence/siphoning';
 import { countVotes, protocolStatusView, type VoteCount } from '#governance';
 import type { Period, Unit } from '#kernel';
-import type { ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
 import type { Clearance } from './clearance.ts';
 import { PUBLIC_MEASURES } from './dashboard.ts';
 
@@ -73,7 +73,7 @@ export const turnoutOf = ({ voted, eligible }: VoteCount): number | null =>
 
 const materialMeasure = (measure: MaterialMeasure): Definition => ({
   dimensions: isTrade(measure) ? ['material', 'party'] : ['material'],
-  needs: PUBLIC_MEASURES.some((one) => one === measure) ? 'totals' : 'everything',
+  needs: PUBLIC_MEASURES.some((one) => one === measure) ? 'totals' : 'outflows',
   async read(read, steps, byParty, filter) {
     const ledger = await read(ledgerView);
     if (byParty)

@@ -21,6 +21,8 @@ export function closePeriod(asked: AskedPeriod | undefined, today: Day): Period 
   return leftOut === 'to' ? { from, to: from > today ? from : today } : { from, to };
 }
 
+export const isSamePeriod = (a: Period, b: Period | null | undefined): boolean => a.from === b?.from && a.to === b.to;
+
 export const isOver = ({ to, today }: Pick<Dashboard, 'to' | 'today'>): boolean => to < today;
 
 const MAX_COLUMNS: readonly (readonly [Step, number])[] = [

@@ -17,12 +17,16 @@ export const sum = (numbers: readonly number[]): number => numbers.reduce((all, 
 
 export const counted = (bySteps: readonly number[]): Counted => ({ count: sum(bySteps), bySteps });
 
-const countAll = (refusals: readonly RefusalCount[]): number => sum(refusals.map(({ count }) => count));
+export const countAll = (refusals: readonly RefusalCount[]): number => sum(refusals.map(({ count }) => count));
 
 const select = (steps: readonly Refusals[], isWanted: (one: RefusalCount) => boolean): Refusals[] =>
   steps.map((step) => ({ ...step, attempts: step.attempts.filter(isWanted), offers: step.offers.filter(isWanted) }));
 
-export function readRefusals(defence: DefenceTables, { material }: Scope, periods: readonly Period[]): Refusals[] {
+export function readRefusals(
+  defence: DefenceTables,
+  { material }: Pick<Scope, 'material'>,
+  periods: readonly Period[],
+): Refusals[] {
   const [attempts, offers] = [countSiphonAttempts(defence, periods), countBlockedOffers(defence, periods)];
   const steps = periods.map(({ from, to }, n) => ({ from, to, attempts: attempts[n] ?? [], offers: offers[n] ?? [] }));
   return material === undefined ? steps : select(steps, (one) => one.material === material);

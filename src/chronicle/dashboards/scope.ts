@@ -2,7 +2,8 @@
 import { communityView, readCommunity } from '#community';
 import { findFirstDayWithEntries, ledgerView, sumMeasure } from '#custody';
 import { addDays, dayOf, divideIntoSteps, msOf, type Day, type Period, type Step } from '#kernel';
-import type { ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
+import type { Clearance } from './clearance.ts';
 import type { DashboardQuery } from './dashboard.ts';
 import { chooseStep } from './periods.ts';
 
@@ -16,16 +17,22 @@ export interface Scope extends DashboardQuery {
   readonly steps: readonly Period[];
 }
 
-/** @throws Rejection TooManyYears */
-export async function readScope(read: ReadView, query: DashboardQuery): Promise<Scope> {
-  const { period, today, clearance } = query;
-  const step = chooseStep(period);
+/** When the community and its records began. */
+export async function readBeginning(read: ReadView, clearance: Clearance, today: Day) {
   const community = readCommunity(await read(communityView));
   const timeZone = community?.timeZone ?? 'UTC';
   const foundedOn = community ? dayOf(msOf(community.foundedAt), timeZone) : today;
   const ledger = clearance.totals ? await read(ledgerView) : undefined;
   const firstEntry = ledger && findFirstDayWithEntries(ledger);
   const recordsFrom = firstEntry !== undefined && firstEntry < foundedOn ? firstEntry : foundedOn;
+  return { timeZone, foundedOn, recordsFrom, ledger };
+}
+
+/** @throws Rejection TooManyYears */
+export async function readScope(read: ReadView, query: DashboardQuery): Promise<Scope> {
+  const { period, today, clearance } = query;
+  const step = chooseStep(period);
+  const { timeZone, foundedOn, recordsFrom, ledger } = await readBeginning(read, clearance, today);
   const older = { from: recordsFrom, to: addDays(foundedOn, -1) };
   const hasOlderSales =
     ledger && recordsFrom < foundedOn && sumMeasure(ledger, 'passedOn', [older], {}).flat().length > 0;

@@ -3,7 +3,7 @@ import { communityView, readCommunity } from '#community';
 import { materialCustodyView } from '#custody';
 import { listProtocolCourses, protocolStatusView, listInForce } from '#governance';
 import { addAmounts, countSteps, divideIntoSteps, STEPS, type Day, type Period, type Step, type Unit } from '#kernel';
-import type { ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
 import type { Clearance } from './clearance.ts';
 import {
   COMMUNITY_GROUP,

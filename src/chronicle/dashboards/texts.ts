@@ -2,8 +2,8 @@
 import { message, sentence, type Link } from '#messages';
 import type { Step, Unit } from '#kernel';
 
-/** How a sentence on the intake ends. `kept` and `wentOut` come with a figure. */
-export type Outcome = 'kept' | 'moreLeft' | 'wentOut' | 'moreCame' | 'none';
+/** How a sentence on the intake ends. All but `moreLeft` and `none` come with a figure. */
+export type Outcome = 'kept' | 'keptWeight' | 'moreLeft' | 'passedOn' | 'none';
 
 /** The page's first sentence. `when` is one of the phrases in `when`. */
 const headline = {
@@ -24,7 +24,7 @@ const headline = {
     received: string | undefined;
     material: string | undefined;
   }>(
-    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {, got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} moreLeft {, and <b>more went out than came in</b>} wentOut {, and <b>{figure}</b> went to outsiders on balance} moreCame {, and outsiders gave us more than they got} other {}}.',
+    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {{outcome, select, kept {,} keptWeight {,} other { and}} got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} keptWeight {, and kept <b>{figure}</b> of the weight here} moreLeft {, and <b>more went out than came in</b>} passedOn {, and <b>{figure}</b> went to outsiders} other {}}.',
   ),
   protocols: sentence<{ when: string; count: number }>(
     '{when} we had <b>{count, plural, =0 {no protocol} =1 {one protocol} other {<spelled>{count}</spelled> protocols}}</b> in force.',
@@ -39,9 +39,8 @@ const page = {
   downloadSources: 'Download where the stock came from',
   showElsewhere: 'Show elsewhere',
   forMembers: 'Only members can see the figures on material.',
-  moreForMembers: 'Members also see where the rest went, and how much of it was kept.',
   quotesDiffer:
-    'A total quoted in a story can differ from these figures, because it counts each load on the day it was recorded and includes what we took in for outside owners.',
+    'A total quoted in an older story can differ from these figures, because it counts each load on the day it was recorded and includes what we took in for outside owners.',
   printed: message<{ community: string; period: string; day: string }>('{community}, {period}. As known on {day}.'),
   empty: {
     title: 'What will appear here',
@@ -73,10 +72,7 @@ const periods = {
 const tiles = {
   keptHere: 'Kept here',
   moreOut: 'More out than in',
-  inAndOut: message<{ incoming: string; leaving: string }>('{incoming} in, {leaving} out'),
-  net: 'less what came from them',
-  moreCame: message<{ amount: string }>('on balance: {amount} more came from them'),
-  kinds: message<{ count: number }>('of {count} materials'),
+  byWeight: 'by weight',
   besides: 'Also',
   turnout: 'Turnout',
   votes: message<{ count: number; formatted: string }>('in {count, plural, =1 {1 vote} other {{formatted} votes}}'),
@@ -96,8 +92,8 @@ const comparison = {
 
 const kept = {
   title: 'Kept from outsiders',
+  titles: { siphonAttempts: 'Siphon attempts', blockedOffers: 'Blocked offers in all' },
   times: message<{ count: number }>('{count, plural, =1 {time} other {times}}'),
-  none: 'nothing was refused',
   siphonAttempts: message<{ count: number; formatted: string }>(
     '{count, plural, =1 {1 siphon attempt} other {{formatted} siphon attempts}}',
   ),
@@ -111,28 +107,13 @@ const kept = {
 
 const outflow = {
   title: 'Where it went',
-  none: 'Nothing was used up, and nothing left.',
-  gains: { made: 'Made here, beyond what was used', found: 'Got back after a loss or theft' },
-  keptHere: '“Kept here” subtracts all but what was used.',
+  made: 'Made here, beyond what was used',
   diverted: 'Diverted from disposal',
-  wasted: message<{ wasted: string; incoming: string }>(
-    '{incoming} came in. Burnt, landfilled, lost or stolen, older stock included: {wasted}.',
-  ),
-  wastedOrShort: message<{ incoming: string; wasted: string }>(
-    '{incoming} came in. Disposal, losses and differences at the buyer’s scale, older stock included: {wasted}.',
-  ),
-  gotBack: 'We got back more from earlier thefts than was burnt, landfilled, lost or stolen.',
-  noShare: 'So there is no share to give.',
-  unweighed: 'The bar and the shares leave out litres and pieces:',
-  afterOutsiders: 'We do not know what outsiders did with what they got.',
 };
 
 const co2e = {
   title: 'CO₂e avoided',
-  noFactors: 'No steward has entered factors for these materials.',
   enter: 'Enter factors',
-  estimate: 'An estimate from our own factors. It does not follow material into what we make of it.',
-  olderWaste: 'Older stock that was wasted in this period counts against it.',
   ofMass: message<{ share: string }>('{share} of the mass'),
   missing: message<{ what: string }>('Left out for lack of a factor: {what}.'),
   missingEarlier: message<{ what: string }>('The earlier figure leaves out {what}.'),
@@ -144,22 +125,34 @@ const co2e = {
   noFactor: 'no factor',
 };
 
+const method = {
+  title: 'How this is counted',
+  days: 'The figures cover what the community, its facilities and its members own. An entry counts on the day it happened, even if it was entered later.',
+  withheld: 'Only members see what was found, used, disposed of, lost or stolen.',
+  keptHere: '“Kept here” is what came in, less what went to outsiders or was disposed of, lost or stolen.',
+  diverted:
+    '“Diverted from disposal” is what came in, less what was burnt, landfilled, lost or stolen. We do not know what outsiders did with what they got.',
+  shares:
+    'Both are shares of what was taken in or came from outsiders. Litres and pieces are never added to a weight. Older stock counts when it leaves, so a period in which more left than came in has no share.',
+  kept: '“Kept from outsiders” counts their siphon attempts, and our own offers to them that were blocked.',
+  co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
+};
+
 const beforeAndAfter = {
   title: 'Before and after',
   sentence: sentence<{
     materials: string;
     day: string;
     days: number;
-    isNet: boolean;
     before: string;
     after: string;
     first: Link;
     second: Link;
   }>(
-    'Of {materials}, <first>{before}</first> went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before {day}, and <second>{after}</second> in the {days} days after.',
+    'Of {materials}, <first>{before}</first> went to outsiders in the {days} days before {day}, and <second>{after}</second> in the {days} days after.',
   ),
-  neither: message<{ materials: string; day: string; days: number; isNet: boolean }>(
-    'Of {materials}, nothing went to outsiders{isNet, select, true { on balance} other {}} in the {days} days before or after {day}.',
+  brief: sentence<{ days: number; before: string; after: string; first: Link; second: Link }>(
+    'Went to outsiders: <first>{before}</first> in the {days} days before, <second>{after}</second> in the {days} after.',
   ),
   nothing: 'nothing',
   spans: message<{ before: string; after: string }>(
@@ -182,7 +175,6 @@ const protocols = {
   protocol: 'Protocol',
   now: 'Now',
   atEnd: 'At the end',
-  refused: 'Refused',
   states: {
     proposed: 'Proposed',
     voting: 'Vote open',
@@ -225,10 +217,6 @@ const custody = {
   partial: message<{ step: Step }>(
     'Part of a {step, select, day {day} week {week} month {month} quarter {quarter} other {year}}',
   ),
-  wentToOutsiders: 'Went to outsiders',
-  wentToOutsidersNet: 'Went to outsiders, net',
-  wentOut: 'Went out',
-  toOutsiders: 'To outsiders',
   lent: message<{ amount: string }>('{amount} lent'),
   material: 'Material',
   heldBy: 'Who holds it',
@@ -284,8 +272,8 @@ const measures = {
   made: 'Made',
   found: 'Found',
   received: 'Came from outsiders',
-  passedOn: 'Passed on to outsiders',
-  wentOut: 'Went out, net',
+  passedOn: 'Went to outsiders',
+  wentOut: 'Went to outsiders, net',
   used: 'Used',
   usedHere: 'Used here',
   recovered: 'Recycled or composted',
@@ -294,6 +282,7 @@ const measures = {
   disposed: 'Disposed of',
   lost: 'Lost',
   stolen: 'Stolen',
+  cameBack: 'Came back after a theft',
   inStock: 'In stock',
 };
 
@@ -302,11 +291,8 @@ const defence = {
   times: 'Times',
   overTime: 'Over time',
   more: message<{ count: number }>('{count} more parties'),
-  reported: sentence<{ link: Link; count: number; formatted: string }>(
-    'Counted separately: <link>{count, plural, =1 {1 attempt} other {{formatted} attempts}} that members reported</link>.',
-  ),
-  blocked: sentence<{ link: Link; count: number; formatted: string }>(
-    'Counting those to members and facilities, <link>{formatted} of our own offers</link> {count, plural, =1 {was} other {were}} blocked.',
+  reported: message<{ count: number; formatted: string }>(
+    'Members also reported {count, plural, =1 {1 attempt} other {{formatted} attempts}}',
   ),
   sabotage: 'Sabotage',
   elsewhere: 'Not at a facility',
@@ -326,6 +312,7 @@ export const dashboards = {
   kept,
   outflow,
   co2e,
+  method,
   beforeAndAfter,
   charts,
   protocols,

@@ -39,6 +39,7 @@ const documentaryRow = rowOf(documentariesView.tables.documentary, {
     'The log position at which its period was set. Its figures are those of `/dashboard` at that position, or at ' +
     'the end of the period if that is later. Null without a period, and for an older report that counts entries ' +
     'when they were recorded.',
+  isGross: 'Whether its report shows `received` and `passedOn`. Reports from before 1.1 show `wentOut` instead.',
   publishedAt: 'When it was published.',
   changedAt: 'When it was last changed; null if it never was.',
 });

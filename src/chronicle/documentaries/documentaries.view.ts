@@ -10,6 +10,7 @@ const tables = {
     stories: json<readonly string[]>(),
     period: nullable(json<Period>()),
     figuresAsOf: 'integer?',
+    isGross: 'boolean',
     publishedAt: 'instant',
     changedAt: 'instant?',
   }),
@@ -28,21 +29,22 @@ const toDocumentaryColumns = ({ title, introduction, stories, period }: Contents
 
 export const documentariesView = view<DocumentaryEvent>()({
   name: 'documentaries',
-  version: 2,
+  version: 3,
   tables,
   project: {
     DocumentaryPublished: ({ data, time, position }, rows) =>
       rows.documentary.open(data.documentary, {
         ...toDocumentaryColumns(data),
         figuresAsOf: data.countsByDay ? position : null,
+        isGross: data.isGross === true,
         publishedAt: instantOf(time),
         changedAt: null,
       }),
     DocumentaryChanged: ({ data, time, position }, rows) =>
       rows.documentary.change(data.documentary, {
         ...toDocumentaryColumns(data),
-        ...(data.countsByDay && { figuresAsOf: position }),
-        ...(!data.period && { figuresAsOf: null }),
+        ...(data.countsByDay && { figuresAsOf: position, isGross: data.isGross === true }),
+        ...(!data.period && { figuresAsOf: null, isGross: false }),
         changedAt: instantOf(time),
       }),
     DocumentaryWithdrawn: ({ data }, rows) => rows.documentary.close(data.documentary),

@@ -22,6 +22,11 @@ export interface Contents {
    * before the dashboard lack it, and their reports go on counting each entry when it was recorded.
    */
   readonly countsByDay?: true;
+  /**
+   * Set with `countsByDay` since 1.1. The report then shows what came from outsiders and what went to them, each by
+   * itself. Earlier reports keep their net figure.
+   */
+  readonly isGross?: true;
 }
 
 interface OfDocumentary {

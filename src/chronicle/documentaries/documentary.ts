@@ -11,7 +11,7 @@ import {
   type Fold,
   type Rejection,
 } from '#kernel';
-import { dashboardRejections, MAX_YEARS } from '../dashboards/index.ts';
+import { dashboardRejections, isSamePeriod, MAX_YEARS } from '../dashboards/index.ts';
 import { mediaRejections } from '../media/index.ts';
 import type { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
 import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';
@@ -55,8 +55,13 @@ function checkDocumentary(
 /** A change that keeps the period keeps the figures too, so mending a title never alters a published number. */
 function toContents({ title, introduction, stories = [], from, to }: PublishDocumentary, before?: Period): Contents {
   const period = from && to ? { from, to } : undefined;
-  const isNewPeriod = period !== undefined && (from !== before?.from || to !== before?.to);
-  return { title, stories, ...defined({ introduction, period }), ...(isNewPeriod && { countsByDay: true }) };
+  const isNewPeriod = period !== undefined && !isSamePeriod(period, before);
+  return {
+    title,
+    stories,
+    ...defined({ introduction, period }),
+    ...(isNewPeriod && { countsByDay: true, isGross: true }),
+  };
 }
 
 export const publishDocumentaryDecider = decider<DocumentaryEvent, Documentary>()({

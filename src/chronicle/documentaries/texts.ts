@@ -36,6 +36,8 @@ export const documentaries = {
       'The figures do not add up to the stock, because earlier stock and what was found, used, disposed of, lost or stolen are not shown.',
     noTonnage: 'No material was recorded by weight.',
     withheld: 'The community has not made its totals public.',
+    outflowsWithheld:
+      'Funders often ask for the share diverted from disposal, and the CO₂e avoided. The report has them only if the charter publishes where material went.',
     decisions: 'Decisions',
     noVotes: 'No vote was decided in this period.',
     counts: message<{ counts: string; roll: string }>('{counts}, with {roll} on the roll.'),

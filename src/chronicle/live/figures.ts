@@ -1,7 +1,8 @@
 // The figures on a live page. They cover the whole community, so they do not reveal where any material is.
 import { callsView, listCalls } from '#defence/calls-for-help';
 import { add, negated, type Instant, type Quantity } from '#kernel';
-import { computeTotals, type ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
+import { computeTotals } from '../stories/index.ts';
 
 export interface LiveFigures {
   /** When the gathering or incident began. */

@@ -10,7 +10,7 @@ import { msOf, type Instant, type Viewer } from '#kernel';
 import type { ShownMedium } from '../media/index.ts';
 import { MediaLibrary } from '../media/library.service.ts';
 import { mapPage, PRESENT, toPageOptions, type Page, type RequestedPage } from '#runtime';
-import type { ReadView } from '../stories/index.ts';
+import type { ReadView } from '#runtime';
 import { computeLiveFigures, type LiveFigures } from './figures.ts';
 import type { LiveOccasion } from './live.events.ts';
 import { liveView } from './live.view.ts';

@@ -2,11 +2,12 @@ import { CLAUSES } from '#governance/proposal-state/clause.commands.ts';
 import { FINDINGS } from '#governance';
 import { instant, integer, listOf, objectOf, rowOf, text, textOrNull } from '#http';
 import { UNITS, type Quantity } from '#kernel';
-import type { QuotedProtocol, QuotedRefusal, QuotedTotal, QuotedVote } from './quotes.ts';
+import { QUOTED_TOTALS, type QuotedTotal } from './quoted-totals.ts';
+import type { QuotedProtocol, QuotedRefusal, QuotedVote } from './quotes.ts';
 import { storiesView, type Correction } from './stories.view.ts';
 import type { ResolvedQuote } from './story-resolver.service.ts';
 import { QUOTE_KINDS, type Claim, type Quote, type StoryMedium } from './story.events.ts';
-import { TOTALS, type MaterialTotals, type Totals } from './totals.ts';
+import type { MaterialTotals, Totals } from './totals.ts';
 
 const quoteKindSchema = (name: string) => ({ enum: [name], description: 'What kind of thing is quoted.' });
 const quantitySchema = (description: string) => ({
@@ -60,9 +61,18 @@ const protocol = objectOf<QuotedProtocol>({
 
 const total = objectOf<QuotedTotal>({
   kind: quoteKindSchema('total'),
-  total: { enum: TOTALS, description: 'Which of the figures in `/totals` it is.' },
+  total: {
+    enum: QUOTED_TOTALS,
+    description: 'Which figure it is. `handedOut` is net, and only in quotes from before 1.1.',
+  },
   materialName: textOrNull('The material’s name; null for all materials.'),
-  figure: { anyOf: [quantitySchema('A mass.'), { type: 'integer' }], description: 'A mass, or a number of refusals.' },
+  figure: {
+    anyOf: [quantitySchema('An amount.'), { type: 'integer' }],
+    description: 'An amount, or a number of refusals.',
+  },
+  from: textOrNull(
+    'With this `from`, `/dashboard` has the same figure. Null for a quote from before 1.1, which has that of `/totals`.',
+  ),
 });
 
 const refusal = objectOf<QuotedRefusal>({
@@ -93,9 +103,12 @@ const reference = {
   subject: text('A proposal’s id, a protocol’s code, the name of a total, or a refused request’s id.'),
   position: integer('The log position that it is quoted at.'),
 };
-const narrowed = { material: text('The material that a total is limited to.') };
+const narrowed = {
+  material: text('The material that a total is limited to.'),
+  countsByDay: { const: true, description: 'Set on a total that has the dashboard’s figures.' },
+};
 
-const resolvedQuoteSchema = objectOf<ResolvedQuote, 'material'>(
+const resolvedQuoteSchema = objectOf<ResolvedQuote, keyof typeof narrowed>(
   {
     ...reference,
     at: instant('The time of that position.'),
@@ -116,7 +129,7 @@ const content = {
   text: 'The story in Markdown. `[1]` stands for the quote or medium with that number.',
   claim: { ...claim, description: 'The outside claim that the story answers, if any.' },
   quotes: listOf(
-    objectOf<Quote, 'material'>(reference, narrowed),
+    objectOf<Quote, keyof typeof narrowed>(reference, narrowed),
     'What it quotes. `GET /stories/{story}` has the figures.',
   ),
   media: listOf(

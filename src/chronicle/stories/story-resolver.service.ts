@@ -6,12 +6,12 @@ import { instantOf, maySee, type Instant, type Viewer } from '#kernel';
 import type { Language } from '#messages';
 import type { ShownMedium } from '../media/index.ts';
 import { MediaLibrary } from '../media/library.service.ts';
-import { PRESENT } from '#runtime';
+import { PRESENT, type ReadView } from '#runtime';
 import { resolveQuote, type Quoted } from './quotes.ts';
 import { storyRejections } from './rejections.ts';
 import type { PublishedStory, StoryDraft } from './stories.queries.ts';
 import type { Items, Quote } from './story.events.ts';
-import { computeTotals, type ReadView, type Totals } from './totals.ts';
+import { computeTotals, type Totals } from './totals.ts';
 
 export interface ResolvedQuote extends Quote {
   /** The timestamp of the log position that is quoted. */

@@ -4,7 +4,7 @@ import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsSha256, IsText, Nested, Optional, PublicText } from '#validation';
 import { QUOTE_KINDS, type Claim, type QuoteKind, type Reference } from './story.events.ts';
-import { TOTALS } from './totals.ts';
+import { QUOTABLE_AMOUNTS, QUOTABLE_COUNTS } from './quoted-totals.ts';
 
 const CODE = /^[A-Za-z0-9][\w.-]{0,99}$/;
 
@@ -29,7 +29,7 @@ export class QuoteReference implements Reference {
   readonly kind!: QuoteKind;
 
   @Doc(
-    `A proposal’s id, a protocol’s code, the id of a refused request or denied offer, or one of the totals: ${TOTALS.join(', ')}.`,
+    `A proposal’s id, a protocol’s code, the id of a refused request or denied offer, or one of the totals: ${[...QUOTABLE_AMOUNTS, ...QUOTABLE_COUNTS].join(', ')}. \`handedOut\` is taken as \`passedOn\`.`,
   )
   @Matches(CODE)
   readonly subject!: string;

@@ -17,6 +17,11 @@ export interface Reference {
   readonly subject: string;
   /** Narrows a total to one material. */
   readonly material?: string;
+  /**
+   * Set on a total that has the dashboard's figures. Totals that were quoted before 1.1 lack it, and keep the figures
+   * of `/totals`.
+   */
+  readonly countsByDay?: true;
   readonly position: number;
 }
 

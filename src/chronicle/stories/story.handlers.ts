@@ -2,8 +2,8 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { whyCannotShowMedia, loadWritingRights } from '../media/index.ts';
-import type { Load } from '#runtime';
-import { resolveQuote } from './quotes.ts';
+import type { Load, ReadView } from '#runtime';
+import { resolveQuote, toNewQuote } from './quotes.ts';
 import {
   AddStoryMedium,
   CorrectStory,
@@ -16,7 +16,6 @@ import {
 } from './story.commands.ts';
 import { storyStream, type Reference } from './story.events.ts';
 import { storyMediumDecider, quoteDecider, storyDecider } from './story.ts';
-import type { ReadView } from './totals.ts';
 
 const streamForCommand = ({ story }: { readonly story: string }): string => storyStream(story);
 const loadWriterContext = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
@@ -25,7 +24,7 @@ async function loadQuoteContext(reference: Reference | undefined, load: Load, ac
   const writing = loadWritingRights(load, act);
   if (!reference || !writing.mayWrite) return { ...writing, isOnRecord: false };
   const read: ReadView = (view) => load.closedSet(view, reference.position, (tables) => tables);
-  return { ...writing, isOnRecord: (await resolveQuote(reference, read, writing.publicity)) !== undefined };
+  return { ...writing, isOnRecord: (await resolveQuote(toNewQuote(reference), read, writing.publicity)) !== undefined };
 }
 
 @CommandHandler(DraftStory)

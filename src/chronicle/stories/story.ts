@@ -20,7 +20,7 @@ import {
   type MediaPlaced,
   type WritingRights,
 } from '../media/index.ts';
-import { isQuotePublic } from './quotes.ts';
+import { isQuotePublic, toNewQuote } from './quotes.ts';
 import { MAX_ITEMS, storyRejections as rejections } from './rejections.ts';
 import type {
   AddStoryMedium,
@@ -108,13 +108,9 @@ export function whyCannotQuote(reference: Reference, { publicity, isOnRecord }: 
   return isOnRecord ? undefined : rejections.NothingToQuote();
 }
 
-const buildQuoteAddedEvent = (
-  story: string,
-  number: number,
-  { kind, subject, material, position }: Reference,
-): StoryEvent => ({
+const buildQuoteAddedEvent = (story: string, number: number, reference: Reference): StoryEvent => ({
   type: 'QuoteAdded',
-  data: { story, quote: { number, kind, subject, position, ...(kind === 'total' && defined({ material })) } },
+  data: { story, quote: { number, ...toNewQuote(reference) } },
 });
 
 export const quoteDecider = decider<Events, Story>()({

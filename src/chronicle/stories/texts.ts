@@ -35,6 +35,9 @@ export const stories = {
     deniedOffers: message<{ count: number; formatted: string }>(
       '{count, plural, =1 {1 blocked offer} other {{formatted} blocked offers}}',
     ),
+    keptFromOutsiders: message<{ count: number; formatted: string }>(
+      '{count, plural, =1 {1 time} other {{formatted} times}}',
+    ),
     asked: message<{ party: string | null; day: string }>(
       '{hasParty, select, true {{party}} other {Somebody}} asked for this on {day}.',
     ),
@@ -69,19 +72,10 @@ export const stories = {
     title: 'Totals',
     quote: 'Quote a total',
     which: 'Which total do you want to quote?',
-    about:
-      'These count everything on record, so they can differ from a period on the dashboard. They include what was taken in for outside owners, and leave out what was not weighed.',
+    about: 'These are the dashboard’s figures for the whole time on record.',
     notPublic: 'Only members can see these totals, so they cannot be quoted in a story.',
     all: 'All materials',
     byMaterial: 'By material',
-    names: {
-      takenIn: 'Taken in',
-      made: 'Made',
-      handedOut: 'Passed to outside parties',
-      inStock: 'In stock',
-      refusals: 'Siphon attempts',
-      deniedOffers: 'Blocked offers',
-    },
   },
   quoting: {
     title: 'Quote this',

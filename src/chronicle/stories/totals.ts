@@ -4,16 +4,12 @@ import { communityView, type CommunityTables } from '#community';
 import { ledgerView, materialCustodyView } from '#custody';
 import { countBlockedOffers, defenceLogView } from '#defence/defence-log';
 import { add, ALL_TIME, negated, type Quantity } from '#kernel';
-import type { ReaderOf, Tables, View } from '#runtime';
-
-/** Reads views, all at the same position. */
-export type ReadView = <T extends Tables>(view: View<T>) => Promise<ReaderOf<T>>;
+import type { ReadView } from '#runtime';
 
 export const MASSES = ['takenIn', 'made', 'handedOut', 'inStock'] as const;
 type Mass = (typeof MASSES)[number];
 
 export const TOTALS = [...MASSES, 'refusals', 'deniedOffers'] as const;
-export type Total = (typeof TOTALS)[number];
 
 /**
  * Masses in kilograms. `inStock` is the current stock. The others are running totals since the community was founded,
@@ -79,14 +75,4 @@ export async function computeTotals(read: ReadView): Promise<Totals> {
       ...masses,
     })),
   };
-}
-
-/**
- * Picks one figure from the totals, optionally for a single material. Returns undefined if that material has no totals,
- * or if the figure is a count of refusals, which is not kept per material.
- */
-export function pickFigure(totals: Totals, total: Total, material?: string): Quantity | number | undefined {
-  if (material === undefined) return totals[total];
-  const mass = MASSES.find((one) => one === total);
-  return mass && totals.materials.find((one) => one.material === material)?.[mass];
 }

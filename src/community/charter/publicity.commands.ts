@@ -9,6 +9,11 @@ export class StatedPublicity {
   @IsBoolean()
   readonly totals: boolean = false;
 
+  @Doc('Whether `totals` include where the material went: all outflows, the shares kept and diverted, and CO₂e.')
+  @Optional()
+  @IsBoolean()
+  readonly outflows?: boolean;
+
   @Doc('Whether the names of outside parties may be published.')
   @Optional()
   @IsBoolean()

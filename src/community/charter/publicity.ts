@@ -2,6 +2,8 @@
 export interface Publicity {
   /** Quantities added up over the community or a period. */
   readonly totals: boolean;
+  /** With `totals`: where the material went, losses included, and the shares and CO₂e that follow from that. */
+  readonly outflows?: boolean;
   /** The names of outside parties, such as a company that was refused. */
   readonly names: boolean;
   /** Pictures, sound and film. */
@@ -16,6 +18,8 @@ export const NOTHING_PUBLIC: Publicity = { totals: false, names: false, pictures
  */
 export const publicityOf = (community: { readonly rules: { readonly publicity?: Publicity } } | undefined): Publicity =>
   community?.rules.publicity ?? NOTHING_PUBLIC;
+
+export const areOutflowsPublic = ({ totals, outflows = false }: Publicity): boolean => totals && outflows;
 
 /** Whether anybody may read proposals, votes and sessions. The charter can keep them to members. */
 export const decisionsArePublic = ({ privateDecisions }: { readonly privateDecisions?: boolean }): boolean =>

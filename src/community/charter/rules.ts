@@ -10,7 +10,7 @@ import {
 import { findDecisionRuleFault, inLowestTerms, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
 import { OFFICES, type Office } from './offices.ts';
 import { findPrivacyRuleFault, USUAL_PRIVACY, type PrivacyRule } from './privacy.ts';
-import { NOTHING_PUBLIC, type Publicity } from './publicity.ts';
+import { areOutflowsPublic, NOTHING_PUBLIC, type Publicity } from './publicity.ts';
 
 /** `ordinary` is for protocols and resolutions. `charter` is for changes to the rules themselves. */
 export const DECISION_CLASSES = ['ordinary', 'charter'] as const;
@@ -247,7 +247,7 @@ function normaliseRules({
     showOfHands,
     enteredBallots,
     holds,
-    publicity: { ...publicity },
+    publicity: { ...publicity, outflows: areOutflowsPublic(publicity) },
     privateDecisions,
     canvass: msOfDuration(canvass),
     objections: msOfDuration(objections),

@@ -142,8 +142,8 @@ export const charter = {
     recovery: message<{ time: string; isSet: boolean }>(
       'Two stewards let somebody who has lost every device back in, after a wait of {time}.{isSet, select, true { Every member sees it on Today. If there is no second steward, another member confirms. The new sign-in cannot change ballots cast before it.} other {}}',
     ),
-    publicity: message<{ totals: boolean; names: boolean; pictures: boolean }>(
-      '{totals, select, true {Totals of material may be published.} other {Totals of material are not published.}} {names, select, true {Outside parties may be named.} other {Outside parties are not named in stories, but the public record lists them.}} {pictures, select, true {Pictures, sound and film may be published, if the people in them agree.} other {Pictures, sound and film are not published.}} Where material is stored is never published.',
+    publicity: message<{ totals: boolean; outflows: boolean; names: boolean; pictures: boolean }>(
+      '{totals, select, true {Totals of material may be published{outflows, select, true {, with where it went: losses, landfill and CO₂e avoided} other {, but not losses, landfill or CO₂e avoided}}.} other {Totals of material are not published.}} {names, select, true {Outside parties may be named.} other {Outside parties are not named in stories, but the public record lists them.}} {pictures, select, true {Pictures, sound and film may be published, if the people in them agree.} other {Pictures, sound and film are not published.}} Where material is stored is never published.',
     ),
     privateDecisions: message<{ isOn: boolean }>(
       '{isOn, select, true {Only members can read proposals, comments, results, resolutions, agendas and minutes. People can always read a proposal that they could vote on, or that is about them. The charter, protocols, barriers and anything quoted in a story are public.} other {Anybody can read admitted proposals, their comments and results, resolutions, agendas and minutes, including any names typed in them.}}',
@@ -236,6 +236,7 @@ export const charter = {
     'emergency.effect': 'How long a decision lasts unless it is ratified',
     'emergency.every': 'Shortest gap between two meetings',
     'publicity.totals': 'Totals of material may be published',
+    'publicity.outflows': 'The totals also show where material went: losses, landfill and CO₂e avoided',
     'publicity.names': 'Outside parties, such as companies, may be named',
     'publicity.pictures': 'Pictures, sound and film may be published',
     'roleMinimum.steward': 'Stewards',

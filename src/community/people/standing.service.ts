@@ -8,7 +8,7 @@ import { loadViewer, type LoadNow, type Somebody } from '../directory/viewer.ts'
 import { isLinked, person, resolvePersonOfIdentity, personStream } from '../directory/person.ts';
 import { signInDecider, signInStream, type Device } from './sign-in.ts';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { decisionsArePublic, publicityOf } from '../charter/publicity.ts';
+import { areOutflowsPublic, decisionsArePublic, publicityOf } from '../charter/publicity.ts';
 
 /** Whether a non-member is on a proposal's roll, or its subject. */
 type InvolvementCheck = (viewer: Somebody, proposal: string, load: LoadNow) => boolean;
@@ -120,6 +120,7 @@ export class Standing implements CallerStanding {
       ...loadViewer(id, this.load, instantOf(this.clock.now())),
       decisionsArePublic: self.status === 'absent' || decisionsArePublic(self.rules),
       totalsArePublic: self.status !== 'absent' && publicityOf(self).totals,
+      outflowsArePublic: self.status !== 'absent' && areOutflowsPublic(publicityOf(self)),
     };
     if (id === undefined || !viewer.linked || seesAllDecisions(viewer)) return viewer;
     return { ...viewer, isInvolvedIn: (proposal) => this.isInvolved({ ...viewer, person: id }, proposal, this.load) };

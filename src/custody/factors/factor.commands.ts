@@ -1,7 +1,7 @@
 // Commands for entering and removing a material's CO₂e factors.
 import { IsIn, Matches } from 'class-validator';
 import { AMOUNT } from '#kernel';
-import { Doc, IsText } from '#validation';
+import { Doc, IsDay, IsText, Optional, PublicText } from '#validation';
 import { FIGURE_UNITS, type FigureUnit } from '../ledger/figures.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 
@@ -21,7 +21,15 @@ export class SetCo2eFactor {
 
   @Doc('Where the figure comes from, such as a study’s title or a web address. It is not encrypted.')
   @IsText(500)
+  @PublicText('outflow')
   readonly source!: string;
+
+  @Doc(
+    'The first day on which it holds. It then lasts until the next factor begins. If left out, it replaces them all.',
+  )
+  @Optional()
+  @IsDay()
+  readonly from?: string;
 }
 
 export class RemoveCo2eFactor {
@@ -31,4 +39,11 @@ export class RemoveCo2eFactor {
   @Doc(UNIT)
   @IsIn(FIGURE_UNITS)
   readonly unit!: FigureUnit;
+
+  @Doc(
+    'Removes only the factor that begins on this day, so that the one before it goes on. If left out, all are removed.',
+  )
+  @Optional()
+  @IsDay()
+  readonly from?: string;
 }

@@ -22,10 +22,11 @@ import { RemoveCo2eFactor, SetCo2eFactor } from './factor.commands.ts';
 import { factorsView } from './factors.view.ts';
 
 const factorRow = rowOf(factorsView.tables.factor, {
-  key: 'The material’s code and the unit, with a space between them.',
+  key: 'The material’s code, the unit and any `from`, with spaces between them.',
   unit: { enum: FIGURE_UNITS, description: 'Whether the factor is per kilogram, per litre or per piece.' },
   amount: 'The kilograms of CO₂e avoided by one `unit` of the material.',
   source: 'Where the figure comes from.',
+  from: 'The first day on which it holds, until the next factor begins. Null if it holds from the beginning.',
 });
 
 @Controller()
@@ -39,7 +40,7 @@ export class FactorController {
   @ForLinkedPersons()
   @Describes(
     'Enter a material’s CO₂e factor',
-    'For stewards. It replaces the factor for that unit, in all periods. A read with `asOf` uses the earlier one.',
+    'For stewards. With `from`, earlier days keep their factor. Without it, the factor holds in all periods.',
   )
   @Rejects('StewardRequired', 'NotInTheCatalogue')
   set(@Command(SetCo2eFactor) command: SetCo2eFactor, @Acting() acting: Acting) {

@@ -83,7 +83,7 @@ export const heaps = {
     none: 'Nothing has been reported as taken.',
     takenOn: message<{ day: string }>('Taken without permission on {day}.'),
     missing: message<{ amount: string; owner: string }>('Missing: {amount}, still owned by {owner}.'),
-    recovered: 'All of it was recovered.',
+    recovered: 'All of it came back.',
   },
   places: {
     other: 'A new place…',

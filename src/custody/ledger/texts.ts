@@ -5,6 +5,7 @@ export const ledger = {
   next: 'Next page',
   heldBy: message<{ name: string }>('Held by {name}'),
   ownedBy: message<{ name: string }>('Owned by {name}'),
+  reportedBy: message<{ name: string }>('Reported by {name}'),
   kinds: {
     intake: 'Taken in',
     found: 'Found',
@@ -71,7 +72,7 @@ export const ledger = {
     accounted: 'Accounted for',
     ownedOutside: 'Owned by outside parties',
     out: 'This does not add up.',
-    owners: message<{ count: string }>('{count} owners'),
+    owners: 'See each owner',
   },
   movements: {
     title: 'Movements',

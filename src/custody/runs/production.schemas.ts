@@ -61,9 +61,12 @@ export const facilitySchema = objectOf<FacilityShown, 'description'>(
 
 const figures = {
   ...batchSchemas(
-    objectOf<LotLine, 'madeOf'>(
+    objectOf<LotLine, 'madeOf' | 'operation'>(
       { lot: text(), ...line },
-      { madeOf: listOf(text(), 'Codes of the materials an input was made of.') },
+      {
+        madeOf: listOf(text(), 'Codes of the materials an input was made of.'),
+        operation: text('For rejects, the recovery or disposal code with which they were written off.'),
+      },
     ),
   ),
   state: {

@@ -101,6 +101,11 @@ export const runs = {
     product: message<{ number: number }>('Product {number}'),
     loss: message<{ number: number }>('Loss {number}'),
     lostAs: 'Lost as (e.g. water)',
+    lossHint: 'For water and gas only.',
+    rejects: 'Rejects',
+    rejectsHint: 'What you sorted out and throw away.',
+    rejectsGo: 'Where do they go?',
+    noRejectsYet: message<{ name: string }>('To enter rejects, ask a keeper to add “{name}” to the catalogue.'),
     massHint: 'Only pieces and volumes need a weight.',
     proposes: message<{ amount: string; input: string }>('Expect {amount} per {input} put in.'),
     more: {

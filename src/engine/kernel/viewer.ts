@@ -39,6 +39,8 @@ export interface Viewer {
   readonly decisionsArePublic?: boolean;
   /** Whether today's charter lets everybody read totals. It applies to the past too. */
   readonly totalsArePublic?: boolean;
+  /** Likewise, whether the totals include where material went. */
+  readonly outflowsArePublic?: boolean;
   /** For a non-member: whether they are on a proposal's roll, or its subject. */
   readonly isInvolvedIn?: (proposal: string) => boolean;
 }

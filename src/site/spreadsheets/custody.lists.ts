@@ -177,13 +177,14 @@ const nestedTransferColumns = (make: Columns): Column[] => [...arrivalColumns(ma
 
 /** A factor's `amount` and `unit` are no quantity, so they must not get the usual columns for kilograms and litres. */
 function factorColumns(make: Columns): Column[] {
-  const { amount, source } = make.words.custody.factors.form.fields;
+  const { amount, source, from } = make.words.custody.factors.form.fields;
   return [
     make.material(),
     { ...make.column('number', 'amount'), heading: amount.label },
     make.choice('unit', make.visit.words.custody.factors.form.fields.unit.options),
     { ...make.column('text', 'source'), heading: source.label },
     make.materialCode(),
+    { ...make.column('day', 'from'), heading: from.label },
   ];
 }
 

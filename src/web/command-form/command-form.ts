@@ -1,6 +1,8 @@
 // Derives a form, with its page and its route, from a command class.
 import { Body, Controller, Req, type Type } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
+import type { VNode } from 'preact';
 import {
   Acting,
   Commands,
@@ -27,8 +29,9 @@ import {
   searchTermOf,
   type FieldText,
   type FieldKind,
+  type TypedValues,
 } from './fields.tsx';
-import { FormPage, HIDDEN, type FormText, type Subject } from './form.page.tsx';
+import { FormPage, HIDDEN, isPreviewing, PREVIEW_BUTTON, type FormText, type Subject } from './form.page.tsx';
 
 type PathParams<P> = P extends `${string}:${infer Name}/${infer Rest}`
   ? Name | PathParams<Rest>
@@ -83,6 +86,8 @@ interface FormSpec<C, P extends string, S, H> {
    * fields.
    */
   readonly sends?: (filled: C, subject: S) => object;
+  /** Renders what the command would publish. The form then has a button that shows this above it. */
+  readonly preview?: (filled: C, subject: S, visit: Visit, providers: ModuleRef) => Promise<VNode>;
   /** Where to go afterwards. By default, back to the subject. */
   readonly next?: (command: C, done: Acknowledgement) => string;
 }
@@ -97,6 +102,9 @@ async function loadPickerOptions<S>(
   );
   return Object.fromEntries(await Promise.all(lists));
 }
+
+/** A search or a preview is not an error, but rejecting it shows the form again with all of the user's input. */
+const showAgain = () => edgeRejections.MalformedRequest({ problems: [] });
 
 /** Browsers send line breaks as CRLF, however they were stored. */
 const normalise = (value: unknown): unknown =>
@@ -123,12 +131,16 @@ export function commandForm<
     spec.lists,
   );
 
+  const readCommand = (visit: Visit, typed: TypedValues, hidden: object | undefined): Promise<C> =>
+    toValidatedCommand(command, { ...hidden, ...readFields(fields, typed, visit), ...visit.params });
+
   @Controller(spec.path)
   class FormController {
     constructor(
       private readonly commands: Commands,
       private readonly forms: Forms,
       private readonly pages: Pages,
+      private readonly providers: ModuleRef,
     ) {}
 
     @Page('')
@@ -146,11 +158,15 @@ export function commandForm<
       const saved = spec.saved?.(subject);
       const initial = saved ?? spec.initial?.(subject, visit) ?? {};
       const picked = obstacle ? {} : await loadPickerOptions(pickers, visit, subject);
-      const main = FormPage({ visit, subject, text, fields, initial, saved, hidden, picked, obstacle, needsSignIn });
+      const preview = isPreviewing(visit)
+        ? await spec.preview?.(await readCommand(visit, visit.refused.typed, hidden), subject, visit, this.providers)
+        : undefined;
+      const shown = { visit, subject, text, fields, initial, saved, hidden, picked, obstacle, needsSignIn };
+      const main = FormPage({ ...shown, preview, hasPreview: spec.preview !== undefined });
       return this.pages.show(visit, {
         title: text.title,
         main,
-        ...(isSearching(visit) && { status: 200 }),
+        ...((isSearching(visit) || preview) && { status: 200 }),
         ...(obstacle && { status: obstacle.status }),
       });
     }
@@ -165,10 +181,10 @@ export function commandForm<
     ): Promise<SeeOther> {
       const subject = await spec.subject(visit);
       const typed = new Map(submittedFieldsOf(request));
-      // A search is not an error, but rejecting it shows the form again with all of the user's input.
-      if (typed.has(SEARCH_BUTTON)) throw edgeRejections.MalformedRequest({ problems: [] });
-      const body = { ...hidden, ...readFields(fields, typed, visit), ...visit.params };
-      const filled = await toValidatedCommand(command, body);
+      if (typed.has(SEARCH_BUTTON)) throw showAgain();
+      const filled = await readCommand(visit, typed, hidden);
+      if (typed.has(PREVIEW_BUTTON))
+        throw (await this.commands.previewRejection(sends(filled, subject), acting.actor)) ?? showAgain();
       const redirectTargetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
       const saved = spec.saved?.(subject);
       if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);

@@ -3,12 +3,12 @@ import type { ComponentChildren } from 'preact';
 import type { Rejection } from '#kernel';
 import { refusalText } from '../refused.tsx';
 import { ConcurrentEditGuard, SavedValue } from '../kit/editing.tsx';
-import { ErrorSummary, PostForm } from '../kit/form.tsx';
+import { ErrorSummary, PostForm, validationProblemsOf } from '../kit/form.tsx';
 import { Headline } from '../kit/headline.tsx';
 import type { Named } from '../kit/members.ts';
 import { PublicNote } from '../kit/public-note.tsx';
 import { WithoutSignIn, type SignInNeed } from '../kit/without-sign-in.tsx';
-import type { Visit } from '../visit.ts';
+import type { RefusedForm, Visit } from '../visit.ts';
 import { isPartialList, isSearching, publicWhenOfAll, type FieldText, type FormField } from './fields.tsx';
 import { rowErrorLabels } from './rows.tsx';
 
@@ -44,10 +44,19 @@ interface Props {
   /** Why the reader cannot use the form. */
   readonly obstacle: Rejection | undefined;
   readonly needsSignIn?: SignInNeed | undefined;
+  readonly hasPreview?: boolean;
+  readonly preview?: ComponentChildren;
 }
 
 /** Hidden fields are posted under this name. */
 export const HIDDEN = 'hidden';
+export const PREVIEW_BUTTON = 'preview';
+
+/** Whether a preview was asked for, and nothing was wrong with the form. */
+export const isPreviewing = (visit: Visit): visit is Visit & { readonly refused: RefusedForm } =>
+  visit.refused?.typed.has(PREVIEW_BUTTON) === true &&
+  visit.refused.rejection.name === 'MalformedRequest' &&
+  validationProblemsOf(visit).length === 0;
 
 function CommandFields({ visit, subject, text, fields, initial, hidden, picked }: Props) {
   const ofAll = subject.isForMembers ? undefined : publicWhenOfAll(fields);
@@ -106,14 +115,14 @@ function SavedValues({ visit, text, fields, picked, saved }: Props) {
 }
 
 export function FormPage(props: Props) {
-  const { visit, subject, text, obstacle } = props;
+  const { visit, subject, text, obstacle, preview } = props;
   const labels = Object.entries(text.fields).flatMap(([name, { label, columns }]) => [
     ...rowErrorLabels(visit, name, columns),
     [name, label],
     [`${name}.amount`, label],
   ]);
-  return (
-    <div class="slim">
+  const form = (
+    <div class="slim" id={preview ? 'form' : undefined}>
       <p class="when">
         <a href={subject.href}>{subject.title}</a>
       </p>
@@ -126,7 +135,7 @@ export function FormPage(props: Props) {
           {Object.entries(props.picked).some(([name, options]) => isPartialList(visit, name, options)) && (
             <button class="unseen" tabindex={-1} aria-hidden="true" />
           )}
-          {!isSearching(visit) && <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />}
+          {!isSearching(visit) && !preview && <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />}
           {subject.details}
           <SavedValues {...props} />
           <CommandFields {...props} />
@@ -134,10 +143,25 @@ export function FormPage(props: Props) {
           <p class="consequence">{text.consequence}</p>
           <div class="acts">
             <button class="btn">{text.submit}</button>
+            {props.hasPreview && (
+              <button class="btn line" name={PREVIEW_BUTTON}>
+                {visit.words.form.preview.show}
+              </button>
+            )}
             <a href={subject.href}>{visit.words.form.cancel}</a>
           </div>
         </PostForm>
       )}
     </div>
+  );
+  if (!preview) return form;
+  return (
+    <>
+      <p class="yours" role="status">
+        {visit.words.form.preview.note} <a href="#form">{visit.words.form.preview.toForm}</a>
+      </p>
+      {preview}
+      <div class="no-print">{form}</div>
+    </>
   );
 }

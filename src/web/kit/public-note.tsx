@@ -1,5 +1,5 @@
 // Tells people, before they type, that their text will be public.
-import { decisionsArePublic, publicityOf } from '#community';
+import { areOutflowsPublic, decisionsArePublic, publicityOf } from '#community';
 import type { PublicWhen } from '#validation';
 import type { Visit } from '../visit.ts';
 
@@ -12,6 +12,7 @@ export function publicNoteFor({ community, words }: Visit, when: PublicWhen | un
     decision: areDecisionsPublic ? notes.anybody : undefined,
     enacted: areDecisionsPublic ? notes.anybody : notes.inForce,
     picture: publicityOf(community).pictures ? notes.anybody : undefined,
+    outflow: areOutflowsPublic(publicityOf(community)) ? notes.anybody : undefined,
     link: notes.link,
   };
   return when && byKind[when];

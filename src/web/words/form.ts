@@ -9,6 +9,7 @@ export const form = {
   search: 'Not in the list? Search by name',
   find: 'Search',
   cancel: 'Cancel',
+  preview: { show: 'Preview', note: 'This is a preview. Nothing is published yet.', toForm: 'Change it or publish it' },
   dropRow: 'Remove this one',
   min: message<{ limit: string }>('Enter {limit} or more.'),
   max: message<{ limit: string }>('Enter {limit} or less.'),

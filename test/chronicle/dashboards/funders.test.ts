@@ -68,7 +68,7 @@ describe('where it went', () => {
 
   test('a visitor gets no share, because it would reveal the losses', async () => {
     const { custody } = await town.reads<Dashboard>(ANYBODY, MARCH);
-    expect(custody).toMatchObject({ keptHere: null, diverted: null, co2e: null, destroyed: null, passedOn: null });
+    expect(custody).toMatchObject({ keptHere: null, diverted: null, co2e: null, destroyed: null, passedOn: '0' });
     expect(custody?.materials).toMatchObject([{ lostOrStolen: null, usedHere: null, co2e: null }]);
     expect(await textOf(MARCH, visitor)).not.toMatch(/30%|Where it went|landfill/);
   });
@@ -89,10 +89,10 @@ describe('where it went', () => {
     await sell(heap, 650);
     const text = await textOf(APRIL);
     expect(text).toContain('we got 2,000 kg from outsiders and kept 68% here.');
-    expect(text).toContain('Passed on to outsiders 650 kg');
+    expect(text).toContain('Went to outsiders 650 kg');
     expect(text).not.toContain('−1,350');
     expect((await figuresOf(APRIL)).custody).toMatchObject({ passedOn: '650', received: '2000', wentOut: '-1350' });
-    expect(await textOf(APRIL, visitor)).toMatch(/outsiders gave us more than they got.*1,350 kg more came from them/);
+    expect(await textOf(APRIL, visitor)).toContain('we got 2,000 kg from outsiders, and 650 kg went to outsiders.');
   });
 
   test('where more left than came in, the page says so and gives no share', async () => {
@@ -114,7 +114,7 @@ describe('CO₂e avoided', () => {
     await enterFactor(slate, '0.25');
     const text = await textOf('/dashboard');
     expect(text).toMatch(/CO₂e avoided 725 kg .*Left out for lack of a factor: 41% of the mass and 12 pieces\./);
-    expect(text).toContain('The bar and the shares leave out litres and pieces: Ladders');
+    expect(text).toMatch(/Diverted from disposal \d+% by weight/);
     expect(text).toContain('Slate 2,900 kg 0.25 725 Our own <study>');
   });
 
@@ -169,9 +169,8 @@ describe('a protocol', () => {
     await town.passes({ days: 13 });
     expect((await figuresOf('/dashboard')).protocols).toMatchObject([{ beforeAndAfter: null }]);
     await town.passes({ days: 1 });
-    expect(await textOf('/dashboard')).toContain(
-      'Of glass, nothing went to outsiders in the 14 days before or after 12 May 2147.',
-    );
+    expect((await figuresOf('/dashboard')).protocols).toMatchObject([{ beforeAndAfter: { before: { amounts: [] } } }]);
+    for (const path of ['/dashboard', '/protocols/glass-stays']) expect(await textOf(path)).not.toContain('14 days');
   });
 
   test('counts a sale that it stopped as kept from outsiders', async () => {
@@ -192,11 +191,15 @@ describe('a protocol', () => {
     await town.enacts('glass-stays', keep(glass, slate));
     const days = (Date.parse(start) - Date.parse('2147-03-01')) / 86_400_000;
     const sentence = `Of glass, 650 kg went to outsiders in the ${days} days before 12 May 2147, and nothing in the ${days} days after.`;
-    for (const path of ['/dashboard', '/protocols/glass-stays']) expect(await textOf(path)).toContain(sentence);
+    for (const reader of [member, visitor]) {
+      expect(await textOf('/protocols/glass-stays', reader)).toContain(sentence);
+      expect(await textOf('/dashboard', reader)).toContain(
+        `650 kg in the ${days} days before, nothing in the ${days} after.`,
+      );
+    }
     expect(await textOf(await linkOn('/protocols/glass-stays', '650 kg'))).toMatch(
       /\(Glass\) between 1 March.*: 650 kg/,
     );
-    expect(await textOf('/protocols/glass-stays', visitor)).toContain('Of glass, nothing went to outsiders on balance');
   });
 
   test('protects in a past period only what it covered then', async () => {
@@ -282,16 +285,15 @@ describe('loads from before the founding', () => {
   });
 });
 
-test('a published report keeps its figures: net of gifts, and without our blocked offers among the refusals', async () => {
+test('a report counts a gift apart from sales, and our blocked offers among what was kept from outsiders', async () => {
   const story = await town.makes(town.zara, 'POST /documentaries', {
     title: 'Spring',
     from: '2147-04-01',
     to: '2147-05-31',
   });
   const text = await textOf(`/documentaries/${story}/report`, visitor);
-  expect(text).toMatch(/Went to outsiders [−-]1,050 kg/);
-  expect(text).toMatch(/glass-stays .*?Refused: 0 1 blocked offer/);
-  expect(text).not.toMatch(/Kept from outsiders|days before/);
+  expect(text).toMatch(/Came from outsiders: 2,000 kg Went to outsiders 950 kg Also 3 pieces/);
+  expect(text).toMatch(/glass-stays .*?Kept from outsiders: 1/);
 });
 
 test('landfilling older stock takes back its CO₂e, so that periods add up', async () => {

@@ -57,9 +57,9 @@ test('on its first day, a community is told what will appear and where to start'
 });
 
 test.each([
-  ['/dashboard', 'In the last 12 months we reclaimed 40.5 tonnes and kept 99% here.'],
+  ['/dashboard', 'In the last 12 months we reclaimed 40.5 tonnes and 200 litres , and kept 99% of the weight here.'],
   [MARCH, 'In March 2147 we reclaimed 40.5 tonnes and kept 99% here.'],
-  [APRIL, 'In April 2147 we reclaimed 200 litres .'],
+  [APRIL, 'In April 2147 we reclaimed 200 litres , and 50.3 kg went to outsiders.'],
   ['/dashboard?from=2147-01-01&to=2147-03-31', 'Last quarter we reclaimed 40.5 tonnes'],
   ['/dashboard?from=2147-03-20&to=2147-03-20', 'On 20 March 2147 we reclaimed 500 kg and kept 100% here.'],
   ['/dashboard?from=2147-03-05&to=2147-03-09', 'From 5 March to 9 March 2147 we took in no material .'],
@@ -72,8 +72,8 @@ test('a member sees what a protocol does, what it refused and to whom, and what 
   expect(text).toMatch(
     /glass-stays Keeps glass here In force Kept from outsiders: 3 2 siphon attempts 1 blocked offer/,
   );
-  expect(text).toMatch(/Meridian 2 siphon attempts 1 blocked offer 3/);
-  expect(text).toMatch(/Oil 200 litres 0 litres 200 litres Nothing\. Propose a protocol/);
+  expect(text).toMatch(/Meridian 3 2 siphon attempts 1 blocked offer/);
+  expect(text).toMatch(/Oil 200 litres 0 200 litres Nothing\. Propose a protocol/);
   expect(linkOn(html, 'Propose a protocol')).toContain(`materials=${oil}`);
   expect(text).toMatch(/Who holds how much now Material The community Glass 40\.3 t\w* Oil 200 litres/);
   expect(linkOn(html, 'Download where the stock came from')).toBe('/flows.xlsx');
@@ -83,7 +83,7 @@ test('a member sees what a protocol does, what it refused and to whom, and what 
 test('the stock table adds up without rounding, and the opening stock links to its entries', async () => {
   const { text, html } = await member.open(APRIL);
   expect(text).toContain(
-    'Stock at the start + Taken in − Passed on to outsiders = Stock at the end Glass (kg) 40,400 0 50.25 40,349.75',
+    'Stock at the start + Taken in − Went to outsiders = Stock at the end Glass (kg) 40,400 0 50.25 40,349.75',
   );
   expect((await member.open(linkOn(html, '40,400'))).text).toMatch(/40\.4 t|40,400 kg/);
 });
@@ -117,7 +117,7 @@ test('the page as of a past moment shows no later protocol, and its links and fo
 
 test('the old totals page redirects to the dashboard, and a search for totals finds it', async () => {
   const { location } = await member.open(`/totals?asOf=${beforeVote}`);
-  expect((await member.open(location ?? '')).text).toMatch(/40\.5 tonnes.*A total quoted in a story can differ/);
+  expect((await member.open(location ?? '')).text).toMatch(/40\.5 tonnes.*A total quoted in an older story can differ/);
   expect((await member.open('/dashboard')).text).not.toContain('can differ');
   for (const word of ['totals', 'statistics', 'charts'])
     expect(linksOn((await member.open(`/search?q=${word}`)).html)).toContain('/dashboard');

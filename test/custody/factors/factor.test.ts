@@ -10,11 +10,14 @@ import { folded, given } from '../../support/given.ts';
 import { kg } from '../../support/town-builders.ts';
 
 const source = 'A made-up table';
-const set = (unit: FigureUnit, amount: string): FactorEvent => ({
+const set = (unit: FigureUnit, amount: string, day = {}): FactorEvent => ({
   type: 'Co2eFactorSet',
-  data: { material: 'glass', unit, avoided: kg(amount), source },
+  data: { material: 'glass', unit, avoided: kg(amount), source, ...day },
 });
-const removed = (unit: FigureUnit): FactorEvent => ({ type: 'Co2eFactorRemoved', data: { material: 'glass', unit } });
+const removed = (unit: FigureUnit, day = {}): FactorEvent => ({
+  type: 'Co2eFactorRemoved',
+  data: { material: 'glass', unit, ...day },
+});
 
 const by = (role: Role) => ({
   membership: folded(membership, {
@@ -52,10 +55,20 @@ test('a factor is removed once, however often it was entered, and those for othe
   town.when('RemoveCo2eFactor', { material: 'glass', unit: 'H87' }).then(removed('H87'));
 });
 
+test('a factor with a first day leaves the others alone, and a command without one is about them all', () => {
+  const [first, second] = [{ from: '2147-01-01' }, { from: '2148-01-01' }];
+  const town = given(factorDecider, set('KGM', '5'), set('KGM', '6', first), set('H87', '9', first), by('steward'));
+  town.when('SetCo2eFactor', { ...perKilogram, ...second }).then(set('KGM', '7', second));
+  town.when('SetCo2eFactor', perKilogram).then(removed('KGM', first), set('KGM', '7'));
+  town.when('RemoveCo2eFactor', { ...perKilogram, ...first }).then(removed('KGM', first));
+  town.when('RemoveCo2eFactor', { ...perKilogram, ...second }).thenRefused('NoSuchFactor');
+  town.when('RemoveCo2eFactor', perKilogram).then(removed('KGM'), removed('KGM', first));
+});
+
 test('the view holds the latest factor for each unit', () => {
   const past = [set('KGM', '7'), set('LTR', '9'), set('H87', '9'), set('KGM', '0'), removed('LTR'), removed('H87')];
   given(factorsView, past, set('H87', '3')).then('factor', {
-    'glass KGM': { material: 'glass', unit: 'KGM', amount: '0', source },
-    'glass H87': { material: 'glass', unit: 'H87', amount: '3', source },
+    'glass KGM': { material: 'glass', unit: 'KGM', amount: '0', source, from: null },
+    'glass H87': { material: 'glass', unit: 'H87', amount: '3', source, from: null },
   });
 });

@@ -1,7 +1,7 @@
 // The sentence on what went to outsiders before and after a protocol, for its row on the dashboard and for its own page.
 import { ledgerView } from '#custody';
 import { listProtocolCourses, protocolStatusView } from '#governance';
-import { addDays, countDays, isPositive } from '#kernel';
+import { addDays, countDays } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -12,14 +12,24 @@ import { queryOf } from './load.ts';
 import { formatDay, formatPeriod } from './time-axis.tsx';
 import { formatAlike, nameMaterials } from './wording.ts';
 
-export function BeforeAndAfterSentence({ visit, of }: { readonly visit: Visit; readonly of: BeforeAndAfter }) {
-  const { sentence, neither, nothing } = visit.words.dashboards.beforeAndAfter;
+/** If nothing went to outsiders on either side, there is nothing to say. */
+export const hasAnyAmount = ({ before, after }: BeforeAndAfter): boolean =>
+  before.amounts.length + after.amounts.length > 0;
+
+interface Props {
+  readonly visit: Visit;
+  readonly of: BeforeAndAfter;
+  /** For a row that shows the protocol's materials and start already. */
+  readonly isBrief?: boolean;
+}
+
+export function BeforeAndAfterSentence({ visit, of, isBrief }: Props) {
+  const { sentence, brief, nothing } = visit.words.dashboards.beforeAndAfter;
   const { measure, materials, before, after } = of;
   const format = formatAlike(visit, [...before.amounts, ...after.amounts]);
   const filter = materials === 'all' ? {} : { materials: materials.join() };
-  // A visitor's figure is net, and is negative if more came from outsiders than went to them.
   const show = (span: typeof before) => {
-    const amounts = span.amounts.filter(isPositive).map(format);
+    const amounts = span.amounts.map(format);
     if (amounts.length === 0) return { text: nothing, link: linkTo(undefined) };
     const link = linkTo(linkEntries({ visit }, entryLinks.movements(span, measure, filter)));
     return { text: visit.say.list(amounts), link };
@@ -29,12 +39,16 @@ export function BeforeAndAfterSentence({ visit, of }: { readonly visit: Visit; r
     materials: nameMaterials(visit, materials),
     day: formatDay(visit, addDays(before.to, 1)),
     days: countDays(before),
-    isNet: measure === 'wentOut',
   };
-  if (first.text === nothing && second.text === nothing) return <>{neither(both)}</>;
   return (
     <Phrase
-      of={sentence({ ...both, before: first.text, after: second.text, first: first.link, second: second.link })}
+      of={(isBrief ? brief : sentence)({
+        ...both,
+        before: first.text,
+        after: second.text,
+        first: first.link,
+        second: second.link,
+      })}
     />
   );
 }
@@ -48,6 +62,7 @@ export async function renderBeforeAndAfter(visit: Visit, protocol: string) {
   const effect = course && scope.clearance.totals && findFirstEffect(scope, course);
   if (!effect) return undefined;
   const compared = compareBeforeAndAfter(await visit.read(ledgerView), scope, course);
+  if (compared && !hasAnyAmount(compared)) return undefined;
   if (compared)
     return (
       <Section title={words.title}>

@@ -1,7 +1,7 @@
 // What the charts have in common: linked figures, the legend and the folds under it.
 import type { ComponentChildren } from 'preact';
 import type { MaterialMeasure } from '#custody';
-import { maySee, type Period, type Unit } from '#kernel';
+import { maySee, type Period, type Quantity, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '../index.ts';
 import { entryLinks } from './links.ts';
@@ -13,8 +13,8 @@ export interface ChartProps {
   readonly dashboard: Dashboard;
   /** False where nothing can be clicked, or the links would lead nowhere. */
   readonly links?: boolean;
-  /** A published report keeps its figures, so it counts and rounds as it did when it came out. */
-  readonly isReport?: boolean;
+  /** A report from before 1.1 keeps its figures: trade with outsiders is net, and only siphon attempts are counted. */
+  readonly isOlderReport?: boolean;
 }
 
 /** The address of a list of entries, if the reader may open it. */
@@ -31,7 +31,7 @@ interface AmountProps extends ChartProps {
   /** By default, the dashboard's material and unit. */
   readonly of?: { readonly material?: string; readonly unit: Unit };
   /** Replaces the rounded amount. */
-  readonly text?: string;
+  readonly text?: string | undefined;
 }
 
 const unitOf = ({ of, dashboard }: AmountProps): Unit => of?.unit ?? dashboard.custody?.unit ?? 'KGM';
@@ -47,6 +47,24 @@ export const Amount = (props: AmountProps) => (
   <Linked to={linkAmount(props)}>
     {props.text ?? formatAmount(props.visit, { amount: props.amount, unit: unitOf(props) })}
   </Linked>
+);
+
+interface AmountsProps extends ChartProps {
+  readonly measure: MaterialMeasure;
+  readonly amounts: readonly Quantity[];
+  readonly format?: (one: Quantity) => string;
+}
+
+/** One of the period's figures in each of its units: `650 kg, 1 piece`. */
+export const Amounts = ({ amounts, format, ...props }: AmountsProps) => (
+  <>
+    {amounts.map((one, index) => [
+      index > 0 && ', ',
+      <span class="unbroken">
+        <Amount {...props} period={props.dashboard} amount={one.amount} of={one} text={format?.(one)} />
+      </span>,
+    ])}
+  </>
 );
 
 interface SparkProps {
@@ -138,9 +156,11 @@ export const WideTable = ({ title, children }: Pick<TableProps, 'children'> & { 
   </div>
 );
 
+type FoldProps = Omit<TableProps, 'visit'> & { readonly title: string; readonly open?: boolean };
+
 /** Further figures, which are printed too. */
-export const FoldedTable = ({ id, title, children }: Omit<TableProps, 'visit'> & { readonly title: string }) => (
-  <details class="folded-table" id={id}>
+export const FoldedTable = ({ id, title, open = false, children }: FoldProps) => (
+  <details class="folded-table" id={id} open={open}>
     <summary>{title}</summary>
     <WideTable title={title}>{children}</WideTable>
   </details>

@@ -1,9 +1,8 @@
 // The choice of an earlier period, and the line that puts its figure beside a present one.
 import type { Visit } from '#web/visit.ts';
-import { COMPARISONS, findEarlierPeriod, isOver, type Dashboard } from '../index.ts';
+import { COMPARISONS, findEarlierPeriod, isOver, isSamePeriod, type Dashboard } from '../index.ts';
 import { Linked, type ChartProps } from './chart-parts.tsx';
 import { dashboardPath } from './links.ts';
-import { isSamePeriod } from './named-periods.ts';
 import { formatDay, formatPeriod } from './time-axis.tsx';
 import { formatShare } from './wording.ts';
 

@@ -1,11 +1,11 @@
-// Columns of what was taken in and what went out, with the days on which protocols came into force.
+// Columns of what came in and what went out, with the days on which protocols came into force.
 import { listInForce } from '#governance';
-import { countDays, isInPeriod } from '#kernel';
+import { countDays, isInPeriod, type Period } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import type { Dashboard, Masses } from '../index.ts';
+import type { Masses } from '../index.ts';
 import { Amount, AsTable, Legend, linkAmount, type ChartProps } from './chart-parts.tsx';
 import { dayIn, formatPeriod, isPartial, percent, placeOf, TimeAxis } from './time-axis.tsx';
-import { formatAlike, withMinus } from './wording.ts';
+import { formatAlike } from './wording.ts';
 
 /** Each start needs a line of text above the columns. */
 const MAX_STARTS = 2;
@@ -15,38 +15,48 @@ const COLUMN = 0.68;
 /** Even the smallest amount must be visible. */
 const LOWEST = 0.012;
 
-/** What went to outsiders. Visitors get only the net figure. */
-export const outwardMeasure = ({ custody }: Dashboard) => (custody?.passedOn === null ? 'wentOut' : 'passedOn');
+type Drawn = 'takenIn' | 'received' | 'passedOn' | 'wentOut';
 
-const measuresOf = (dashboard: Dashboard) => ['takenIn', outwardMeasure(dashboard)] as const;
-
-/** Whether the chart has any column to draw. */
-export const hasWeightMoved = (dashboard: Dashboard): boolean =>
-  dashboard.custody?.bySteps.some((step) => measuresOf(dashboard).some((one) => Number(step[one]) !== 0)) ?? false;
-
-/** How far a step's column reaches up and down. A negative figure is stacked on the other side of the baseline. */
-function reachOf({ takenIn, passedOn, wentOut }: Masses) {
-  const [into, out] = [Number(takenIn), Number(passedOn ?? wentOut)];
-  return { up: Math.max(into, 0) + Math.max(-out, 0), down: Math.max(out, 0) + Math.max(-into, 0) };
+function listMeasures({ dashboard, isOlderReport }: ChartProps): readonly Drawn[] {
+  if (isOlderReport) return ['takenIn', 'wentOut'];
+  return Number(dashboard.custody?.received) > 0 ? ['takenIn', 'received', 'passedOn'] : ['takenIn', 'passedOn'];
 }
 
-/** The protocols on material that came into force in the period. If there are many, those that refused most. */
-function listStarts({ visit: { words, say }, dashboard, isReport }: ChartProps) {
+/** Whether the chart has any column to draw. */
+export const hasWeightMoved = (props: ChartProps): boolean =>
+  props.dashboard.custody?.bySteps.some((step) => listMeasures(props).some((one) => step[one] !== '0')) ?? false;
+
+/** A step's columns: what came in is stacked above the baseline, and what went out hangs below it. */
+function stackColumns(step: Masses, measures: readonly Drawn[]) {
+  const drawn = measures.filter((measure) => step[measure] !== '0');
+  const isUp = (measure: Drawn) => (measure === 'takenIn' || measure === 'received') === Number(step[measure]) > 0;
+  const stack = (some: readonly Drawn[]) => {
+    const parts = some.map((measure) => ({ measure, amount: step[measure], size: Math.abs(Number(step[measure])) }));
+    return { parts, reach: parts.reduce((sum, { size }) => sum + size, 0) };
+  };
+  return { up: stack(drawn.filter(isUp)), down: stack(drawn.filter((measure) => !isUp(measure))) };
+}
+
+/** The protocols on material that came into force in the period. If there are many, those that lasted and refused most. */
+function listStarts({ visit: { words, say }, dashboard, isOlderReport }: ChartProps) {
   const formatDay = countDays(dashboard) > 366 ? say.dayAndYear : say.dayAndMonth;
   const starts = dashboard.protocols.flatMap(({ title, ...protocol }) => {
     if (protocol.kind === 'barrier' || protocol.materials.length === 0) return [];
     const start = listInForce(protocol)[0]?.start;
     if (start === undefined || !isInPeriod(dayIn(dashboard, start), dashboard)) return [];
-    const refusals = (isReport ? protocol.refusals : protocol.keptFromOutsiders?.count) ?? 0;
+    const refusals = (isOlderReport ? protocol.refusals : protocol.keptFromOutsiders?.count) ?? 0;
     const label = words.dashboards.custody.start({
       title: shortenToExcerpt(title, MAX_TITLE_LENGTH),
       day: formatDay(start),
     });
-    return { label, refusals, x: placeOf(dashboard, dayIn(dashboard, start)) };
+    const end = listInForce(protocol).at(-1)?.end;
+    const lasts = !end || dayIn(dashboard, end) > dashboard.to;
+    return { label, refusals, lasts, x: placeOf(dashboard, dayIn(dashboard, start)) };
   });
   const refusing = starts.filter(({ refusals }) => refusals > 0).toSorted((a, b) => b.refusals - a.refusals);
+  const lasting = refusing.filter(({ lasts }) => lasts);
   // A label runs towards the middle, so the outermost comes first and passes above the others' lines.
-  return (refusing.length > 0 ? refusing : starts)
+  return ([lasting, refusing].find((some) => some.length > 0) ?? starts)
     .slice(0, MAX_STARTS)
     .toSorted((a, b) => Math.abs(b.x - 0.5) - Math.abs(a.x - 0.5));
 }
@@ -90,74 +100,70 @@ interface ColumnsProps extends ChartProps {
 
 function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
   const { visit, dashboard } = props;
-  const reaches = bySteps.map(reachOf);
-  const top = Math.max(...reaches.map(({ up }) => up));
-  const bottom = Math.max(...reaches.map(({ down }) => down));
-  // Their figures are shown even where the others have no room, to give the scale.
-  const [highest, lowest] = [
-    reaches.findIndex(({ up }) => up === top),
-    reaches.findIndex(({ down }) => down === bottom),
-  ];
-  const height = top + bottom;
+  const stacks = bySteps.map((step) => stackColumns(step, listMeasures(props)));
+  const farthest = (side: 'up' | 'down'): number => Math.max(...stacks.map((one) => one[side].reach));
+  const [top, height] = [farthest('up'), farthest('up') + farthest('down')];
   const yOf = (amount: number): string => percent(height === 0 ? 1 : (top - amount) / height);
   const xOf = (steps: number): string => percent(steps / bySteps.length);
   const label = (amount: number): string =>
-    withMinus(visit.say.decimal(Number((amount / perUnit).toFixed(2)) || amount / perUnit, 2));
+    visit.say.decimal(Number((amount / perUnit).toFixed(2)) || amount / perUnit, 2);
+  function drawSide(step: Period, index: number, side: 'up' | 'down') {
+    const { parts = [], reach = 0 } = stacks[index]?.[side] ?? {};
+    let end = 0;
+    const shapes = parts.map(({ measure, amount, size }) => {
+      const [start, drawn] = [end, Math.max(size, height * LOWEST)];
+      end += drawn;
+      const href = linkAmount({ ...props, period: step, measure, amount });
+      const shape = (
+        <rect
+          class={`${measure}${isPartial(dashboard, step) ? ' partial' : ''}`}
+          x={xOf(index + (1 - COLUMN) / 2)}
+          y={yOf(side === 'up' ? end : -start)}
+          width={xOf(COLUMN)}
+          height={percent(drawn / height)}
+        />
+      );
+      // The table has the same links, for keyboards and screen readers.
+      return href === undefined ? (
+        shape
+      ) : (
+        <a href={href} tabindex={-1}>
+          {shape}
+        </a>
+      );
+    });
+    // The farthest figures are shown even where the others have no room, to give the scale.
+    const isPeak = index === stacks.findIndex((one) => one[side].reach === farthest(side));
+    const figure = (
+      <text
+        class={isPeak ? 'peak' : undefined}
+        x={xOf(index + 0.5)}
+        y={yOf(side === 'up' ? end : -end)}
+        dy={side === 'up' ? '-.45em' : '1.3em'}
+      >
+        {label(reach)}
+      </text>
+    );
+    return parts.length > 0 && [shapes, figure];
+  }
   return (
     <svg class="columns-plot" data-room={[6, 14, 31].find((most) => bySteps.length <= most) ?? 'none'}>
       <line class="baseline" x2="100%" y1={yOf(0)} y2={yOf(0)} />
-      {dashboard.steps.flatMap((step, index) =>
-        measuresOf(dashboard).map((measure) => {
-          const amount = Number(bySteps[index]?.[measure] ?? 0);
-          const { up = 0, down = 0 } = reaches[index] ?? {};
-          if (amount === 0) return null;
-          const isIn = measure === 'takenIn';
-          const size = Math.max(Math.abs(amount), height * LOWEST);
-          const upperEnd = amount > 0 ? (isIn ? size : 0) : isIn ? size - down : up;
-          const href = linkAmount({ ...props, period: step, measure, amount: String(amount) });
-          const shapes = (
-            <>
-              <rect
-                class={`${isIn ? 'takenIn' : 'wentOut'}${isPartial(dashboard, step) ? ' partial' : ''}`}
-                x={xOf(index + (1 - COLUMN) / 2)}
-                y={yOf(upperEnd)}
-                width={xOf(COLUMN)}
-                height={percent(size / height)}
-              />
-              <text
-                class={index === (isIn ? highest : lowest) ? 'peak' : undefined}
-                x={xOf(index + 0.5)}
-                y={yOf(isIn ? up : -down)}
-                dy={isIn ? '-.45em' : '1.3em'}
-              >
-                {label(amount)}
-              </text>
-            </>
-          );
-          // The table has the same links, for keyboards and screen readers.
-          return href === undefined ? (
-            shapes
-          ) : (
-            <a href={href} tabindex={-1}>
-              {shapes}
-            </a>
-          );
-        }),
-      )}
+      {dashboard.steps.map((step, index) => [drawSide(step, index, 'up'), drawSide(step, index, 'down')])}
     </svg>
   );
 }
 
 /** Draws nothing for a reader who may not see the totals. */
 export function CustodyChart(props: ChartProps) {
-  const { visit, dashboard, isReport } = props;
+  const { visit, dashboard, isOlderReport } = props;
   if (!dashboard.custody) return null;
   const { bySteps, unit } = dashboard.custody;
   const { custody, measures, charts } = visit.words.dashboards;
-  const shown = measuresOf(dashboard);
-  const amounts = bySteps.map((step) => shown.map((measure) => ({ measure, amount: step[measure] ?? '0', unit })));
+  const shown = listMeasures(props);
+  const amounts = bySteps.map((step) => shown.map((measure) => ({ measure, amount: step[measure], unit })));
   const isTonnes = unit === 'KGM' && amounts.flat().some(({ amount }) => Math.abs(Number(amount)) >= 10_000);
-  const format = formatAlike(visit, isReport ? [] : amounts.flat());
+  const format = formatAlike(visit, isOlderReport ? [] : amounts.flat());
   const hasPartial = dashboard.steps.some(
     (step, index) => isPartial(dashboard, step) && amounts[index]?.some(({ amount }) => amount !== '0'),
   );
@@ -174,8 +180,7 @@ export function CustodyChart(props: ChartProps) {
       <div class="under">
         <Legend
           of={[
-            ['takenIn', measures.takenIn],
-            ['wentOut', shown[1] === 'wentOut' && !isReport ? custody.wentToOutsidersNet : custody.wentToOutsiders],
+            ...shown.map((measure) => [measure, measures[measure]] as const),
             hasPartial && ['takenIn partial', custody.partial({ step: dashboard.step })],
           ]}
         />
@@ -184,7 +189,7 @@ export function CustodyChart(props: ChartProps) {
             <tr>
               <th>{charts.when}</th>
               {shown.map((measure) => (
-                <th class="n">{measure === 'wentOut' && isReport ? custody.wentOut : measures[measure]}</th>
+                <th class="n">{measures[measure]}</th>
               ))}
             </tr>
           </thead>

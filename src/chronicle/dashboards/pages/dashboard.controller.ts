@@ -1,9 +1,11 @@
 // The dashboard's page, for any period and as of any moment.
 import { Controller } from '@nestjs/common';
 import { NoCommunity } from '#community/founding/pages/no-community.tsx';
+import { sumShortfalls } from '#custody';
+import { withLaterEntries } from '#custody/ledger/pages/later.page.tsx';
 import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
-import { parsePeriod, SeeOther, notFound, type Html } from '#http';
+import { parsePeriod, SeeOther, notFound, Views, type Html } from '#http';
 import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day } from '#kernel';
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
@@ -13,7 +15,7 @@ import { marksOf } from './marks.ts';
 import type { Visit } from '#web/visit.ts';
 import { COMPARISONS, readComparedDashboard, type Dashboard } from '../index.ts';
 import { DashboardPage } from './dashboard.page.tsx';
-import { queryOf } from './load.ts';
+import { loadDashboardShortfalls, queryOf } from './load.ts';
 import { loadNotes } from './notes.ts';
 import { loadPricedOrWeighed } from '#custody/trade/pages/in-figures.tsx';
 
@@ -43,6 +45,7 @@ export class DashboardPages {
   constructor(
     private readonly pages: Pages,
     private readonly lookups: Lookups,
+    private readonly views: Views,
   ) {}
 
   @Page('dashboard')
@@ -56,17 +59,20 @@ export class DashboardPages {
       notFound('material', dashboard.material);
     const governance = await visit.read(protocolStatusView);
     const sold = await loadPricedOrWeighed(visit, dashboard, dashboard.material ?? undefined);
+    const shortfalls = sold.length > 0 ? sumShortfalls(sold) : await loadDashboardShortfalls(visit, dashboard);
     const notes = await loadNotes(visit, this.lookups, governance, dashboard);
+    const main = DashboardPage({ visit, dashboard, wrongDates, notes, sold, shortfalls });
+    const about = { material: dashboard.material ?? undefined };
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,
       status: wrongDates?.status ?? 200,
       marks: visit.isPast ? marksOf(visit, governance, await visit.read(defenceLogView)) : [],
       scripts: ['folds'],
-      main: DashboardPage({ visit, dashboard, wrongDates, notes, sold }),
+      main: dashboard.custody ? await withLaterEntries(visit, this.views, about, main, { showsTotals: true }) : main,
     });
   }
 
-  /** Published quotes link here. Their totals count from the founding, so the period reaches back that far. */
+  /** Quotes from before 1.1 link here. Their totals count from the founding, so the period reaches back that far. */
   @Page('totals')
   totals(@Visiting() visit: Visit): SeeOther {
     const founded = foundingDayOf(visit);

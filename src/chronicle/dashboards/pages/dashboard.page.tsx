@@ -1,5 +1,6 @@
 // The dashboard: what is in force, where our material is, and whether the protocols worked.
-import { maySee } from '#kernel';
+import type { SaleLine } from '#custody';
+import { maySee, type Quantity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
@@ -7,25 +8,25 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '../../media/index.ts';
-import { showsLosses, isOver, type Dashboard } from '../index.ts';
+import { isOver, type Dashboard } from '../index.ts';
 import type { ChartProps } from './chart-parts.tsx';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from './charts.tsx';
 import { ComparisonChoice } from './comparison.tsx';
 import { describeCustody } from './headline.ts';
 import { dashboardPath } from './links.ts';
 import { Materials } from './materials.tsx';
+import { Method } from './method.tsx';
 import { WhereItWent } from './outflow.tsx';
 import { PeriodChoice, type PeriodChoiceProps } from './period-choice.tsx';
 import { Threats } from './threats.tsx';
 import { Tiles } from './tiles.tsx';
 import { formatPeriod } from './time-axis.tsx';
 import { SalesLine } from '#custody/trade/pages/in-figures.tsx';
-import type { SaleLine } from '#custody';
-import { sumShortfalls } from '#custody';
 
 interface Props extends PeriodChoiceProps {
   readonly notes: ReadonlyMap<string, string>;
   readonly sold: readonly SaleLine[];
+  readonly shortfalls: readonly Quantity[];
 }
 
 const hasMaterial = ({ custody }: Dashboard): boolean => custody !== null && custody.materials.length > 0;
@@ -57,7 +58,7 @@ function explainScope({ visit, dashboard: { custody, material } }: ChartProps) {
   const { page } = visit.words.dashboards;
   if (!custody) return page.forMembers;
   if (visit.query['via'] === 'totals') return page.quotesDiffer;
-  if (material === null) return !showsLosses(custody) && custody.materials.length > 0 && page.moreForMembers;
+  if (material === null) return undefined;
   return (
     <a class="no-print" href={visit.to(dashboardPath(visit, { material: undefined }))}>
       {page.allMaterials}
@@ -97,10 +98,10 @@ function Missing({ visit, dashboard }: ChartProps) {
 }
 
 export function DashboardPage(props: Props) {
-  const { visit, dashboard, notes, sold, wrongDates } = props;
+  const { visit, dashboard, notes, sold, shortfalls, wrongDates } = props;
   const { page, protocols, custody: words } = visit.words.dashboards;
   const { custody } = dashboard;
-  const shown = { visit, dashboard, shortfalls: sumShortfalls(sold) };
+  const shown = { visit, dashboard, shortfalls };
   const actions = listActions(shown);
   return (
     <div class="period-dashboard" data-live={visit.isPast || wrongDates ? undefined : 'in-place'}>
@@ -126,12 +127,13 @@ export function DashboardPage(props: Props) {
       )}
       {custody && hasMaterial(dashboard) && (
         <Section title={words.title}>
-          {hasWeightMoved(dashboard) && <CustodyChart {...shown} />}
+          {hasWeightMoved(shown) && <CustodyChart {...shown} />}
           <Materials {...shown} custody={custody} />
         </Section>
       )}
       <Threats {...shown} />
       <Missing {...shown} />
+      <Method {...shown} />
     </div>
   );
 }

@@ -10,11 +10,19 @@ import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
 
 type Row = ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
 
-type Term = keyof ShownAmounts | 'others';
+type Term = keyof ShownAmounts | 'cameBack' | 'others';
 
-/** The terms that are only for members, as one. It follows from those that are public. */
+/** The terms that are withheld, as one. It follows from those that are public. */
 const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: Row): string =>
   subtractAmounts(total([inStock, wentOut]), total([stockAtStart, takenIn, made]));
+
+/** If more came back from thefts than was stolen, that is a term of its own. */
+function amountOfTerm(row: Row, term: Term): string {
+  const isBack = Number(row.stolen) < 0;
+  if (term === 'others') return showsLosses(row) ? '0' : sumOtherChanges(row);
+  if (term === 'cameBack') return isBack ? subtractAmounts('0', row.stolen ?? '0') : '0';
+  return term === 'stolen' && isBack ? '0' : (row[term] ?? '0');
+}
 
 interface RowsProps extends Omit<ChartProps, 'dashboard'> {
   readonly period: Period;
@@ -27,26 +35,27 @@ interface RowsProps extends Omit<ChartProps, 'dashboard'> {
 export function EquationRows({ period, rows, shortfalls = [], ...props }: RowsProps) {
   const { visit } = props;
   const { custody: words, measures } = visit.words.dashboards;
-  const terms = [...new Set(rows.flatMap(listTerms))].filter((term) => rows.some((row) => Number(row[term]) !== 0));
-  const hasOthers = rows.some((row) => !showsLosses(row) && Number(sumOtherChanges(row)) !== 0);
+  const possible: Term[] = [...new Set(rows.flatMap(listTerms)), 'cameBack', 'others'];
+  const terms = possible.filter((term) => rows.some((row) => amountOfTerm(row, term) !== '0'));
   const dayBefore = addDays(period.from, -1);
   const exact = (amount: string): string => withMinus(formatExactNumber(visit, amount));
   const headingOf = (term: Term): string => {
     if (term === 'stockAtStart') return measures.stockAtStart;
     if (term === 'inStock') return `=\u00A0${words.stockAtEnd}`;
     if (term === 'others') return `+\u00A0${words.otherChanges}`;
+    if (term === 'cameBack') return `+\u00A0${measures.cameBack}`;
     if (term === 'lost' && rows[0])
-      return `−\u00A0${nameLosses(visit, shortfalls, { amount: rows[0].lost ?? '0', unit: rows[0].unit }, measures.lost)}`;
+      return `−\u00A0${nameLosses(visit, shortfalls, [{ amount: rows[0].lost ?? '0', unit: rows[0].unit }], measures.lost)}`;
     return `${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`;
   };
-  const columns: Term[] = ['stockAtStart', ...terms, ...(hasOthers ? (['others'] as const) : []), 'inStock'];
+  const columns: Term[] = ['stockAtStart', ...terms, 'inStock'];
   const cell = (row: Row, term: Term) => {
-    const amount = term === 'others' ? sumOtherChanges(row) : (row[term] ?? '0');
+    const amount = amountOfTerm(row, term);
     const of = { material: row.material, unit: row.unit };
     const entries =
       term === 'stockAtStart'
         ? entryLinks.movements({ from: dayBefore, to: dayBefore }, 'inStock', of)
-        : term !== 'others' && entryLinks.movements(period, term, of);
+        : term !== 'others' && entryLinks.movements(period, term === 'cameBack' ? 'stolen' : term, of);
     return (
       <td class="n" data-label={headingOf(term)} data-zero={amount === '0' && term !== 'inStock' ? '' : undefined}>
         <Linked to={entries && amount !== '0' ? linkEntries(props, entries) : undefined}>{exact(amount)}</Linked>
@@ -59,7 +68,7 @@ export function EquationRows({ period, rows, shortfalls = [], ...props }: RowsPr
         <tr>
           <th>{words.material}</th>
           {columns.map((term) => (
-            <th class="n">{headingOf(term)}</th>
+            <th class={term === 'lost' && shortfalls.length > 0 ? 'n long' : 'n'}>{headingOf(term)}</th>
           ))}
         </tr>
       </thead>
@@ -80,13 +89,14 @@ export function EquationRows({ period, rows, shortfalls = [], ...props }: RowsPr
 export function Equation({
   custody,
   dashboard,
+  open = false,
   ...props
-}: ChartProps & Pick<RowsProps, 'shortfalls'> & { readonly custody: CustodyShown }) {
+}: ChartProps & Pick<RowsProps, 'shortfalls'> & { readonly custody: CustodyShown; readonly open?: boolean }) {
   const { allByWeight, equation } = props.visit.words.dashboards.custody;
   const hasSum = custody.materials.filter(({ unit }) => unit === 'KGM').length > 1;
   const sum: Row[] = hasSum ? [{ ...custody, name: allByWeight, unit: 'KGM' }] : [];
   return (
-    <FoldedTable id="equation" title={equation}>
+    <FoldedTable id="equation" title={equation} open={open}>
       <EquationRows {...props} period={dashboard} rows={[...sum, ...custody.materials]} />
     </FoldedTable>
   );

@@ -4,7 +4,7 @@ import type { Quantity } from '#kernel';
 import type { Sentence } from '#messages';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
-import { sumLeaving, showsLosses, type CustodyShown, type Dashboard } from '../index.ts';
+import { leavesOutUnits, showsLosses, sumInAllUnits, sumLeaving, type CustodyShown, type Dashboard } from '../index.ts';
 import type { Outcome } from '../texts.ts';
 import { findNamedPeriod } from './named-periods.ts';
 import { dayIn, formatPeriod, isWhole } from './time-axis.tsx';
@@ -13,11 +13,11 @@ import { formatShare } from './wording.ts';
 /** What came from outsiders is mentioned if it is more than this share of the intake. */
 const NOTABLE = 0.05;
 
-function describeWhen(visit: Visit, dashboard: Dashboard): string {
+function describeWhen(visit: Visit, dashboard: Dashboard, isLasting: boolean): string {
   const { when } = visit.words.dashboards.headline;
   const period = formatPeriod(visit, dashboard);
   if (isWhole(dashboard, 'year')) return when.year({ year: period });
-  const name = findNamedPeriod(dashboard, dashboard.today);
+  const name = !isLasting && findNamedPeriod(dashboard, dashboard.today);
   if (name) return when[name];
   if (isWhole(dashboard, 'month')) return when.month({ month: period });
   return dashboard.from === dashboard.to ? when.day({ day: period }) : when.days({ period });
@@ -35,38 +35,40 @@ const countInForce = (dashboard: Dashboard): number =>
     (one) => one.kind === 'protocol' && listInForce(one).some(({ start }) => dayIn(dashboard, start) <= dashboard.to),
   ).length;
 
+const spellOutAll = (visit: Visit, amounts: readonly Quantity[]): string | undefined =>
+  visit.say.list(amounts.map((one) => spellOut(visit, one))) || undefined;
+
 /** How a sentence on the intake ends: with the share that stayed, or with what the reader may know instead. */
 function describeOutcome(visit: Visit, custody: CustodyShown): { outcome: Outcome; figure: string } {
-  const { keptHere, wentOut, unit, intake } = custody;
-  // Weights say nothing about an intake that had only litres or pieces.
-  if (keptHere === null && intake.length > 0 && intake[0]?.unit !== unit) return { outcome: 'none', figure: '' };
-  if (keptHere !== null) return { outcome: 'kept', figure: formatShare(visit, keptHere) };
-  if (showsLosses(custody)) return { outcome: Number(sumLeaving(custody)) > 0 ? 'moreLeft' : 'none', figure: '' };
-  if (Number(wentOut) > 0) return { outcome: 'wentOut', figure: spellOut(visit, { amount: wentOut, unit }) };
-  return { outcome: Number(wentOut) < 0 ? 'moreCame' : 'none', figure: '' };
+  const { keptHere } = custody;
+  const isByWeight = leavesOutUnits(custody);
+  if (keptHere !== null) return { outcome: isByWeight ? 'keptWeight' : 'kept', figure: formatShare(visit, keptHere) };
+  const hasLostStock = showsLosses(custody) && Number(sumLeaving(custody)) > 0;
+  if (hasLostStock && !isByWeight) return { outcome: 'moreLeft', figure: '' };
+  const passedOn = spellOutAll(visit, sumInAllUnits(custody, 'passedOn'));
+  return { outcome: passedOn ? 'passedOn' : 'none', figure: passedOn ?? '' };
 }
 
 /** What came in and what became of it, for the dashboard's headline and the wall's. */
 export function summariseIntake(visit: Visit, custody: CustodyShown) {
-  const { intake, takenIn, received, unit } = custody;
-  const ending = describeOutcome(visit, custody);
-  // The share is of one unit, so it must not seem to include the others.
-  const told = ending.outcome === 'kept' ? intake.filter((one) => one.unit === unit) : intake;
+  const { intake } = custody;
+  const isNotable = ({ amount, unit }: Quantity): boolean =>
+    Number(amount) > Number(intake.find((one) => one.unit === unit)?.amount ?? 0) * NOTABLE;
   return {
-    amount: told.length > 0 ? visit.say.list(told.map((quantity) => spellOut(visit, quantity))) : undefined,
-    received:
-      received !== null && Number(received) > Number(takenIn) * NOTABLE
-        ? spellOut(visit, { amount: received, unit })
-        : undefined,
-    ...ending,
+    amount: spellOutAll(visit, intake),
+    received: spellOutAll(visit, sumInAllUnits(custody, 'received').filter(isNotable)),
+    ...describeOutcome(visit, custody),
   };
 }
 
-/** `In 2147 we reclaimed 1,382 tonnes and kept 89% here.` A reader who may not see that is told of the protocols. */
-export function describeCustody(visit: Visit, dashboard: Dashboard): Sentence {
+/**
+ * `In 2147 we reclaimed 1,382 tonnes and kept 89% here.` A reader who may not see that is told of the protocols.
+ * @param isLasting for a text that is read years later, and so must not say "last quarter"
+ */
+export function describeCustody(visit: Visit, dashboard: Dashboard, isLasting = false): Sentence {
   const { headline } = visit.words.dashboards;
   const { custody, material } = dashboard;
-  const when = describeWhen(visit, dashboard);
+  const when = describeWhen(visit, dashboard, isLasting);
   if (!custody) return headline.protocols({ when, count: countInForce(dashboard) });
   const name = material === null ? undefined : materialInWords(visit, material);
   return headline.reclaimed({ when, material: name, ...summariseIntake(visit, custody) });

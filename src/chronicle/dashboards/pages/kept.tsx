@@ -46,3 +46,17 @@ export const KeptParts = (props: KeptProps) => (
     ])}
   </span>
 );
+
+/** The sum in a row. If it is made of two lists, it unfolds to them. */
+export function KeptInRow(props: KeptProps) {
+  const [, second] = linkParts(props);
+  if (second?.to === undefined) return <KeptCount {...props} />;
+  return (
+    <details class="kept-parts">
+      <summary>{props.visit.say.number(props.kept.count)}</summary>
+      <small>
+        <KeptParts {...props} />
+      </small>
+    </details>
+  );
+}

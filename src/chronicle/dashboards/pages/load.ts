@@ -1,7 +1,8 @@
 // Reads the dashboard's figures for a page.
-import { dayOf, type AskedPeriod } from '#kernel';
+import { loadShortfalls } from '#custody/trade/pages/in-figures.tsx';
+import { dayOf, type AskedPeriod, type Quantity } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { clearanceOf, closePeriod, readDashboard, type Dashboard, type DashboardQuery } from '../index.ts';
+import { clearanceOf, closePeriod, readDashboard, showsLosses, type Dashboard, type DashboardQuery } from '../index.ts';
 
 /** Open ends of the period are closed, as on `/series`. */
 export function queryOf({ say, viewer }: Visit, period?: AskedPeriod): DashboardQuery {
@@ -15,3 +16,9 @@ export function queryOf({ say, viewer }: Visit, period?: AskedPeriod): Dashboard
  */
 export const loadDashboard = (visit: Visit, period?: AskedPeriod): Promise<Dashboard> =>
   readDashboard((view) => visit.read(view), queryOf(visit, period));
+
+/** The part of the dashboard's losses that buyers' scales showed. */
+export const loadDashboardShortfalls = async (visit: Visit, dashboard: Dashboard): Promise<Quantity[]> =>
+  dashboard.custody && showsLosses(dashboard.custody)
+    ? loadShortfalls(visit, dashboard, dashboard.material ?? undefined)
+    : [];

@@ -1,7 +1,7 @@
 // Folds away the end of a long list. Its rows stay in one list or table, and CSS hides them while the fold is closed.
 
 /** How many rows are shown in a wide place, and in a narrow one. */
-const ROWS = { wide: 6, narrow: 2 };
+const ROWS = { wide: 5, narrow: 2 };
 
 /** A fold for a single row would save nothing. */
 const countFolded = (count: number, width: keyof typeof ROWS): number =>

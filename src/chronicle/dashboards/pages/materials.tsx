@@ -12,7 +12,6 @@ import {
   type ProtocolShown,
 } from '../index.ts';
 import { Amount, FoldedTable, Legend, Spark, StackedBar, type ChartProps } from './chart-parts.tsx';
-import { outwardMeasure } from './custody-chart.tsx';
 import { Equation } from './equation.tsx';
 import { foldRow, MoreRows } from './long-list.tsx';
 import { dayIn } from './time-axis.tsx';
@@ -22,6 +21,8 @@ interface Props extends ChartProps {
   readonly custody: CustodyShown;
   readonly shortfalls?: readonly Quantity[];
 }
+
+const COLUMNS = ['takenIn', 'received', 'passedOn', 'inStock'] as const;
 
 type RowProps = Props & { readonly of: MaterialShown };
 
@@ -106,13 +107,14 @@ export function Materials(props: Props) {
   const { materials } = props.custody;
   const { custody, measures } = visit.words.dashboards;
   const holders = HOLDERS.filter((holder) => materials.some((one) => Number(one.holders?.[holder]) > 0));
-  const columns = ['takenIn', outwardMeasure(dashboard), 'inStock'] as const;
+  const hasReceived = materials.some(({ received }) => received !== '0');
+  const columns = COLUMNS.filter((measure) => hasReceived || measure !== 'received');
   const format = formatAlike(
     visit,
-    materials.flatMap((one) => columns.map((measure) => ({ amount: one[measure] ?? '0', unit: one.unit }))),
+    materials.flatMap((one) => columns.map((measure) => ({ amount: one[measure], unit: one.unit }))),
   );
   const cell = (one: MaterialShown, measure: (typeof columns)[number]) => {
-    const [amount, { unit, lent }] = [one[measure] ?? '0', one];
+    const [amount, { unit, lent }] = [one[measure], one];
     return (
       <td class="n">
         <Amount
@@ -121,7 +123,7 @@ export function Materials(props: Props) {
           measure={measure}
           amount={amount}
           of={one}
-          text={format({ amount, unit })}
+          text={amount === '0' ? amount : format({ amount, unit })}
         />
         {measure === 'inStock' && lent !== null && lent !== '0' && (
           <small>{custody.lent({ amount: format({ amount: lent, unit }) })}</small>
@@ -130,13 +132,13 @@ export function Materials(props: Props) {
     );
   };
   return (
-    <div class="chart material-table">
+    <div class="chart material-table" data-figures={columns.length}>
       <table>
         <thead>
           <tr>
             <th>{custody.material}</th>
             {columns.map((measure) => (
-              <th class="n">{measure === 'passedOn' ? custody.toOutsiders : measures[measure]}</th>
+              <th class="n">{measures[measure]}</th>
             ))}
             <td class="over-time" />
             {holders.length > 0 && <th class="held">{custody.heldBy}</th>}

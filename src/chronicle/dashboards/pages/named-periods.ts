@@ -1,5 +1,6 @@
 // The periods that have a name, counted back from today.
 import { addDays, lastTwelveMonths, stepAround, type Day, type Period } from '#kernel';
+import { isSamePeriod } from '../index.ts';
 
 export const PERIOD_NAMES = ['last30Days', 'lastQuarter', 'last12Months'] as const;
 type PeriodName = (typeof PERIOD_NAMES)[number];
@@ -9,8 +10,6 @@ export const namePeriods = (today: Day): Readonly<Record<PeriodName, Period>> =>
   lastQuarter: stepAround(today, 'quarter', -1),
   last12Months: lastTwelveMonths(today),
 });
-
-export const isSamePeriod = (a: Period, b: Period): boolean => a.from === b.from && a.to === b.to;
 
 export const findNamedPeriod = (period: Period, today: Day): PeriodName | undefined =>
   PERIOD_NAMES.find((name) => isSamePeriod(namePeriods(today)[name], period));

@@ -2,7 +2,8 @@
 import { stepAround, type Period, type Rejection } from '#kernel';
 import type { ChartProps } from './chart-parts.tsx';
 import { dashboardPath } from './links.ts';
-import { findNamedPeriod, isSamePeriod, namePeriods, PERIOD_NAMES } from './named-periods.ts';
+import { isSamePeriod } from '../index.ts';
+import { findNamedPeriod, namePeriods, PERIOD_NAMES } from './named-periods.ts';
 import { formatPeriod } from './time-axis.tsx';
 import { PeriodPicker, type PeriodOption } from '#web/kit/period-picker.tsx';
 

@@ -4,9 +4,9 @@ import { addDays, countDays, type Period } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RANKS, isOver, type Dashboard, type ProtocolShown } from '../index.ts';
-import { BeforeAndAfterSentence } from './before-and-after.tsx';
+import { BeforeAndAfterSentence, hasAnyAmount } from './before-and-after.tsx';
 import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
-import { KeptCount, KeptParts } from './kept.tsx';
+import { KeptInRow, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { foldRow, MoreRows } from './long-list.tsx';
 import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
@@ -44,9 +44,8 @@ function asAtEnd(dashboard: Dashboard, protocol: ProtocolShown): Row {
   return { ...protocol, state, materials: last.materials ?? protocol.materials };
 }
 
-const isLookingBack = ({ dashboard, isReport }: ChartProps): boolean => !isReport && isOver(dashboard);
+const isLookingBack = ({ dashboard, isOlderReport }: ChartProps): boolean => !isOlderReport && isOver(dashboard);
 
-/** A report counted only siphon attempts, and keeps to that. */
 function asPublished(protocol: ProtocolShown): Row {
   const { refusals, refusalsOverTime } = protocol;
   const attempts = (count: number) => ({ count, siphonAttempts: count, blockedOffers: 0 });
@@ -57,7 +56,7 @@ function asPublished(protocol: ProtocolShown): Row {
 
 function listRows(props: ChartProps): readonly Row[] {
   const { dashboard } = props;
-  if (props.isReport) return dashboard.protocols.map(asPublished);
+  if (props.isOlderReport) return dashboard.protocols.map(asPublished);
   if (!isLookingBack(props)) return dashboard.protocols;
   const rankOf = ({ state }: Row): number => RANKS[state === 'ended' ? 'expired' : state];
   return dashboard.protocols.map((one) => asAtEnd(dashboard, one)).toSorted((a, b) => rankOf(a) - rankOf(b));
@@ -123,27 +122,28 @@ function Track({ dashboard, protocol, most }: ChartProps & { readonly protocol: 
 }
 
 function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row }) {
-  const { visit, dashboard, isReport } = props;
-  const { kept: words, protocols } = visit.words.dashboards;
+  const { visit, dashboard, isOlderReport } = props;
+  const { kept: words } = visit.words.dashboards;
   const { key, keptFromOutsiders: kept, blockedOffers } = protocol;
   if (!kept || listInForce(protocol).length === 0) return null;
   const of = { protocol: key };
   const allOffers = blockedOffers !== null && blockedOffers > kept.blockedOffers ? blockedOffers : 0;
   const offersLink = entryLinks.blockedOffers(dashboard, { ...of, material: dashboard.material ?? undefined });
   const offers = { count: allOffers, formatted: visit.say.number(allOffers) };
+  if (kept.count + allOffers === 0)
+    return (
+      <div class="refused" data-none>
+        0
+      </div>
+    );
   return (
-    <div class="refused" data-none={kept.count + allOffers === 0 ? '' : undefined}>
-      <span class="of-what">{isReport ? protocols.refused : words.title}: </span>
-      <KeptCount {...props} kept={kept} of={of} />{' '}
-      {kept.count > 0 && !isReport && (
-        <small>
-          <KeptParts {...props} kept={kept} of={of} />
-        </small>
-      )}{' '}
+    <div class="refused">
+      <span class="of-what">{isOlderReport ? words.titles.siphonAttempts : words.title}: </span>
+      <KeptInRow {...props} kept={kept} of={of} />{' '}
       {allOffers > 0 && (
         <small>
           <Linked to={linkEntries(props, offersLink)}>
-            {isReport ? words.blockedOffers(offers) : words.allOffers(offers)}
+            {isOlderReport ? words.blockedOffers(offers) : words.allOffers(offers)}
           </Linked>
         </small>
       )}
@@ -166,9 +166,9 @@ function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly pro
       <Badge tone={TONES[state]}>{visit.words.dashboards.protocols.states[state]}</Badge>
       <Track {...props} protocol={protocol} most={most} />
       <Refusals {...props} protocol={protocol} />
-      {beforeAndAfter && (
+      {beforeAndAfter && hasAnyAmount(beforeAndAfter) && (
         <small class="effect">
-          <BeforeAndAfterSentence visit={visit} of={beforeAndAfter} />
+          <BeforeAndAfterSentence visit={visit} of={beforeAndAfter} isBrief />
         </small>
       )}
     </>
@@ -239,7 +239,7 @@ export function ProtocolTimeline(props: Props) {
   const all = listRows(props);
   if (all.length === 0) return null;
   const { protocols, kept } = visit.words.dashboards;
-  const refused = props.isReport ? protocols.refused : kept.title;
+  const refused = props.isOlderReport ? kept.titles.siphonAttempts : kept.title;
   const most = Math.max(
     0,
     ...all.flatMap(({ keptFromOutsiders }) => keptFromOutsiders?.overTime ?? []).map(({ count }) => count),

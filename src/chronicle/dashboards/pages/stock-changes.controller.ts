@@ -1,7 +1,8 @@
 // The page that compares the stock at the end of two days.
 import { Controller } from '@nestjs/common';
 import { heapsView, ledgerView, listStockChanges, loansView, materialCustodyView } from '#custody';
-import { notFound, type Html } from '#http';
+import { withLaterEntries } from '#custody/ledger/pages/later.page.tsx';
+import { notFound, Views, type Html } from '#http';
 import { addDays } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { parseSpan } from '#web/kit/two-days.tsx';
@@ -17,7 +18,10 @@ const ENTRIES_PER_PAGE = 15;
 
 @Controller('stock')
 export class StockChangesPages {
-  constructor(private readonly pages: Pages) {}
+  constructor(
+    private readonly pages: Pages,
+    private readonly views: Views,
+  ) {}
 
   @Page('changes')
   async changes(@Visiting() visit: Visit): Promise<Html> {
@@ -38,10 +42,11 @@ export class StockChangesPages {
       ? { visit, custody, ledger, heaps, loans, page: listStockChanges(ledger, viewer, asked) }
       : undefined;
     const stock = sumStock(ledger, { period, material, clearance });
+    const main = StockChangesPage({ visit, custody, span, period, material, stock, listing });
     return this.pages.show(visit, {
       title,
       status: span.isMistyped ? 400 : 200,
-      main: StockChangesPage({ visit, custody, span, period, material, stock, listing }),
+      main: await withLaterEntries(visit, this.views, { material }, main, { showsTotals: true }),
     });
   }
 }

@@ -1,10 +1,9 @@
 // Who material was kept from, and where sabotage was reported.
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
-import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { KeptShown, SabotageShown } from '../index.ts';
 import { Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
-import { KeptCount, KeptParts } from './kept.tsx';
+import { KeptInRow } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { foldRow, MoreRows } from './long-list.tsx';
 
@@ -26,17 +25,12 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
             <tr class={foldRow(index, parties.length)}>
               <th scope="row">
                 <Linked to={linkEntries(props, `/parties/${party}`)}>{name}</Linked>
-                {kept.blockedOffers > 0 && (
-                  <small>
-                    <KeptParts {...props} kept={kept} of={{ party }} />
-                  </small>
-                )}
               </th>
               <td class="over-time">
                 <Spark dashboard={dashboard} paint="refusals" values={bySteps} />
               </td>
               <td class="n">
-                <KeptCount {...props} kept={kept} of={{ party }} />
+                <KeptInRow {...props} kept={kept} of={{ party }} />
               </td>
             </tr>
           ))}
@@ -77,26 +71,24 @@ function Sabotage({ reports: { count, latest }, ...props }: ChartProps & { reado
 /** Visitors get neither parties nor reports. */
 export function Threats(props: ChartProps) {
   const { visit, dashboard } = props;
-  const { defence } = visit.words.dashboards;
+  const { defence, kept: words } = visit.words.dashboards;
   const { keptFromOutsiders: kept, reportedAttempts, blockedOffers, sabotageReports } = dashboard;
   const parties = kept?.parties;
   if (!parties) return null;
   const allOffers = blockedOffers && blockedOffers.count > kept.blockedOffers ? blockedOffers.count : 0;
   const material = dashboard.material ?? undefined;
   const apart = [
-    { phrase: defence.reported, count: reportedAttempts?.count ?? 0, path: entryLinks.reportedAttempts(dashboard) },
-    { phrase: defence.blocked, count: allOffers, path: entryLinks.blockedOffers(dashboard, { material }) },
+    { text: defence.reported, count: reportedAttempts?.count ?? 0, path: entryLinks.reportedAttempts(dashboard) },
+    { text: words.allOffers, count: allOffers, path: entryLinks.blockedOffers(dashboard, { material }) },
   ].filter(({ count }) => count > 0);
   return (
     <div class="threats">
       {parties.length + apart.length > 0 && (
-        <Section title={visit.words.dashboards.kept.title}>
+        <Section title={words.title}>
           {parties.length > 0 && <Parties {...props} parties={parties} />}
-          {apart.map(({ phrase, count, path }) => (
+          {apart.map(({ text, count, path }) => (
             <p class="aside">
-              <Phrase
-                of={phrase({ link: linkTo(linkEntries(props, path)), count, formatted: visit.say.number(count) })}
-              />
+              <Linked to={linkEntries(props, path)}>{text({ count, formatted: visit.say.number(count) })}</Linked>
             </p>
           ))}
         </Section>

@@ -1,8 +1,15 @@
 // The period's four main figures. One that the reader may not see, or that has nothing to say, is left out.
 import type { ComponentChildren } from 'preact';
 import { seesAllDecisions, type Period } from '#kernel';
-import { sumIncoming, sumLeaving, showsLosses, type CustodyShown, type KeptShown, type VotesShown } from '../index.ts';
-import { Amount, linkAmount, Linked, Spark, type ChartProps } from './chart-parts.tsx';
+import {
+  leavesOutUnits,
+  sumInAllUnits,
+  sumLeaving,
+  type CustodyShown,
+  type KeptShown,
+  type VotesShown,
+} from '../index.ts';
+import { Amounts, linkAmount, Linked, Spark, type ChartProps } from './chart-parts.tsx';
 import { Earlier } from './comparison.tsx';
 import { KeptCount, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
@@ -28,93 +35,71 @@ const Tile = ({ title, spark, notes, children }: TileProps) => (
 
 type CustodyProps = ChartProps & { readonly custody: CustodyShown };
 
-function TakenIn({ custody, ...props }: CustodyProps) {
+interface AmountTileProps extends CustodyProps {
+  readonly measure: 'takenIn' | 'passedOn';
+  readonly note?: ComponentChildren;
+}
+
+/** Leads with the first unit that has an amount. The others follow in a note. */
+function AmountTile({ custody, measure, note, ...props }: AmountTileProps) {
   const { visit, dashboard } = props;
   const { tiles, measures } = visit.words.dashboards;
-  const [{ amount, unit } = { amount: custody.takenIn, unit: custody.unit }, ...others] = custody.intake;
-  const besides = others.map((other, index) => [
-    index === 0 ? `${tiles.besides} ` : ', ',
-    <Amount {...props} period={dashboard} measure="takenIn" amount={other.amount} of={{ unit: other.unit }} />,
-  ]);
-  const kinds = custody.materials.filter((one) => one.unit === unit && Number(one.takenIn) > 0).length;
+  const [now = { amount: '0', unit: custody.unit }, ...others] = sumInAllUnits(custody, measure);
+  const { unit } = now;
   const { comparison } = dashboard;
-  const then = comparison?.custody?.intake.find((one) => one.unit === unit) ?? { amount: '0', unit };
-  const format = formatAlike(visit, [{ amount, unit }, then]);
-  const earlier = comparison && (
+  // Of an earlier period, only the intake is known in every unit.
+  const intake = comparison?.custody?.intake.find((one) => one.unit === unit)?.amount;
+  const then = { amount: (measure === 'takenIn' ? intake : comparison?.custody?.[measure]) ?? '0', unit };
+  const isCompared = comparison && (measure === 'takenIn' || unit === custody.unit);
+  const format = formatAlike(visit, isCompared ? [now, then] : [now]);
+  const earlier = isCompared && (
     <Earlier
       {...props}
       text={format(then)}
-      to={linkAmount({ ...props, period: comparison, measure: 'takenIn', amount: then.amount, of: { unit } })}
-      amounts={[amount, then.amount]}
+      to={linkAmount({ ...props, period: comparison, measure, amount: then.amount, of: then })}
+      amounts={[now.amount, then.amount]}
     />
   );
   return (
     <Tile
-      title={measures.takenIn}
-      spark={<Spark {...props} paint="takenIn" values={custody.bySteps.map(({ takenIn }) => takenIn)} />}
-      notes={[others.length > 0 && besides, earlier ?? (kinds > 1 && tiles.kinds({ count: kinds }))]}
+      title={measures[measure]}
+      spark={<Spark {...props} paint={measure} values={custody.bySteps.map((step) => step[measure])} />}
+      notes={[
+        others.length > 0 && [`${tiles.besides} `, <Amounts {...props} measure={measure} amounts={others} />],
+        note,
+        earlier,
+      ]}
     >
-      <Amount
-        {...props}
-        period={dashboard}
-        measure="takenIn"
-        amount={amount}
-        of={{ unit }}
-        text={format({ amount, unit })}
-      />
+      <Amounts {...props} measure={measure} amounts={[now]} format={format} />
     </Tile>
   );
 }
 
-function KeptHere({ custody, ...props }: CustodyProps) {
-  const { visit, dashboard } = props;
+/** `Came from outsiders: 2,000 kg`. False if there is no such amount. */
+function renderTrade({ custody, ...props }: CustodyProps, measure: 'received' | 'passedOn') {
+  const amounts = sumInAllUnits(custody, measure);
+  const name = props.visit.words.dashboards.measures[measure];
+  return amounts.length > 0 && [`${name}: `, <Amounts {...props} measure={measure} amounts={amounts} />];
+}
+
+function KeptHere({ share, ...props }: CustodyProps & { readonly share: number }) {
+  const { visit, dashboard, custody } = props;
   const { tiles } = visit.words.dashboards;
-  const { keptHere, bySteps, unit } = custody;
-  const [incoming, leaving] = [
-    { amount: sumIncoming(custody), unit },
-    { amount: sumLeaving(custody), unit },
-  ];
-  if (keptHere === null && !(Number(leaving.amount) > 0)) return null;
-  const format = formatAlike(visit, [incoming, leaving]);
   const then = dashboard.comparison?.custody;
   const wasMoreOut = then && Number(sumLeaving(then)) > 0 ? tiles.moreOut : undefined;
   return (
     <Tile
       title={tiles.keptHere}
-      spark={keptHere !== null && <Spark {...props} paint="takenIn" values={bySteps.map((step) => step.keptHere)} />}
+      spark={<Spark {...props} paint="takenIn" values={custody.bySteps.map((step) => step.keptHere)} />}
       notes={[
-        keptHere === null && <strong>{tiles.moreOut}</strong>,
-        tiles.inAndOut({ incoming: format(incoming), leaving: format(leaving) }),
+        renderTrade(props, 'passedOn'),
         dashboard.comparison && (
           <Earlier {...props} text={then && then.keptHere !== null ? formatShare(visit, then.keptHere) : wasMoreOut} />
         ),
       ]}
     >
-      {keptHere !== null && <a href="#where-it-went">{formatShare(visit, keptHere)}</a>}
-    </Tile>
-  );
-}
-
-/** Visitors get this net figure instead of the share. */
-function WentOut({ custody: { wentOut, unit, bySteps }, ...props }: CustodyProps) {
-  const { visit, dashboard } = props;
-  const { tiles, custody: words } = visit.words.dashboards;
-  const then = dashboard.comparison?.custody?.wentOut ?? '0';
-  const format = formatAlike(visit, [
-    { amount: wentOut, unit },
-    { amount: then, unit },
-  ]);
-  const show = (amount: string): string => format({ amount: Number(amount) > 0 ? amount : '0', unit });
-  return (
-    <Tile
-      title={words.wentToOutsiders}
-      spark={<Spark {...props} paint="wentOut" values={bySteps.map((step) => step.wentOut)} />}
-      notes={[
-        Number(wentOut) < 0 ? tiles.moreCame({ amount: show(wentOut.slice(1)) }) : tiles.net,
-        dashboard.comparison && <Earlier {...props} text={show(then)} />,
-      ]}
-    >
-      {show(wentOut)}
+      <a href="#where-it-went">{formatShare(visit, share)}</a>
+      {leavesOutUnits(custody) && <small> {tiles.byWeight}</small>}
     </Tile>
   );
 }
@@ -128,7 +113,7 @@ function KeptFromOutsiders({ kept, ...props }: ChartProps & { readonly kept: Kep
       title={words.title}
       spark={<Spark {...props} paint="refusals" values={kept.bySteps} />}
       notes={[
-        kept.count > 0 ? <KeptParts {...props} kept={kept} /> : words.none,
+        kept.count > 0 && <KeptParts {...props} kept={kept} />,
         dashboard.comparison && <Earlier {...props} text={then ? visit.say.number(then.count) : undefined} />,
       ]}
     >
@@ -144,7 +129,7 @@ function Turnout({ votes, ...props }: ChartProps & { readonly votes: VotesShown 
   const { comparison } = dashboard;
   if (votes.turnout === null) return null;
   const linkVotes = (period: Period) =>
-    seesAllDecisions(visit.viewer) ? visit.to(entryLinks.votes(period)) : undefined;
+    props.links !== false && seesAllDecisions(visit.viewer) ? visit.to(entryLinks.votes(period)) : undefined;
   const earlier = comparison && (
     <Earlier
       {...props}
@@ -168,8 +153,17 @@ export function Tiles(props: ChartProps) {
   const shown = [
     custody && custody.materials.length > 0 && (
       <>
-        <TakenIn {...props} custody={custody} />
-        {showsLosses(custody) ? <KeptHere {...props} custody={custody} /> : <WentOut {...props} custody={custody} />}
+        <AmountTile
+          {...props}
+          custody={custody}
+          measure="takenIn"
+          note={renderTrade({ ...props, custody }, 'received')}
+        />
+        {custody.keptHere === null ? (
+          <AmountTile {...props} custody={custody} measure="passedOn" />
+        ) : (
+          <KeptHere {...props} custody={custody} share={custody.keptHere} />
+        )}
       </>
     ),
     kept && (kept.count > 0 || protocols.length > 0) && <KeptFromOutsiders {...props} kept={kept} />,

@@ -1,6 +1,6 @@
 // What the wall shows. It hangs in a hall, so it names no person and no storage place, whoever has opened it.
 import { PUBLIC } from '#community';
-import { recentPeriod } from '#defence/defence-log/pages/kept.tsx';
+import { RECENT_DAYS, recentPeriod } from '#defence/defence-log/pages/kept.tsx';
 import { incidentsView, listWholeIncidents } from '#defence/incidents';
 import { describeIncidentNeeds } from '#defence/incidents/pages/open-incidents.tsx';
 import {
@@ -29,7 +29,7 @@ const MAX_INCIDENTS = 500;
 interface OpenSabotage {
   /** Undefined if it happened anywhere else. */
   readonly facility: string | undefined;
-  /** Sentences about the tasks and the witnesses that it still needs. */
+  /** Sentences about the tasks and the witnesses that it still needs or, if it is old, since when it is open. */
   readonly needs: readonly string[];
   /** How many others are open. */
   readonly others: number;
@@ -67,9 +67,13 @@ async function findOpenSabotage(visit: Visit, viewer: Viewer): Promise<OpenSabot
   const [newest, ...others] = rows.filter(({ kinds }) => kinds.includes('sabotage'));
   if (!newest) return undefined;
   const party = visit.people.party.get(newest.facility ?? '');
+  const { words, say } = visit;
+  const isRecent = -say.daysFromNow(newest.openedAt) <= RECENT_DAYS;
   return {
     facility: party?.kind === 'facility' ? party.name : undefined,
-    needs: await describeIncidentNeeds(visit, newest),
+    needs: isRecent
+      ? await describeIncidentNeeds(visit, newest)
+      : [words.incidents.list.since({ when: say.day(newest.openedAt) })],
     others: others.length,
   };
 }

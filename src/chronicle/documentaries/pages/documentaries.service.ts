@@ -1,9 +1,13 @@
 // Reads a documentary for its pages, and gathers the files of its download.
 import { Injectable } from '@nestjs/common';
+import type { VNode } from 'preact';
+import { dayOf } from '#kernel';
 import { nextStep } from '#runtime';
+import { isSamePeriod } from '../../dashboards/index.ts';
+import type { PublishDocumentary } from '../documentary.commands.ts';
 import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
 import { documentariesView, documentaryById, documentaryRejections, MAX_MEDIA, type DocumentaryRow } from '../index.ts';
-import { readAssetBytes, LogReader, PublicUrl, Views } from '#http';
+import { createPositionTimeLookup, readAssetBytes, LogReader, PublicUrl, Views } from '#http';
 import { mediaExtensionOf, type AvailableMedium } from '../../media/index.ts';
 import { MediaLibrary } from '../../media/library.service.ts';
 import { Proofs } from '#history/proofs/proofs.service.ts';
@@ -22,6 +26,7 @@ import {
   type OfflineCopy,
   type CopyPage,
 } from './copy.page.tsx';
+import { ReportPreview } from './preview.page.tsx';
 import { buildBundleRecord } from './record.ts';
 import { ReportPage } from './report.page.tsx';
 import { buildPeriodReport, type Report } from './report.ts';
@@ -75,8 +80,31 @@ export class Documentaries {
    * Undefined for a documentary without a period.
    * @throws Rejection PeriodTooLong
    */
-  async buildReport(visit: Visit, { period, figuresAsOf }: DocumentaryRow): Promise<Report | undefined> {
-    return period ? buildPeriodReport(visit, period, figuresAsOf, this.log) : undefined;
+  async buildReport(visit: Visit, { period, figuresAsOf, isGross }: DocumentaryRow): Promise<Report | undefined> {
+    const dayAt = (position: number) => dayOf(createPositionTimeLookup(this.log)(position), visit.say.timeZone);
+    const published = figuresAsOf === null ? undefined : { position: figuresAsOf, day: dayAt(figuresAsOf) };
+    return period ? buildPeriodReport(visit, period, { published, isGross }, this.log) : undefined;
+  }
+
+  /**
+   * Shows what would be published. A documentary that keeps its period keeps its figures.
+   * @throws Rejection PeriodTooLong
+   */
+  async renderPreview(visit: Visit, typed: PublishDocumentary, before?: DocumentaryRow): Promise<VNode> {
+    const { from, to, stories = [] } = typed;
+    const period = from && to ? { from, to } : undefined;
+    const now = { position: visit.position, day: dayOf(visit.say.now, visit.say.timeZone) };
+    const report =
+      period && before && isSamePeriod(period, before.period)
+        ? await this.buildReport(visit, before)
+        : period && (await buildPeriodReport(visit, period, { published: now, isGross: true }, this.log));
+    const tables = await visit.read(storiesView);
+    return ReportPreview({
+      visit,
+      typed,
+      report,
+      chapters: stories.flatMap((id) => findPublishedStory(tables, id) ?? []),
+    });
   }
 
   /**

@@ -8,6 +8,7 @@ import { dayKind, type FieldKind } from '#web/command-form/fields.tsx';
 import { Checkbox, FieldGroup } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { Documentaries } from './documentaries.service.ts';
 
 /** How many of the latest stories can be chosen. */
 const MAX_OFFERED = 200;
@@ -71,6 +72,7 @@ const publishingForm = commandForm(PublishDocumentary, {
   subject: ({ words }) => ({ title: words.documentaries.title, href: '/documentaries' }),
   text: ({ documentaries: { publish, fields } }) => ({ ...publish, fields }),
   pickers: { stories: (visit) => listStoryOptions(visit) },
+  preview: (typed, _, visit, providers) => providers.get(Documentaries).renderPreview(visit, typed),
   next: (_, { id }) => `/documentaries/${id}`,
 });
 
@@ -80,6 +82,7 @@ const changingForm = commandForm(ChangeDocumentary, {
   subject: requireDocumentary,
   text: ({ documentaries: { change, fields } }) => ({ ...change, fields }),
   pickers: { stories: (visit, _, { stories }) => listStoryOptions(visit, stories) },
+  preview: (typed, before, visit, providers) => providers.get(Documentaries).renderPreview(visit, typed, before),
   saved: ({ title, introduction, stories, period }) => ({
     title,
     stories,

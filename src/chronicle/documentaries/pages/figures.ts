@@ -1,50 +1,31 @@
 // A report's figures, as a visitor may see them. Once its period is over, no later entry changes them.
-import { totalsBetween, type Period } from '../index.ts';
-import { clearanceOf, readDashboard, type Dashboard, type ShownAmounts } from '../../dashboards/index.ts';
-import { dayOf, type Day, type Unit } from '#kernel';
-import { computeTotals, MASSES, type Masses, type Total, type Totals } from '../../stories/index.ts';
-import { formatTotalLabel } from '../../stories/pages/wording.ts';
+import { dayOf, isNegative, isPositive, negated, type Day, type Quantity } from '#kernel';
 import type { Visit } from '#web/visit.ts';
+import {
+  clearanceOf,
+  listTerms,
+  readDashboard,
+  showsLosses,
+  sumInAllUnits,
+  type Dashboard,
+} from '../../dashboards/index.ts';
+import { loadDashboardShortfalls } from '../../dashboards/pages/load.ts';
+import { describeMissingFactors } from '../../dashboards/pages/co2e.tsx';
+import { formatShare } from '../../dashboards/pages/wording.ts';
+import { formatExactFigure } from '../../stories/pages/wording.ts';
+import type { Period } from '../index.ts';
 
-export interface ReportFigures {
+export interface Figures {
   /** The log position at which they were read. */
   readonly position: number;
-  /** Undefined unless today's charter makes totals public. */
-  readonly totals: Totals | undefined;
-  /** Undefined for a report from before the dashboard. */
-  readonly dashboard?: Dashboard;
+  readonly dashboard: Dashboard;
+  readonly shortfalls: readonly Quantity[];
 }
 
 /** A range of log positions: `start` is excluded and `end` is included. */
 export interface Span {
   readonly start: number;
   readonly end: number;
-}
-
-/** The figures of a report from before the dashboard: whatever was recorded in its period. */
-export async function readRecordedFigures(visit: Visit, { start, end }: Span): Promise<ReportFigures> {
-  if (!clearanceOf(visit.viewer).totals) return { position: end, totals: undefined };
-  const totalsAt = (position: number) => computeTotals((view) => visit.atPosition(position).read(view));
-  return { position: end, totals: totalsBetween(await totalsAt(start), await totalsAt(end)) };
-}
-
-const toMasses = ({ takenIn, made, wentOut, inStock }: ShownAmounts, unit: Unit): Masses => ({
-  takenIn: { amount: takenIn, unit },
-  made: { amount: made, unit },
-  handedOut: { amount: wentOut, unit },
-  inStock: { amount: inStock, unit },
-});
-
-function toTotals({ custody, siphonAttempts, blockedOffers }: Dashboard): Totals | undefined {
-  if (!custody || !siphonAttempts || !blockedOffers) return undefined;
-  return {
-    ...toMasses(custody, 'KGM'),
-    refusals: siphonAttempts.count,
-    deniedOffers: blockedOffers.count,
-    materials: custody.materials
-      .map((one) => ({ material: one.material, name: one.name, ...toMasses(one, one.unit) }))
-      .filter((one) => MASSES.some((mass) => one[mass].amount !== '0')),
-  };
 }
 
 /** When the documentary got its period. */
@@ -54,12 +35,12 @@ export interface Publication {
 }
 
 /** The dashboard's figures, as known at the publication or at the end of the period, whichever is later. */
-export async function readDashboardFigures(
+export async function readFigures(
   visit: Visit,
   period: Period,
   { end }: Span,
   published: Publication,
-): Promise<ReportFigures> {
+): Promise<Figures> {
   const position = Math.max(published.position, end);
   const [today, lastDay] = [
     dayOf(visit.say.now, visit.say.timeZone),
@@ -71,12 +52,38 @@ export async function readDashboardFigures(
     today: today < lastDay ? today : lastDay,
     clearance: clearanceOf(visit.viewer),
   });
-  return { position, totals: toTotals(dashboard), dashboard };
+  return { position, dashboard, shortfalls: await loadDashboardShortfalls(then, dashboard) };
 }
 
-/** A report names a figure as its charts do. An older one keeps the names that it was signed with. */
-export function nameFigure(visit: Visit, { dashboard }: ReportFigures, total: Total): string {
-  const { measures, custody } = visit.words.dashboards;
-  if (!dashboard || total === 'refusals' || total === 'deniedOffers') return formatTotalLabel(visit, total, null);
-  return total === 'handedOut' ? custody.wentToOutsiders : measures[total];
+/** The main figures, for the signed part of a download. Each has its name, and amounts have every digit. */
+export function listSignedFigures(visit: Visit, { custody, keptFromOutsiders }: Dashboard): [string, string][] {
+  if (!custody || !keptFromOutsiders) return [];
+  const { measures, tiles, outflow, co2e, kept } = visit.words.dashboards;
+  const exact = (amounts: readonly Quantity[]): string =>
+    visit.say.list(amounts.map((one) => formatExactFigure(visit, one))) ||
+    formatExactFigure(visit, { amount: '0', unit: 'KGM' });
+  const terms = [
+    'stockAtStart',
+    ...listTerms(custody),
+    'inStock',
+    ...(showsLosses(custody) ? (['destroyed'] as const) : []),
+  ] as const;
+  const { keptHere, diverted } = custody;
+  const stolen = sumInAllUnits(custody, 'stolen');
+  const missing = custody.co2e && describeMissingFactors(visit, custody.co2e);
+  const lines: ([string, string] | false)[] = [
+    ...terms.map((term): [string, string] => [
+      measures[term],
+      exact(term === 'stolen' ? stolen.filter(isPositive) : sumInAllUnits(custody, term)),
+    ]),
+    stolen.some(isNegative) && [measures.cameBack, exact(stolen.filter(isNegative).map(negated))],
+    keptHere !== null && [tiles.keptHere, `${formatShare(visit, keptHere)} ${tiles.byWeight}`],
+    diverted !== null && [outflow.diverted, `${formatShare(visit, diverted)} ${tiles.byWeight}`],
+    typeof custody.co2e?.avoided === 'string' && [
+      co2e.title,
+      exact([{ amount: custody.co2e.avoided, unit: 'KGM' }]) + (missing ? `. ${co2e.missing({ what: missing })}` : ''),
+    ],
+    [kept.title, visit.say.number(keptFromOutsiders.count)],
+  ];
+  return lines.filter((line) => line !== false);
 }

@@ -2,12 +2,13 @@
 import type { BundleRecord, StatedFigure } from '../bundle/index.ts';
 import { protocolStatusView, type Milestone } from '#governance';
 import type { Excerpt } from '#history/proofs';
-import { TOTALS, type PublishedStory, type QuoteKind } from '../../stories/index.ts';
+import type { PublishedStory, QuoteKind } from '../../stories/index.ts';
 import type { Resolved } from '../../stories/story-resolver.service.ts';
-import { formatExactFigure, describeQuote, formatQuoteTitle } from '../../stories/pages/wording.ts';
+import { describeQuote, formatQuoteTitle } from '../../stories/pages/wording.ts';
 import type { Visit } from '#web/visit.ts';
 import type { OfflineCopy } from './copy.page.tsx';
-import { nameFigure } from './figures.ts';
+import { listSignedFigures } from './figures.ts';
+import { listOlderSignedFigures } from './older-figures.tsx';
 import { formatReportPeriod } from './period.ts';
 import type { Report } from './report.ts';
 
@@ -62,12 +63,13 @@ function listUnprovenFigures(visit: Visit, chapters: Chapters, report: Report | 
         text: `${formatQuoteTitle(visit, quote)}: ${describeQuote(visit, quote.original)}`,
       };
     });
-  if (!report?.figures.totals) return quoted;
+  if (!report) return quoted;
   const { figures, period } = report;
-  const { totals, position } = report.figures;
-  const reported = TOTALS.map((total) => ({
-    position,
-    text: `${formatReportPeriod(visit, period)}. ${nameFigure(visit, figures, total)}: ${formatExactFigure(visit, totals[total])}`,
+  const named =
+    'totals' in figures ? listOlderSignedFigures(visit, figures) : listSignedFigures(visit, figures.dashboard);
+  const reported = named.map(([name, figure]) => ({
+    position: figures.position,
+    text: `${formatReportPeriod(visit, period)}. ${name}: ${figure}`,
   }));
   return [...reported, ...quoted];
 }

@@ -1,18 +1,22 @@
 // A period's tonnage and decisions. The site and the download show the same page.
-import type { DocumentaryRow } from '../index.ts';
-import { MASSES, TOTALS, type Masses, type Totals } from '../../stories/index.ts';
-import { sortByName } from '#web/kit/order.ts';
-import { formatExactFigure, formatRoundedFigure } from '../../stories/pages/wording.ts';
+import type { Instant } from '#kernel';
+import { LOCALES } from '#messages';
+import { Headline } from '#web/kit/headline.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
-import { nameFigure, type ReportFigures } from './figures.ts';
+import { Equation } from '../../dashboards/pages/equation.tsx';
+import { describeCustody } from '../../dashboards/pages/headline.ts';
+import { Method } from '../../dashboards/pages/method.tsx';
+import { WhereItWent } from '../../dashboards/pages/outflow.tsx';
+import { Tiles } from '../../dashboards/pages/tiles.tsx';
+import type { DocumentaryRow } from '../index.ts';
+import type { Figures } from './figures.ts';
+import { OlderReportFigures } from './older-figures.tsx';
 import { formatReportDay, formatReportPeriod } from './period.ts';
 import type { Report } from './report.ts';
-import { Headline } from '#web/kit/headline.tsx';
-import type { Instant, Quantity } from '#kernel';
-import { LOCALES } from '#messages';
-import { FiguresTable } from '#web/kit/figures-table.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -23,93 +27,67 @@ interface Props {
   readonly isOnline?: boolean;
 }
 
-type TotalsProps = Pick<Props, 'visit' | 'isOnline'> & { readonly figures: ReportFigures; readonly totals: Totals };
-
 const MAX_UNFOLDED_VOTES = 8;
 
 const formatMonth = ({ say }: Visit, at: Instant): string =>
   new Date(at).toLocaleDateString(LOCALES[say.language], { month: 'long', year: 'numeric', timeZone: say.timeZone });
 
-/** Rounded for reading. Pointing at it shows every digit. */
-const Figure = ({ visit, of }: { readonly visit: Visit; readonly of: Quantity | number }) => (
-  <span title={formatExactFigure(visit, of)}>{formatRoundedFigure(visit, of)}</span>
-);
-
-/** The download has every digit, because it may be printed or read without the site. */
-function MaterialTotalsTable({ visit, figures, totals, isOnline }: TotalsProps) {
-  const { material, allByWeight } = visit.words.documentaries.report;
-  const { weighed = [], others = [] } = Object.groupBy(sortByName(totals.materials), ({ inStock }) =>
-    inStock.unit === 'KGM' ? 'weighed' : 'others',
+/** The dashboard's own parts, so that a figure has the same name and value in both. */
+function ReportFigures({ visit, figures, isOnline }: { visit: Visit; figures: Figures; isOnline: boolean }) {
+  const { dashboard, shortfalls } = figures;
+  const { custody } = dashboard;
+  const words = visit.words.dashboards;
+  const shown = { visit, dashboard, shortfalls, links: false };
+  return (
+    <div class="period-dashboard">
+      <Tiles {...shown} />
+      {custody && <WhereItWent {...shown} custody={custody} />}
+      {custody && custody.materials.length > 0 && (
+        <Section title={words.custody.title}>
+          {hasWeightMoved(shown) && <CustodyChart {...shown} />}
+          <div class="chart">
+            <Equation {...shown} custody={custody} open />
+          </div>
+        </Section>
+      )}
+      {dashboard.protocols.length > 0 && (
+        <Section title={words.protocols.title}>
+          <ProtocolTimeline {...shown} />
+        </Section>
+      )}
+      <Method {...shown} open={!isOnline} />
+    </div>
   );
-  const sum: Masses & { readonly name: string } = { ...totals, name: allByWeight };
-  const rows = [...weighed, ...(weighed.length > 0 ? [sum] : []), ...others];
-  const masses = MASSES.map((mass) => ({
-    heading: nameFigure(visit, figures, mass),
-    of: (row: Masses) => (isOnline ? <Figure visit={visit} of={row[mass]} /> : formatExactFigure(visit, row[mass])),
-  }));
-  return <FiguresTable rows={rows} sum={sum} columns={[{ heading: material, of: ({ name }) => name }, ...masses]} />;
 }
 
-function TonnageSummary(props: TotalsProps) {
-  const { visit, figures, totals, isOnline = false } = props;
-  const { dashboard } = figures;
-  const words = visit.words.documentaries.report;
-  const hasMaterials = totals.materials.length > 0;
-  return (
-    <>
-      <dl class="report-figures">
-        {TOTALS.map((total) => (
-          <div>
-            <dt>{nameFigure(visit, figures, total)}</dt>
-            <dd>
-              <Figure visit={visit} of={totals[total]} />
-            </dd>
-          </div>
-        ))}
-      </dl>
-      {dashboard && hasWeightMoved(dashboard) && (
-        <CustodyChart visit={visit} dashboard={dashboard} links={false} isReport />
-      )}
-      {hasMaterials && (
-        <details open={!isOnline}>
-          <summary>{words.byMaterial}</summary>
-          <MaterialTotalsTable {...props} />
-        </details>
-      )}
-      <p class="quote small">
-        {hasMaterials
-          ? `${dashboard ? words.byDay : words.whenRecorded} ${words.byWeight} ${words.noBalance}`
-          : words.noTonnage}
-      </p>
-    </>
-  );
+function describeKnowledge(visit: Visit, { isOver, figures: { dashboard } }: Report): string {
+  const { soFar, knownOn } = visit.words.documentaries.report;
+  if (!isOver) return soFar({ day: visit.say.dayAndYear(visit.now) });
+  return dashboard ? knownOn({ day: formatReportDay(visit, dashboard.today) }) : '';
 }
 
 export function ReportPage({ visit, report, link, isOnline = false }: Props) {
   const { report: words } = visit.words.documentaries;
   const { votes = [], figures } = report;
-  const { totals, dashboard } = figures;
+  const isOlder = 'totals' in figures;
   return (
     <div class="report">
-      <Headline detail={formatReportPeriod(visit, report.period)}>{words.title}</Headline>
-      {!report.isOver && <p class="soft">{words.soFar({ day: visit.say.dayAndYear(visit.now) })}</p>}
-      {report.isOver && dashboard && (
-        <p class="soft">{words.knownOn({ day: formatReportDay(visit, dashboard.today) })}</p>
+      <Headline
+        detail={`${formatReportPeriod(visit, report.period)}. ${describeKnowledge(visit, report)}`}
+        actions={isOnline && <PrintButton text={visit.words.dashboards.page.print} />}
+      >
+        {isOlder ? words.title : <Phrase of={describeCustody(visit, figures.dashboard, true)} />}
+      </Headline>
+      {!visit.viewer.totalsArePublic && (
+        <p>
+          {words.withheld}{' '}
+          {visit.viewer.member && <a href={`${link('/charter')}#publicity`}>{visit.words.media.seeRule}</a>}
+        </p>
       )}
-      <Section class="lead" title={words.tonnage}>
-        {totals ? (
-          <TonnageSummary visit={visit} figures={figures} totals={totals} isOnline={isOnline} />
-        ) : (
-          <p>
-            {words.withheld}{' '}
-            {visit.viewer.member && <a href={`${link('/charter')}#publicity`}>{visit.words.media.seeRule}</a>}
-          </p>
-        )}
-      </Section>
-      {dashboard && dashboard.protocols.length > 0 && (
-        <Section class="lead" title={visit.words.dashboards.protocols.title}>
-          <ProtocolTimeline visit={visit} dashboard={dashboard} links={false} isReport />
-        </Section>
+      {isOlder ? (
+        <OlderReportFigures visit={visit} figures={figures} isOnline={isOnline} />
+      ) : (
+        <ReportFigures visit={visit} figures={figures} isOnline={isOnline} />
       )}
       <Section title={words.decisions}>
         {!report.votes && <p>{visit.words.decisions.arePrivate}</p>}

@@ -4,26 +4,29 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { MASSES, TOTALS, type MaterialTotals, type Totals } from '../index.ts';
+import type { FiguresSoFar } from '../../dashboards/index.ts';
+import { pickTotal, QUOTABLE_AMOUNTS, QUOTABLE_COUNTS, type QuotedTotal } from '../index.ts';
 import { quoteThisPath } from './quote-this.tsx';
 import { formatExactFigure, formatTotalLabel } from './wording.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly totals: Totals;
+  readonly figures: FiguresSoFar;
 }
 
-function TotalsList({ visit, totals, of }: Props & { readonly of?: MaterialTotals }) {
-  const rows = of
-    ? MASSES.filter((mass) => of[mass].amount !== '0' || mass === 'inStock').map((mass) => [mass, of[mass]] as const)
-    : TOTALS.map((total) => [total, totals[total]] as const);
-  const { position } = visit;
+const isWorthQuoting = ({ materialName, total, figure }: QuotedTotal): boolean =>
+  materialName === null || total === 'inStock' || (typeof figure !== 'number' && figure.amount !== '0');
+
+function TotalsList({ visit, figures, ...of }: Props & { readonly material?: string }) {
+  const totals = [...QUOTABLE_AMOUNTS, ...QUOTABLE_COUNTS].flatMap(
+    (subject) => pickTotal(figures, { subject, ...of }) ?? [],
+  );
   return (
     <List>
-      {rows.map(([subject, figure]) => (
+      {totals.filter(isWorthQuoting).map(({ total: subject, materialName, figure }) => (
         <ListItem
-          title={formatTotalLabel(visit, subject, of?.name ?? null)}
-          href={quoteThisPath({ kind: 'total', subject, ...(of && { material: of.material }), position })}
+          title={formatTotalLabel(visit, subject, materialName)}
+          href={quoteThisPath({ kind: 'total', subject, ...of, position: visit.position })}
           detail={formatExactFigure(visit, figure)}
         />
       ))}
@@ -31,20 +34,22 @@ function TotalsList({ visit, totals, of }: Props & { readonly of?: MaterialTotal
   );
 }
 
-export function QuoteTotalsPage({ visit, totals }: Props) {
+export function QuoteTotalsPage({ visit, figures }: Props) {
   const words = visit.words.stories.totals;
+  // A material is quoted in the first of its units.
+  const materials = [...new Map(figures.materials.map((one) => [one.material, one])).values()];
   return (
     <div class="slim quote-totals">
       <Headline detail={words.about}>{words.which}</Headline>
       <Section title={words.all}>
-        <TotalsList visit={visit} totals={totals} />
+        <TotalsList visit={visit} figures={figures} />
       </Section>
-      {totals.materials.length > 0 && (
+      {materials.length > 0 && (
         <Section title={words.byMaterial}>
-          {sortByName(totals.materials).map((material) => (
+          {sortByName(materials).map(({ material, name }) => (
             <details>
-              <summary>{material.name}</summary>
-              <TotalsList visit={visit} totals={totals} of={material} />
+              <summary>{name}</summary>
+              <TotalsList visit={visit} figures={figures} material={material} />
             </details>
           ))}
         </Section>

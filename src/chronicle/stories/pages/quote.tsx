@@ -1,5 +1,5 @@
 // Renders a quote as a card: what the record showed at the time, what has changed since, and where to check it.
-import { seesAllDecisions } from '#kernel';
+import { defined, seesAllDecisions } from '#kernel';
 import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -96,9 +96,11 @@ function QuoteBody({ visit, quoted }: { readonly visit: Visit; readonly quoted: 
 }
 
 /** The page to link to. A refusal links to the rule behind it, because the refusal's own page names people and lots. */
-function quoteSourcePath({ subject }: ResolvedQuote, quoted: Quoted): string {
+function quoteSourcePath({ subject, material }: ResolvedQuote, quoted: Quoted): string {
   if (quoted.kind === 'refusal') return quoted.rules[0]?.path ?? '/totals';
-  return { vote: `/proposals/${subject}`, protocol: `/protocols/${subject}`, total: '/totals' }[quoted.kind];
+  if (quoted.kind !== 'total') return quoted.kind === 'vote' ? `/proposals/${subject}` : `/protocols/${subject}`;
+  const { from } = quoted;
+  return from === null ? '/totals' : `/dashboard?${new URLSearchParams(defined({ from, material })).toString()}`;
 }
 
 interface Props {
@@ -117,6 +119,7 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
   const { original, latest, at, position, kind } = quote;
   const { since, quote: text } = words.stories;
   const mayOpen = kind !== 'vote' || seesAllDecisions(visit.viewer);
+  const asItWas = (path: string): string => `${path}${path.includes('?') ? '&' : '?'}asOf=${position}`;
   const change = original && describeChange(visit, original, latest);
   return (
     <figure class="quoted" id={id}>
@@ -135,12 +138,12 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
             <p>{since.nothing}</p>
           )}
           {mayOpen && (
-            <a href={link(`${quoteSourcePath(quote, original)}?asOf=${position}`)}>
+            <a href={link(asItWas(quoteSourcePath(quote, original)))}>
               {kind === 'refusal' ? text.openRule : text.open}
             </a>
           )}
           {mayOpen && change && kind !== 'refusal' && (
-            <a href={link(visit.to(quoteSourcePath(quote, original)))}>{text.openNow}</a>
+            <a href={link(visit.to(quoteSourcePath(quote, latest ?? original)))}>{text.openNow}</a>
           )}
         </div>
       )}

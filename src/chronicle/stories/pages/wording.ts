@@ -1,6 +1,6 @@
 // Formats quotes as text: the quoted figure, and what has changed since.
 import type { Quantity } from '#kernel';
-import type { Quoted, QuotedProtocol, QuotedTotal, QuotedVote, Total } from '../index.ts';
+import type { Quoted, QuotedProtocol, QuotedTotal, QuotedTotalName, QuotedVote } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import { nameInSentence } from '#web/kit/clause.ts';
@@ -16,14 +16,20 @@ export const formatRoundedFigure = (visit: Visit, figure: Quantity | number): st
 export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materialName: string): string =>
   describeExactAmount(visit, quantity, nameInSentence(visit.words, materialName));
 
-export function formatTotalLabel({ words }: Visit, total: Total, materialName: string | null): string {
-  const name = words.stories.totals.names[total];
+export function formatTotalLabel({ words }: Visit, total: QuotedTotalName, materialName: string | null): string {
+  const { measures, kept } = words.dashboards;
+  const counts = {
+    keptFromOutsiders: kept.title,
+    refusals: kept.titles.siphonAttempts,
+    deniedOffers: kept.titles.blockedOffers,
+  };
+  const name = { ...measures, ...counts, handedOut: measures.wentOut }[total];
   return materialName === null ? name : `${materialName}: ${name}`;
 }
 
 function describeTotal(visit: Visit, { total, figure, materialName }: QuotedTotal): string {
   if (typeof figure === 'number')
-    return visit.words.stories.quote[total === 'deniedOffers' ? total : 'refusals']({
+    return visit.words.stories.quote[total === 'deniedOffers' || total === 'keptFromOutsiders' ? total : 'refusals']({
       count: figure,
       formatted: visit.say.number(figure),
     });
@@ -32,9 +38,9 @@ function describeTotal(visit: Visit, { total, figure, materialName }: QuotedTota
     : describeMaterialAmount(visit, figure, materialName);
 }
 
-/** Whether the quote is a count. A count's text already says what was counted, so it needs no title. */
+/** Whether the quote is a count whose text already says what was counted, so that it needs no title. */
 export const isCount = (quoted: Quoted | null): boolean =>
-  quoted?.kind === 'total' && typeof quoted.figure === 'number';
+  quoted?.kind === 'total' && (quoted.total === 'refusals' || quoted.total === 'deniedOffers');
 
 function describeVote({ words, say }: Visit, { counts, ballots }: QuotedVote): string {
   const { quote } = words.stories;

@@ -13,6 +13,7 @@ import {
   SaveStoryDraft,
 } from '../story.commands.ts';
 import {
+  toNewQuote,
   whyCannotQuote,
   listPublishedStories,
   findPublishedStory,
@@ -28,6 +29,7 @@ import { MediumForms } from '../../media/pages/medium-forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { readFiguresSoFar } from '../../dashboards/index.ts';
 import { EditorPage, NotAWriterPage, NotQuotablePage, QuotingPage, editableFieldsOf } from './editor.page.tsx';
 import { quoteThisPath } from './quote-this.tsx';
 import { QuoteTotalsPage } from './quote-totals.page.tsx';
@@ -135,7 +137,7 @@ export class StoryWritingPages {
     if (away) return away;
     const reference = await referenceFromQuery(visit);
     const publicity = await this.teller.readPublicityRules();
-    const alone = { quotes: [{ ...reference, number: 1 }], media: [] };
+    const alone = { quotes: [{ ...toNewQuote(reference), number: 1 }], media: [] };
     const quote = (await this.teller.resolve(alone, visit.position, visit.say.language)).quotes[0] as ResolvedQuote;
     const obstacle = whyCannotQuote(reference, { publicity, isOnRecord: quote.original !== null });
     if (obstacle) {
@@ -172,7 +174,7 @@ export class StoryWritingPages {
     const away = mayWrite(visit) ? undefined : this.redirectOrRefuseNonWriter(visit, title);
     if (away) return away;
     const main = (await this.teller.readPublicityRules()).totals
-      ? QuoteTotalsPage({ visit, totals: await this.teller.readTotals(visit.viewer, visit.position) })
+      ? QuoteTotalsPage({ visit, figures: await readFiguresSoFar((view) => visit.read(view)) })
       : NotQuotablePage({ visit, why: notPublic, isByRule: true });
     return this.pages.show(visit, { title, main });
   }

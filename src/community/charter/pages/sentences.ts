@@ -141,7 +141,7 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
   corroborations: ({ corroborations }, says) => says.corroborations({ count: corroborations }),
   holds: ({ holds = false }, says) => says.holds({ isOn: holds }),
   privateDecisions: ({ privateDecisions = false }, says) => says.privateDecisions({ isOn: privateDecisions }),
-  publicity: ({ publicity = NOTHING_PUBLIC }, says) => says.publicity(publicity),
+  publicity: ({ publicity = NOTHING_PUBLIC }, says) => says.publicity({ outflows: false, ...publicity }),
   largeDifference: ({ largeDifference = USUAL_LARGE_DIFFERENCE }, says, { say }) =>
     says.largeDifference({ amount: say.number(largeDifference) }),
 };

@@ -107,6 +107,7 @@ export const SETTINGS = {
   holds: input.onOffInput,
   privateDecisions: input.onOffInput,
   'publicity.totals': input.onOffInput,
+  'publicity.outflows': input.onOffInput,
   'publicity.names': input.onOffInput,
   'publicity.pictures': input.onOffInput,
   largeDifference: input.wholeNumberInput(0, 1_000_000_000),

@@ -3,11 +3,11 @@ import { Checkbox, FieldGroup } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /**
- * Which boxes are ticked by default. `names` is not, because publishing a company's name can get a community into
- * trouble.
+ * Which boxes are ticked by default. Publishing its losses, or a company's name, can get a community into trouble.
  */
 const SUGGESTED = [
   ['totals', true],
+  ['outflows', false],
   ['names', false],
   ['pictures', true],
 ] as const;

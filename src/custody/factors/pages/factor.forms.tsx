@@ -2,12 +2,14 @@
 import { assertMembersOnly } from '#community';
 import { materialCustodyView } from '#custody';
 import { notFound } from '#http';
+import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { decimalKind, lineKind } from '#web/command-form/fields.tsx';
+import { dayKind, decimalKind, lineKind } from '#web/command-form/fields.tsx';
 import type { Visit } from '#web/visit.ts';
 import { FIGURE_UNITS } from '../../ledger/figures.ts';
 import { RemoveCo2eFactor, SetCo2eFactor } from '../factor.commands.ts';
-import { describeFactor, formatFactor, loadFactorsOf, unitsOf } from './factors.ts';
+import type { Factor } from '../factors.view.ts';
+import { describeFactor, formatFactor, loadFactorsOf, unitsOf, withFirstDay } from './factors.ts';
 
 /** The unit that the form was opened for. It is sent back, so that a concurrent change to that factor is noticed. */
 const OPENED_FOR = 'opened-for';
@@ -22,34 +24,44 @@ async function loadMaterial(visit: Visit) {
   return { list, name, factors, units: unitsOf(tables, code, factors) };
 }
 
+/** Removing a factor without a first day removes the later ones too. */
+function RemovalLink({ visit, of, among }: { visit: Visit; of: Factor; among: readonly Factor[] }) {
+  const { title, all } = visit.words.custody.factors.removal;
+  const path = `/materials/${of.material}/carbon-factor/${of.unit}/removal`;
+  if (of.from !== null) return <a href={`${path}?from=${of.from}`}>{title}</a>;
+  return <a href={path}>{among.some(({ unit, from }) => unit === of.unit && from !== null) ? all : title}</a>;
+}
+
 export const factorForm = commandForm(SetCo2eFactor, {
   path: 'materials/:material/carbon-factor',
   async subject(visit) {
     const { list, name, factors, units } = await loadMaterial(visit);
     const asked = visit.submittedField(OPENED_FOR) ?? visit.query['unit'];
     const unit = FIGURE_UNITS.find((one) => one === asked) ?? units[0] ?? 'KGM';
-    const present = factors.find((one) => one.unit === unit);
+    const latest = factors.findLast((one) => one.unit === unit);
     const details = (
       <>
         <input type="hidden" name={OPENED_FOR} value={unit} />
         <h2>{name}</h2>
         {factors.map((one) => (
           <p>
-            {formatFactor(visit, one)} ·{' '}
-            <a href={`/materials/${one.material}/carbon-factor/${one.unit}/removal`}>
-              {visit.words.custody.factors.removal.title}
-            </a>
+            {withFirstDay(visit, one, formatFactor(visit, one))} ·{' '}
+            <RemovalLink visit={visit} of={one} among={factors} />
           </p>
         ))}
       </>
     );
-    return { ...list, details, saved: { unit, ...(present && { amount: present.amount, source: present.source }) } };
+    const saved = {
+      unit,
+      ...defined({ amount: latest?.amount, source: latest?.source, from: latest?.from ?? undefined }),
+    };
+    return { ...list, details, saved };
   },
   text: (words) => words.custody.factors.form,
   pickers: {
     unit: ({ words }) => FIGURE_UNITS.map((id) => ({ id, name: words.custody.factors.form.fields.unit.options[id] })),
   },
-  lists: { amount: decimalKind, source: lineKind },
+  lists: { amount: decimalKind, source: lineKind, from: dayKind },
   saved: ({ saved }) => saved,
   skipsUnchanged: true,
   sample: ({ saved }) => ({ unit: saved.unit, amount: '0', source: '?' }),
@@ -59,14 +71,18 @@ export const removalForm = commandForm(RemoveCo2eFactor, {
   path: 'materials/:material/carbon-factor/:unit/removal',
   async subject(visit) {
     const { list, name, factors } = await loadMaterial(visit);
-    const factor = factors.find(({ unit }) => unit === visit.params['unit']);
+    const from = visit.submittedField('hidden.from:string') ?? visit.query['from'];
+    const removed = factors.filter((one) => one.unit === visit.params['unit'] && (from ?? one.from) === one.from);
     const details = (
       <>
         <h2>{name}</h2>
-        {factor && <p>{describeFactor(visit, factor)}</p>}
+        {removed.map((one) => (
+          <p>{describeFactor(visit, one)}</p>
+        ))}
       </>
     );
-    return { ...list, details };
+    return { ...list, details, from };
   },
+  hidden: ({ from }) => defined({ from }),
   text: (words) => words.custody.factors.removal,
 });

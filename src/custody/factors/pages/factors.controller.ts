@@ -26,7 +26,7 @@ export class FactorPages {
       rows.map(async ({ key: material, name }) => {
         const factors = await loadFactorsOf(visit, material);
         const units = unitsOf(tables, material, factors);
-        return units.map((unit) => ({ material, name, unit, factor: factors.find((one) => one.unit === unit) }));
+        return units.map((unit) => ({ material, name, unit, factors: factors.filter((one) => one.unit === unit) }));
       }),
     );
     const main = FactorsPage({ visit, lines: lines.flat(), next });

@@ -7,14 +7,15 @@ import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { FigureUnit } from '../../ledger/figures.ts';
-import { describeFactor, type Factor } from './factors.ts';
+import type { Factor } from '../factors.view.ts';
+import { describeFactor } from './factors.ts';
 
 /** A material has a line for each unit that needs a factor, or has one. */
 interface Line {
   readonly material: string;
   readonly name: string;
   readonly unit: FigureUnit;
-  readonly factor: Factor | undefined;
+  readonly factors: readonly Factor[];
 }
 
 interface Props {
@@ -23,13 +24,14 @@ interface Props {
   readonly next: string | undefined;
 }
 
-function FactorLine({ visit, material, name, unit, factor }: Line & { readonly visit: Visit }) {
+function FactorLine({ visit, material, name, unit, factors }: Line & { readonly visit: Visit }) {
   const { none, change, enter } = visit.words.custody.factors;
+  const described = factors.map((one, index) => [index > 0 && <br />, describeFactor(visit, one)]);
   return (
-    <ListItem title={name} detail={factor ? describeFactor(visit, factor) : none({ unit })}>
+    <ListItem title={name} detail={factors.length > 0 ? described : none({ unit })}>
       {visit.actsAs('steward') && (
         <ButtonLink variant="secondary" href={`/materials/${material}/carbon-factor?unit=${unit}`}>
-          {factor ? change : enter}
+          {factors.length > 0 ? change : enter}
           <span class="unseen"> {name}</span>
         </ButtonLink>
       )}
@@ -40,7 +42,7 @@ function FactorLine({ visit, material, name, unit, factor }: Line & { readonly v
 export function FactorsPage({ visit, lines, next }: Props) {
   const { custody, frame, materials } = visit.words;
   const { title, lead, empty } = custody.factors;
-  const actions = lines.some(({ factor }) => factor) && (
+  const actions = lines.some(({ factors }) => factors.length > 0) && (
     <More visit={visit}>
       <SpreadsheetLink visit={visit} list="/carbon-factors" />
     </More>

@@ -1,19 +1,15 @@
 // Finds a material's factors, and puts them into words.
 import type { CustodyTables } from '#custody';
 import { maySee } from '#kernel';
-import type { Read } from '#runtime';
 import { formatExactNumber } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { FIGURE_UNITS, materialKey, type FigureUnit } from '../../ledger/figures.ts';
-import { factorsView } from '../factors.view.ts';
-
-export type Factor = Read<typeof factorsView.tables.factor.columns>;
+import { factorsView, listFactorsOf, type Factor } from '../factors.view.ts';
 
 /** Empty if the reader may not see factors. */
 export async function loadFactorsOf(visit: Visit, material: string): Promise<Factor[]> {
   if (!maySee(visit.viewer, ['community'])) return [];
-  const { factor } = await visit.read(factorsView);
-  return FIGURE_UNITS.flatMap((unit) => factor.get(materialKey({ material, unit })) ?? []);
+  return listFactorsOf(await visit.read(factorsView), material);
 }
 
 /** The units in which a material was ever kept, then those of its other factors. Kilograms if there are none. */
@@ -23,6 +19,10 @@ export function unitsOf({ stock }: CustodyTables, material: string, factors: rea
   return units.length > 0 ? units : ['KGM'];
 }
 
+/** Puts a factor's first day before a text, if it has one. */
+export const withFirstDay = ({ words, say }: Visit, { from }: Factor, text: string): string =>
+  from === null ? text : `${words.custody.factors.from({ day: say.dayAndYear(say.noonOn(from)) })} ${text}`;
+
 export const formatFactor = (visit: Visit, { amount, unit }: Factor): string =>
   `${formatExactNumber(visit, amount)} ${visit.words.custody.factors.form.fields.unit.options[unit]}`;
 
@@ -31,6 +31,6 @@ const UNUSUALLY_HIGH = 50;
 
 export function describeFactor(visit: Visit, factor: Factor): string {
   const { sourced, high } = visit.words.custody.factors;
-  const said = sourced({ factor: formatFactor(visit, factor), source: factor.source });
+  const said = withFirstDay(visit, factor, sourced({ factor: formatFactor(visit, factor), source: factor.source }));
   return factor.unit !== 'H87' && Number(factor.amount) > UNUSUALLY_HIGH ? `${high} ${said}` : said;
 }

@@ -92,7 +92,7 @@ function AmountForm(seen: ChangePageProps) {
   const { unit } = lot;
   const missing = change === 'recovered' && theft?.missing.unit === unit ? theft.missing.amount : undefined;
   const needsReason = change === 'lost' || change === 'taken' || change === 'found';
-  const codes = OPERATIONS.map((code) => [code, `${code} ${operations[code]}`] as const);
+  const codes = OPERATIONS.map((code) => [code, `${operations[code]} (${code})`] as const);
   return (
     <LotChangeForm seen={seen}>
       <AmountField visit={visit} name="amount" label={fields.amount} unit={unit} value={missing} required />

@@ -34,7 +34,7 @@ export function TheftNotice({ visit, theft }: { readonly visit: Visit; readonly 
 function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
   const { say } = visit;
   const { materials } = visit.words;
-  const { heaps } = visit.words.custody;
+  const { heaps, ledger } = visit.words.custody;
   return (
     <section>
       <ul class="news">
@@ -46,7 +46,7 @@ function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
             <p>{describeTheftStatus(visit, theft)}</p>
             {theft.reason !== null && <span>{materials.quoted({ text: shortenToExcerpt(theft.reason) })}</span>}
             <span class="small">
-              {visit.name(theft.by)} · {say.day(theft.at)}
+              {ledger.reportedBy({ name: visit.name(theft.by) })} · {say.day(theft.at)}
             </span>
           </li>
         ))}

@@ -1,6 +1,14 @@
 // The page that checks the books: both sides of each account, for all owners together or one by one.
 import { paginate } from '#web/kit/pager.tsx';
-import { ACCOUNTED, INCOMING, sumAccountTerms, type Term } from '../index.ts';
+import {
+  ACCOUNTED,
+  INCOMING,
+  materialKey,
+  quantityInUnit,
+  sumAccountTerms,
+  type MaterialFigures,
+  type Term,
+} from '../index.ts';
 import { maySeeBooksOf, type AccountFilter, type CheckedAccount } from '../ledger.queries.ts';
 import { add } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -20,30 +28,41 @@ import type { SalesTables } from '#custody';
 
 const PAGE_SIZE = 20;
 
-type Books = LedgerProps & { readonly accounts: readonly CheckedAccount[]; readonly sales: SalesTables };
+interface Books extends LedgerProps {
+  readonly accounts: readonly CheckedAccount[];
+  readonly sales: SalesTables;
+  /** The community's figures by `materialKey`, if the page adds up all owners. */
+  readonly figures: ReadonlyMap<string, MaterialFigures> | undefined;
+}
 
 const isUnbalanced = ({ difference }: CheckedAccount): boolean => difference !== '0';
 
-function sumSide({ visit, accounts, sales }: Books, terms: readonly Term[]) {
-  // When all owners are summed, their transfers to each other cancel out.
-  const isEverybody = accounts.length > 1 && maySeeBooksOf(visit.viewer);
-  const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
+/**
+ * All owners together are the community, its facilities and its members, as on the dashboard. What they give each other
+ * cancels out, which leaves their trade with outsiders.
+ */
+function sumSide({ visit, accounts, sales, figures }: Books, terms: readonly Term[]) {
   const { kinds, books } = visit.words.custody.ledger;
-  // What we have sold stays on its buyer's account, but to a member it is no longer in stock.
-  const isSold = ({ owner }: CheckedAccount) => visit.viewer.member && isOutsider(visit, owner);
-  const lineOf = (label: string, term: Term, some: readonly CheckedAccount[]) =>
-    some.length === 0 ? [] : [{ label, sum: some.map((account) => sumAccountTerms(account, [term])).reduce(add) }];
-  const { ours = [], sold = [] } = Object.groupBy(accounts, (account) => (isSold(account) ? 'sold' : 'ours'));
-  const lostOn = (account: CheckedAccount) => sumAccountTerms(account, ['lost']);
-  const shortfalls = accounts.flatMap(
-    (one) => sales.shortfall.get(accountKey({ ...one, quantity: lostOn(one) })) ?? [],
-  );
-  const names = { ...kinds, lost: nameLosses(visit, shortfalls, accounts.map(lostOn).reduce(add), kinds.lost) };
-  const lines = shown.flatMap((term) =>
-    term === 'held'
-      ? [...lineOf(kinds.held, term, ours), ...lineOf(books.ownedOutside, term, sold)]
-      : lineOf(names[term], term, accounts),
-  );
+  const { measures } = visit.words.dashboards;
+  const [{ material = '', owner = '', unit = 'KGM' } = {}] = accounts;
+  const counted = figures ? accounts.filter((one) => !isOutsider(visit, one.owner)) : accounts;
+  const sumOf = (term: Term) => counted.map((one) => sumAccountTerms(one, [term])).reduce(add, quantityInUnit(unit));
+  function lineOf(term: Term) {
+    if (figures && (term === 'received' || term === 'given')) {
+      const measure = term === 'given' ? 'passedOn' : term;
+      return {
+        label: measures[measure],
+        sum: quantityInUnit(unit, figures.get(materialKey({ material, unit }))?.[measure]),
+      };
+    }
+    const sum = sumOf(term);
+    const shortfalls = counted.flatMap((one) => sales.shortfall.get(accountKey({ ...one, quantity: sum })) ?? []);
+    if (term === 'lost') return { label: nameLosses(visit, shortfalls, [sum], kinds.lost), sum };
+    // What we have sold stays on its buyer's account, but to a member it is no longer in stock.
+    const isSold = term === 'held' && !figures && visit.viewer.member && isOutsider(visit, owner);
+    return { label: isSold ? books.ownedOutside : term === 'taken' ? measures.stolen : kinds[term], sum };
+  }
+  const lines = terms.map(lineOf);
   return { lines, total: lines.map(({ sum }) => sum).reduce(add) };
 }
 
@@ -90,10 +109,8 @@ function AccountEquation({ isByOwner, ...props }: Books & { readonly isByOwner: 
         <AccountSide {...props} title={books.accounted} terms={ACCOUNTED} />
       </div>
       <p class="foot">
-        {another ? (
-          <a href={buildHref(visit, '/ledger', { material })}>
-            {books.owners({ count: visit.say.number(accounts.length) })}
-          </a>
+        {another || (props.figures && isOutsider(visit, owner)) ? (
+          <a href={buildHref(visit, '/ledger', { material })}>{books.owners}</a>
         ) : (
           !isByOwner && <span>{owners}</span>
         )}
@@ -103,7 +120,8 @@ function AccountEquation({ isByOwner, ...props }: Books & { readonly isByOwner: 
   );
 }
 
-export function BooksPage({ visit, custody, sales, accounts, filter }: Books & { readonly filter: AccountFilter }) {
+export function BooksPage({ accounts, filter, ...props }: Books & { readonly filter: AccountFilter }) {
+  const { visit, custody } = props;
   const { ledger, reports } = visit.words.custody;
   const { books } = ledger;
   const isByOwner = filter.material !== undefined;
@@ -137,7 +155,7 @@ export function BooksPage({ visit, custody, sales, accounts, filter }: Books & {
           }
         >
           {page.rows.map((group) => (
-            <AccountEquation visit={visit} custody={custody} sales={sales} accounts={group} isByOwner={isByOwner} />
+            <AccountEquation {...props} accounts={group} isByOwner={isByOwner} />
           ))}
           <LedgerPager visit={visit} page={page} />
         </Section>

@@ -59,7 +59,7 @@ function EntryDescription({
   const isLoss = row.counted !== null && row.outsideParty === null;
   if (row.reweighed !== null) return <>{isLoss ? movements.corrected({ kind: onArrival }) : movements.reweighed}</>;
   if (kind === 'taken' && side === 'up' && row.corrects === null)
-    return <>{visit.words.custody.heaps.forms.recovered.name}</>;
+    return <>{visit.words.dashboards.measures.cameBack}</>;
   if (row.count !== null && (kind === 'found' || kind === 'lost')) {
     const counted =
       row.corrects === null ? movements.counted[kind] : movements.corrected({ kind: movements.counted[kind] });
@@ -119,9 +119,11 @@ function describeEntryDetails(
   const { visit, row } = entry;
   const { say } = visit;
   const { materials } = visit.words;
-  const { ledger } = visit.words.custody;
+  const { ledger, heaps } = visit.words.custody;
+  const operations: Readonly<Record<string, string>> = heaps.operations;
+  const by = visit.nameOf(row.by);
   const people = [
-    visit.nameOf(row.by),
+    row.kind === 'taken' && by ? ledger.reportedBy({ name: by }) : by,
     row.formerCustodian && ledger.heldBy({ name: visit.name(row.custodian) }),
     row.formerOwner && ledger.ownedBy({ name: visit.name(row.owner) }),
   ];
@@ -131,7 +133,7 @@ function describeEntryDetails(
     row.kind === 'moved' && row.location,
     ...describeSource(entry),
     describeRecipient(entry),
-    row.operation,
+    row.operation && operations[row.operation],
     row.reason && materials.quoted({ text: row.reason }),
   ]
     .filter(Boolean)

@@ -1,7 +1,7 @@
 // When viewing the past, lists the late entries and corrections that have since changed the record of that time.
 import type { VNode } from 'preact';
 import { communityView, readAnyName } from '#community';
-import { findRetroactiveEntries, timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
+import { findRetroactiveEntries, maySeeBooksOf, timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
 import { ledgerView, type LedgerEntryRow } from '../index.ts';
 import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
@@ -16,13 +16,31 @@ const MAX_SHOWN = 3;
 /**
  * Puts a list of those late entries and corrections above a page that shows the past. The page itself still shows what
  * was known at the time.
+ * @param showsTotals for a page that visitors can read. They are told that there are such entries, but not which.
  */
-export async function withLaterEntries(visit: Visit, views: Views, filter: EntryFilter, page: VNode): Promise<VNode> {
+export async function withLaterEntries(
+  visit: Visit,
+  views: Views,
+  filter: EntryFilter,
+  page: VNode,
+  { showsTotals = false } = {},
+): Promise<VNode> {
   if (!visit.isPast) return page;
   const { viewer, position, now, words } = visit;
   const { tables } = await views.read(ledgerView, { waitFor: position });
-  const rows = await runInSteps(findRetroactiveEntries(tables, viewer, { position, now }, filter, MAX_SHOWN + 1));
+  const isListed = !showsTotals || maySeeBooksOf(viewer);
+  const reader = isListed ? viewer : { ...viewer, member: true };
+  const rows = await runInSteps(findRetroactiveEntries(tables, reader, { position, now }, filter, MAX_SHOWN + 1));
   if (rows.length === 0) return page;
+  if (!isListed)
+    return (
+      <>
+        <Section class="later-entries" title={words.lateEntries.changed}>
+          <p>{words.lateEntries.knownOnly}</p>
+        </Section>
+        {page}
+      </>
+    );
   // Read names as they are now, because the receiver may not have been registered yet at the viewed time.
   const { tables: people } = await views.read(communityView);
   const { kinds, steps, heldBy, movements } = words.custody.ledger;

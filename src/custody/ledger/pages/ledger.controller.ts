@@ -4,8 +4,8 @@ import type { VNode } from 'preact';
 import { parseChoice } from '#web/kit/query.ts';
 import { heapsView } from '../../heaps/index.ts';
 import { loansView, materialCustodyView, salesView, sumShortfalls } from '#custody';
-import { collectAllPages, listLedgerAccounts } from '../ledger.queries.ts';
-import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES } from '../index.ts';
+import { collectAllPages, listLedgerAccounts, maySeeBooksOf } from '../ledger.queries.ts';
+import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES, materialKey, sumMaterials } from '../index.ts';
 import { listMovements, sumMovements } from '../movements.queries.ts';
 import { traceLot } from '../trace.ts';
 import { parsePeriod, runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
@@ -58,7 +58,10 @@ export class LedgerPages {
       );
       const about = { material: filter.material, party: filter.owner };
       const sales = await visit.read(salesView);
-      return withLaterEntries(visit, this.views, about, BooksPage({ ...reader, sales, accounts, filter }));
+      const isOfAllOwners = maySeeBooksOf(visit.viewer) && (filter.material ?? filter.owner) === undefined;
+      const sums = isOfAllOwners ? sumMaterials(tables, [ALL_TIME]).flat() : undefined;
+      const figures = sums && new Map(sums.map((one) => [materialKey(one), one]));
+      return withLaterEntries(visit, this.views, about, BooksPage({ ...reader, sales, accounts, figures, filter }));
     });
   }
 

@@ -1,6 +1,6 @@
 // The list of movements: all of them, those of a lot or a period, or those that add up to one of the community's figures.
 import { formatDay } from '#chronicle/dashboards/pages/time-axis.tsx';
-import { LAST_DAY, type Quantity } from '#kernel';
+import { isNegative, LAST_DAY, negated, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
@@ -32,7 +32,7 @@ function MovementFilters({ visit, custody, filter: { material, party, measure } 
   const partyFilter = { visit, name: 'party', chosen: party };
   return (
     <form class="filters" action="/movements" role="search">
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
       {KEPT_FILTERS.map((name) => visit.query[name] && <input type="hidden" name={name} value={visit.query[name]} />)}
       <MaterialFilter visit={visit} tables={custody} chosen={material} />
       {isTrade(measure) ? (
@@ -52,16 +52,15 @@ function describeList({ visit, custody, filter, sums, shortfalls }: Props) {
   const period = listedPeriod(filter);
   if (measure === undefined)
     return movements.list({ what: lot ? movements.ofLot : movements.title, when: describePeriod(visit, period) });
-  const amounts = sums && (sums.length === 0 ? [quantityInUnit(unit)] : sums);
+  const cameBack = measure === 'stolen' && sums?.[0] && sums.every(isNegative) ? sums.map(negated) : undefined;
+  const amounts = cameBack ?? (sums?.length === 0 ? [quantityInUnit(unit)] : sums);
   const named = material === undefined ? filter.materials : [material];
-  const name = words.dashboards.measures[measure];
+  const name = words.dashboards.measures[cameBack ? 'cameBack' : measure];
   const isStockOnDay = measure === 'inStock' && period.to !== LAST_DAY;
   return movements.figure({
     what: isStockOnDay
       ? movements.stockOn({ day: formatDay(visit, period.to) })
-      : sums?.length === 1 && sums[0]
-        ? nameLosses(visit, shortfalls, sums[0], name)
-        : name,
+      : nameLosses(visit, shortfalls, sums ?? [], name),
     material: named && say.list(named.map((code) => materialName(custody, code))),
     party: isTrade(measure) ? party && visit.name(party) : undefined,
     when: isStockOnDay ? undefined : describePeriod(visit, period),

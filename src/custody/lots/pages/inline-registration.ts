@@ -88,13 +88,13 @@ export class InlineRegistration {
     const filled = await toValidatedCommand(FilledMaterial, defined({ ...typed }));
     const catalogue = await loadCatalogue(visit);
     const material = materialCodeOf(filled.name, catalogue);
-    if (!catalogue.some(({ id }) => id === material))
-      await this.runInOwnName(
-        toRegisterMaterialCommand(filled, catalogue),
-        acting,
-        derivedId(acting.commandId, `material ${material}`),
-      );
+    if (!catalogue.some(({ id }) => id === material)) await this.addMaterial(acting, material, filled);
     return material;
+  }
+
+  async addMaterial(acting: Acting, material: string, filled: FilledMaterial): Promise<void> {
+    const command = Object.assign(toRegisterMaterialCommand(filled), { material });
+    await this.runInOwnName(command, acting, derivedId(acting.commandId, `material ${material}`));
   }
 
   async findOrAddPlace(visit: Visit, acting: Acting, name: string, party: string): Promise<string> {

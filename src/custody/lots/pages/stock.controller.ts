@@ -54,7 +54,8 @@ export class StockPages {
   async materials(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(materialCustodyView);
     const page = paginate(visit, sortByName(tables.material.scan()), MATERIALS_PER_PAGE);
-    const main = CataloguePage({ ...(await loadCatalogueData(visit, tables)), ...page });
+    const catalogue = CataloguePage({ ...(await loadCatalogueData(visit, tables)), ...page });
+    const main = await withLaterEntries(visit, this.views, {}, catalogue);
     return this.pages.show(visit, { title: visit.words.materials.catalogue.title, main });
   }
 
@@ -64,7 +65,8 @@ export class StockPages {
     const code = visit.params['material'] ?? '';
     const row = tables.material.get(code) ?? notFound('material', code);
     const factors = await loadFactorsOf(visit, code);
-    const main = MaterialPage({ ...(await loadCatalogueData(visit, tables)), row, factors });
+    const page = MaterialPage({ ...(await loadCatalogueData(visit, tables)), row, factors });
+    const main = await withLaterEntries(visit, this.views, { material: code }, page);
     return this.pages.show(visit, { title: row.name, main });
   }
 }

@@ -30,18 +30,12 @@ import {
 } from '../../corrections/correction.ts';
 import { assertLotUnlocked } from '../../movements/in-hand.ts';
 import { Movement } from '../../movements/movement.ts';
-import {
-  assertMassBalance,
-  isWithinTolerance,
-  normaliseLosses,
-  NO_MASS,
-  totalMass,
-  withMassInKilograms,
-} from '../balance.ts';
+import { assertMassBalance, normaliseLosses, NO_MASS, totalMass, withMassInKilograms } from '../balance.ts';
 import { runRejections } from '../rejections.ts';
 import { assertWithinCapacity, assertMayOperateFacility, type RunContext } from './recording.ts';
 import type { ConfirmRunCorrection, CorrectRun, DropRunCorrection, ReviewRun, StrikeOutRun } from './run.commands.ts';
 import {
+  judgeBalance,
   pickRunFigures,
   runFold,
   type Figures,
@@ -50,8 +44,10 @@ import {
   type Run,
   type RunCorrection,
   type RunStreamEvent,
+  withoutRejects,
 } from './run.ts';
-import type { Trail } from '../../corrections/history.ts';
+import { correctedChanges, type Trail } from '../../corrections/history.ts';
+import type { Booking } from '../../lot-state/movement.events.ts';
 
 interface Context extends RunContext {
   /** The people who may confirm the waiting correction or, if there is none, review the run. */
@@ -101,9 +97,23 @@ export const hasChangedHands = ({ trail }: TrailContext): boolean => trail.since
 
 export const lineCorrectionId = (act: Act, lot: string): string => act.newId(`correction of ${lot}`);
 
+/** The write-off of rejects follows their amount. It may have been corrected by itself, and never falls below nothing. */
+function correctWriteOff({ operation, change }: Change, trail: Trail): Booking | undefined {
+  const writeOff = operation && trail.since.find(({ kind }) => kind === 'booked');
+  const written = writeOff && correctedChanges(trail).get(writeOff.position);
+  if (!operation || !writeOff || !written) return undefined;
+  const undone = compare(change, written) < 0 ? written : change;
+  if (undone.amount === '0') return undefined;
+  return { cause: 'disposed', change: negated(undone), operation, corrects: writeOff.position };
+}
+
 function findObstacle(line: Change, { trail, lot }: TrailContext, run: Run): Obstacle | undefined {
   if (trail.measurement) return undefined;
-  const left = add(lot.quantity, amountCarriedForward(trail, line.change));
+  const broughtBack = correctWriteOff(line, trail)?.change;
+  const left = add(
+    broughtBack ? add(lot.quantity, broughtBack) : lot.quantity,
+    amountCarriedForward(trail, line.change),
+  );
   if (isNegative(line.change)) return line.cause === 'made' && isNegative(left) ? 'used' : undefined;
   // The material goes back into a heap. If that heap was emptied and refilled since the run, it may no longer carry the
   // material's restrictions, which blocks the correction.
@@ -168,8 +178,12 @@ function bookRunCorrection(run: Run, correction: RunCorrection, context: Context
     const { lot, trail } = ofLine;
     assertLotUnlocked(lot);
     assertIncreaseAllowed(line.change, ofLine);
-    for (const booking of correctionBookings(trail, line.change))
-      movement.book(lot.lot, { ...booking, partOf: { kind: 'run', id: run.run } });
+    const partOf = { kind: 'run', id: run.run } as const;
+    const own = correctionBookings(trail, line.change).map((one) => ({ ...one, partOf }));
+    const writeOff = correctWriteOff(line, trail);
+    // Additions come first, so that the lot's amount never drops below zero.
+    for (const booking of isNegative(line.change) ? [writeOff, ...own] : [...own, writeOff])
+      if (booking) movement.book(lot.lot, booking);
   }
   const laterHolderEvents = changes.flatMap((line) =>
     correctionEventsForLaterHolders(line, correction, trailContextOf(line, context)),
@@ -199,7 +213,13 @@ function needsConfirmation(run: Run, figures: Figures, context: Context): boolea
   const isLarge = changesBetween(run.agreed, figures).some(({ change }) => isLargeDifference(charter, change));
   const changed = changesBetween(run, figures).map((line) => trailContextOf(line, context));
   const isReliedOn = changed.some((line) => line.trail.measurement || line.trail.explained || hasChangedHands(line));
-  return actor !== run.by || run.state !== 'balanced' || isLarge || isReliedOn || !run.outputs.every(isUntouched);
+  return (
+    actor !== run.by ||
+    run.state !== 'balanced' ||
+    isLarge ||
+    isReliedOn ||
+    !withoutRejects(run.outputs).every(isUntouched)
+  );
 }
 
 function requireCorrectableRun(state: Run | null, context: Context): Run {
@@ -243,7 +263,7 @@ function buildCorrectedFigures(run: Run, { lots, losses }: CorrectRun): Figures 
   if (canonicalJson({ ...batch, state: run.state }) === canonicalJson(pickRunFigures(run)))
     throw runRejections.RunUnchanged();
   assertMassBalance(batch);
-  return { ...batch, state: isWithinTolerance(batch, run.recipe) ? 'balanced' : 'unusual' };
+  return { ...batch, state: judgeBalance(batch, run.recipe) };
 }
 
 function assertMayConfirm({ seconds, actor }: Context): void {

@@ -10,18 +10,11 @@ import { assertLotUnlocked, type MovementContext } from '../../movements/in-hand
 import { requireValidQuantity, Movement, occurredAtField } from '../../movements/movement.ts';
 import { movementRejections } from '../../movements/rejections.ts';
 import { custodyRejections } from '../../lot-state/rejections.ts';
-import {
-  assertMassBalance,
-  isWithinTolerance,
-  normaliseLosses,
-  totalMass,
-  withMassInKilograms,
-  type Batch,
-} from '../balance.ts';
+import { assertMassBalance, normaliseLosses, totalMass, withMassInKilograms, type Batch } from '../balance.ts';
 import { whyFacilityCannotTake, type Facility } from '../../lot-state/facility.ts';
 import { runRejections } from '../rejections.ts';
 import type { RecordRun, RunInput } from './run.commands.ts';
-import { runFold, type LotLine, type Run, type RunStreamEvent } from './run.ts';
+import { judgeBalance, runFold, type LotLine, type Run, type RunStreamEvent } from './run.ts';
 
 export interface RunContext extends MovementContext, Act {
   readonly operator: Holder;
@@ -131,6 +124,7 @@ export const runRecordingDecider = decider<RunStreamEvent, Run | null>()({
         outputs: command.outputs.map((line, n) => ({
           lot: productId(context, n),
           ...withMassInKilograms({ ...line, quantity: requireValidQuantity(line.quantity) }),
+          ...defined({ operation: line.operation }),
         })),
         losses: normaliseLosses(command.losses),
       };
@@ -145,7 +139,9 @@ export const runRecordingDecider = decider<RunStreamEvent, Run | null>()({
       assertMassBalance(batch);
       assertWithinCapacity(batch, context.facility);
       for (const line of batch.outputs) movement.add(registerProduct(line, lots, command, context));
-      const state = isWithinTolerance(batch, recipe) ? 'balanced' : 'unusual';
+      for (const { lot, quantity, operation } of batch.outputs)
+        if (operation) movement.book(lot, { cause: 'disposed', change: negated(quantity), operation });
+      const state = judgeBalance(batch, recipe);
       return accept<RunStreamEvent>({ type: 'RunRecorded', data: { ...run, ...batch, state } }, ...movement.events);
     },
   },

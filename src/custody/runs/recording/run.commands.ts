@@ -1,5 +1,6 @@
-import { ArrayUnique, IsUUID } from 'class-validator';
+import { ArrayUnique, IsIn, IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '#validation';
+import { OPERATIONS, type Operation } from '../../heaps/operations.ts';
 import { StatedQuantity } from '../../lots/lot.commands.ts';
 import { MAX_LOTS } from '../../movements/movement.ts';
 import { BatchLine, BatchLoss, MAX_LINES, WithMass } from '../balance.commands.ts';
@@ -17,6 +18,13 @@ export class RunInput extends WithMass {
   readonly quantity?: StatedQuantity;
 }
 
+export class RunOutput extends BatchLine {
+  @Doc('For rejects: the recovery or disposal code, such as `D1` for landfill. They are then written off at once.')
+  @Optional()
+  @IsIn(OPERATIONS)
+  readonly operation?: Operation;
+}
+
 export class RecordRun {
   @IsUUID()
   readonly facility!: string;
@@ -26,11 +34,11 @@ export class RecordRun {
   @EachLotOnce()
   readonly inputs!: readonly RunInput[];
 
-  @Doc('The products. Each becomes a new lot with the same owner.')
-  @ListOf(() => BatchLine, MAX_LINES)
-  readonly outputs!: readonly BatchLine[];
+  @Doc('The products and rejects. Each becomes a new lot with the same owner.')
+  @ListOf(() => RunOutput, MAX_LINES)
+  readonly outputs!: readonly RunOutput[];
 
-  @Doc('What was lost along the way.')
+  @Doc('What escaped, such as water or gas. It counts as used here, so it must not include rejects.')
   @Optional()
   @ListOf(() => BatchLoss, MAX_LINES)
   readonly losses?: readonly BatchLoss[];

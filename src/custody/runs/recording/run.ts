@@ -3,10 +3,11 @@
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CorrectionEvent } from '../../corrections/correction.events.ts';
+import type { Operation } from '../../heaps/operations.ts';
 import type { AccountEvent } from '../../limits/account.events.ts';
 import { membersAnd, type LotId } from '../../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../../lot-state/lot.ts';
-import type { Batch, WeighedLine, Recipe } from '../balance.ts';
+import { isWithinTolerance, type Batch, type WeighedLine, type Recipe } from '../balance.ts';
 
 export const runStream = (run: string): string => `run-${run}`;
 
@@ -18,6 +19,17 @@ export interface LotLine extends WeighedLine {
   readonly lot: LotId;
   /** For an input, the materials that it was made from at the time of the run. */
   readonly madeOf?: readonly string[];
+  /** Set on an output that is rejects: the recovery or disposal code with which it was written off. */
+  readonly operation?: Operation;
+}
+
+export const withoutRejects = (outputs: readonly LotLine[]): LotLine[] => outputs.filter(({ operation }) => !operation);
+
+/** A recipe says nothing about rejects, so they are held against it like a loss. */
+export function judgeBalance({ inputs, outputs, losses }: Batch<LotLine>, recipe: Recipe | undefined): RunState {
+  const rejects = outputs.flatMap(({ material: name, mass, operation }) => (operation ? { name, mass } : []));
+  const batch = { inputs, outputs: withoutRejects(outputs), losses: [...losses, ...rejects] };
+  return isWithinTolerance(batch, recipe) ? 'balanced' : 'unusual';
 }
 
 export interface RunFields {
@@ -86,7 +98,9 @@ function evolve(run: Run | null, { type, data, actor, position }: Recorded<RunSt
     case 'LotRegistered':
       return { ...run, entries: { ...run.entries, [data.lot]: position } };
     case 'QuantityBooked':
-      return data.corrects === undefined ? { ...run, entries: { ...run.entries, [data.lot]: position } } : run;
+      return data.corrects === undefined && data.cause !== 'disposed'
+        ? { ...run, entries: { ...run.entries, [data.lot]: position } }
+        : run;
     case 'RunReviewed':
       return { ...run, state: 'reviewed' };
     case 'RunCorrectionProposed':

@@ -1,30 +1,41 @@
-// What sales add to the dashboard and the books. Only members see either.
-import { compare, dimensionOf, isPositive, maySee, type Period, type Quantity } from '#kernel';
+// What sales add to the dashboard and the books: their proceeds, and the differences at buyers' scales.
+import { PUBLIC } from '#community';
+import { compare, dimensionOf, isPositive, maySee, type Period, type Quantity, type Viewer } from '#kernel';
 import { runInSteps } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { readSoldLines, type SaleLine } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
-import { sumAmounts, sumValues } from '../totals.ts';
+import { sumAmounts, sumShortfalls, sumValues } from '../totals.ts';
 import { formatMoney } from './wording.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
 
+const readLines = async (visit: Visit, viewer: Viewer, period: Period, material: string | undefined) =>
+  runInSteps(readSoldLines(await visit.read(salesView), viewer, { period, material, isPricedOrWeighed: true }));
+
 /** The period's lines that have a price or a buyer's weight. */
 export async function loadPricedOrWeighed(visit: Visit, period: Period, material?: string): Promise<SaleLine[]> {
-  if (!maySee(visit.viewer, ['community'])) return [];
-  const filter = { period, material, isPricedOrWeighed: true } as const;
-  return runInSteps(readSoldLines(await visit.read(salesView), visit.viewer, filter));
+  return maySee(visit.viewer, ['community']) ? readLines(visit, visit.viewer, period, material) : [];
 }
 
+/** They are a part of the losses, so they are for everybody who may see those. */
+export const loadShortfalls = async (visit: Visit, period: Period, material?: string): Promise<Quantity[]> =>
+  sumShortfalls(await readLines(visit, { ...PUBLIC, member: true }, period, material));
+
 /** A shortfall is booked as lost. A figure that includes one says so in its name. */
-export function nameLosses(visit: Visit, shortfalls: readonly Quantity[], lost: Quantity, usual: string): string {
+export function nameLosses(
+  visit: Visit,
+  shortfalls: readonly Quantity[],
+  lost: readonly Quantity[],
+  usual: string,
+): string {
   const { difference, withDifference } = visit.words.custody.trade;
-  const shortfall = sumAmounts(shortfalls.filter(isPositive)).find(
-    ({ unit }) => dimensionOf(unit) === dimensionOf(lost.unit),
+  const included = sumAmounts(shortfalls.filter(isPositive)).filter((one) =>
+    lost.some(({ unit }) => dimensionOf(unit) === dimensionOf(one.unit)),
   );
-  if (!shortfall) return usual;
-  return compare(shortfall, lost) === 0
-    ? difference
-    : withDifference({ losses: usual, amount: visit.formatQuantity(shortfall) });
+  if (included.length === 0) return usual;
+  const isAll = lost.every((whole) => included.some((one) => one.unit === whole.unit && compare(one, whole) === 0));
+  const amount = visit.say.list(included.map((one) => visit.formatQuantity(one)));
+  return isAll ? difference : withDifference({ losses: usual, amount });
 }
 
 interface Props extends Period {

@@ -37,6 +37,7 @@ interface Lookups {
 
 const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{\w+\})/;
 const LINK = /^\[(.+)\]\((.+)\)$/;
+const DAY = /^\d{4}-\d\d-\d\d$/;
 const SLOT = /\{(\w+)\}/g;
 /** A second person's command writes these, if somebody else proposed them. */
 const CONFIRMED = ['CorrectionMade', 'SaleCorrected', 'PriceSet'];
@@ -152,6 +153,7 @@ class SentenceBuilder {
     if (name === 'material') return this.lookups.names.material(value);
     if (name.endsWith('protocol')) return this.lookups.names.protocolLink(value, this.event.position);
     if (name === 'actor' || name === 'by' || isUuid(value)) return this.describeId(name, value);
+    if (name === 'from' && DAY.test(value)) return say.dayAndYear(say.noonOn(value));
     return INSTANT.test(value) ? `${say.full(value)}, ${say.time(value)}` : value;
   }
 

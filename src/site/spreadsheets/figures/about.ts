@@ -7,6 +7,13 @@ import type { Table } from '../workbook.ts';
 
 export type Figure = keyof Words['spreadsheets']['figures']['names'];
 
+/** A workbook names trade with outsiders as the pages do. Only a CSV file keeps the older headings. */
+export const namesInWorkbook = ({ spreadsheets, dashboards: { measures } }: Words): Record<Figure, string> => ({
+  ...spreadsheets.figures.names,
+  passedOn: measures.passedOn,
+  wentOut: measures.wentOut,
+});
+
 /** Builds a column of a table whose rows are all of one type. */
 export const columnOf = <R>(
   heading: string,
@@ -35,7 +42,8 @@ interface Subject {
 
 export function describeFigures(visit: Visit, { period, position, figures, filters = [] }: Subject): Table {
   const { say, words, now, community } = visit;
-  const { about, names, definitions } = words.spreadsheets.figures;
+  const { about, definitions } = words.spreadsheets.figures;
+  const names = namesInWorkbook(words);
   const moment = `${say.dayAndYear(now)}, ${say.time(now)}`;
   const lines: Line[] = [
     [about.community, community?.name ?? ''],

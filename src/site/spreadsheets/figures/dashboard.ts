@@ -21,7 +21,7 @@ import { unitName } from '#web/kit/amount.tsx';
 import type { Visit, Words } from '#web/visit.ts';
 import type { Column, Columns } from '../columns.ts';
 import type { Table, Workbook } from '../workbook.ts';
-import { columnOf, describeFigures, nameFile, type Figure } from './about.ts';
+import { columnOf, describeFigures, nameFile, namesInWorkbook, type Figure } from './about.ts';
 
 const COUNTS = ['siphonAttempts', 'blockedOffers', 'keptFromOutsiders', 'reportedAttempts', 'sabotageReports'] as const;
 /** Shows tonnes to the kilogram. The cell keeps every digit. */
@@ -33,7 +33,7 @@ interface MaterialLine extends ShownAmounts {
   readonly co2e: Partial<MaterialCo2e> | null;
 }
 
-/** The equation that the reader may see and, for members, the two parts of what was disposed of. */
+/** The equation that the reader may see and, with the outflows, the two parts of what was disposed of. */
 const listMeasures = (custody: CustodyShown) =>
   [
     'stockAtStart',
@@ -64,7 +64,7 @@ function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyS
       columnOf<MaterialLine>(headings.material, 'text', ({ name }) => name),
       columnOf<MaterialLine>(headings.unit, 'text', (line) => unitName(visit, isWeighed(line) ? 'TNE' : line.unit)),
       ...listMeasures(custody).map((term) =>
-        columnOf<MaterialLine>(figures.names[term], 'number', (line) =>
+        columnOf<MaterialLine>(namesInWorkbook(visit.words)[term], 'number', (line) =>
           isWeighed(line) ? inTonnes(line[term]) : line[term],
         ),
       ),
@@ -93,7 +93,7 @@ interface StepLine {
 function listStepColumns(visit: Visit, dashboard: Dashboard): (readonly [Figure, Column])[] {
   const { words } = visit;
   const { custody, votes } = dashboard;
-  const { names } = words.spreadsheets.figures;
+  const names = namesInWorkbook(words);
   const massesOf = ({ index }: StepLine) => (index === undefined ? custody : custody?.bySteps[index]);
   const countOf = (counted: Counted | null, { index }: StepLine) =>
     index === undefined ? counted?.count : counted?.bySteps[index];
@@ -192,7 +192,7 @@ function tabulateComparison(visit: Visit, dashboard: Dashboard): Table | undefin
   if (!comparison || visit.query['compare'] === undefined) return undefined;
   const { names, firstDay, lastDay, compared } = visit.words.spreadsheets.figures;
   const column = columnOf<Comparison>;
-  const ofMembers = [
+  const outflows = [
     column(names.keptHere, 'share', (one) => one.custody?.keptHere),
     column(names.diverted, 'share', (one) => one.custody?.diverted),
     column(names.co2e, 'number', (one) => one.custody?.co2e?.avoided),
@@ -203,7 +203,7 @@ function tabulateComparison(visit: Visit, dashboard: Dashboard): Table | undefin
       column(firstDay, 'day', ({ from }) => from),
       column(lastDay, 'day', ({ to }) => to),
       column(`${names.takenIn} (${unitName(visit, custody?.unit ?? 'KGM')})`, 'number', (one) => one.custody?.takenIn),
-      ...(custody && showsLosses(custody) ? ofMembers : []),
+      ...(custody && showsLosses(custody) ? outflows : []),
       column(names.keptFromOutsiders, 'number', (one) => one.keptFromOutsiders?.count),
       column(names.turnout, 'share', (one) => one.turnout),
     ],

@@ -5,7 +5,7 @@ import { dayOf, type Step, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Column, Columns, Row } from '../columns.ts';
 import type { Workbook } from '../workbook.ts';
-import { describeFigures, nameFile } from './about.ts';
+import { describeFigures, nameFile, namesInWorkbook } from './about.ts';
 
 /** The route has already checked the query. */
 type Asked = {
@@ -21,7 +21,7 @@ function nameFilter(visit: Visit, dimension: Dimension, key: string): string {
 }
 
 function listAmountColumns(make: Columns, measure: Measure): Column[] {
-  const heading = make.words.spreadsheets.figures.names[measure];
+  const heading = namesInWorkbook(make.words)[measure];
   if (isMaterialMeasure(measure)) return make.quantity(measure, (row: Row) => row, heading);
   return [{ ...make.column(measure === 'turnout' ? 'share' : 'number', 'amount'), heading }];
 }
@@ -29,7 +29,7 @@ function listAmountColumns(make: Columns, measure: Measure): Column[] {
 export function layOutSeries(make: Columns, { pages, answer: { position } }: WholeList): Workbook {
   const { visit } = make;
   const { say, query, words } = visit;
-  const { names, dimensions, firstDay, steps } = words.spreadsheets.figures;
+  const { dimensions, firstDay, steps } = words.spreadsheets.figures;
   const { measure, step = 'month', by, unit, ...asked } = query as Asked;
   const period = closePeriod(parsePeriod(query, say.timeZone), dayOf(say.now, say.timeZone));
   const filters = DIMENSIONS.flatMap((dimension) => {
@@ -43,7 +43,7 @@ export function layOutSeries(make: Columns, { pages, answer: { position } }: Who
     ...listAmountColumns(make, measure),
   ];
   return {
-    name: nameFile(visit, names[measure], period),
+    name: nameFile(visit, namesInWorkbook(words)[measure], period),
     tables: [
       { title: steps[step], columns, rows: pages },
       describeFigures(visit, { period, position, figures: [measure], filters }),

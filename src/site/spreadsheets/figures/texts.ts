@@ -7,6 +7,7 @@ export const figures = {
     takenIn: 'Taken in',
     made: 'Made',
     found: 'Found',
+    /** Net. Workbooks say so. */
     wentOut: 'Went to outsiders',
     used: 'Used',
     disposed: 'Disposed of',
@@ -39,7 +40,7 @@ export const figures = {
     used: 'What was used up, or went into production.',
     disposed: 'What was got rid of as waste.',
     lost: 'What went missing, such as in a stock count or on the way.',
-    stolen: 'What was taken without permission, less what was recovered.',
+    stolen: 'What was taken without permission, less what came back.',
     inStock: 'What the community, its facilities and its members owned after the last day.',
     received: 'What outside parties gave, sold or returned to us.',
     passedOn: 'What was sold or given to outside parties.',
@@ -48,7 +49,7 @@ export const figures = {
     usedHere: 'What was used, less what was made.',
     lostOrStolen: 'What was lost, plus what was stolen.',
     keptHere:
-      '1 − (passed on + disposed of + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%.',
+      '1 − (went to outsiders + disposed of + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%.',
     diverted:
       '1 − (burnt or landfilled + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%. We do not know what outsiders did with what they got.',
     co2e: 'An estimate: a material’s factor times what came in of it, less what was burnt, landfilled, lost or stolen. It does not follow material into what we make of it.',
@@ -76,7 +77,7 @@ export const figures = {
   fileName: message<{ name: string; start: string; end: string }>('{name} {start} to {end}'),
   caption: message<{ community: string; period: string }>('{community}, {period}.'),
   equation:
-    'Stock at the start + taken in + came from outsiders + made + found − passed on to outsiders − used − disposed of − lost − stolen = stock at the end.',
+    'Stock at the start + taken in + came from outsiders + made + found − went to outsiders − used − disposed of − lost − stolen = stock at the end.',
   partial:
     'The figures do not add up to the stock. Only members see what was found, used, disposed of, lost or stolen.',
   turnoutOf: message<{ count: number }>(

@@ -87,15 +87,15 @@ test('the report has the decisions and tonnage of its period, and of no other', 
   const { text } = await visitor.open(`${path}/report`);
   expect(text).toContain('The period is not over.');
   expect(text).toContain('3 yes, 0 no and 0 abstaining, with 6 on the roll. It passed. Status: In force.');
-  expect(text).toMatch(/Taken in 1,200 kg .* Siphon attempts 1 Blocked offers 0/);
-  expect(text).toContain('Copper 1,200 kg 0 kg 0 kg 1,200 kg');
-  expect(text).toMatch(/Kilograms by month.*do not add up to the stock.*Protocol status.*keep-copper.*Refused: 1/);
+  expect(text).toMatch(/In 2147 we reclaimed 1,200 kg.*Kept from outsiders 1 time 1 siphon attempt/);
+  expect(text).toContain('+ Taken in = Stock at the end Copper (kg) 0 1,200 1,200');
+  expect(text).toMatch(/Kilograms by month.*Protocol status.*keep-copper.*Kept from outsiders: 1.*How this is counted/);
 
   const between = await visitor.open(`${await publishes({ from: '2147-03-02', to: '2147-03-03' })}/report`);
-  expect(between.text).toContain('Copper 0 kg 0 kg 0 kg 1,200 kg');
+  expect(between.text).toContain('Stock at the start = Stock at the end Copper (kg) 1,200 1,200');
   expect(between.text).toContain('No vote was decided in this period.');
   const before = await textsOf(`${await publishes({ from: '2146-01-01', to: '2146-12-31' })}/zip`);
-  expect(before['report.html']).toContain('No material was recorded by weight.');
+  expect(before['report.html']).toContain('In 2146 we took in <b>no material</b>.');
 });
 
 test('a steward gets the same download as a visitor, and what authors wrote stays plain text', async () => {
@@ -136,7 +136,9 @@ test('the command line accepts the zip, and names the page that was changed in t
   writeFileSync(zip, bytes);
   const genuine = await biolithic('verify', 'documentary', zip, `--key=${key}`);
   expect(genuine).toMatchObject({ code: 0, stdout: expect.stringContaining('The documentary is genuine.') });
-  expect(genuine.stdout).toMatch(/Proven entries\n.* It passed\.[^]*Signed figures\n.*Taken in: 1,200 kg[^]*Not shown/);
+  expect(genuine.stdout).toMatch(
+    /Proven entries\n.* It passed\.[^]*Signed figures\n[^]*Taken in: 1,200 kg[^]*Not shown/,
+  );
 
   unpack(bytes, folder);
   writeFileSync(join(folder, 'report.html'), '12,000 kg');

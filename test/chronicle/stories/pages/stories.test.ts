@@ -115,13 +115,12 @@ test('a steward answers a claim with quotes, and readers see what has changed si
   ])
     expect(text).toContain(said);
   expect(html).toContain('<meta property="og:description" content="We voted: 3 for, 0 against. We count 1 siphon');
-  const links = [...html.matchAll(/href="([^"]+)">Open (?:it|the protocol) as it was then/g)].map(
-    ([, href]) => href ?? '',
+  const links = [...html.matchAll(/href="([^"]+)">Open (?:it|the protocol) as it was then/g)].map(([, href = '']) =>
+    href.replaceAll('&amp;', '&'),
   );
-  const follow = async (href: string) => visitor.open((await visitor.open(href)).location ?? href);
-  const opened = await Promise.all(links.map(follow));
+  const opened = await Promise.all(links.map((href) => visitor.open(href)));
   expect(opened.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
-  expect(opened.at(-1)?.text).toContain('1 siphon attempt');
+  expect(opened.at(-1)?.text).toContain('Kept from outsiders 1 time 1 siphon attempt');
   expect((await visitor.open('/')).text).toContain('Our answer');
 
   const everything = [await allPublicAbout(path), ...opened.map((page) => page.html)].join();
@@ -152,7 +151,7 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
   expect((await visitor.open(path)).text).toMatch(/We count 1 blocked offer.*It was refused under/);
   expect(await town.reads(ANYBODY, '/totals')).toMatchObject({ refusals: before.refusals, deniedOffers: 1 });
   const totals = await zara.open(linkOn((await zara.open('/dashboard')).html, 'Quote a total'));
-  expect(totals.text).toMatch(/can differ from a period on the dashboard.*Blocked offers 1/);
+  expect(totals.text).toMatch(/the dashboard’s figures.*Blocked offers in all 1/);
   expect((await zara.open(linkOn(totals.html, 'Silk: In stock'))).text).toContain('312.5 kg');
   expect((await visitor.open('/protocols/silk-stays/share')).text).toContain('It has blocked 1 offer.');
   const everything = await allPublicAbout(path);
@@ -265,11 +264,12 @@ test('on a random history, a quoted total equals the books as of its moment', as
       rows.map((row): Quantity => kg(row[term] ?? '')).reduce(add, kg(0));
     const ours = accounts.filter(({ owner = '' }) => !outsiders.includes(owner));
     const refused = await town.reads<{ rows: unknown[] }>(town.zara, `/refused-requests?${asOf}`);
-    expect(figures).toEqual([sum(accounts, 'intake'), sum(accounts, 'made'), sum(ours, 'held'), refused.rows.length]);
+    expect(figures).toEqual([sum(ours, 'intake'), sum(ours, 'made'), sum(ours, 'held'), refused.rows.length]);
 
     const { html } = await visitor.open(path);
-    const source = await visitor.open(linkOn(html, 'Open it as it was then'));
-    expect(source.location).toMatch(new RegExp(`^/dashboard\\?.*asOf=${position}$`));
+    const source = linkOn(html, 'Open it as it was then');
+    expect(source).toMatch(new RegExp(`^/dashboard\\?.*asOf=${position}$`));
+    expect(await town.reads(ANYBODY, source)).toMatchObject({ custody: { takenIn: sum(ours, 'intake').amount } });
   }
 });
 

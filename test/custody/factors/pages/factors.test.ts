@@ -99,6 +99,24 @@ test('a steward removes a factor from its form', async () => {
   expect((await zara.open(`${formOf(tin)}/TNE/removal`)).status).toBe(404);
 });
 
+test('a new table holds from its first day, and removing it lets the earlier factor go on', async () => {
+  const cork = await town.material('Cork');
+  await enter(cork, 'KGM', '0.5');
+  await (await openForm(cork)).send({ amount: '0.2', source: 'The new table', from: '2147-01-01' });
+  expect((await mara.open(LIST)).text).toMatch(/Cork Avoids 0\.5 kg .*? From 1 January 2147: Avoids 0\.2 kg/);
+  expect((await mara.open('/record')).text).toMatch(/factor of Cork to 0\.2 kg per kilogram, from 1 January 2147/i);
+  expect((await mara.open(`${LIST}.csv`)).html).toContain(`The new table,${cork},2147-01-01`);
+  expect((await openForm(cork)).fields).toMatchObject({ amount: '0.2', from: '2147-01-01' });
+  expect((await zara.open(formOf(cork))).text).toMatch(/0\.5 kg .*? Remove all in this unit .*? Remove the factor/);
+
+  const removal = `${formOf(cork)}/KGM/removal`;
+  const { text, html } = await zara.open(`${removal}?from=2147-01-01`);
+  expect(text).not.toContain('0.5');
+  await zara.send(removal, fieldsOn(html, removal));
+  expect((await mara.open(`/materials/${cork}`)).text).toMatch(/^(?!.*0\.2).*Avoids 0\.5 kg/);
+  expect((await zara.open(`${removal}?from=soon`)).status).toBe(404);
+});
+
 test('only members see factors, and only stewards get the form', async () => {
   const felt = await town.material('Felt');
   await enter(felt, 'KGM', '7');
@@ -115,8 +133,8 @@ test('a spreadsheet does not take a factor per litre for an amount of litres', a
   const brine = await town.material('Brine');
   await enter(brine, 'LTR', '7.5');
   const [headings, ...lines] = (await mara.open(`${LIST}.csv`)).html.split('\r\n');
-  expect(headings).toBe('Material,Kilograms of CO₂e avoided,Unit,Source,Material code');
-  expect(lines).toContain(`Brine,7.5,kg CO₂e per litre,${source},${brine}`);
+  expect(headings).toBe('Material,Kilograms of CO₂e avoided,Unit,Source,Material code,Holds from');
+  expect(lines).toContain(`Brine,7.5,kg CO₂e per litre,${source},${brine},`);
   expect((await mara.open(`${LIST}.xlsx`)).status).toBe(200);
 });
 

@@ -11,6 +11,7 @@ import { AmountField, formatExactQuantity, unitName } from '#web/kit/amount.tsx'
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
+import type { Named } from '#web/kit/members.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '#custody/lots/pages/inline-registration.ts';
@@ -25,10 +26,14 @@ import {
   NotAllowedNotice,
   type ProductionPageProps,
 } from '../shared.tsx';
+import { RejectsFields } from './rejects.tsx';
 import type { RunPageProps } from './run.page.tsx';
 import { formatLotName } from '#custody/lots/pages/naming.ts';
 
-type NewRun = FacilityPageProps & Pick<RunPageProps, 'refusal'> & { readonly protectedHint: string | undefined };
+interface NewRun extends FacilityPageProps, Pick<RunPageProps, 'refusal'> {
+  readonly protectedHint: string | undefined;
+  readonly catalogue: readonly Named[];
+}
 
 const SPARE_LINES = 7;
 const LOTS_SHOWN = 3;
@@ -62,6 +67,7 @@ function ExpandableFormLines({ visit, list, known, line }: LinesProps) {
     );
   return (
     <Section title={run[list]}>
+      {list === 'losses' && <p class="hint">{form.lossHint}</p>}
       {lines.slice(0, shown)}
       {renderSpareLinesFrom(shown)}
     </Section>
@@ -307,6 +313,7 @@ export function NewRunPage(seen: NewRun) {
           <input type="hidden" name="recipe" value={recipe?.recipe} />
           <InputLotFields {...seen} lots={lots} recipe={recipe} />
           <ProductFields {...seen} recipe={recipe} />
+          <RejectsFields {...seen} />
           <LossFields visit={visit} recipe={recipe} />
           <BackdateField visit={visit} summary={form.earlier} label={fields.when} />
           <div class="acts">

@@ -5,6 +5,7 @@ import { AddRecipe } from '../../facilities/facility.commands.ts';
 import { productionView, runById } from '../../index.ts';
 import { sumLinesByMaterial } from '../../balance.ts';
 import { ConfirmRunCorrection, DropRunCorrection, ReviewRun, StrikeOutRun } from '../../recording/run.commands.ts';
+import { withoutRejects } from '../../recording/run.ts';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -25,6 +26,7 @@ import {
   newProductNames,
   toRecordRunCommand,
 } from './run.form.ts';
+import { findRejectsMaterial } from './rejects.tsx';
 import { RunPage, type RunPageProps } from './run.page.tsx';
 
 async function loadRunPageData(visit: Visit): Promise<RunPageProps> {
@@ -55,6 +57,7 @@ export class RunPages {
       ...(await loadFacilityPageData(visit)),
       refusal: await renderRunRejection(visit),
       protectedHint: await loadProtectedMaterialsHint(visit),
+      catalogue: await loadCatalogue(visit),
     });
     return this.pages.show(visit, {
       title: visit.words.custody.runs.form.title,
@@ -70,7 +73,11 @@ export class RunPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const command = toRecordRunCommand(visit, filled, await loadCatalogue(visit));
+    const catalogue = await loadCatalogue(visit);
+    const command = toRecordRunCommand(visit, filled, catalogue);
+    const rejects = findRejectsMaterial(visit, catalogue);
+    if (rejects.isNew && command.outputs.some(({ operation }) => operation))
+      await this.adding.addMaterial(acting, rejects.id, rejects);
     for (const name of newProductNames(filled)) await this.adding.findOrAddMaterial(visit, acting, { name });
     return this.forms.carryOut(command, acting, ({ id }) => `/runs/${id}`);
   }
@@ -115,7 +122,7 @@ export class RunPages {
       name,
       tolerance,
       inputs: sumLinesByMaterial(inputs),
-      outputs: sumLinesByMaterial(outputs),
+      outputs: sumLinesByMaterial(withoutRejects(outputs)),
       losses,
     };
     return this.forms.carryOut(Object.assign(new AddRecipe(), recipe), acting, `/facilities/${facility}`);

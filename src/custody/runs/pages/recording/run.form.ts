@@ -15,6 +15,7 @@ import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { findRejectsMaterial, USUAL_OPERATIONS } from './rejects.tsx';
 
 class FilledLine {
   @Matches(/^[0-9a-f-]{1,36}$/)
@@ -64,6 +65,13 @@ export class FilledRun extends OnFacility {
 
   @IsFormLines(MAX_LINES)
   readonly outputs: readonly FilledLine[] = [];
+
+  @Optional()
+  @IsText(40)
+  readonly rejects?: string;
+
+  @IsIn(USUAL_OPERATIONS)
+  readonly operation: (typeof USUAL_OPERATIONS)[number] = 'D1';
 
   @IsFormLines(MAX_LINES)
   readonly losses: readonly FilledLine[] = [];
@@ -117,24 +125,29 @@ const requireProductName = ({ key, name }: FilledLine): string => name ?? throwM
 export const newProductNames = ({ outputs }: FilledRun): string[] =>
   outputs.filter((line) => isFilled(line) && line.material === NEW_OPTION).map(requireProductName);
 
-export const toRecordRunCommand = (
-  visit: Visit,
-  { facility, recipe, when, inputs, outputs, losses }: FilledRun,
-  catalogue: readonly Named[],
-): RecordRun =>
-  Object.assign(new RecordRun(), {
+function parseRejects(visit: Visit, { rejects = '0', operation }: FilledRun, catalogue: readonly Named[]) {
+  if (rejects === '0') return [];
+  const quantity = parseTypedQuantity(visit, 'rejects', rejects, 'KGM');
+  return [{ material: findRejectsMaterial(visit, catalogue).id, quantity, operation }];
+}
+
+export function toRecordRunCommand(visit: Visit, filled: FilledRun, catalogue: readonly Named[]): RecordRun {
+  const { facility, recipe, when, inputs, outputs, losses } = filled;
+  const products = outputs.filter(isFilled).map((line) => ({
+    material:
+      line.material === NEW_OPTION
+        ? materialCodeOf(requireProductName(line), catalogue)
+        : (line.material ?? throwMissingField(`outputs.${line.key}.material`)),
+    ...parseLineAmounts(visit, 'outputs', { ...line, all: false }),
+  }));
+  return Object.assign(new RecordRun(), {
     facility,
     ...defined({ recipe, occurredAt: parseTypedTime(visit, when) }),
     inputs: inputs.filter(isFilled).map((line) => ({ lot: line.key, ...parseLineAmounts(visit, 'inputs', line) })),
-    outputs: outputs.filter(isFilled).map((line) => ({
-      material:
-        line.material === NEW_OPTION
-          ? materialCodeOf(requireProductName(line), catalogue)
-          : (line.material ?? throwMissingField(`outputs.${line.key}.material`)),
-      ...parseLineAmounts(visit, 'outputs', { ...line, all: false }),
-    })),
+    outputs: [...products, ...parseRejects(visit, filled, catalogue)],
     losses: parseLosses(visit, losses),
   });
+}
 
 export const toCorrectRunCommand = (visit: Visit, { run, reason, lots, losses }: FilledRunCorrection): CorrectRun =>
   Object.assign(new CorrectRun(), {

@@ -9,7 +9,7 @@ import {
   type Loss,
 } from '../../balance.ts';
 import type { ProductionTables, RunShown } from '../../index.ts';
-import type { RunCorrection } from '../../recording/run.ts';
+import { withoutRejects, type RunCorrection } from '../../recording/run.ts';
 import { isPositive, massOf } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -71,6 +71,7 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
               <th scope="row">
                 <b>{materialName(seen, line.material)}</b>{' '}
                 <a href={visit.to(`/lots/${line.lot}`)}>{formatLotName(visit, line.lot)}</a>
+                {line.operation && ` · ${visit.words.custody.heaps.operations[line.operation]}`}
               </th>
               <td class="n">{formatLineAmount(visit, line)}</td>
             </tr>
@@ -198,7 +199,7 @@ export function RunPage(seen: RunPageProps) {
   const { run: words, runStates, recipes, correction } = visit.words.custody.runs;
   const { state, waiting, recipe, facility } = run;
   const stands = state !== 'struck-out';
-  const made = describeAmounts(seen, sumLinesByMaterial(run.outputs)) || words.noProduct;
+  const made = describeAmounts(seen, sumLinesByMaterial(withoutRejects(run.outputs))) || words.noProduct;
   const balance = [
     `${runStates[state]}.`,
     ...(recipe ? [recipes.followed({ name: recipe.name })] : []),

@@ -1,0 +1,32 @@
+// The dashboard's public figures for the whole time on record, which stories quote.
+import { ledgerView, materialCustodyView } from '#custody';
+import { defenceLogView } from '#defence/defence-log';
+import { ALL_TIME, LAST_DAY } from '#kernel';
+import type { ReadView } from '#runtime';
+import type { Clearance } from './clearance.ts';
+import { sumStock } from './custody.queries.ts';
+import { countAll, countKept, readRefusals } from './refusals.queries.ts';
+import { readBeginning } from './scope.ts';
+
+const TOTALS_ONLY: Clearance = { everything: false, totals: true, outflows: false, decisions: false };
+
+export type FiguresSoFar = Awaited<ReturnType<typeof readFiguresSoFar>>;
+
+/** Does no access control. Check that the charter makes totals public before showing them to a visitor. */
+export async function readFiguresSoFar(read: ReadView) {
+  const [ledger, { material }, defence, { recordsFrom }] = await Promise.all([
+    read(ledgerView),
+    read(materialCustodyView),
+    read(defenceLogView),
+    readBeginning(read, TOTALS_ONLY, LAST_DAY),
+  ]);
+  const { totals, materials } = sumStock(ledger, { period: ALL_TIME, clearance: TOTALS_ONLY });
+  const refusals = readRefusals(defence, {}, [ALL_TIME]);
+  return {
+    from: recordsFrom,
+    weighed: totals.find(({ unit }) => unit === 'KGM'),
+    materials: materials.map((one) => ({ ...one, name: material.get(one.material)?.name ?? one.material })),
+    kept: countKept(refusals),
+    blockedOffers: countAll(refusals.flatMap(({ offers }) => offers)),
+  };
+}
