@@ -89,7 +89,7 @@ inBrowser('heaps', (browser) => {
     await chooses('Record what came back');
     await press('Record it');
     await page.getByRole('heading', { name: '80 kg of glass, held and owned' }).waitFor();
-    await shows('Recovered');
+    await shows('Came back after a theft');
   });
 
   test('a part comes from several loads only if they were in the heap when it left', async () => {

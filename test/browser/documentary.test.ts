@@ -37,7 +37,7 @@ inBrowser('a documentary', (browser) => {
     for (const [link, heading] of [
       [undefined, 'Our first year'],
       ['Start reading', 'The copper stays'],
-      ['Next: Decisions and tonnage', 'Decisions and tonnage'],
+      ['Next: Decisions and tonnage', 'In 2147 we reclaimed'],
       ['Next: How to check this copy', 'How to check this copy'],
     ] as const) {
       if (link) await page.getByRole('link', { name: link }).click();

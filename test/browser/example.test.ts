@@ -54,6 +54,18 @@ inBrowser('the example', (browser) => {
   };
 
   describe('a member', () => {
+    test('reads a dashboard of few words, whose charts and rows are each printed in one piece', async () => {
+      const page = await as('Rosa Quispe', DESK);
+      await page.goto(`${url}/dashboard`);
+      const words = (await page.getByRole('main').innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));
+      // Version 1.0 had 542.
+      expect(words.length).toBeLessThanOrEqual(0.75 * 542);
+      await page.emulateMedia({ media: 'print' });
+      const parts = 'main :is(.custody-chart, #where-it-went, .protocol-timeline li, tr)';
+      const breaks = `[...new Set([...document.querySelectorAll('${parts}')].map((one) => getComputedStyle(one).breakInside))]`;
+      expect(await page.evaluate(breaks)).toEqual(['avoid']);
+    });
+
     test('votes in three steps, gets a receipt, and changes their mind, by keyboard', async () => {
       const page = await as('Rosa Quispe');
       // The open incident leads Today, and the votes follow it.

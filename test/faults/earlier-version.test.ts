@@ -443,6 +443,11 @@ async function readPublications(sample: string) {
   const { figures } = JSON.parse(Buffer.from(unzipSync(new Uint8Array(zip))['proof/record.json']!).toString());
   return {
     read,
+    chart: [
+      ...(await new Browser(service!.url).open(`/documentaries/${report!.key}/report`)).html.matchAll(
+        /dy="[^"]+">([^<]+)/g,
+      ),
+    ].map(([, label]) => label),
     report: await textOf(`/documentaries/${report!.key}/report`),
     story: await textOf(`/stories/${story!.key}`),
     signed: (figures as { text: string }[]).map(({ text }) => text.split('2025. ')[1]),
@@ -450,7 +455,8 @@ async function readPublications(sample: string) {
 }
 
 test('a report and quotes that 1.0 published keep their numbers, and say which are net', async () => {
-  const { report, story, signed } = await readPublications('net-figures.json.br');
+  const { report, chart, story, signed } = await readPublications('net-figures.json.br');
+  expect(chart).toEqual(['2,620', '−2,000', '500', '600']);
   expect(signed).toEqual([
     'Taken in: 2,620 kg',
     'Made: 0 kg',
@@ -466,7 +472,7 @@ test('a report and quotes that 1.0 published keep their numbers, and say which a
     'Steel 0 kg 0 kg -1,500 kg 1,500 kg Timber 2,620 kg 0 kg 600 kg 6,480 kg',
   ])
     expect(report).toContain(figures);
-  expect(story).toMatch(/We took in 12,980 kg , and -900 kg went out\..*Went to outsiders, net As of/);
+  expect(story).toMatch(/We took in 12,980 kg , and -900 kg went out\..*Went to outsiders, net \(by weight\) As of/);
 });
 
 test('a gross report and quotes, a dated factor and rejects read as before', async () => {

@@ -17,11 +17,21 @@ export const sumLeaving = (amounts: Terms<'passedOn' | 'disposed' | 'lostOrStole
 export const sumWasted = ({ destroyed, lostOrStolen }: Terms<'destroyed' | 'lostOrStolen'>): string =>
   total([destroyed, lostOrStolen]);
 
+/**
+ * Some materials' thefts as people read them. If more of a material came back than was stolen, that is a figure of its
+ * own, so it is never a negative theft and hides no theft of another material.
+ */
+export function splitThefts(materials: readonly Terms<'stolen'>[]) {
+  const { back = [], gone = [] } = Object.groupBy(materials, ({ stolen }) => (Number(stolen) < 0 ? 'back' : 'gone'));
+  const sum = (some: typeof materials): string => total(some.map(({ stolen }) => stolen));
+  return { stolen: sum(gone), cameBack: subtractAmounts('0', sum(back)) };
+}
+
+export type ShownMeasure = keyof ShownAmounts | 'cameBack';
+
 /** One measure of all materials: a sum for each unit that has any, kilograms first. */
-export const sumInAllUnits = (
-  { materials }: Pick<CustodyShown, 'materials'>,
-  measure: keyof ShownAmounts,
-): Quantity[] => sumByUnit(materials.map((one) => ({ amount: one[measure] ?? '0', unit: one.unit })));
+export const sumInAllUnits = ({ materials }: Pick<CustodyShown, 'materials'>, measure: ShownMeasure): Quantity[] =>
+  sumByUnit(materials.map((one) => ({ amount: { ...one, ...splitThefts([one]) }[measure] ?? '0', unit: one.unit })));
 
 /** Whether anything came or left that the sums and shares leave out, because it is in litres or pieces. */
 export const leavesOutUnits = ({ materials, unit }: CustodyShown): boolean =>

@@ -24,7 +24,7 @@ export async function readFiguresSoFar(read: ReadView) {
   const refusals = readRefusals(defence, {}, [ALL_TIME]);
   return {
     from: recordsFrom,
-    weighed: totals.find(({ unit }) => unit === 'KGM'),
+    totals,
     materials: materials.map((one) => ({ ...one, name: material.get(one.material)?.name ?? one.material })),
     kept: countKept(refusals),
     blockedOffers: countAll(refusals.flatMap(({ offers }) => offers)),

@@ -107,6 +107,7 @@ const kept = {
 
 const outflow = {
   title: 'Where it went',
+  stocked: 'Added to the stock',
   made: 'Made here, beyond what was used',
   diverted: 'Diverted from disposal',
 };
@@ -133,8 +134,10 @@ const method = {
   diverted:
     '“Diverted from disposal” is what came in, less what was burnt, landfilled, lost or stolen. We do not know what outsiders did with what they got.',
   shares:
-    'Both are shares of what was taken in or came from outsiders. Litres and pieces are never added to a weight. Older stock counts when it leaves, so a period in which more left than came in has no share.',
-  kept: '“Kept from outsiders” counts their siphon attempts, and our own offers to them that were blocked.',
+    'Both are shares of what was taken in or came from outsiders. Litres and pieces are never added to a weight. Older stock counts when it leaves, so a period in which more left than came in has no share. Nor has one in which more came back from thefts than was lost.',
+  usedHere:
+    '“Used here” is what was used, less what was made from it, so it includes the water and gas that runs lose. A run’s rejects are a material of their own, and count as disposed of.',
+  kept: '“Kept from outsiders” counts outsiders’ siphon attempts, and our own offers to them that were blocked.',
   co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
 };
 

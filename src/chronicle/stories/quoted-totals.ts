@@ -21,10 +21,10 @@ export interface QuotedTotal {
   readonly from: Day | null;
 }
 
-type Asked = Pick<Reference, 'subject' | 'material'>;
+type Asked = Pick<Reference, 'subject' | 'material' | 'unit'>;
 
 /** Undefined for an unknown total or material. Counts are not kept by material. */
-export function pickTotal(figures: FiguresSoFar, { subject, material }: Asked): QuotedTotal | undefined {
+export function pickTotal(figures: FiguresSoFar, { subject, material, unit = 'KGM' }: Asked): QuotedTotal | undefined {
   const { from, kept, blockedOffers } = figures;
   const count = QUOTABLE_COUNTS.find((one) => one === subject);
   if (count && material === undefined) {
@@ -32,10 +32,10 @@ export function pickTotal(figures: FiguresSoFar, { subject, material }: Asked): 
     return { kind: 'total', total: count, materialName: null, figure, from };
   }
   const total = subject === 'handedOut' ? 'passedOn' : QUOTABLE_AMOUNTS.find((one) => one === subject);
-  const own = figures.materials.find((one) => one.material === material);
+  const own = figures.materials.find((one) => one.material === material && one.unit === unit);
   if (!total || (material !== undefined && !own)) return undefined;
-  const amounts = own ?? figures.weighed;
-  const figure = { amount: amounts?.[total] ?? '0', unit: amounts?.unit ?? 'KGM' };
+  const amounts = own ?? figures.totals.find((one) => one.unit === unit);
+  const figure = { amount: amounts?.[total] ?? '0', unit };
   return { kind: 'total', total, materialName: own?.name ?? null, figure, from };
 }
 

@@ -1,4 +1,5 @@
 import { CLAUSES } from '#governance/proposal-state/clause.commands.ts';
+import { FIGURE_UNITS } from '#custody';
 import { FINDINGS } from '#governance';
 import { instant, integer, listOf, objectOf, rowOf, text, textOrNull } from '#http';
 import { UNITS, type Quantity } from '#kernel';
@@ -105,6 +106,7 @@ const reference = {
 };
 const narrowed = {
   material: text('The material that a total is limited to.'),
+  unit: { enum: FIGURE_UNITS, description: 'The unit of a total of material. Kilograms if left out.' },
   countsByDay: { const: true, description: 'Set on a total that has the dashboard’s figures.' },
 };
 

@@ -4,6 +4,7 @@ import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsSha256, IsText, Nested, Optional, PublicText } from '#validation';
 import { QUOTE_KINDS, type Claim, type QuoteKind, type Reference } from './story.events.ts';
+import { FIGURE_UNITS, type FigureUnit } from '#custody';
 import { QUOTABLE_AMOUNTS, QUOTABLE_COUNTS } from './quoted-totals.ts';
 
 const CODE = /^[A-Za-z0-9][\w.-]{0,99}$/;
@@ -38,6 +39,11 @@ export class QuoteReference implements Reference {
   @Optional()
   @Matches(CODE)
   readonly material?: string;
+
+  @Doc('Quotes a total in litres or pieces. Kilograms if left out.')
+  @Optional()
+  @IsIn(FIGURE_UNITS)
+  readonly unit?: FigureUnit;
 
   @Doc('The log position to quote it at, such as the `Biolithic-Position` of the read that showed it.')
   @IsInt()

@@ -1,4 +1,5 @@
 // The events of a story. Only publications and corrections are public, and each contains the story's full content.
+import type { FigureUnit } from '#custody';
 import { describeEvents, type Audience, type Event } from '#kernel';
 import type { Encrypted } from '#runtime';
 
@@ -17,6 +18,8 @@ export interface Reference {
   readonly subject: string;
   /** Narrows a total to one material. */
   readonly material?: string;
+  /** The unit of a total of material. Kilograms if left out. */
+  readonly unit?: FigureUnit;
   /**
    * Set on a total that has the dashboard's figures. Totals that were quoted before 1.1 lack it, and keep the figures
    * of `/totals`.

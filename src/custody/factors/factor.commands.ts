@@ -1,5 +1,5 @@
 // Commands for entering and removing a material's CO₂e factors.
-import { IsIn, Matches } from 'class-validator';
+import { IsBoolean, IsIn, Matches } from 'class-validator';
 import { AMOUNT } from '#kernel';
 import { Doc, IsDay, IsText, Optional, PublicText } from '#validation';
 import { FIGURE_UNITS, type FigureUnit } from '../ledger/figures.ts';
@@ -25,11 +25,16 @@ export class SetCo2eFactor {
   readonly source!: string;
 
   @Doc(
-    'The first day on which it holds. It then lasts until the next factor begins. If left out, it replaces them all.',
+    'The first day on which it applies. It then lasts until the next factor begins. If left out, it replaces them all.',
   )
   @Optional()
   @IsDay()
   readonly from?: string;
+
+  @Doc('Without `from`: replaces only the factor that has no first day, and keeps the later ones.')
+  @Optional()
+  @IsBoolean()
+  readonly keepsLater?: boolean;
 }
 
 export class RemoveCo2eFactor {
@@ -41,7 +46,7 @@ export class RemoveCo2eFactor {
   readonly unit!: FigureUnit;
 
   @Doc(
-    'Removes only the factor that begins on this day, so that the one before it goes on. If left out, all are removed.',
+    'Removes only the factor that begins on this day, so the previous one applies again. If left out, all are removed.',
   )
   @Optional()
   @IsDay()

@@ -45,7 +45,7 @@ export const factorDecider = decider<FactorEvent, Factors>()({
       if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
       if (context.material.status === 'absent')
         return refuse(communityRejections.NotInTheCatalogue({ materials: [material] }));
-      const replaced = selectFactors(factors, command).filter((one) => one.from !== from);
+      const replaced = command.keepsLater ? [] : selectFactors(factors, command).filter((one) => one.from !== from);
       const data = { material, unit, ...defined({ from }), avoided: quantity(amount, 'KGM'), source: source.trim() };
       return accept(...replaced.map(toRemoval), { type: 'Co2eFactorSet', data });
     },

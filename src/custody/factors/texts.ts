@@ -13,6 +13,8 @@ export const factors = {
   none: message<{ unit: string }>('No factor per {unit, select, LTR {litre} H87 {piece} other {kilogram}} yet'),
   enter: 'Enter',
   change: 'Change',
+  add: 'New factor',
+  replacesAll: 'If you give no day, your factor replaces every one in its unit.',
   form: {
     title: 'Enter the CO₂e factor',
     fields: {
@@ -26,11 +28,11 @@ export const factors = {
       },
       source: { label: 'Source', hint: 'Such as a study’s title or a web address.' },
       from: {
-        label: 'Holds from',
+        label: 'Applies from',
         hint: 'For a new table, give its first day, so that earlier periods keep their figures.',
       },
     },
-    consequence: 'Without a day, it replaces every factor in that unit, in past periods too.',
+    consequence: 'The estimate changes for every day on which this factor applies, past days too.',
     submit: 'Save the factor',
   },
   removal: {

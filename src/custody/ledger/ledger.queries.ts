@@ -94,16 +94,21 @@ export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: Ledg
     : undefined;
 }
 
+export interface RetroactiveFilter extends EntryFilter {
+  /** Only entries that change one of the community's figures. Moving a lot changes none. */
+  readonly changesFigures?: true;
+}
+
 /**
  * Finds the entries that were recorded after the past moment `then` but change the books as of that moment. Such an
  * entry is either backdated to before it, or corrects an entry from before it.
  * Returns one entry per event, oldest first. Yields after each row so that other work can run.
  */
 export function* findRetroactiveEntries(
-  { belated, entry }: LedgerTables,
+  { belated, entry, contribution }: LedgerTables,
   viewer: Viewer,
   then: { readonly position: number; readonly now: Instant },
-  { lot, party, material }: EntryFilter,
+  { lot, party, material, changesFigures }: RetroactiveFilter,
   most: number,
 ): Generator<void, LedgerEntryRow[]> {
   const found: LedgerEntryRow[] = [];
@@ -117,6 +122,7 @@ export function* findRetroactiveEntries(
       row &&
       affectsPastMoment(row) &&
       fits(row) &&
+      (!changesFigures || contribution.get(`${row.since}.0`)) &&
       maySeeLedgerEntry(viewer, row) &&
       found.at(-1)?.since !== row.since
     )

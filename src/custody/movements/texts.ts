@@ -18,6 +18,6 @@ export const lateEntries = {
     'Check the date and the amount. If a load is missing from the books, enter it first, with the day it came.',
   changed: 'Later entries change this picture',
   known: 'This page shows what had been recorded by then. These entries were added afterwards:',
-  knownOnly: 'This page shows what had been recorded by then.',
+  knownOnly: 'This page shows what had been recorded by then. More was entered for those days afterwards.',
   more: 'There are more: see all entries',
 };

@@ -103,7 +103,6 @@ export const runs = {
     lostAs: 'Lost as (e.g. water)',
     lossHint: 'For water and gas only.',
     rejects: 'Rejects',
-    rejectsHint: 'What you sorted out and throw away.',
     rejectsGo: 'Where do they go?',
     noRejectsYet: message<{ name: string }>('To enter rejects, ask a keeper to add “{name}” to the catalogue.'),
     massHint: 'Only pieces and volumes need a weight.',
@@ -118,7 +117,7 @@ export const runs = {
   run: {
     title: 'Run',
     made: 'This run made',
-    noProduct: 'only losses',
+    noProduct: 'no product',
     madeIn: 'See the run that made this lot',
     inputs: 'What went in',
     outputs: 'What came out',
@@ -132,6 +131,7 @@ export const runs = {
   correction: {
     title: 'Correct this run',
     hint: 'Enter what really went in and came out. A large or late correction waits for a second person.',
+    rejects: 'To add rejects, or to change where they went, strike the run out and record it again.',
     act: 'Save the correction',
     strike: 'Strike out the whole run',
     waits: 'A correction needs a second person',

@@ -54,15 +54,21 @@ interface RunLine {
   readonly quantity?: Quantity;
   /** Set only for a loss, which has a name instead of a material. */
   readonly name?: string;
+  /** Set only for rejects. */
+  readonly operation?: string;
 }
 
-/** Two columns each for a production run's inputs, outputs and losses: their total mass, and a text that lists them. */
+/** Two columns each for a production run's inputs, products, losses and rejects: their total mass, and a text that lists them. */
 function runBalanceColumns(make: Columns): Column[] {
   const describeRunLine = ({ mass, material, quantity = mass, name }: RunLine): string =>
     `${name ?? make.materialName(material)}: ${formatExactQuantity(make.visit, quantity)}`;
   const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
-  return (['inputs', 'outputs', 'losses'] as const).flatMap((side) => {
-    const linesOf = (row: Row) => row[side] as readonly RunLine[];
+  return (['inputs', 'outputs', 'losses', 'rejects'] as const).flatMap((side) => {
+    const isRejects = side === 'rejects';
+    const linesOf = (row: Row) =>
+      (row[isRejects ? 'outputs' : side] as readonly RunLine[]).filter(
+        ({ operation }) => Boolean(operation) === isRejects,
+      );
     return [
       ...make.quantity(side, (row) => linesOf(row).reduce((sum, { mass }) => add(sum, mass), NOTHING)),
       make.text(side, (row) => linesOf(row).map(describeRunLine).join('; ')),

@@ -100,6 +100,7 @@ export const spreadsheets = {
     loan: 'Loan',
     location: 'Place',
     losses: 'Losses',
+    rejects: 'Rejects',
     lot: 'Lot',
     lots: 'Lots',
     material: 'Material',

@@ -55,6 +55,7 @@ export const PREVIEW_BUTTON = 'preview';
 /** Whether a preview was asked for, and nothing was wrong with the form. */
 export const isPreviewing = (visit: Visit): visit is Visit & { readonly refused: RefusedForm } =>
   visit.refused?.typed.has(PREVIEW_BUTTON) === true &&
+  !isSearching(visit) &&
   visit.refused.rejection.name === 'MalformedRequest' &&
   validationProblemsOf(visit).length === 0;
 

@@ -1,5 +1,6 @@
 // A year with a gift that outweighs its sales, landfill from older stock and a theft. All of it is entered in March 2147.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { readSheet } from 'read-excel-file/node';
 import type { Dashboard } from '#chronicle/dashboards';
 import { journey } from '../../support/journey.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
@@ -140,6 +141,14 @@ describe('a new CO₂e factor', () => {
     expect(await textOf(BOTH)).toContain(
       'Timber 2145 8,360 kg 0.5 4,180 Table 0.5 Timber 2146 −980 kg 0.2 −196 Table 0.2',
     );
+    const file = await fetch(town.url + BOTH.replace('?', '.xlsx?'), {
+      headers: { authorization: `Bearer ${town.mara.token}` },
+    });
+    const factors = await readSheet(Buffer.from(await file.arrayBuffer()), 'CO₂e factors');
+    expect(factors.slice(1, 3).map((row) => row.slice(3).join())).toEqual([
+      '8360,kg,4180,0.5,Table 0.5',
+      '-980,kg,-196,0.2,Table 0.2',
+    ]);
     expect(await estimateIn('/dashboard?from=2145-12-01&to=2146-01-31')).toMatchObject({ factor: null, avoided: '0' });
   });
 });
@@ -160,6 +169,7 @@ describe('a report', () => {
     report = `${(await steward.send(NEW_REPORT, fieldsOn(html, NEW_REPORT))).location}/report`;
     const figures = /In 2146 we.*How this is counted/.exec(text)?.[0] ?? '?';
     expect(await textOf(report, visitor)).toContain(figures);
+    expect(figures).toContain('Rivermouth, 1 January 2146 to 31 December 2146.');
   });
 
   test.each([
@@ -199,9 +209,13 @@ describe('a report', () => {
 test('a theft that comes back in a later period is not a negative one', async () => {
   await town.does(town.kim, `POST /lots/${stolen}/recoveries`, { quantity: kg(100) });
   const text = await textOf('/dashboard?from=2147-01-01');
-  expect(text).toMatch(/Where it went Came back after a theft 100 kg .*\+ Came back after a theft =/);
+  expect(text).toMatch(/Where it went .*Came back after a theft 100 kg .*\+ Came back after a theft =/);
   expect(text).not.toMatch(/Stolen|−100/);
   expect(await textOf('/movements?measure=stolen&from=2147-01-01')).toMatch(/Came back after a theft .*?: 100 kg/);
+
+  const brass = await takeIn(await town.material('Brass'), kg(100));
+  await town.does(town.kim, `POST /lots/${brass}/write-offs`, { cause: 'taken', reason: 'The gate was open.' });
+  expect(await textOf('/dashboard?from=2147-01-01')).toContain('Stolen 100 kg Came back after a theft 100 kg');
 });
 
 test('a sold bicycle counts, and the share says that it goes by weight', async () => {
@@ -218,7 +232,12 @@ test('a sold bicycle counts, and the share says that it goes by weight', async (
   await town.shown();
   const text = await textOf(today);
   expect(text).toContain('we reclaimed 50 kg and 4 pieces , and kept 100% of the weight here.');
-  expect(text).toContain('Kept here 100% by weight Went to outsiders: 1 piece');
+  expect(text).toMatch(/Kept here 100% by weight .*?Went to outsiders: 1 piece/);
+
+  const { html, text: totals } = await steward.open('/stories/quote/totals');
+  expect(totals).toContain('Went to outsiders (by weight) 1,100 kg Went to outsiders 1 piece');
+  const link = /href="([^"]+subject=passedOn&amp;unit=H87[^"]+)"/.exec(html)?.[1]?.replaceAll('&amp;', '&') ?? '';
+  expect(await textOf(link, steward)).toMatch(/Went to outsiders As of .*? 1 piece This has not changed/);
 });
 
 test('a page of the past names the chosen day, keeps it in its links, and says what was entered later', async () => {

@@ -69,7 +69,7 @@ async function publish(since: string, [a = 0, b = 0]: readonly number[]): Promis
   const story = await makes(zara, 'POST /stories', { title: 'Figures', text: 'So far.' });
   const totals = [
     { subject: 'keptFromOutsiders' },
-    ...PUBLIC.flatMap((subject) => [{ subject }, { subject, material: codes['Bicycles'] }]),
+    ...PUBLIC.flatMap((subject) => [{ subject }, { subject, material: codes['Bicycles'], unit: 'H87' }]),
   ];
   for (const total of totals)
     await does(zara, `POST /stories/${story}/draft/quotes`, { kind: 'total', ...total, position });
@@ -140,17 +140,18 @@ function createModel(position: number) {
   const refusals = past.filter(({ type }) => type === 'SiphonAttempted' || type === 'OfferDenied');
   return ({ measure, material, unit = 'KGM' }: places.Sighting, period: Period): number => {
     const figures = expectedFigures(effects, period);
-    const of = (name: string): number =>
+    const of = (name: string, each = (amount: number) => amount): number =>
       (material ? [codes[material]] : Object.values(codes))
-        .map((code) => Number(figures[`${code} ${unit} ${name}`] ?? 0n) / 1e9)
+        .map((code) => each(Number(figures[`${code} ${unit} ${name}`] ?? 0n) / 1e9))
         .reduce((sum, one) => sum + one);
     const incoming = of('takenIn') + of('received');
     const derived: Record<string, number> = {
       keptFromOutsiders: refusals.filter(({ time }) => isInPeriod(dayOf(time, ZONE), period)).length,
       keptHere: 1 - (of('passedOn') + of('disposed') + of('lostOrStolen')) / incoming,
       diverted: 1 - (of('destroyed') + of('lostOrStolen')) / incoming,
-      stolen: Math.max(of('stolen'), 0),
-      cameBack: Math.max(-of('stolen'), 0),
+      stolen: of('stolen', (amount) => Math.max(amount, 0)),
+      cameBack: of('stolen', (amount) => Math.max(-amount, 0)),
+      stocked: of('inStock') - of('stockAtStart'),
       stolenLessBack: of('stolen'),
       others: of('found') - of('used') - of('disposed') - of('lostOrStolen'),
     };
@@ -279,7 +280,7 @@ describe('a figure has one value wherever it appears', () => {
     const shown = await compareEverywhere();
     for (const place of ['dashboard, visitor', 'report, visitor'])
       expect(shown[place]).toEqual(expect.arrayContaining(OUTFLOWS));
-    expect(shown['signed report, visitor']).toContain('cameBack');
+    for (const place of ['signed report, visitor', 'workbook, key']) expect(shown[place]).toContain('cameBack');
     expect(shown['workbook, visitor']?.toSorted()).toEqual(shown['workbook, member']?.toSorted());
   });
 });

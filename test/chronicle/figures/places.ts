@@ -37,13 +37,16 @@ const NAMES = {
   'Came back after a theft': 'cameBack',
   'In stock': 'inStock',
   'Stock at the end': 'inStock',
+  'Added to the stock': 'stocked',
   'Other changes': 'others',
 };
 const MEASURES: readonly string[] = Object.values(NAMES);
 
 /** Fails on a name that no figure has, such as a second name for one of them. */
 function measureNamed(label: string): string {
-  const name = label.replace(/^[+−=] |, with .* buyer’s scale$/g, '').replace(/^Difference at .*/, 'Lost');
+  const name = label
+    .replace(/^[+−=] |, with .* buyer’s scale$| \(by weight\)$/g, '')
+    .replace(/^Difference at .*/, 'Lost');
   if (!Object.hasOwn(NAMES, name)) throw new Error(`no figure is called "${label}"`);
   return NAMES[name as keyof typeof NAMES];
 }
@@ -231,8 +234,7 @@ export async function inWorkbook(file: Buffer): Promise<Sighting[]> {
     if (!scale) return [];
     const material = name === 'Total by weight' ? undefined : name;
     return cells.map((cell, n) => {
-      const measure = measureNamed(String(names[n]));
-      return exact(measure === 'stolen' ? 'stolenLessBack' : measure, Number(cell) * scale, { material, unit });
+      return exact(measureNamed(String(names[n])), Number(cell) * scale, { material, unit });
     });
   });
 }

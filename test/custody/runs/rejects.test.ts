@@ -50,6 +50,11 @@ test('rejects go to landfill, and only the water counts as used here', async () 
   expect(state).toBe('balanced');
   expect(await figures()).toMatchObject({ destroyed: '280', usedHere: '20', diverted: 0.86, inStock: '1700' });
   expect((await kim.open(path)).text).toMatch(/This run made 700 kg of sorted The run .*Rejects .*· Landfill 280 kg/);
+  const [headings, line] = (await kim.open(`/facilities/${town.loom}/runs.csv`)).html.split('\r\n');
+  expect([headings, line]).toEqual([
+    expect.stringMatching(/Rejects \(kg\),Rejects$/),
+    expect.stringMatching(/,700,Sorted: 700 kg,.*,280,Rejects: 280 kg$/),
+  ]);
   const { down } = await town.reads<{ down: { ends: object[] } }>(town.kim, `/lots/${mixed}/trace`);
   expect(down.ends).toContainEqual(expect.objectContaining({ kind: 'disposed', share: kg(280) }));
 });

@@ -5,7 +5,7 @@ import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Masses } from '../index.ts';
 import { Amount, AsTable, Legend, linkAmount, type ChartProps } from './chart-parts.tsx';
 import { dayIn, formatPeriod, isPartial, percent, placeOf, TimeAxis } from './time-axis.tsx';
-import { formatAlike } from './wording.ts';
+import { formatAlike, withMinus } from './wording.ts';
 
 /** Each start needs a line of text above the columns. */
 const MAX_STARTS = 2;
@@ -16,6 +16,8 @@ const COLUMN = 0.68;
 const LOWEST = 0.012;
 
 type Drawn = 'takenIn' | 'received' | 'passedOn' | 'wentOut';
+
+const isIncoming = (measure: Drawn): boolean => measure === 'takenIn' || measure === 'received';
 
 function listMeasures({ dashboard, isOlderReport }: ChartProps): readonly Drawn[] {
   if (isOlderReport) return ['takenIn', 'wentOut'];
@@ -29,7 +31,7 @@ export const hasWeightMoved = (props: ChartProps): boolean =>
 /** A step's columns: what came in is stacked above the baseline, and what went out hangs below it. */
 function stackColumns(step: Masses, measures: readonly Drawn[]) {
   const drawn = measures.filter((measure) => step[measure] !== '0');
-  const isUp = (measure: Drawn) => (measure === 'takenIn' || measure === 'received') === Number(step[measure]) > 0;
+  const isUp = (measure: Drawn) => isIncoming(measure) === Number(step[measure]) > 0;
   const stack = (some: readonly Drawn[]) => {
     const parts = some.map((measure) => ({ measure, amount: step[measure], size: Math.abs(Number(step[measure])) }));
     return { parts, reach: parts.reduce((sum, { size }) => sum + size, 0) };
@@ -106,7 +108,7 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
   const yOf = (amount: number): string => percent(height === 0 ? 1 : (top - amount) / height);
   const xOf = (steps: number): string => percent(steps / bySteps.length);
   const label = (amount: number): string =>
-    visit.say.decimal(Number((amount / perUnit).toFixed(2)) || amount / perUnit, 2);
+    withMinus(visit.say.decimal(Number((amount / perUnit).toFixed(2)) || amount / perUnit, 2));
   function drawSide(step: Period, index: number, side: 'up' | 'down') {
     const { parts = [], reach = 0 } = stacks[index]?.[side] ?? {};
     let end = 0;
@@ -132,19 +134,24 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
         </a>
       );
     });
+    // The figures for what came in stand above, and that for what went out below, even if it is negative.
+    const amounts = listMeasures(props)
+      .filter((measure) => isIncoming(measure) === (side === 'up'))
+      .map((measure) => Number(bySteps[index]?.[measure]))
+      .filter((amount) => amount !== 0);
     // The farthest figures are shown even where the others have no room, to give the scale.
     const isPeak = index === stacks.findIndex((one) => one[side].reach === farthest(side));
-    const figure = (
+    const figure = amounts.length > 0 && (
       <text
         class={isPeak ? 'peak' : undefined}
         x={xOf(index + 0.5)}
-        y={yOf(side === 'up' ? end : -end)}
+        y={yOf(side === 'up' ? reach : -reach)}
         dy={side === 'up' ? '-.45em' : '1.3em'}
       >
-        {label(reach)}
+        {amounts.map(label).join(' + ')}
       </text>
     );
-    return parts.length > 0 && [shapes, figure];
+    return [shapes, figure];
   }
   return (
     <svg class="columns-plot" data-room={[6, 14, 31].find((most) => bySteps.length <= most) ?? 'none'}>

@@ -59,16 +59,16 @@ export class DashboardPages {
       notFound('material', dashboard.material);
     const governance = await visit.read(protocolStatusView);
     const sold = await loadPricedOrWeighed(visit, dashboard, dashboard.material ?? undefined);
-    const shortfalls = sold.length > 0 ? sumShortfalls(sold) : await loadDashboardShortfalls(visit, dashboard);
+    const shortfalls = visit.viewer.member ? sumShortfalls(sold) : await loadDashboardShortfalls(visit, dashboard);
     const notes = await loadNotes(visit, this.lookups, governance, dashboard);
     const main = DashboardPage({ visit, dashboard, wrongDates, notes, sold, shortfalls });
-    const about = { material: dashboard.material ?? undefined };
+    const about = { material: dashboard.material ?? undefined, changesFigures: true } as const;
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,
       status: wrongDates?.status ?? 200,
       marks: visit.isPast ? marksOf(visit, governance, await visit.read(defenceLogView)) : [],
       scripts: ['folds'],
-      main: dashboard.custody ? await withLaterEntries(visit, this.views, about, main, { showsTotals: true }) : main,
+      main: dashboard.custody ? await withLaterEntries(visit, this.views, about, main) : main,
     });
   }
 

@@ -2,26 +2,32 @@
 import { GAINS } from '#custody';
 import { addDays, subtractAmounts, type Period, type Quantity, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
-import { total, listTerms, showsLosses, type CustodyShown, type ShownAmounts } from '../index.ts';
+import {
+  total,
+  listTerms,
+  showsLosses,
+  splitThefts,
+  type CustodyShown,
+  type ShownAmounts,
+  type ShownMeasure,
+} from '../index.ts';
 import { FoldedTable, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { withMinus } from './wording.ts';
 import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
 
-type Row = ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
+type Row = Record<ShownMeasure, string | null> &
+  ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
 
-type Term = keyof ShownAmounts | 'cameBack' | 'others';
+type Term = ShownMeasure | 'others';
 
 /** The terms that are withheld, as one. It follows from those that are public. */
 const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: Row): string =>
   subtractAmounts(total([inStock, wentOut]), total([stockAtStart, takenIn, made]));
 
-/** If more came back from thefts than was stolen, that is a term of its own. */
 function amountOfTerm(row: Row, term: Term): string {
-  const isBack = Number(row.stolen) < 0;
   if (term === 'others') return showsLosses(row) ? '0' : sumOtherChanges(row);
-  if (term === 'cameBack') return isBack ? subtractAmounts('0', row.stolen ?? '0') : '0';
-  return term === 'stolen' && isBack ? '0' : (row[term] ?? '0');
+  return row[term] ?? '0';
 }
 
 interface RowsProps extends Omit<ChartProps, 'dashboard'> {
@@ -93,11 +99,13 @@ export function Equation({
   ...props
 }: ChartProps & Pick<RowsProps, 'shortfalls'> & { readonly custody: CustodyShown; readonly open?: boolean }) {
   const { allByWeight, equation } = props.visit.words.dashboards.custody;
-  const hasSum = custody.materials.filter(({ unit }) => unit === 'KGM').length > 1;
-  const sum: Row[] = hasSum ? [{ ...custody, name: allByWeight, unit: 'KGM' }] : [];
+  const weighed = custody.materials.filter(({ unit }) => unit === 'KGM');
+  const sum: Row[] =
+    weighed.length > 1 ? [{ ...custody, ...splitThefts(weighed), name: allByWeight, unit: 'KGM' }] : [];
+  const rows = custody.materials.map((one) => ({ ...one, ...splitThefts([one]) }));
   return (
     <FoldedTable id="equation" title={equation} open={open}>
-      <EquationRows {...props} period={dashboard} rows={[...sum, ...custody.materials]} />
+      <EquationRows {...props} period={dashboard} rows={[...sum, ...rows]} />
     </FoldedTable>
   );
 }

@@ -104,7 +104,7 @@ function Protection(props: RowProps) {
 
 export function Materials(props: Props) {
   const { visit, dashboard } = props;
-  const { materials } = props.custody;
+  const materials = props.custody.materials.filter((one) => COLUMNS.some((measure) => one[measure] !== '0'));
   const { custody, measures } = visit.words.dashboards;
   const holders = HOLDERS.filter((holder) => materials.some((one) => Number(one.holders?.[holder]) > 0));
   const hasReceived = materials.some(({ received }) => received !== '0');
@@ -116,7 +116,7 @@ export function Materials(props: Props) {
   const cell = (one: MaterialShown, measure: (typeof columns)[number]) => {
     const [amount, { unit, lent }] = [one[measure], one];
     return (
-      <td class="n">
+      <td class="n" data-label={measures[measure]}>
         <Amount
           {...props}
           period={dashboard}

@@ -10,7 +10,7 @@ export function Method({ open = false, ...props }: ChartProps & { readonly open?
   if (!custody || custody.materials.length === 0) return null;
   const paragraphs = [
     method.days,
-    ...(showsLosses(custody) ? [method.keptHere, method.diverted, method.shares] : [method.withheld]),
+    ...(showsLosses(custody) ? [method.keptHere, method.diverted, method.shares, method.usedHere] : [method.withheld]),
     ...(protocols.length > 0 ? [method.kept] : []),
     ...(hasEstimate(custody) ? [method.co2e] : []),
   ];

@@ -1,7 +1,7 @@
 // Where the period's material went, and the two figures that funders ask for.
 import type { MaterialMeasure } from '#custody';
 import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
-import { isNegative, isPositive, type Quantity } from '#kernel';
+import { isPositive, negated, subtractAmounts, type Quantity } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { leavesOutUnits, showsLosses, sumInAllUnits, type CustodyShown } from '../index.ts';
@@ -13,28 +13,34 @@ import { formatAlike, formatShare } from './wording.ts';
 type Props = ChartProps & { readonly custody: CustodyShown; readonly shortfalls: readonly Quantity[] };
 
 interface Line {
-  readonly measure: MaterialMeasure;
   readonly name: string;
-  /** Negative for a gain, which is not in the bar. */
   readonly amounts: readonly Quantity[];
+  /** The class that it is drawn with. A gain has none, and is not in the bar. */
+  readonly paint?: string;
+  /** The list of entries that it opens. */
+  readonly measure?: MaterialMeasure;
 }
 
 function listLines({ words }: Visit, custody: CustodyShown): Line[] {
   const { measures, outflow } = words.dashboards;
-  const cameBack = sumInAllUnits(custody, 'stolen').filter(isNegative);
+  const { unit, usedHere, inStock, stockAtStart } = custody;
+  const cameBack = sumInAllUnits(custody, 'cameBack');
   // What came back must not cancel a loss.
   const losses = cameBack.length > 0 ? (['lost', 'stolen'] as const) : (['lostOrStolen'] as const);
-  const gone = (['usedHere', 'passedOn', 'recovered', 'destroyed', ...losses] as const).map((measure) => ({
-    measure,
-    name: measures[measure],
-    amounts: sumInAllUnits(custody, measure).filter(isPositive),
-  }));
-  const made = [{ amount: custody.usedHere ?? '0', unit: custody.unit }].filter(isNegative);
-  const gains: Line[] = [
-    { measure: 'stolen', name: measures.cameBack, amounts: cameBack },
-    { measure: 'usedHere', name: outflow.made, amounts: made },
+  const lines: Line[] = [
+    { name: outflow.stocked, amounts: [{ amount: subtractAmounts(inStock, stockAtStart), unit }], paint: 'takenIn' },
+    ...(['usedHere', 'passedOn', 'recovered', 'destroyed', ...losses] as const).map((measure) => ({
+      name: measures[measure],
+      amounts: sumInAllUnits(custody, measure),
+      paint: measure,
+      measure,
+    })),
+    { name: measures.cameBack, amounts: cameBack, measure: 'stolen' },
+    { name: outflow.made, amounts: [negated({ amount: usedHere ?? '0', unit })], measure: 'usedHere' },
   ];
-  return [...gone, ...gains].filter(({ amounts }) => amounts.length > 0);
+  return lines
+    .map((line) => ({ ...line, amounts: line.amounts.filter(isPositive) }))
+    .filter(({ amounts }) => amounts.length > 0);
 }
 
 function Outflows({ custody, lines, shortfalls, ...props }: Props & { readonly lines: readonly Line[] }) {
@@ -43,27 +49,24 @@ function Outflows({ custody, lines, shortfalls, ...props }: Props & { readonly l
     visit,
     lines.flatMap(({ amounts }) => amounts),
   );
-  const bar = lines.flatMap(({ measure, amounts }) =>
-    amounts
-      .filter((one) => one.unit === custody.unit && isPositive(one))
-      .map(({ amount }) => ({ paint: measure, amount })),
+  const bar = lines.flatMap(({ paint, amounts }) =>
+    amounts.flatMap(({ amount, unit }) => (paint && unit === custody.unit ? { paint, amount } : [])),
   );
   return (
     <div>
       {bar.length > 0 && <StackedBar parts={bar} />}
       <ul class="outflows">
-        {lines.map(({ measure, name, amounts }) => (
+        {lines.map(({ name, amounts, paint, measure }) => (
           <li>
-            <span class={amounts.some(isPositive) ? measure : undefined}>
-              {measure.startsWith('lost') ? nameLosses(visit, shortfalls, amounts, name) : name}
+            <span class={paint}>
+              {measure?.startsWith('lost') ? nameLosses(visit, shortfalls, amounts, name) : name}
             </span>
             <span>
-              <Amounts
-                {...props}
-                measure={measure}
-                amounts={amounts}
-                format={({ amount, unit }) => format({ amount: amount.replace('-', ''), unit })}
-              />
+              {measure ? (
+                <Amounts {...props} measure={measure} amounts={amounts} format={format} />
+              ) : (
+                amounts.map(format)
+              )}
             </span>
           </li>
         ))}

@@ -46,7 +46,7 @@ export class StockChangesPages {
     return this.pages.show(visit, {
       title,
       status: span.isMistyped ? 400 : 200,
-      main: await withLaterEntries(visit, this.views, { material }, main, { showsTotals: true }),
+      main: await withLaterEntries(visit, this.views, { material, changesFigures: true }, main),
     });
   }
 }

@@ -13,6 +13,7 @@ import { Section } from '#web/kit/section.tsx';
 import { describeSpan, SpanForm, type Span } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { StockInUnit, StockShown } from '../custody.queries.ts';
+import { splitThefts } from '../index.ts';
 import { WideTable } from './chart-parts.tsx';
 import { EquationRows } from './equation.tsx';
 import { withMinus } from './wording.ts';
@@ -111,7 +112,12 @@ export function StockChangesPage(props: Props) {
   const { visit, custody, span, period, material, stock, listing } = props;
   const { changes, custody: words } = visit.words.dashboards;
   const name = material === undefined ? changes.allMaterials : (visit.materialName(material) ?? material);
-  const rows = stock.totals.map((row) => ({ ...row, name, ...(material && { material }) }));
+  const rows = stock.totals.map((row) => ({
+    ...row,
+    ...splitThefts(stock.materials.filter(({ unit }) => unit === row.unit)),
+    name,
+    ...(material && { material }),
+  }));
   return (
     <div class="stock-changes">
       <Headline detail={`${describeSpan(visit, span)} ${changes.asHappened}`}>

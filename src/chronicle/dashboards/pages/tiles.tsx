@@ -66,8 +66,8 @@ function AmountTile({ custody, measure, note, ...props }: AmountTileProps) {
       spark={<Spark {...props} paint={measure} values={custody.bySteps.map((step) => step[measure])} />}
       notes={[
         others.length > 0 && [`${tiles.besides} `, <Amounts {...props} measure={measure} amounts={others} />],
-        note,
         earlier,
+        note,
       ]}
     >
       <Amounts {...props} measure={measure} amounts={[now]} format={format} />
@@ -92,10 +92,10 @@ function KeptHere({ share, ...props }: CustodyProps & { readonly share: number }
       title={tiles.keptHere}
       spark={<Spark {...props} paint="takenIn" values={custody.bySteps.map((step) => step.keptHere)} />}
       notes={[
-        renderTrade(props, 'passedOn'),
         dashboard.comparison && (
           <Earlier {...props} text={then && then.keptHere !== null ? formatShare(visit, then.keptHere) : wasMoreOut} />
         ),
+        renderTrade(props, 'passedOn'),
       ]}
     >
       <a href="#where-it-went">{formatShare(visit, share)}</a>

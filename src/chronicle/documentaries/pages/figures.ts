@@ -1,5 +1,5 @@
 // A report's figures, as a visitor may see them. Once its period is over, no later entry changes them.
-import { dayOf, isNegative, isPositive, negated, type Day, type Quantity } from '#kernel';
+import { dayOf, type Day, type Quantity } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import {
   clearanceOf,
@@ -65,18 +65,14 @@ export function listSignedFigures(visit: Visit, { custody, keptFromOutsiders }: 
   const terms = [
     'stockAtStart',
     ...listTerms(custody),
+    ...(sumInAllUnits(custody, 'cameBack').length > 0 ? (['cameBack'] as const) : []),
     'inStock',
     ...(showsLosses(custody) ? (['destroyed'] as const) : []),
   ] as const;
   const { keptHere, diverted } = custody;
-  const stolen = sumInAllUnits(custody, 'stolen');
   const missing = custody.co2e && describeMissingFactors(visit, custody.co2e);
   const lines: ([string, string] | false)[] = [
-    ...terms.map((term): [string, string] => [
-      measures[term],
-      exact(term === 'stolen' ? stolen.filter(isPositive) : sumInAllUnits(custody, term)),
-    ]),
-    stolen.some(isNegative) && [measures.cameBack, exact(stolen.filter(isNegative).map(negated))],
+    ...terms.map((term): [string, string] => [measures[term], exact(sumInAllUnits(custody, term))]),
     keptHere !== null && [tiles.keptHere, `${formatShare(visit, keptHere)} ${tiles.byWeight}`],
     diverted !== null && [outflow.diverted, `${formatShare(visit, diverted)} ${tiles.byWeight}`],
     typeof custody.co2e?.avoided === 'string' && [

@@ -5,6 +5,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
 import { Equation } from '../../dashboards/pages/equation.tsx';
@@ -73,7 +74,7 @@ export function ReportPage({ visit, report, link, isOnline = false }: Props) {
   return (
     <div class="report">
       <Headline
-        detail={`${formatReportPeriod(visit, report.period)}. ${describeKnowledge(visit, report)}`}
+        detail={`${visit.community?.name}, ${formatReportPeriod(visit, report.period)}. ${describeKnowledge(visit, report)}`}
         actions={isOnline && <PrintButton text={visit.words.dashboards.page.print} />}
       >
         {isOlder ? words.title : <Phrase of={describeCustody(visit, figures.dashboard, true)} />}
@@ -124,6 +125,9 @@ export function OnlineReportPage({
       <p class="when">
         <a href={visit.to(`/documentaries/${documentary.key}`)}>{documentary.title}</a>
       </p>
+      {documentary.introduction !== null && (
+        <UserText class="printed-introduction">{documentary.introduction}</UserText>
+      )}
       <ReportPage visit={visit} report={report} link={(path) => visit.to(path)} isOnline />
     </>
   );

@@ -1,10 +1,11 @@
 // The "Quote this" link, which adds a vote, protocol, total or refusal to a draft.
+import { defined } from '#kernel';
 import { mayWrite } from '../../media/index.ts';
 import type { Reference } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
-export function quoteThisPath({ kind, subject, material, position }: Reference): string {
-  const query = new URLSearchParams({ kind, subject, ...(material && { material }), position: String(position) });
+export function quoteThisPath({ kind, subject, material, unit, position }: Reference): string {
+  const query = new URLSearchParams({ kind, subject, ...defined({ material, unit }), position: String(position) });
   return `/stories/quote?${query.toString()}`;
 }
 

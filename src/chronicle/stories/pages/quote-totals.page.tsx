@@ -1,4 +1,6 @@
 // Lets a writer choose the total to quote.
+import { FIGURE_UNITS } from '#custody';
+import { defined } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { sortByName } from '#web/kit/order.ts';
@@ -7,36 +9,36 @@ import type { Visit } from '#web/visit.ts';
 import type { FiguresSoFar } from '../../dashboards/index.ts';
 import { pickTotal, QUOTABLE_AMOUNTS, QUOTABLE_COUNTS, type QuotedTotal } from '../index.ts';
 import { quoteThisPath } from './quote-this.tsx';
-import { formatExactFigure, formatTotalLabel } from './wording.ts';
+import { formatExactFigure, formatQuoteTitle } from './wording.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly figures: FiguresSoFar;
 }
 
+/** Leaves out most zeros. */
 const isWorthQuoting = ({ materialName, total, figure }: QuotedTotal): boolean =>
-  materialName === null || total === 'inStock' || (typeof figure !== 'number' && figure.amount !== '0');
+  typeof figure === 'number' ||
+  figure.amount !== '0' ||
+  (materialName === null ? figure.unit === 'KGM' : total === 'inStock');
 
-function TotalsList({ visit, figures, ...of }: Props & { readonly material?: string }) {
-  const totals = [...QUOTABLE_AMOUNTS, ...QUOTABLE_COUNTS].flatMap(
-    (subject) => pickTotal(figures, { subject, ...of }) ?? [],
-  );
-  return (
-    <List>
-      {totals.filter(isWorthQuoting).map(({ total: subject, materialName, figure }) => (
-        <ListItem
-          title={formatTotalLabel(visit, subject, materialName)}
-          href={quoteThisPath({ kind: 'total', subject, ...of, position: visit.position })}
-          detail={formatExactFigure(visit, figure)}
-        />
-      ))}
-    </List>
-  );
+function TotalsList({ visit, figures, material }: Props & { readonly material?: string }) {
+  const asked = [
+    ...QUOTABLE_AMOUNTS.flatMap((subject) => FIGURE_UNITS.map((unit) => ({ subject, unit }))),
+    ...QUOTABLE_COUNTS.map((subject) => ({ subject })),
+  ].map((one) => ({ ...one, ...defined({ material }) }));
+  const renderItem = (one: (typeof asked)[number]) => {
+    const total = pickTotal(figures, one);
+    if (!total || !isWorthQuoting(total)) return null;
+    const href = quoteThisPath({ kind: 'total', ...one, position: visit.position });
+    const title = formatQuoteTitle(visit, { kind: 'total', original: total });
+    return <ListItem title={title} href={href} detail={formatExactFigure(visit, total.figure)} />;
+  };
+  return <List>{asked.map(renderItem)}</List>;
 }
 
 export function QuoteTotalsPage({ visit, figures }: Props) {
   const words = visit.words.stories.totals;
-  // A material is quoted in the first of its units.
   const materials = [...new Map(figures.materials.map((one) => [one.material, one])).values()];
   return (
     <div class="slim quote-totals">

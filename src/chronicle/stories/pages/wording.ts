@@ -67,7 +67,12 @@ export function describeQuote(visit: Visit, quoted: Quoted | null): string {
 
 /** What a quote is about, as a heading. */
 export function formatQuoteTitle(visit: Visit, { original, kind }: Pick<ResolvedQuote, 'original' | 'kind'>): string {
-  if (original?.kind === 'total') return formatTotalLabel(visit, original.total, original.materialName);
+  if (original?.kind === 'total') {
+    const { total, materialName, figure } = original;
+    const label = formatTotalLabel(visit, total, materialName);
+    const isSumOfWeights = materialName === null && typeof figure !== 'number' && figure.unit === 'KGM';
+    return isSumOfWeights ? `${label} (${visit.words.dashboards.tiles.byWeight})` : label;
+  }
   return original && 'title' in original ? original.title : visit.words.stories.quote.kinds[kind];
 }
 

@@ -38,8 +38,8 @@ import { requireDraft } from './story.forms.ts';
 import { DraftPage } from './story.page.tsx';
 import { renderStoryBody } from './story.tsx';
 
-const referenceFromQuery = ({ query: { kind, subject, material, position } }: Visit): Promise<Reference> =>
-  toValidatedCommand(QuoteReference, { ...defined({ kind, subject, material }), position: Number(position) });
+const referenceFromQuery = ({ query: { kind, subject, material, unit, position } }: Visit): Promise<Reference> =>
+  toValidatedCommand(QuoteReference, { ...defined({ kind, subject, material, unit }), position: Number(position) });
 
 /** The `saved` parameter tells the browser to discard its local copy of the text. */
 const savedDraftPath = (story: string): string => `/stories/${story}/draft?saved`;

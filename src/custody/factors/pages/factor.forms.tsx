@@ -2,17 +2,26 @@
 import { assertMembersOnly } from '#community';
 import { materialCustodyView } from '#custody';
 import { notFound } from '#http';
-import { defined } from '#kernel';
+import { dayOf, defined, stepAround, type Day } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { dayKind, decimalKind, lineKind } from '#web/command-form/fields.tsx';
 import type { Visit } from '#web/visit.ts';
 import { FIGURE_UNITS } from '../../ledger/figures.ts';
 import { RemoveCo2eFactor, SetCo2eFactor } from '../factor.commands.ts';
 import type { Factor } from '../factors.view.ts';
-import { describeFactor, formatFactor, loadFactorsOf, unitsOf, withFirstDay } from './factors.ts';
+import {
+  describeFactor,
+  FIRST_FACTOR,
+  formatFactor,
+  loadFactorsOf,
+  nameInLink,
+  NEW_FACTOR,
+  unitsOf,
+  withFirstDay,
+} from './factors.ts';
 
-/** The unit that the form was opened for. It is sent back, so that a concurrent change to that factor is noticed. */
-const OPENED_FOR = 'opened-for';
+/** The factor that the form was opened for. It is sent back, so that a concurrent change to it is noticed. */
+const OPENED_FOR = { unit: 'opened-for', factor: 'opened-factor' };
 
 async function loadMaterial(visit: Visit) {
   assertMembersOnly(visit.viewer);
@@ -32,16 +41,27 @@ function RemovalLink({ visit, of, among }: { visit: Visit; of: Factor; among: re
   return <a href={path}>{among.some(({ unit, from }) => unit === of.unit && from !== null) ? all : title}</a>;
 }
 
+/** A new table most likely begins with this year or, if this year has one, with the next. */
+function suggestFirstDay({ say }: Visit, latest: Factor | undefined): Day {
+  const { from } = stepAround(dayOf(say.now, say.timeZone), 'year');
+  return latest?.from && latest.from >= from ? stepAround(latest.from, 'year', 1).from : from;
+}
+
 export const factorForm = commandForm(SetCo2eFactor, {
   path: 'materials/:material/carbon-factor',
   async subject(visit) {
     const { list, name, factors, units } = await loadMaterial(visit);
-    const asked = visit.submittedField(OPENED_FOR) ?? visit.query['unit'];
+    const [asked, which = ''] = (['unit', 'factor'] as const).map(
+      (part) => visit.submittedField(OPENED_FOR[part]) ?? visit.query[part],
+    );
     const unit = FIGURE_UNITS.find((one) => one === asked) ?? units[0] ?? 'KGM';
-    const latest = factors.findLast((one) => one.unit === unit);
+    const own = factors.filter((one) => one.unit === unit);
+    const changed = which === '' ? own.at(-1) : own.find((one) => nameInLink(one) === which);
+    const keepsLater = which === FIRST_FACTOR;
     const details = (
       <>
-        <input type="hidden" name={OPENED_FOR} value={unit} />
+        <input type="hidden" name={OPENED_FOR.unit} value={unit} />
+        <input type="hidden" name={OPENED_FOR.factor} value={which} />
         <h2>{name}</h2>
         {factors.map((one) => (
           <p>
@@ -49,14 +69,14 @@ export const factorForm = commandForm(SetCo2eFactor, {
             <RemovalLink visit={visit} of={one} among={factors} />
           </p>
         ))}
+        {!keepsLater && own.length > 0 && <p class="hint">{visit.words.custody.factors.replacesAll}</p>}
       </>
     );
-    const saved = {
-      unit,
-      ...defined({ amount: latest?.amount, source: latest?.source, from: latest?.from ?? undefined }),
-    };
-    return { ...list, details, saved };
+    const from = which === NEW_FACTOR ? suggestFirstDay(visit, own.at(-1)) : (changed?.from ?? undefined);
+    const saved = { unit, ...defined({ amount: changed?.amount, source: changed?.source, from }) };
+    return { ...list, details, saved, keepsLater };
   },
+  hidden: ({ keepsLater }) => ({ keepsLater }),
   text: (words) => words.custody.factors.form,
   pickers: {
     unit: ({ words }) => FIGURE_UNITS.map((id) => ({ id, name: words.custody.factors.form.fields.unit.options[id] })),

@@ -8,7 +8,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { FigureUnit } from '../../ledger/figures.ts';
 import type { Factor } from '../factors.view.ts';
-import { describeFactor } from './factors.ts';
+import { describeFactor, nameInLink, NEW_FACTOR } from './factors.ts';
 
 /** A material has a line for each unit that needs a factor, or has one. */
 interface Line {
@@ -25,13 +25,19 @@ interface Props {
 }
 
 function FactorLine({ visit, material, name, unit, factors }: Line & { readonly visit: Visit }) {
-  const { none, change, enter } = visit.words.custody.factors;
-  const described = factors.map((one, index) => [index > 0 && <br />, describeFactor(visit, one)]);
+  const { none, change, enter, add } = visit.words.custody.factors;
+  const form = visit.actsAs('steward') && `/materials/${material}/carbon-factor?unit=${unit}`;
+  const described = factors.map((one, index) => [
+    index > 0 && <br />,
+    describeFactor(visit, one),
+    form && [' · ', <a href={`${form}&factor=${nameInLink(one)}`}>{change}</a>],
+  ]);
+  const hasAny = factors.length > 0;
   return (
-    <ListItem title={name} detail={factors.length > 0 ? described : none({ unit })}>
-      {visit.actsAs('steward') && (
-        <ButtonLink variant="secondary" href={`/materials/${material}/carbon-factor?unit=${unit}`}>
-          {factors.length > 0 ? change : enter}
+    <ListItem title={name} detail={hasAny ? described : none({ unit })}>
+      {form && (
+        <ButtonLink variant="secondary" href={hasAny ? `${form}&factor=${NEW_FACTOR}` : form}>
+          {hasAny ? add : enter}
           <span class="unseen"> {name}</span>
         </ButtonLink>
       )}

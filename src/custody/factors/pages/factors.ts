@@ -19,6 +19,11 @@ export function unitsOf({ stock }: CustodyTables, material: string, factors: rea
   return units.length > 0 ? units : ['KGM'];
 }
 
+/** The form's `factor` parameter is a factor's first day, or one of these. Without it, the form is for the latest. */
+export const [FIRST_FACTOR, NEW_FACTOR] = ['first', 'new'];
+
+export const nameInLink = ({ from }: Factor): string => from ?? FIRST_FACTOR;
+
 /** Puts a factor's first day before a text, if it has one. */
 export const withFirstDay = ({ words, say }: Visit, { from }: Factor, text: string): string =>
   from === null ? text : `${words.custody.factors.from({ day: say.dayAndYear(say.noonOn(from)) })} ${text}`;

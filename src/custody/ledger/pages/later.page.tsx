@@ -1,7 +1,8 @@
 // When viewing the past, lists the late entries and corrections that have since changed the record of that time.
 import type { VNode } from 'preact';
 import { communityView, readAnyName } from '#community';
-import { findRetroactiveEntries, maySeeBooksOf, timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
+import { materialCustodyView } from '#custody';
+import { findRetroactiveEntries, maySeeBooksOf, timingOfEntry, type RetroactiveFilter } from '../ledger.queries.ts';
 import { ledgerView, type LedgerEntryRow } from '../index.ts';
 import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
@@ -16,19 +17,18 @@ const MAX_SHOWN = 3;
 /**
  * Puts a list of those late entries and corrections above a page that shows the past. The page itself still shows what
  * was known at the time.
- * @param showsTotals for a page that visitors can read. They are told that there are such entries, but not which.
+ * Visitors can read the community's figures too. They are told that there are such entries, but not which.
  */
 export async function withLaterEntries(
   visit: Visit,
   views: Views,
-  filter: EntryFilter,
+  filter: RetroactiveFilter,
   page: VNode,
-  { showsTotals = false } = {},
 ): Promise<VNode> {
   if (!visit.isPast) return page;
   const { viewer, position, now, words } = visit;
   const { tables } = await views.read(ledgerView, { waitFor: position });
-  const isListed = !showsTotals || maySeeBooksOf(viewer);
+  const isListed = !filter.changesFigures || maySeeBooksOf(viewer);
   const reader = isListed ? viewer : { ...viewer, member: true };
   const rows = await runInSteps(findRetroactiveEntries(tables, reader, { position, now }, filter, MAX_SHOWN + 1));
   if (rows.length === 0) return page;
@@ -43,6 +43,7 @@ export async function withLaterEntries(
     );
   // Read names as they are now, because the receiver may not have been registered yet at the viewed time.
   const { tables: people } = await views.read(communityView);
+  const { tables: custody } = await views.read(materialCustodyView);
   const { kinds, steps, heldBy, movements } = words.custody.ledger;
   const describeLaterEntry = (row: LedgerEntryRow): string => {
     const [what, side] = [row.kind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
@@ -53,6 +54,7 @@ export async function withLaterEntries(
     const corrected = row.reweighed === null ? movements.corrected({ kind }) : movements.reweighed;
     const holder = row.formerCustodian && readAnyName(people, row.custodian, viewer, visit.open);
     return [
+      filter.lot === undefined && custody.material.get(row.material)?.name,
       formatLotName(visit, row.lot),
       row.corrects === null ? kind : corrected,
       holder && heldBy({ name: holder }),

@@ -16,7 +16,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { WhatChanged } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Factor } from '../../factors/index.ts';
-import { describeFactor } from '../../factors/pages/factors.ts';
+import { describeFactor, NEW_FACTOR } from '../../factors/pages/factors.ts';
 import { MaterialNames } from '../../names/pages/material-names.page.tsx';
 import { mayEditCatalogue } from './inline-registration.ts';
 import { UNCLASSIFIED } from './intake.form.ts';
@@ -113,7 +113,9 @@ export function MaterialPage({ row, factors, ...seen }: MaterialData) {
           <a href={`/materials/${key}/name`}>{visit.words.custody.names.material.title}</a>
         )}
         {visit.actsAs('steward') && (
-          <a href={`/materials/${key}/carbon-factor`}>{visit.words.custody.factors.form.title}</a>
+          <a href={`/materials/${key}/carbon-factor${factors.length > 0 ? `?factor=${NEW_FACTOR}` : ''}`}>
+            {visit.words.custody.factors.form.title}
+          </a>
         )}
       </More>
     </>

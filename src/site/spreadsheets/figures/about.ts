@@ -7,11 +7,12 @@ import type { Table } from '../workbook.ts';
 
 export type Figure = keyof Words['spreadsheets']['figures']['names'];
 
-/** A workbook names trade with outsiders as the pages do. Only a CSV file keeps the older headings. */
+/** A workbook names figures as the pages do, and says which are net. Only a CSV file keeps the older headings. */
 export const namesInWorkbook = ({ spreadsheets, dashboards: { measures } }: Words): Record<Figure, string> => ({
   ...spreadsheets.figures.names,
   passedOn: measures.passedOn,
   wentOut: measures.wentOut,
+  stolen: spreadsheets.figures.stolenLessBack,
 });
 
 /** Builds a column of a table whose rows are all of one type. */

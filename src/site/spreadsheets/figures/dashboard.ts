@@ -2,14 +2,17 @@
 import {
   listTerms,
   showsLosses,
+  splitThefts,
   type Comparison,
   type Counted,
   type CustodyShown,
   type Dashboard,
   type Kept,
   type MaterialCo2e,
+  type MaterialShown,
   type ProtocolShown,
   type ShownAmounts,
+  type ShownMeasure,
 } from '#chronicle/dashboards';
 import { describeMissingFactors } from '#chronicle/dashboards/pages/co2e.tsx';
 import { explainEarlierRecords } from '#chronicle/dashboards/pages/comparison.tsx';
@@ -28,6 +31,7 @@ const COUNTS = ['siphonAttempts', 'blockedOffers', 'keptFromOutsiders', 'reporte
 const TONNES = '#,##0.000';
 
 interface MaterialLine extends ShownAmounts {
+  readonly cameBack: string;
   readonly name: string;
   readonly unit: Unit;
   readonly co2e: Partial<MaterialCo2e> | null;
@@ -51,27 +55,47 @@ export const co2eColumns = ({ spreadsheets: { figures } }: Words): Column[] => [
 const inTonnes = (amount: string | null | undefined): string | undefined =>
   amount ? convert({ amount, unit: 'KGM' }, 'TNE').amount : undefined;
 
+const hasSeveralFactors = ({ co2e }: MaterialShown): boolean => (co2e?.parts.length ?? 0) > 1;
+
 function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyShown): Table {
   const { titles, headings, figures } = visit.words.spreadsheets;
   const { co2e } = custody;
   const missing = co2e?.avoided && describeMissingFactors(visit, co2e);
-  const isWeighed = ({ unit }: MaterialLine): boolean => unit === 'KGM';
-  const total: MaterialLine = { ...custody, name: figures.totalByWeight, co2e: null };
+  const isWeighed = ({ unit }: { readonly unit: Unit }): boolean => unit === 'KGM';
+  // A mean of several factors would mislead. Each has a row on the next sheet.
+  const lines = custody.materials.map((one) => ({
+    ...one,
+    ...splitThefts([one]),
+    co2e: hasSeveralFactors(one) ? { ...one.co2e, factor: null } : one.co2e,
+  }));
+  const hasComeBack = lines.some(({ cameBack }) => cameBack !== '0');
+  const terms = listMeasures(custody).flatMap((term): ShownMeasure[] =>
+    term === 'stolen' && hasComeBack ? [term, 'cameBack'] : [term],
+  );
+  const names = {
+    ...namesInWorkbook(visit.words),
+    stolen: figures.names.stolen,
+    cameBack: visit.words.dashboards.measures.cameBack,
+  };
+  const total: MaterialLine = {
+    ...custody,
+    ...splitThefts(custody.materials.filter(isWeighed)),
+    name: figures.totalByWeight,
+    co2e: null,
+  };
   const totals = custody.unit === 'KGM' ? [total] : [];
   return {
     title: titles.materials,
     columns: [
       columnOf<MaterialLine>(headings.material, 'text', ({ name }) => name),
       columnOf<MaterialLine>(headings.unit, 'text', (line) => unitName(visit, isWeighed(line) ? 'TNE' : line.unit)),
-      ...listMeasures(custody).map((term) =>
-        columnOf<MaterialLine>(namesInWorkbook(visit.words)[term], 'number', (line) =>
-          isWeighed(line) ? inTonnes(line[term]) : line[term],
-        ),
+      ...terms.map((term) =>
+        columnOf<MaterialLine>(names[term], 'number', (line) => (isWeighed(line) ? inTonnes(line[term]) : line[term])),
       ),
       ...(co2e?.avoided ? co2eColumns(visit.words) : []),
     ],
     // Litres and pieces come below the total, so that nobody takes them for a part of it.
-    rows: [...custody.materials.filter(isWeighed), ...totals, ...custody.materials.filter((one) => !isWeighed(one))],
+    rows: [...lines.filter(isWeighed), ...totals, ...lines.filter((one) => !isWeighed(one))],
     styleOf: (line) => ({ isBold: line === total, ...(isWeighed(line as MaterialLine) && { format: TONNES }) }),
     notes: [
       figures.caption({ community: visit.community?.name ?? '', period: formatReportPeriod(visit, dashboard) }),
@@ -81,6 +105,29 @@ function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyS
         : []),
       ...(missing ? [visit.words.dashboards.co2e.missing({ what: missing })] : []),
     ],
+  };
+}
+
+/** Only if a factor changed in the period. */
+function tabulateFactors(visit: Visit, { materials }: CustodyShown): Table | undefined {
+  if (!materials.some(hasSeveralFactors)) return undefined;
+  const { words } = visit;
+  const { headings, figures } = words.spreadsheets;
+  const rows = materials.flatMap(
+    ({ name, unit, co2e }) => co2e?.parts.map((part) => ({ name, unit, co2e: part })) ?? [],
+  );
+  const column = columnOf<(typeof rows)[number]>;
+  return {
+    title: words.custody.factors.title,
+    columns: [
+      column(headings.material, 'text', ({ name }) => name),
+      column(figures.firstDay, 'day', ({ co2e }) => co2e.from),
+      column(figures.lastDay, 'day', ({ co2e }) => co2e.to),
+      column(words.dashboards.co2e.counted, 'number', ({ co2e }) => co2e.counted),
+      column(headings.unit, 'text', ({ unit }) => unitName(visit, unit)),
+      ...co2eColumns(words),
+    ],
+    rows,
   };
 }
 
@@ -223,6 +270,7 @@ export function layOutDashboard({ visit }: Columns, { answer: { body, position }
   const filters = material === null ? [] : [[dimensions.material, visit.materialName(material) ?? material] as const];
   const tables = [
     dashboard.custody && tabulateMaterials(visit, dashboard, dashboard.custody),
+    dashboard.custody && tabulateFactors(visit, dashboard.custody),
     bySteps.length > 0 &&
       tabulateSteps(
         visit,

@@ -61,6 +61,7 @@ export const figures = {
     votes: 'Votes that were decided.',
     turnout: 'Those who voted, as a share of those entitled to, across the votes that were decided.',
   },
+  stolenLessBack: 'Stolen, less what came back',
   steps: { day: 'By day', week: 'By week', month: 'By month', quarter: 'By quarter', year: 'By year' },
   dimensions: { material: 'Material', protocol: 'Protocol', party: 'Party' },
   kinds: { protocol: 'Protocol', barrier: 'Barrier' },
@@ -77,7 +78,7 @@ export const figures = {
   fileName: message<{ name: string; start: string; end: string }>('{name} {start} to {end}'),
   caption: message<{ community: string; period: string }>('{community}, {period}.'),
   equation:
-    'Stock at the start + taken in + came from outsiders + made + found − went to outsiders − used − disposed of − lost − stolen = stock at the end.',
+    'Stock at the start + taken in + came from outsiders + made + found − went to outsiders − used − disposed of − lost − stolen + came back after a theft = stock at the end.',
   partial:
     'The figures do not add up to the stock. Only members see what was found, used, disposed of, lost or stolen.',
   turnoutOf: message<{ count: number }>(

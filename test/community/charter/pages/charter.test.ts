@@ -80,7 +80,7 @@ test('the draft shows the rule as it is and as it would be', async () => {
 
 test('a charter without a publicity rule publishes nothing, until a vote changes that', async () => {
   const { text, rules } = await proposed('publicity', { 'rules.publicity.pictures': 'on' });
-  expect(rules).toEqual({ publicity: { totals: false, names: false, pictures: true } });
+  expect(rules).toEqual({ publicity: { totals: false, outflows: false, names: false, pictures: true } });
   expect(text).toMatch(/Pictures, sound and film are not published\..*Pictures, sound and film may be published/);
 });
 

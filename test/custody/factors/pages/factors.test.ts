@@ -44,7 +44,7 @@ test('a steward goes from the list to the form and back, and members read the fa
     expect(html).toContain('&lt;b>Made up');
     expect(html).not.toContain(formOf(oil));
   }
-  expect((await zara.open(`/materials/${oil}`)).html).toContain(`href="${formOf(oil)}"`);
+  expect((await zara.open(`/materials/${oil}`)).html).toContain(`href="${formOf(oil)}?factor=new"`);
   expect((await mara.open('/record')).text).toMatch(/Zara set the CO₂e factor of Oil to 7.5 kg per litre/i);
 });
 
@@ -102,7 +102,11 @@ test('a steward removes a factor from its form', async () => {
 test('a new table holds from its first day, and removing it lets the earlier factor go on', async () => {
   const cork = await town.material('Cork');
   await enter(cork, 'KGM', '0.5');
-  await (await openForm(cork)).send({ amount: '0.2', source: 'The new table', from: '2147-01-01' });
+  const adding = await openForm(cork, '?factor=new');
+  expect(adding.fields).toMatchObject({ amount: '', from: '2147-01-01' });
+  await adding.send({ amount: '0.2', source: 'The new table' });
+  expect((await openForm(cork, '?factor=new')).fields).toMatchObject({ from: '2148-01-01' });
+  for (const amount of ['0.6', '0.5']) await (await openForm(cork, '?factor=first')).send({ amount });
   expect((await mara.open(LIST)).text).toMatch(/Cork Avoids 0\.5 kg .*? From 1 January 2147: Avoids 0\.2 kg/);
   expect((await mara.open('/record')).text).toMatch(/factor of Cork to 0\.2 kg per kilogram, from 1 January 2147/i);
   expect((await mara.open(`${LIST}.csv`)).html).toContain(`The new table,${cork},2147-01-01`);
@@ -133,7 +137,7 @@ test('a spreadsheet does not take a factor per litre for an amount of litres', a
   const brine = await town.material('Brine');
   await enter(brine, 'LTR', '7.5');
   const [headings, ...lines] = (await mara.open(`${LIST}.csv`)).html.split('\r\n');
-  expect(headings).toBe('Material,Kilograms of CO₂e avoided,Unit,Source,Material code,Holds from');
+  expect(headings).toBe('Material,Kilograms of CO₂e avoided,Unit,Source,Material code,Applies from');
   expect(lines).toContain(`Brine,7.5,kg CO₂e per litre,${source},${brine},`);
   expect((await mara.open(`${LIST}.xlsx`)).status).toBe(200);
 });

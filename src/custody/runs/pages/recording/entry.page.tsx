@@ -379,6 +379,7 @@ export function RunCorrectionPage(seen: RunPageProps) {
           <Section title={words.run.inputs}>{run.inputs.map(renderLotLine)}</Section>
           {run.outputs.length > 0 && <Section title={words.run.outputs}>{run.outputs.map(renderLotLine)}</Section>}
           <LossFields visit={visit} run={run} />
+          <p class="hint">{words.correction.rejects}</p>
           <Field visit={visit} name="reason" label={words.fields.reason} required />
           <div class="acts">
             <button class="btn">{words.correction.act}</button>

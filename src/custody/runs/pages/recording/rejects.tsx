@@ -21,7 +21,7 @@ export function findRejectsMaterial({ communityWords }: Visit, catalogue: readon
 
 export function RejectsFields({ visit, catalogue }: { readonly visit: Visit; readonly catalogue: readonly Named[] }) {
   const { runs, heaps } = visit.words.custody;
-  const { rejects, rejectsHint, rejectsGo, noRejectsYet } = runs.form;
+  const { rejects, rejectsGo, noRejectsYet } = runs.form;
   const { name, isNew } = findRejectsMaterial(visit, catalogue);
   const options = USUAL_OPERATIONS.map((code) => [code, heaps.operations[code]] as const);
   return (
@@ -29,13 +29,10 @@ export function RejectsFields({ visit, catalogue }: { readonly visit: Visit; rea
       {isNew && !mayEditCatalogue(visit) ? (
         <p class="hint">{noRejectsYet({ name })}</p>
       ) : (
-        <>
-          <p class="hint">{rejectsHint}</p>
-          <div class="run-line">
-            <AmountField visit={visit} name="rejects" label={runs.fields.mass} unit="KGM" />
-            <Select visit={visit} name="operation" label={rejectsGo} options={options} />
-          </div>
-        </>
+        <div class="run-line">
+          <AmountField visit={visit} name="rejects" label={runs.fields.mass} unit="KGM" />
+          <Select visit={visit} name="operation" label={rejectsGo} options={options} />
+        </div>
       )}
     </Section>
   );
