@@ -4,8 +4,9 @@ export BIOLITHIC_PORT=${BIOLITHIC_PORT:-2148} BIOLITHIC_DATA=${BIOLITHIC_DATA:-$
 up() { curl -sf http://127.0.0.1:$BIOLITHIC_PORT/health/ready > /dev/null; }
 up || { bin/biolithic start --clock simulated &> /tmp/council.log & trap "kill $!" EXIT; until up; do sleep 1; done; }
 
+newkey() { od -An -N16 -tx1 /dev/urandom | tr -dc 0-9a-f; } # $RANDOM can repeat in subshells
 api() { # METHOD PATH [TOKEN [BODY]]
-  curl -s "http://127.0.0.1:$BIOLITHIC_PORT$2" -X $1 ${3:+-H "Authorization: Bearer $3"} -H "Idempotency-Key: $RANDOM$RANDOM$RANDOM" \
+  curl -s "http://127.0.0.1:$BIOLITHIC_PORT$2" -X $1 ${3:+-H "Authorization: Bearer $3"} -H "Idempotency-Key: $(newkey)" \
     -H "Content-Type: ${TYPE:-application/json}" ${4:+--data-binary "$4"}
 }
 look() { # PATH [TOKEN]: a read that waits for what has just happened

@@ -2,9 +2,10 @@
 # Run `npm start` with an empty ./data, then run this with bash from the project's root.
 # Lines starting with an arrow show the expected output, which tours.test.ts checks.
 url=http://127.0.0.1:${BIOLITHIC_PORT:-2147}
+newkey() { od -An -N16 -tx1 /dev/urandom | tr -dc 0-9a-f; } # $RANDOM can repeat in subshells
 send() { # TOKEN METHOD PATH [BODY]
   curl -s -X $2 "$url$3" ${1:+-H "Authorization: Bearer $1"} ${for:+-H "Biolithic-On-Behalf-Of: $for"} \
-    -H "Idempotency-Key: $RANDOM-$RANDOM" -H 'Content-Type: application/json' ${4:+-d "$4"}
+    -H "Idempotency-Key: $(newkey)" -H 'Content-Type: application/json' ${4:+-d "$4"}
 }
 position() { curl -s $url/health/ready | jq .checks.log.position; }
 get() { send $zara GET "$1?${2:-waitFor=$(position)}"; }

@@ -11,9 +11,10 @@ export interface Setup {
 
 export const SHELL_FUNCTIONS = `export URL=http://127.0.0.1:\${BIOLITHIC_PORT:-2147} PATH=$PWD/bin:$PWD/node_modules/.bin:$PATH
 reply=$(mktemp)
+newkey() { od -An -N16 -tx1 /dev/urandom | tr -dc 0-9a-f; } # $RANDOM can repeat in subshells
 api() { # TOKEN METHOD PATH [CURL OPTIONS]
   curl -sS -X "$2" "$URL$3" \${1:+-H "Authorization: Bearer $1"} -H 'Content-Type: application/json' \\
-    -H "Idempotency-Key: $RANDOM-$RANDOM-$RANDOM" "\${@:4}" | tee "$reply" | jq .
+    -H "Idempotency-Key: $(newkey)" "\${@:4}" | tee "$reply" | jq .
 }
 last() { jq -r "$1" "$reply"; } # a value from the last response`;
 
