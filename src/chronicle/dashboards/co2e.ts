@@ -2,6 +2,7 @@
 import {
   listFactorsOf,
   materialKey,
+  quantityInUnit,
   sumByUnit,
   sumMaterials,
   type Amounts,
@@ -38,13 +39,15 @@ function estimateSpan(amounts: Amounts | undefined, factor: Factor | undefined):
 const sumAvoided = (parts: readonly Co2eEstimate[]): string | null =>
   parts.every(({ avoided }) => avoided === null) ? null : total(parts.map(({ avoided }) => avoided));
 
-const kilograms = (amount: string) => ({ amount, unit: 'KGM' as const });
+export const inKilograms = (amount: string) => quantityInUnit('KGM', amount);
 
 function joinSpans(parts: readonly Co2eEstimate[]): Co2eEstimate {
   const estimated = parts.filter(({ factor }) => factor !== null);
   const [avoided, weight] = [sumAvoided(parts), total(estimated.map(({ counted }) => counted))];
   const mean =
-    avoided !== null && weight !== '0' && scaleInProportion(kilograms(avoided), kilograms('1'), kilograms(weight));
+    avoided !== null &&
+    weight !== '0' &&
+    scaleInProportion(inKilograms(avoided), inKilograms('1'), inKilograms(weight));
   return {
     counted: total(parts.map(({ counted }) => counted)),
     factor: mean ? mean.amount : null,

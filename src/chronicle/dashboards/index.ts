@@ -1,5 +1,6 @@
 export * from './before-and-after.ts';
 export * from './clearance.ts';
+export { inKilograms } from './co2e.ts';
 export * from './dashboard.queries.ts';
 export * from './dashboard.ts';
 export * from './measures.ts';

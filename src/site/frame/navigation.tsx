@@ -4,6 +4,7 @@ import type { Visit } from '#web/visit.ts';
 import { Plug } from './core.tsx';
 import { pathAt } from './past-bar.tsx';
 import { SECTIONS, TABS } from './sections.ts';
+import { AsOfField } from '#web/kit/as-of-field.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -50,7 +51,7 @@ function Tools({ visit }: { readonly visit: Visit }) {
   return (
     <div class="bar tools">
       <form action="/search" role="search" aria-label={frame.searchAll}>
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+        <AsOfField visit={visit} />
         <input type="search" name="q" aria-label={frame.searchAll} placeholder={frame.search} />
       </form>
       <a class="on-phone" href={visit.to('/search')}>

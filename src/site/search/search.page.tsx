@@ -1,4 +1,5 @@
 // The search form and its results: the best few of every group, or one group a page at a time.
+import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -84,7 +85,7 @@ export function SearchPage(props: Props) {
     <div class="search-page">
       <Headline>{search.title}</Headline>
       <form action="/search" role="search" aria-label={search.label}>
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+        <AsOfField visit={visit} />
         <input
           class="f"
           type="search"

@@ -1,5 +1,6 @@
 // A field that searches the list on the same page.
 import type { Visit } from '../visit.ts';
+import { AsOfField } from './as-of-field.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -13,7 +14,7 @@ export const searchQueryOf = ({ query }: Visit): string => query['search']?.trim
 export function SearchForm({ visit, label, path = visit.path }: Props) {
   return (
     <form class="find" action={path} role="search">
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+      <AsOfField visit={visit} />
       <input
         class="f"
         type="search"

@@ -3,6 +3,7 @@ import { parsePeriod } from '#http';
 import { addDays, dayOf, FIRST_DAY, LAST_DAY, Rejection, stepAround, type Period } from '#kernel';
 import { refusalText } from '../refused.tsx';
 import type { Visit } from '../visit.ts';
+import { AsOfField } from './as-of-field.tsx';
 import { Field } from './form.tsx';
 
 export interface PickedPeriod {
@@ -73,7 +74,7 @@ export function PeriodPicker({ visit, period, wrongDates, keeps = [], options }:
       <details id="other-dates" open={wrongDates !== undefined}>
         <summary aria-current={!chosen || undefined}>{renderName(words.names.other, words.shortNames.other)}</summary>
         <form action={visit.path}>
-          {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+          <AsOfField visit={visit} />
           {kept.map(([name, value]) => (
             <input type="hidden" name={name} value={value} />
           ))}

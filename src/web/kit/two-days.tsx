@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { parsePeriod } from '#http';
 import { addDays, dayOf, Rejection, type Day } from '#kernel';
 import type { Visit } from '../visit.ts';
+import { AsOfField } from './as-of-field.tsx';
 import { ButtonLink } from './button-link.tsx';
 import { Field } from './form.tsx';
 
@@ -79,7 +80,7 @@ export function SpanForm({ visit, span: { earlier, later, isMistyped }, children
         </p>
       )}
       <form class="filters no-print" action={visit.path}>
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+        <AsOfField visit={visit} />
         <Field visit={visit} name="from" type="date" label={compare.earlier} value={earlier.day} />
         <Field visit={visit} name="to" type="date" label={compare.later} value={later.day} />
         {children}

@@ -1,7 +1,7 @@
 // The estimate of CO₂e avoided: the figure, what it leaves out, and the factors that it rests on.
 import { formatExactNumber, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { sumIncoming, type Co2e, type CustodyShown, type MaterialShown } from '../index.ts';
+import { inKilograms, sumIncoming, type Co2e, type CustodyShown, type MaterialShown } from '../index.ts';
 import { WideTable, type ChartProps } from './chart-parts.tsx';
 import { Earlier } from './comparison.tsx';
 import { formatPeriod } from './time-axis.tsx';
@@ -21,8 +21,6 @@ const mayEnterFactors = ({ visit, links = true }: ChartProps): boolean => links 
 /** Without an estimate, only those who can enter factors are shown its place. */
 export const showsCo2e = (props: Props): boolean =>
   hasEstimate(props.custody) || (mayEnterFactors(props) && props.custody.materials.some(countsForCo2e));
-
-const inKilograms = (amount: string) => ({ amount, unit: 'KGM' as const });
 
 /** `35% of the mass and 200 litres`. Undefined if everything has a factor. */
 export function describeMissingFactors(visit: Visit, { withoutFactor, shareWithoutFactor }: Co2e): string | undefined {

@@ -1,6 +1,7 @@
 // The list of movements: all of them, those of a lot or a period, or those that add up to one of the community's figures.
 import { formatDay } from '#chronicle/dashboards/pages/time-axis.tsx';
 import { isNegative, LAST_DAY, negated, type Quantity } from '#kernel';
+import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
@@ -32,7 +33,7 @@ function MovementFilters({ visit, custody, filter: { material, party, measure } 
   const partyFilter = { visit, name: 'party', chosen: party };
   return (
     <form class="filters" action="/movements" role="search">
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+      <AsOfField visit={visit} />
       {KEPT_FILTERS.map((name) => visit.query[name] && <input type="hidden" name={name} value={visit.query[name]} />)}
       <MaterialFilter visit={visit} tables={custody} chosen={material} />
       {isTrade(measure) ? (

@@ -1,5 +1,6 @@
 // The forms that narrow a list of lots or movements.
 import type { CustodyTables, LotSearch } from '#custody';
+import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { partyAsObject } from './naming.ts';
@@ -65,7 +66,7 @@ export function StockSearchForm({
   const { stock: words } = visit.words.materials;
   return (
     <form class="sift" action="/lots" role="search">
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+      <AsOfField visit={visit} />
       <input
         class="f"
         name="search"

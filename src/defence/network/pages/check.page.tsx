@@ -5,6 +5,7 @@ import { Rejection } from '#kernel';
 import type { GateCheck } from '../index.ts';
 import type { ReaderOf } from '#runtime';
 import { refusalText } from '#web/refused.tsx';
+import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { Field, Select } from '#web/kit/form.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
@@ -66,10 +67,6 @@ function CheckedLotItem({ leaving, ...props }: Props & { readonly leaving: LotLe
     </li>
   );
 }
-
-/** When viewing the past, this hidden field keeps a GET form at the same log position. */
-const AsOfField = ({ visit }: Pick<Props, 'visit'>) =>
-  visit.isPast ? <input type="hidden" name="asOf" value={visit.asOf} /> : null;
 
 function RecipientForm({ visit, checked }: Props) {
   const { check } = visit.words.network;

@@ -1,4 +1,5 @@
 // The search box above a list of people.
+import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import { Field } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -17,7 +18,7 @@ export function PeopleSearchForm({ visit, label, found, most }: Props) {
   return (
     <>
       <form action={visit.path} role="search" class="lookup">
-        {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+        <AsOfField visit={visit} />
         <Field visit={visit} name="search" type="search" label={label} value={search} autocomplete="off" />
         <button class="btn">{words.find}</button>
       </form>

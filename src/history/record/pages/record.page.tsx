@@ -1,4 +1,5 @@
 // The record page: its filters, its entries, and links to past states.
+import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -77,7 +78,7 @@ function RecordFilterForm(props: Props) {
       <details open={!seen.told || [by, from, to].some(Boolean)}>
         <summary>{filters.title}</summary>
         <form class="record-filters" action="/record" role="search">
-          {visit.isPast && <input type="hidden" name="asOf" value={visit.asOf} />}
+          <AsOfField visit={visit} />
           <NameFilterField {...props} name="about" chosen={about && (seen.subject?.name ?? thisMatter)} />
           {visit.viewer.person !== undefined && (
             <NameFilterField {...props} name="by" chosen={by && visit.capitalisedName(by)} />
