@@ -23,6 +23,7 @@ import {
   type Unit,
   type Viewer,
 } from '#kernel';
+import { matchAcceptedLanguage, type Language } from '#messages';
 import { runtimeRejections, type ReaderOf, type Tables, type View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';
 import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
@@ -101,10 +102,8 @@ export class Visit {
     this.isPast = isPast;
     this.now = instantOf(now);
     this.community = people && readCommunity(people);
-    const accepted = (request.headers['accept-language'] ?? '')
-      .split(',')
-      .map((one) => one.split(';', 1)[0]?.trim() ?? '');
-    const spoken = pickNoticeLanguage(language, ...accepted, this.community?.language ?? null);
+    const accepted = matchAcceptedLanguage(request.headers['accept-language']) ?? null;
+    const spoken = pickNoticeLanguage(language, accepted, this.community?.language ?? null);
     this.words = wordsIn(spoken);
     this.say = new Formats(spoken, this.community?.timeZone ?? 'UTC', now);
     this.path = request.url.replace(/\?.*/s, '');
@@ -122,6 +121,10 @@ export class Visit {
    */
   atPosition(position: number): Visit {
     return new Visit({ ...this.facts, position });
+  }
+
+  inLanguage(language: Language): Visit {
+    return new Visit({ ...this.facts, language });
   }
 
   /** A copy of this visit that uses other names, for text that is exported or comes from another community. */

@@ -86,6 +86,15 @@ describe('a workbook', () => {
     expect(movement).toMatchObject({ Vorgang: 'Aufgenommen', Kilogramm: 30, 'Erfasst von': 'Kim' });
   });
 
+  test('has Brazilian words for a reader in Brazil, whose CSV files stay as they are in Portuguese', async () => {
+    const [brazil, portugal] = [{ 'accept-language': 'pt-BR,pt;q=0.9' }, { 'accept-language': 'pt-PT' }];
+    expect((await workbook('/movements.xlsx', town.mara, brazil))[0]).toHaveProperty('Registrado por');
+    const csvFor = async (path: string, reader: object) => (await get(path, town.mara, reader)).text();
+    expect(await csvFor('/protocols.csv', brazil)).toContain('guardar');
+    for (const path of ['/protocols.csv', '/movements.csv', '/dashboard.csv'])
+      expect(await csvFor(path, brazil)).toBe(await csvFor(path, portugal));
+  });
+
   test('covers the moment being viewed, and every page of the list', async () => {
     expect(await workbook(`/lots.xlsx?asOf=${afterFirstLot}`)).toMatchObject([{ Kilograms: 500 }]);
     expect(await workbook('/lots.xlsx?material=film&limit=1')).toHaveLength(4);
@@ -245,7 +254,7 @@ describe('the figures', () => {
     expect(JSON.stringify(sheets)).not.toMatch(/Meridian|Sabotage/);
   });
 
-  test.each(['de', 'pt'])('have sheets whose names Excel accepts, in %s', async (language) => {
+  test.each(['de', 'pt', 'pt-BR'])('have sheets whose names Excel accepts, in %s', async (language) => {
     const titles = Object.keys(
       await sheetsOf(await get('/dashboard.xlsx', town.mara, { 'accept-language': language })),
     );

@@ -9,7 +9,7 @@ import { LANGUAGES, parsePattern, readCatalogue, type Catalogue, type Language, 
 import { wordsIn } from '#site/words.ts';
 
 /** These translate every text. Any other language may be partial. */
-const COMPLETE: readonly Language[] = ['de', 'pt'];
+const COMPLETE: readonly Language[] = ['de', 'pt', 'pt-BR'];
 const BUILT_IN_TAGS = ['b', 'capital', 'spelled'];
 
 const src = fileURLToPath(new URL('../../src/', import.meta.url));
@@ -118,6 +118,12 @@ test.each(LANGUAGES.filter((language) => language !== 'en'))(
 test.each(COMPLETE)('the catalogue %s is complete', (language) => {
   const catalogue = readCatalogue(language);
   expect(Object.keys(english).filter((key) => !(key in catalogue))).toEqual([]);
+});
+
+test('the Brazilian catalogue has only the texts that differ from the Portuguese ones', () => {
+  const portuguese = readCatalogue('pt');
+  const own = Object.entries(JSON.parse(readFileSync(`${src}locales/pt-BR.json`, 'utf8')));
+  expect(own.filter(([key, text]) => text === portuguese[key])).toEqual([]);
 });
 
 test('a translation is refused if an apostrophe quotes its placeholder', () => {

@@ -3,6 +3,16 @@ import { expect, test } from '@jest/globals';
 import { englishCatalogue } from '#app/english-catalogue.ts';
 import { parsePattern, readCatalogue, type Language, type ParsedPattern } from '#messages';
 
+const PORTUGUESE = {
+  reunião: /\bsess(ão|ões) de emergência|\bna sessão\b/i,
+  'tentativa de desvio': /pedidos? recusados?/i,
+  // Alone, a "fuga" is an escape, an accepted complaint has only been received, and a "pilha" is a battery.
+  'fuga de líquido ou gás': /\bfuga\b(?! de líquido)/i,
+  procedente: /queixa.* foi aceite|aceit\w+ a queixa/i,
+  monte: /\bpilhas?\b/i,
+  contestar: /impugn/i,
+};
+
 /** The word to use, and the ones that it replaces. */
 const VOCABULARY = {
   en: {
@@ -26,14 +36,22 @@ const VOCABULARY = {
     Aufnahmeantrag: /bewerb/i,
     Notbeschluss: /Eilentscheidung/,
   },
-  pt: {
-    reunião: /\bsess(ão|ões) de emergência|\bna sessão\b/i,
-    'tentativa de desvio': /pedidos? recusados?/i,
-    // Alone, a "fuga" is an escape, an accepted complaint has only been received, and a "pilha" is a battery.
-    'fuga de líquido ou gás': /\bfuga\b(?! de líquido)/i,
-    procedente: /queixa.* foi aceite|aceit\w+ a queixa/i,
-    monte: /\bpilhas?\b/i,
-    contestar: /impugn/i,
+  pt: PORTUGUESE,
+  // This sees the Portuguese texts that Brazil shares, too. So a new one with a European word needs its Brazilian twin.
+  'pt-BR': {
+    ...PORTUGUESE,
+    celular: /telemóve/i,
+    tela: /ecrã/i,
+    arquivo: /ficheiro/i,
+    registrar: /\bregist(?!r)/i,
+    estoque: /existências|armazém/i,
+    // In Brazil, a "ligação" is a phone call, and "Retirada" means collected.
+    link: /ligaç(ão|ões)/i,
+    Cancelada: /^retirad[ao]\.?$/i,
+    compartilhar: /\bpartilh/i,
+    estatuto: /estatutos/i,
+    pauta: /ordem de trabalhos/i,
+    Entrar: /(inici|termin)\w+ (a )?sessão/i,
   },
 };
 

@@ -247,6 +247,7 @@ describe('somebody who has read nothing', () => {
     ['de', 'Was ist jetzt gesperrt?', '/barriers'],
     ['pt', 'Porque foi recusada a venda?', '/denied-offers'],
     ['pt', 'O que está trancado agora?', '/barriers'],
+    ['pt-BR', 'Por que a venda foi recusada?', '/denied-offers'],
   ])('is led to a page by asking in %s: %s', async (language, question, path) => {
     const browser = new Browser(town.url, { 'accept-language': language, cookie: as('member').cookie });
     expect(linksIn(await browser.open(`/search?q=${encodeURIComponent(question)}`))[0]).toBe(path);

@@ -61,3 +61,11 @@ test('Portuguese readers get days and amounts as they are written in Portugal', 
   expect(portuguese.short(NOW)).toBe('24 set.');
   expect(portuguese.number(12_345.5)).toBe('12\u00A0345,5');
 });
+
+test('Brazilian readers get days and amounts as they are written in Brazil', () => {
+  const brazilian = new Formats('pt-BR', 'America/Sao_Paulo', NOW);
+  expect(brazilian.moment('2147-09-29T14:00:00.000Z')).toBe('sexta-feira, 29 de setembro, 11:00');
+  expect(brazilian.day('2148-01-30T14:00:00.000Z')).toBe('30 de janeiro de 2148');
+  expect(brazilian.short(NOW)).toBe('24 de set.');
+  expect(brazilian.number(1_234.5)).toBe('1.234,5');
+});

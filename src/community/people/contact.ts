@@ -17,7 +17,7 @@ import {
   type Instant,
   type Recorded,
 } from '#kernel';
-import { LANGUAGES, type Language } from '#messages';
+import { matchLanguage, type Language } from '#messages';
 import type { Encrypted } from '#runtime';
 import type { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
 import type { PersonId } from '../directory/person.ts';
@@ -67,9 +67,9 @@ export type OptionalNotice = (typeof OPTIONAL_NOTICES)[number];
 
 /** Picks the first supported language from the given BCP 47 tags, or English if none is supported. */
 export const pickNoticeLanguage = (...wanted: readonly (string | null)[]): Language =>
-  wanted.flatMap((one) => LANGUAGES.find((known) => known === one?.split('-', 1)[0]?.toLowerCase()) ?? [])[0] ?? 'en';
+  wanted.map((tag) => matchLanguage(tag ?? '')).find(Boolean) ?? 'en';
 
-/** The locale for dates in a notice. It keeps the region, as in `pt-BR`, if the language is supported. */
+/** The locale for dates in a notice. It keeps the region, as in `de-AT`, if the language is supported. */
 export function noticeLocaleOf(language: string): string {
   const written = pickNoticeLanguage(language);
   return language.toLowerCase().split('-', 1)[0] === written ? language : written;

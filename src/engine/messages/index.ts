@@ -2,7 +2,14 @@
 export { readCatalogue, type Catalogue } from './catalogue.ts';
 export { directionOf, dropUnpairedMarks, isolate, splitAtMarks, withoutIsolates } from './direction/index.ts';
 export { parsePattern, type ParsedPattern } from './format.ts';
-export { LANGUAGES, LOCALES, type Language } from './languages.ts';
+export {
+  baseOfLanguage,
+  LANGUAGES,
+  LOCALES,
+  matchAcceptedLanguage,
+  matchLanguage,
+  type Language,
+} from './languages.ts';
 export { message, pair, sentence } from './message.ts';
 export { packTexts } from './pack.ts';
 export { toPlainText, type Link, type Marked, type Part, type Sentence } from './sentence.ts';

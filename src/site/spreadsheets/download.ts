@@ -3,6 +3,7 @@ import { heapsView, loansView, materialCustodyView } from '#custody';
 import { protocolStatusView, sessionsView, type CountedMinutes } from '#governance';
 import type { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { compressFile, type SheetFile, type WholeList } from '#http';
+import { baseOfLanguage } from '#messages';
 import { DEFENCE_LISTS } from './defence.lists.ts';
 import { isMaterialRow, withMaterialNamed } from './material-rows.ts';
 import type { Visit, Words } from '#web/visit.ts';
@@ -100,8 +101,9 @@ async function choosePlainColumns(make: Columns, { pages }: WholeList): Promise<
   return { reshape, samples: samples.length > 0 ? samples : make.samples.map(reshape) };
 }
 
-/** Exports the list as CSV. The headings are always in English. */
-export async function exportAsCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
+/** Exports the list as CSV. Programs read it, so its headings are English, and its cells are alike in every region. */
+export async function exportAsCsv(reader: Visit, list: WholeList): Promise<SheetFile> {
+  const visit = reader.inLanguage(baseOfLanguage(reader.say.language));
   const sheet = findSheetSettings(list.route);
   const make = await createColumnBuilder(visit, await sampleList(visit, list), wordsIn('en'));
   const parts =

@@ -30,6 +30,7 @@ const LANGUAGES = [
   'nl',
   'pl',
   'pt',
+  'pt-BR',
   'ro',
   'sk',
   'sl',

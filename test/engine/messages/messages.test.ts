@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { translate } from '#engine/messages/translate.ts';
 import { unpackTexts } from '#engine/messages/unpack.ts';
 import { intake } from '#custody/intake/texts.ts';
-import { LANGUAGES, message, packTexts, pair, sentence, type Link } from '#messages';
+import { LANGUAGES, matchAcceptedLanguage, message, packTexts, pair, sentence, type Link } from '#messages';
 import { linkTo } from '#web/kit/phrase.tsx';
 import { wordsIn } from '#site/words.ts';
 
@@ -71,3 +71,12 @@ test.each(LANGUAGES)('the texts packed for the yard read as they do on the serve
   expect(packed.title).toBe(served.title);
   expect(packed.lots.more({ count: 2 })).toBe(served.lots.more({ count: 2 }));
 });
+
+test.each([
+  ['pt-BR,pt;q=0.9,en;q=0.8', 'pt-BR'],
+  ['pt-br', 'pt-BR'],
+  ['pt', 'pt'],
+  ['pt-AO, pt-BR;q=0.5', 'pt'],
+  ['fr-FR, de-AT ;q=0.5', 'de'],
+  ['fr, *', undefined],
+])('a browser that asks for %s gets %s', (header, language) => expect(matchAcceptedLanguage(header)).toBe(language));

@@ -44,7 +44,13 @@ test.each(PINNED)('generated titles keep their words in %s', (language, unnamed,
 test('a language translates either none of these words, or all of them and is pinned above', () => {
   const keysIn = (language: Language) =>
     Object.keys(readCatalogue(language)).filter((key) => key.startsWith('generatedTitles.'));
-  const translating = LANGUAGES.filter((language) => keysIn(language).length > 0);
+  const translating = LANGUAGES.filter((language) => language !== 'pt-BR' && keysIn(language).length > 0);
   expect(['en', ...translating]).toEqual(PINNED.map(([language]) => language));
   for (const language of translating) expect(keysIn(language).toSorted()).toEqual(keysIn('de').toSorted());
+});
+
+test('a title is worded in Brazil as it is in Portugal', () => {
+  const wordsOf = (language: Language) =>
+    Object.entries(readCatalogue(language)).filter(([key]) => key.startsWith('generatedTitles.'));
+  expect(wordsOf('pt-BR')).toEqual(wordsOf('pt'));
 });

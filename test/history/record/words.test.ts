@@ -7,7 +7,7 @@ import { eventTextsOf } from '#web/words/event-texts.ts';
 
 const shown = catalogue.types().filter((type) => !isBookkeepingEvent(type));
 
-test.each(['en', 'de', 'pt'] as const)('every kind of entry has a whole sentence in %s', (language) => {
+test.each(['en', 'de', 'pt', 'pt-BR'] as const)('every kind of entry has a whole sentence in %s', (language) => {
   const { recordSentences } = eventTextsOf(wordsIn(language));
   expect(shown.filter((type) => !(type in recordSentences))).toEqual([]);
   expect(Object.values(recordSentences).filter((text) => !/[.”“»]$/.test(text))).toEqual([]);

@@ -14,7 +14,7 @@ import {
   type Html,
 } from '#http';
 import { defined } from '#kernel';
-import { LANGUAGES } from '#messages';
+import { matchAcceptedLanguage } from '#messages';
 import { PostLiveLine, TakeDownLiveLine } from '../live.commands.ts';
 import { LiveReports } from '../live.service.ts';
 import { Forms } from '#web/forms.ts';
@@ -29,11 +29,9 @@ import { requireUndelayedPage } from './live.forms.ts';
 import { LivePage } from './live.page.tsx';
 import { liveWriterPath, livePath } from './paths.ts';
 
-const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${LANGUAGES.join('|')})\\b`, 'i');
-
 /** Reduces `Accept-Language` to the first language we support. The raw header varies too much to use as a cache key. */
 const requestedLanguage = ({ headers }: FastifyRequest): string =>
-  OUR_LANGUAGE.exec(headers['accept-language'] ?? '')?.[1]?.toLowerCase() ?? '';
+  matchAcceptedLanguage(headers['accept-language']) ?? '';
 
 const readPageCursor = ({ query }: Visit) => ({ after: query['cursor'] || undefined });
 

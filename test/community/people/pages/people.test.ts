@@ -47,6 +47,7 @@ test('founders choose from languages listed by their native names, and from ever
     expect.arrayContaining([
       ['de', 'Deutsch'],
       ['pt', 'Português'],
+      ['pt-BR', 'Português (Brasil)'],
     ]),
   );
   expect(timeZoneOptions('Etc/Here').map(([zone]) => zone)).toEqual(

@@ -16,13 +16,16 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-test.each(['en', 'de', 'pt'] as const)('a lot is found by the text of a label printed in %s', async (language) => {
-  const label = wordsIn(language).materials.number({ number: `${lot.slice(0, 4)}\u00a0${lot.slice(4, 8)}` });
-  for (const typed of [label, label.replace('\u00a0', ' ')].map((text) => encodeURIComponent(text))) {
-    for (const path of [`/search?q=${typed}`, `/lots?search=${typed}`, `/record?thing=${typed}`]) {
-      const { html, location } = await kim.open(path);
-      expect({ path, isFound: (location ?? html).includes(lot) }).toEqual({ path, isFound: true });
+test.each(['en', 'de', 'pt', 'pt-BR'] as const)(
+  'a lot is found by the text of a label printed in %s',
+  async (language) => {
+    const label = wordsIn(language).materials.number({ number: `${lot.slice(0, 4)}\u00a0${lot.slice(4, 8)}` });
+    for (const typed of [label, label.replace('\u00a0', ' ')].map((text) => encodeURIComponent(text))) {
+      for (const path of [`/search?q=${typed}`, `/lots?search=${typed}`, `/record?thing=${typed}`]) {
+        const { html, location } = await kim.open(path);
+        expect({ path, isFound: (location ?? html).includes(lot) }).toEqual({ path, isFound: true });
+      }
+      expect(await town.reads(town.kim, `/lots?search=${typed}`)).toMatchObject({ rows: [{ key: lot }] });
     }
-    expect(await town.reads(town.kim, `/lots?search=${typed}`)).toMatchObject({ rows: [{ key: lot }] });
-  }
-});
+  },
+);
