@@ -1,20 +1,26 @@
-// Runs types, lint, knip and the suites, and ends with a line `N passed, N failed`, or `N passed, N failed, N skipped` where there is no browser.
-// Arguments name suites (folders or files under test/): `node scripts/test.mjs contract`. Each must match one. Without any: everything.
-// Flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`.
-// `quick`: types, format, lint, knip, and the suites that start no service, process or thread, and open no database.
-// `thorough`, alone or with names: the same run, with more kills, random cases and wrong values (test/support/thorough.ts).
+// Runs types, format, lint, knip and the suites, and ends with a line `N passed, N failed`, or `N passed, N failed, N skipped` where there is no browser.
+// Without arguments, or with `quick`, it leaves out the slow kinds of suites (test/runner/quick-run.mjs).
+// `thorough` runs every suite, with more kills, random cases and wrong values (test/support/thorough.ts). It also goes with names.
+// Names choose suites (folders or files under test/), and skip the checks: `node scripts/test.mjs contract`. Each must match one.
+// Flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`. Without names, it sees every suite.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { getPriority, setPriority, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isQuickSuite, THOROUGH_ADDS } from '../test/runner/quick-run.mjs';
+
+/** About how long each run takes on two cores. */
+const MINUTES = { quick: 8, thorough: 30 };
 
 const given = process.argv.slice(2);
 const firstFlag = given.findIndex((argument) => argument.startsWith('-'));
 const words = firstFlag < 0 ? given : given.slice(0, firstFlag);
 const flags = given.slice(words.length);
-const names = words.filter((word) => word !== 'thorough').map((name) => name.replace(/^(\.\/)?test\//, ''));
-const isQuick = names.length === 1 && names[0] === 'quick';
+const names = words.filter((word) => !Object.hasOwn(MINUTES, word)).map((name) => name.replace(/^(\.\/)?test\//, ''));
+const isThorough = words.includes('thorough');
+const isWholeRun = names.length === 0 && flags.length === 0;
+const isQuick = isWholeRun && !isThorough;
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const bin = join(root, 'node_modules', '.bin');
@@ -23,12 +29,8 @@ const env = {
   PATH: bin + delimiter + process.env.PATH,
   // Every service starts threads, and every thread loads the product: compiled once, it comes up in half the time.
   NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? join(root, 'node_modules', '.cache', 'compiled'),
-  BIOLITHIC_TEST_THOROUGH: words.includes('thorough') ? 'yes' : '',
+  BIOLITHIC_TEST_THOROUGH: isThorough ? 'yes' : '',
 };
-
-/** Calls that start a service, a process or threads, or open a database. A suite is quick if neither its file nor any under test/ that it imports has one. */
-const STARTS =
-  /\b(startService|openStores|openViews|openSqliteLog|openEventStoreDbLog|Inquiries|DatabaseSync|Worker|spawn|fork|launch)\(/;
 
 let passed = 0;
 let failed = 0;
@@ -49,19 +51,7 @@ function check(title, command, args) {
 const HEAP = ['--min-semi-space-size=64', '--initial-old-space-size=512'];
 const jest = [...HEAP, '--disable-warning=ExperimentalWarning', join(root, 'node_modules', 'jest', 'bin', 'jest.js')];
 
-/** Files of suites, as jest knows them. */
-function listed(...more) {
-  const { status, stdout } = spawnSync(join(bin, 'node'), [...jest, '--listTests', '--json', ...more], {
-    cwd: root,
-    env,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  if (status !== 0) throw new Error('jest could not list the suites');
-  return JSON.parse(stdout);
-}
-
-const filesOfTests = () => readdirSync(join(root, 'test'), { recursive: true }).map((file) => join('test', file));
+const suites = readdirSync(join(root, 'test'), { recursive: true }).filter((file) => file.endsWith('.test.ts'));
 
 /** Jest reads a name as a pattern, and says nothing about one that finds no suite as long as another does. */
 function matchesSuite(name) {
@@ -71,14 +61,7 @@ function matchesSuite(name) {
   } catch {
     return false;
   }
-  return filesOfTests().some((file) => file.endsWith('.test.ts') && pattern.test(file));
-}
-
-function quickSuites() {
-  const files = filesOfTests().map((file) => join(root, file));
-  const starting = files.filter((file) => file.endsWith('.ts') && STARTS.test(readFileSync(file, 'utf8')));
-  const slow = new Set(listed('--findRelatedTests', ...starting));
-  return listed().filter((file) => !slow.has(file));
+  return suites.some((suite) => pattern.test(`test/${suite}`));
 }
 
 /** Suites in a browser are skipped where there is none: then all of them are. */
@@ -127,11 +110,11 @@ function runSuites(args) {
   process.once('SIGINT', () => {});
   try {
     if (flags.length > 0) {
-      if (!run(join(bin, 'node'), [...jest, ...args(), ...flags], { env: { ...env, TMPDIR: directory } })) failed += 1;
+      if (!run(join(bin, 'node'), [...jest, ...args, ...flags], { env: { ...env, TMPDIR: directory } })) failed += 1;
       return;
     }
-    const ok = run(join(bin, 'node'), [...jest, ...args(), '--json', `--outputFile=${outputFile}`], {
-      env: { ...env, TMPDIR: directory, BIOLITHIC_TEST_BUILT: isQuick ? '' : 'yes' },
+    const ok = run(join(bin, 'node'), [...jest, ...args, '--json', `--outputFile=${outputFile}`], {
+      env: { ...env, TMPDIR: directory, BIOLITHIC_TEST_BUILT: 'yes' },
       stdio: ['ignore', 'ignore', 'inherit'],
     });
     count(JSON.parse(readFileSync(outputFile, 'utf8')), ok);
@@ -143,7 +126,7 @@ function runSuites(args) {
   }
 }
 
-const unmatched = isQuick ? [] : names.filter((name) => !matchesSuite(name));
+const unmatched = names.filter((name) => !matchesSuite(name));
 if (unmatched.length > 0) {
   for (const name of unmatched) console.log(`FAILED: no suite matches test/${name}`);
   console.log(`0 passed, ${unmatched.length} failed`);
@@ -153,14 +136,25 @@ if (unmatched.length > 0) {
 // The product builds views at this priority. Above it, busy suites would starve those that wait for a rebuild.
 setPriority(Math.max(getPriority(), 10));
 
-if (flags.length === 0 && (isQuick || names.length === 0)) {
+const quickSuites = suites.filter(isQuickSuite);
+if (isWholeRun) {
+  console.log(
+    isQuick
+      ? `The checks and ${quickSuites.length} of ${suites.length} suites. This takes about ${MINUTES.quick} minutes on two cores.`
+      : `The checks and all ${suites.length} suites. This takes about ${MINUTES.thorough} minutes on two cores.`,
+  );
   check('types', 'node', ['node_modules/typescript-native/bin/tsc', '--noEmit']);
   check('format (npm run format fixes it)', 'oxfmt', ['--check']);
   check('lint', 'oxlint', ['--deny-warnings', 'src', 'test', 'scripts']);
   check('unused code and unlisted dependencies', 'knip', ['--no-progress']);
 }
 // Suites use the build for the pages' assets, and to run the product as a process of its own.
-if (!isQuick) check('build', 'node', ['scripts/build.mjs']);
-runSuites(() => (isQuick ? ['--runTestsByPath', ...quickSuites()] : names.map((name) => `test/${name}`)));
+check('build', 'node', ['scripts/build.mjs']);
+const chosen = (isQuick ? quickSuites : names).map((name) => `test/${name}`);
+runSuites(isQuick ? ['--runTestsByPath', ...chosen] : chosen);
+if (isQuick) {
+  console.log(`\n"npm test -- thorough" takes about ${MINUTES.thorough} minutes, and is what CI runs. It adds:`);
+  console.log(`${THOROUGH_ADDS.map((what) => `  - ${what}`).join('\n')}\n`);
+}
 if (flags.length === 0) console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
 process.exitCode = failed === 0 ? 0 : 1;
