@@ -1,7 +1,7 @@
 // What people do every day, in a real browser, in the example.
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import type { Page, Request } from 'playwright-core';
+import type { Cookie, Page, Request } from 'playwright-core';
 import { readSheet } from 'read-excel-file/node';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
 import { shapeOf } from '../support/crawler.ts';
@@ -41,11 +41,16 @@ inBrowser('the example', (browser) => {
     files.remove();
   });
 
-  /** A page on which somebody of the example is signed in. */
+  const cookiesOf = new Map<string, Cookie[]>();
+
+  /** Today, for somebody of the example. Each of them uses the bar to sign in only once. */
   async function as(name: string, viewport = PHONE, options = {}): Promise<Page> {
     const page = await browser.page(viewport, options);
+    await page.context().addCookies(cookiesOf.get(name) ?? []);
     await page.goto(url);
+    if (cookiesOf.has(name)) return page;
     await becomeInExample(page, name);
+    cookiesOf.set(name, await page.context().cookies());
     return page;
   }
   const openProposal = async (page: Page, title: string): Promise<void> => {
@@ -474,9 +479,7 @@ inBrowser('the example', (browser) => {
     ['Lucan Vane', DESK],
     ['A visitor', PHONE],
   ] as const)('%s finds no accessibility problems', async (name, viewport) => {
-    const page = await browser.page(viewport);
-    await page.goto(url);
-    if (name !== 'A visitor') await becomeInExample(page, name);
+    const page = await (name === 'A visitor' ? browser.page(viewport) : as(name, viewport));
     const found: string[] = [];
     for (const path of [
       '/',

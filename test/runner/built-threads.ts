@@ -1,6 +1,8 @@
 // Runs the product's workers from the build, which loads in a third of the time that the sources take, and in threads that are reused.
 // Workers that use a test's own registry stay on the sources, because that registry imports them too.
+import processes from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
+import { fileURLToPath } from 'node:url';
 import threads, { type WorkerOptions } from 'node:worker_threads';
 import { ReusedWorker } from './reused-worker.ts';
 
@@ -19,6 +21,9 @@ function fromBuild(file: string, options: WorkerOptions): [string, WorkerOptions
   return [built(file), { ...options, workerData }];
 }
 
+const BACKUP = `${SOURCES}app/backups/backup-worker.ts`;
+const withBuiltBackup = (arg: string): string => (arg === fileURLToPath(BACKUP) ? fileURLToPath(built(BACKUP)) : arg);
+
 // Set by scripts/test.mjs when the build is sure to be fresh, so not when Jest is given flags such as `-t` or `--watch`.
 if (process.env['BIOLITHIC_TEST_BUILT']) {
   threads.Worker = new Proxy(threads.Worker, {
@@ -27,6 +32,11 @@ if (process.env['BIOLITHIC_TEST_BUILT']) {
       const [file, options] = fromBuild(String(source), given);
       return OWN_THREAD.test(file) ? new Worker(new URL(file), options) : new ReusedWorker(file, options);
     },
+  });
+  // Each nightly backup is made by a process of its own.
+  processes.execFile = new Proxy(processes.execFile, {
+    apply: (execFile, _, [file, args, ...rest]) =>
+      Reflect.apply(execFile, processes, [file, Array.isArray(args) ? args.map(withBuiltBackup) : args, ...rest]),
   });
   syncBuiltinESMExports();
 }

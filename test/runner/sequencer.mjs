@@ -2,9 +2,11 @@
 import Sequencer from '@jest/test-sequencer';
 
 const SLOWEST_FIRST = [
-  /browser\/(example|every-page)|tours\/tours|faults\/(replica|damage|kill)/,
+  // This one makes the example town. The other suites that need it come later, so that no worker only waits for it.
+  /browser\/every-page/,
+  /tours\/tours|faults\/(replica|damage|kill)/,
   /test\/(faults|contract|visibility|app|engine\/http)\//,
-  /test\/(cli|browser|engine\/(runtime|event-log))\/|laws/,
+  /test\/(cli|browser|bench|package|engine\/(runtime|event-log))\/|laws/,
   /test\/journeys\//,
   /./,
 ];
