@@ -43,7 +43,8 @@ export const reportSabotageDecider = decider<ReportEvent, null>()({
       if (facility && !(isRegistered(facility) && facility.kind === 'facility'))
         return refuse(sabotageRejections.NotAFacility());
       if (!scene.site) return refuse(incidentRejections.NoSuchSite());
-      const missing = findUnfiledHashes(command.evidence, context.evidence);
+      const { evidence = [] } = command;
+      const missing = findUnfiledHashes(evidence, context.evidence);
       if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
       const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
       if (occurredAt !== undefined && occurredAt > now)
@@ -53,7 +54,7 @@ export const reportSabotageDecider = decider<ReportEvent, null>()({
         ...(scene.site.facility === undefined ? scene.site : { facility: scene.site.facility }),
         reporter: actor,
         statement: command.statement,
-        evidence: command.evidence,
+        evidence,
         ...defined({ occurredAt }),
         needed: charter.rules.corroborations,
       };

@@ -26,11 +26,12 @@ export class ReportSabotage {
   readonly statement!: string;
 
   @Doc('SHA-256 hashes of files uploaded with `POST /evidence`.')
+  @Optional()
   @IsArray()
   @ArrayMaxSize(MAX_EVIDENCE)
   @ArrayUnique()
   @IsSha256({ each: true })
-  readonly evidence!: readonly string[];
+  readonly evidence?: readonly string[];
 
   @Doc('When the sabotage happened, if known.')
   @Optional()

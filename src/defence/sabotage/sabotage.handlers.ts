@@ -20,7 +20,7 @@ import { addEvidenceDecider, corroborationDecider, sabotageStream } from './sabo
 @CommandHandler(ReportSabotage)
 export class ReportSabotageHandler extends DeciderHandler(reportSabotageDecider, ReportSabotage, {
   stream: (_, act) => sabotageStream(act.newId()),
-  context: ({ facility, site = facility, newPlace, evidence }, load, act) => ({
+  context: ({ facility, site = facility, newPlace, evidence = [] }, load, act) => ({
     membership: load(membership, memberStream(act.actor)),
     charter: load(charter, CHARTER_STREAM),
     facility: facility === undefined ? undefined : load(party, partyStream(facility)),

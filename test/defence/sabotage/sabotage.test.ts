@@ -91,6 +91,12 @@ describe('a report', () => {
     expect(row(await report({ evidence: [] }))).toMatchObject({ evidence: [] });
   });
 
+  test('needs no evidence', async () => {
+    expect(row(await town.makes('oren', ReportSabotage, { site: works, statement: SAID }))).toMatchObject({
+      evidence: [],
+    });
+  });
+
   test('cannot be dated in the future', async () => {
     expect((await refusal(report({ occurredAt: after(MIDSUMMER, { seconds: 1 }) }))).name).toBe('NotYetHappened');
     await report({ occurredAt: MIDSUMMER });

@@ -13,7 +13,6 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { ReportSabotagePage } from './report-sabotage.page.tsx';
 
-/** Like `ReportSabotage`, but the evidence is optional, because there is not always a photo. */
 class FilledReport extends ChosenPlace {
   @IsText(10_000)
   readonly statement!: string;
