@@ -197,6 +197,17 @@ describe('a body', () => {
     isProblem(await raw(body), status, name);
   });
 
+  test.each([
+    ['a comma too many', '{\n  "text": "x",\n}', 3, 1],
+    ['a value left out', '{"frame": [], "a:,": "\\":", "text": }', 1, 37],
+    ['single quotes', `{"frame": [true, null],\n"text": 'x'}`, 2, 9],
+    ['a comma at the end of a list', '[1, ]', 1, 5],
+    ['no end', '{"text":', 1, 9],
+    ['a form’s fields', 'text=x', 1, 1],
+  ])('with %s is told where the JSON breaks', async (_, body, line, column) => {
+    expect((await raw(body)).body).toMatchObject({ name: 'NotJson', details: { line, column } });
+  });
+
   test('of another media type or in invalid UTF-8 is refused', async () => {
     isProblem(await raw('text=x', 'application/x-www-form-urlencoded'), 415, 'UnsupportedMediaType');
     isProblem(await raw('x', 'text/plain'), 415, 'UnsupportedMediaType');

@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { FILE } from './file-content.ts';
+import { locateSyntaxError } from './json-syntax.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 /** The maximum nesting depth of objects and arrays. */
@@ -46,12 +47,16 @@ function assertSafeJson(value: unknown, depth: number): void {
 export function parseJsonBody(bytes: Buffer): unknown {
   if (bytes.length === 0) return undefined;
   if (!isUtf8(bytes)) throw edgeRejections.NotJson({ why: 'not UTF-8' });
+  const text = bytes.toString('utf8');
   let value: unknown;
   try {
-    value = JSON.parse(bytes.toString('utf8'));
-  } catch {
+    value = JSON.parse(text);
+  } catch (error) {
     // The parser's message is left out because it quotes the body.
-    throw edgeRejections.NotJson({ why: 'a syntax error, such as a missing quote or a comma too many' });
+    throw edgeRejections.NotJson({
+      why: 'a syntax error, such as a missing quote or a comma too many',
+      ...locateSyntaxError(text, error as SyntaxError),
+    });
   }
   assertSafeJson(value, 1);
   return value;
