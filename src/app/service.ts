@@ -31,7 +31,7 @@ import { BackupRunner } from './backups/backup-runner.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
 import { describeEventsForApi } from '#site/meanings';
-import { API_GROUPS, createDocsPages } from '#site/reference';
+import { API_GROUPS, createDocsPages, HINTS } from '#site/reference';
 import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type ObligationsObserver } from '#runtime';
@@ -288,6 +288,7 @@ const openServiceEdge = ({ config, logger, log, clock, executor, metrics }: Runt
     allowOrigins: config.allowOrigins,
     certificate: certificateFilesOf(config),
     docs: createDocsPages(parts.document),
+    hints: HINTS,
     logger,
     timeline: {
       positionAt: (time) => log.positionAt(time),

@@ -12,6 +12,7 @@ import { Core } from './frame/strata.ts';
 import { Overtaken } from '#web/overtaken.ts';
 import { Pages } from '#web/pages.ts';
 import { LocalTimeQueryHook } from './picked-moment.ts';
+import { LinksController } from './reference/links.controller.ts';
 import { Finders } from '#web/finder.ts';
 import { SearchPages } from './search/search.controller.ts';
 import { combineTasks } from '#web/provide-tasks.ts';
@@ -27,7 +28,7 @@ export class SiteModule {
       module: SiteModule,
       global: true,
       imports: [SessionsModule],
-      controllers: [ExamplePages, SearchPages, TodayPages],
+      controllers: [ExamplePages, LinksController, SearchPages, TodayPages],
       providers: [
         Core,
         Forms,

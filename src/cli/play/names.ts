@@ -1,6 +1,6 @@
 // A play file's variables: values saved from earlier responses, which replace `{name}`. `{name+90d}` adds 90 days to a
 // time.
-import { after, type Duration } from '#kernel';
+import { after, findSimilarName, type Duration } from '#kernel';
 import { isObject } from './line.ts';
 
 const REFERENCE = /\{\{|\{([a-z0-9][a-z0-9-]*)(?:\+(\d{1,6})([dhms]))?\}/g;
@@ -88,26 +88,3 @@ const toShortJson = (value: unknown): string => {
   const text = JSON.stringify(value) ?? 'absent';
   return text.length > 200 ? `${text.slice(0, 200)}…` : text;
 };
-
-function findSimilarName(name: string, known: Iterable<string>): string | undefined {
-  let best: { readonly name: string; readonly distance: number } | undefined;
-  for (const one of known) {
-    const distance = editDistance(name, one);
-    if (distance <= 2 && (!best || distance < best.distance)) best = { name: one, distance };
-  }
-  return best?.name;
-}
-
-function editDistance(a: string, b: string): number {
-  if (Math.abs(a.length - b.length) > 2) return 3;
-  let row = Array.from({ length: b.length }, (_, j) => j + 1);
-  for (let i = 0; i < a.length; i++) {
-    let [diagonal, left] = [i, i + 1];
-    row = row.map((above, j) => {
-      left = Math.min(diagonal + (a[i] === b[j] ? 0 : 1), above + 1, left + 1);
-      diagonal = above;
-      return left;
-    });
-  }
-  return row.at(-1) ?? a.length;
-}

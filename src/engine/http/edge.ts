@@ -22,6 +22,7 @@ import { installFormParsers } from './requests/form-body.ts';
 import { logRequests, NestLogger, type Logger } from './operations/logger.ts';
 import { BrowserPages } from './responses/pages.ts';
 import { toProblem, PROBLEM_TYPE, sendProblem } from './problems/problem.ts';
+import { createHintFinder, type Hints } from './problems/hints.ts';
 import { ProblemFilter, type Routes } from './problems/problem-filter.ts';
 import { setTimeline, type Timeline } from './requests/reading.ts';
 import { rowSchemaOf } from './openapi/api-routes.ts';
@@ -44,6 +45,8 @@ export interface EdgeSettings {
   readonly certificate?: CertificateFiles | undefined;
   /** The API reference. */
   readonly docs?: DocsPages;
+  /** What refusals tell a programmer to do next. */
+  readonly hints?: Hints;
   readonly logger: Logger;
   readonly timeline: Timeline;
   readonly onProblem: (name: string) => void;
@@ -119,7 +122,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     abortOnError: false,
     logger: new NestLogger(logger),
   });
-  app.useGlobalFilters(new ProblemFilter(onProblem, routes, () => pages));
+  app.useGlobalFilters(new ProblemFilter(onProblem, routes, () => pages, createHintFinder(app, settings.hints)));
   await app.init();
   pages = findBrowserPages(app);
   const unfollow = certificate && watchCertificate(server.server as unknown as HttpsServer, certificate, logger);

@@ -121,6 +121,7 @@ export { Embedded } from './responses/embeds.ts';
 export type { SheetFile, SheetFormat, WholeList } from './responses/sheets.ts';
 export { CONSTRAINT, limitConstraint } from './requests/constraints.ts';
 export { toValidatedCommand, type PropertyProblem } from './requests/validation.ts';
+export type { Hints, RefusedCall } from './problems/hints.ts';
 export { rejectionOf } from './problems/problem.ts';
 export { parseJsonBody } from './requests/body.ts';
 export {
@@ -131,7 +132,7 @@ export {
   pinFieldOf,
   submittedFieldsOf,
 } from './requests/form-body.ts';
-export { asksForPage, FormRoute, PageRoute } from './requests/representation.ts';
+export { asksForPage, FormRoute, NEGOTIATED_BY, PageRoute } from './requests/representation.ts';
 export { Listing, Paging, PathId, Reading, parseReading } from './requests/reading.ts';
 export { parsePeriod, PeriodQuery } from './requests/period.ts';
 export { callerOf, Viewing, type Identity } from './auth/caller.ts';

@@ -15,6 +15,7 @@ export * from './period.ts';
 export * from './quantity.ts';
 export * from './rejection.ts';
 export * from './signed-code.ts';
+export * from './similar-name.ts';
 export * from './time-in-words.ts';
 export * from './version.ts';
 export * from './viewer.ts';

@@ -338,8 +338,8 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
     {
       page: 'service',
       name: 'Service',
-      description: 'Check the service’s health, read its metrics and rebuild its views.',
-      members: ['StatusController', 'ViewsController', 'ClockController'],
+      description: 'Check the service’s health, read its metrics and rebuild its views (projections).',
+      members: ['LinksController', 'StatusController', 'ViewsController', 'ClockController'],
     },
   ],
 };

@@ -106,6 +106,11 @@ const PROBLEM: Schema = {
     instance: { type: 'string', description: 'Identifies the request in the service’s own log.' },
     name: { type: 'string', description: 'The refusal’s name, for programs to match on.' },
     rule: { type: 'string', description: 'Why it was refused, and what you can do now.' },
+    hint: {
+      type: 'string',
+      description:
+        'For programmers: the field or route to use next. Only some refusals have one, and its wording may change.',
+    },
     details: { type: 'object', description: 'The specifics of this refusal. The properties depend on its `name`.' },
     position: {
       type: 'integer',

@@ -38,7 +38,7 @@ export function rowSchemaOf(app: INestApplication, route: string): Schema | unde
   return typeof answers.of === 'function' ? new ApiSchemas().schemaFromClass(answers.of) : answers.of;
 }
 
-const toOpenApiPath = (path: string): string => path.replace(/:(\w+)/g, '{$1}');
+export const toOpenApiPath = (path: string): string => path.replace(/:(\w+)/g, '{$1}');
 
 function listControllerRoutes(controller: Function): ApiRoute[] {
   return new MetadataScanner().getAllMethodNames(controller.prototype).flatMap((name) => {

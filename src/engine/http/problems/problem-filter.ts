@@ -1,6 +1,7 @@
 // The exception filter, which turns every thrown error into a problem response or an error page.
 import { Catch, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { Rejection } from '#kernel';
 import { hideScreenLink } from '../auth/access-keys.ts';
 import { DryRunFinished } from '../commands/dry-run.ts';
 import { prepareHtmlReply, type BrowserPages } from '../responses/pages.ts';
@@ -18,6 +19,7 @@ export class ProblemFilter implements ExceptionFilter {
     private readonly onProblem: OnProblem,
     private readonly routes: Routes,
     private readonly pages: () => BrowserPages | undefined,
+    private readonly hintFor: (rejection: Rejection, request: FastifyRequest) => string | undefined,
   ) {}
 
   catch(error: unknown, host: ArgumentsHost): void {
@@ -29,8 +31,9 @@ export class ProblemFilter implements ExceptionFilter {
     hideScreenLink(request);
     const refusal = this.detectWrongMethod(error, request, reply);
     const pages = asksForPage(request) || isBrowserDownload(request.raw) ? this.pages() : undefined;
-    if (!pages) return sendProblem(refusal, request, reply, this.onProblem);
-    void this.sendErrorPage(pages, refusal, request, reply);
+    if (pages) return void this.sendErrorPage(pages, refusal, request, reply);
+    const rejection = rejectionOf(refusal);
+    sendProblem(refusal, request, reply, this.onProblem, rejection && this.hintFor(rejection, request));
   }
 
   /** Turns a 404 into a 405 if the path exists with another method. */
@@ -39,8 +42,9 @@ export class ProblemFilter implements ExceptionFilter {
     const path = request.url.replace(/\?.*/s, '');
     const methods = this.routes.filter(({ pattern }) => pattern.test(path)).map(({ method }) => method);
     if (methods.length === 0) return error;
-    void reply.header('allow', [...new Set(methods)].join(', '));
-    return edgeRejections.MethodNotAllowed();
+    const allowed = [...new Set(methods)];
+    void reply.header('allow', allowed.join(', '));
+    return edgeRejections.MethodNotAllowed({ allowed });
   }
 
   /** Shows the refusal as a page. If that fails, sends it as JSON. */

@@ -2,7 +2,7 @@
 import { HttpException } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AppendTooLarge, LogError, LogUnavailable } from '#event-log';
-import { Rejection } from '#kernel';
+import { defined, Rejection } from '#kernel';
 import {
   BlobDamaged,
   BlobTooLarge,
@@ -28,6 +28,8 @@ export interface Problem {
   readonly name: string;
   readonly rule: string;
   readonly details: Readonly<Record<string, unknown>>;
+  /** The field or route to use next. Unlike `rule`, it is never shown on a page. */
+  readonly hint?: string;
   /** The log position of the refusal's record, if there is one. Pass it as `waitFor` to read the record. */
   readonly position?: number;
 }
@@ -38,7 +40,7 @@ const titleFromRejectionName = (name: string): string => {
   return words.charAt(0).toUpperCase() + words.slice(1);
 };
 
-export const toProblem = (rejection: Rejection, requestId: string): Problem => ({
+export const toProblem = (rejection: Rejection, requestId: string, hint?: string): Problem => ({
   type: `urn:biolithic:rejection:${rejection.name}`,
   title: titleFromRejectionName(rejection.name),
   status: rejection.status,
@@ -46,6 +48,7 @@ export const toProblem = (rejection: Rejection, requestId: string): Problem => (
   instance: `urn:biolithic:request:${requestId}`,
   name: rejection.name,
   rule: rejection.rule,
+  ...defined({ hint }),
   details: rejection.details,
   ...(rejection.recordedAt === undefined ? {} : { position: rejection.recordedAt }),
 });
@@ -119,7 +122,13 @@ export function askToRetry({ url }: FastifyRequest, reply: FastifyReply, rejecti
 }
 
 /** Sends an error as a problem response. */
-export function sendProblem(error: unknown, request: FastifyRequest, reply: FastifyReply, onProblem: OnProblem): void {
+export function sendProblem(
+  error: unknown,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  onProblem: OnProblem,
+  hint?: string,
+): void {
   if (reply.sent) return;
   const rejection = noteProblem(error, request, onProblem);
   reply.code(rejection.status).header('content-type', PROBLEM_TYPE).header('cache-control', 'no-store');
@@ -131,5 +140,5 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));
   // Close the connection instead of reading the rest of an oversized body.
   if (rejection.status === 413) reply.header('connection', 'close');
-  void reply.send(JSON.stringify(toProblem(rejection, request.id)));
+  void reply.send(JSON.stringify(toProblem(rejection, request.id, hint)));
 }

@@ -80,7 +80,8 @@ function parseAsOfTime(asOf: string, timeline: Timeline): number {
   return day ? Math.min(day.end - 1, timeline.now()) : start;
 }
 
-const unknownPropertyError = (name: string): Error => malformedField(name, `property ${name} should not exist`);
+const unknownPropertyError = (name: string): Error =>
+  malformedField(name, `property ${name} should not exist`, 'whitelistValidation');
 
 /** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
 export function parseReading(request: FastifyRequest): Reading {

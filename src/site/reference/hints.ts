@@ -1,0 +1,58 @@
+// What a refusal tells a programmer to use next. Its `rule` cannot say this, because pages show that to everybody.
+import type { Hints, PropertyProblem, RefusedCall } from '#http';
+import { findSimilarRoutes } from './similar-routes.ts';
+
+function listAsCode(names: readonly string[], type: 'conjunction' | 'disjunction'): string {
+  return new Intl.ListFormat('en-GB', { type }).format(names.map((name) => `\`${name}\``));
+}
+
+function suggestRoutes(call: RefusedCall): string {
+  const similar = findSimilarRoutes(call).map(({ method, path }) => `${method.toUpperCase()} ${path}`);
+  return similar.length > 0 ? `Did you mean ${listAsCode(similar, 'disjunction')}?` : '`GET /` lists the main routes.';
+}
+
+function suggestMethods({ rejection, path }: RefusedCall): string {
+  const allowed = (rejection.details['allowed'] ?? []) as readonly string[];
+  const calls = allowed.filter((method) => method !== 'HEAD').map((method) => `${method} ${path}`);
+  return `Use ${listAsCode(calls, 'disjunction')}.`;
+}
+
+const OTHER_PAGING = /page|offset|skip|next/i;
+
+function suggestFields({ rejection, route, fields }: RefusedCall): string | undefined {
+  const problems = (rejection.details['problems'] ?? []) as readonly PropertyProblem[];
+  const unknown = problems.filter(({ code, property }) => code === 'whitelistValidation' && !property.includes('.'));
+  if (!route || unknown.length === 0) return undefined;
+  if (fields.includes('cursor') && unknown.some(({ property }) => OTHER_PAGING.test(property)))
+    return 'For the next page, pass the `next` of the last response as `cursor`. `limit` sets the size of a page.';
+  return `This route takes ${fields.length > 0 ? listAsCode(fields, 'conjunction') : 'no fields'}.`;
+}
+
+function suggestPlaceFields({ fields }: RefusedCall): string {
+  const choices = ['facility', 'site', 'newPlace'].filter((name) => fields.includes(name));
+  return `Send exactly one of ${listAsCode(choices, 'conjunction')}. \`GET /places\` lists the ids for \`site\`.`;
+}
+
+/** What brings a proposal closer to its vote, by its state. */
+const NEXT_STEPS: Readonly<Record<string, string>> = {
+  draft: 'The proposal is a draft. Next, its proposer submits it with `POST /proposals/{proposal}/submission`.',
+  submitted: 'The proposal is not admitted yet. Next, a steward admits it with `POST /proposals/{proposal}/admission`.',
+  deliberation: 'The proposal is admitted. Next, a steward calls its vote with `POST /proposals/{proposal}/freeze`.',
+};
+
+const suggestOperatorToken = ({ route }: RefusedCall): string | undefined =>
+  route?.access?.to === 'operator'
+    ? 'On the server, `biolithic token --operator --data DIRECTORY` prints a token. Send it as `Authorization: Bearer TOKEN`.'
+    : undefined;
+
+export const HINTS: Hints = {
+  NoSuchRoute: suggestRoutes,
+  MethodNotAllowed: suggestMethods,
+  MalformedRequest: suggestFields,
+  NeedsOnePlace: suggestPlaceFields,
+  WrongPhase: ({ rejection }) => NEXT_STEPS[String(rejection.details['phase'])],
+  TokenRequired: suggestOperatorToken,
+  InvalidToken: suggestOperatorToken,
+  OperatorOnly: suggestOperatorToken,
+  NotFound: ({ rejection }) => (rejection.details['what'] === 'view' ? '`GET /views` lists the names.' : undefined),
+};

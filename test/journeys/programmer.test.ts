@@ -1,0 +1,114 @@
+// A programmer who has not read the reference finds the way by what the API answers.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { call, done } from '../support/requests.ts';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { TestTown } from '../support/town.ts';
+
+let service: ServiceHere;
+let town: TestTown;
+
+beforeAll(async () => {
+  service = await startTestService();
+  town = await TestTown.found(service);
+});
+afterAll(() => service?.close());
+
+async function ask(route: string, body?: object, token = town.zara.token) {
+  const [method = '', path = ''] = route.split(' ');
+  return (await call(service.url, method, path, { token, body })).body;
+}
+const hintAt = async (route: string, body?: object) => (await ask(route, body))['hint'];
+const pageAt = async (path: string) => (await fetch(service.url + path, { headers: { accept: 'text/html' } })).text();
+
+const RESOLUTION = { title: 'Soup on Fridays', prose: 'For all.', measure: { kind: 'resolution' } };
+const draft = async () => String((await ask('POST /proposals', RESOLUTION, town.oren.token))['id']);
+
+describe('the first address', () => {
+  test('gives a program links that all lead somewhere', async () => {
+    const links = (await done(service.url, 'GET', '/')).body['links'] as Record<string, string>;
+    expect(links).toMatchObject({ docs: '/docs', openapi: '/openapi.json', projections: '/views' });
+    for (const path of Object.values(links)) {
+      const { status, body } = await fetch(service.url + path);
+      await body?.cancel();
+      expect(`${status} ${path}`).toMatch(/^(200|401) /);
+    }
+  });
+
+  test('still gives a browser the first page', async () => {
+    expect(await pageAt('/')).toContain('<html');
+  });
+});
+
+describe('a wrong address', () => {
+  test.each([
+    ['GET /siphon-attempts', '`GET /refused-requests`'],
+    ['GET /SiphonAttempts', '`GET /refused-requests`'],
+    ['GET /projections', '`GET /views`'],
+    ['POST /projections/protocol-status/replay', '`POST /views/rebuild`'],
+    ['GET /meetings/12/minutes', '`GET /sessions/{session}/minutes`'],
+    ['GET /disputes', '`GET /cases` or `GET /proposals/{proposal}/disputes`'],
+    ['GET /blocked-offers', '`GET /denied-offers`'],
+    ['GET /books', '`GET /ledger`'],
+    ['GET /annual-reports', '`GET /documentaries`'],
+    ['POST /proposals/12/submit', '`POST /proposals/{proposal}/submission`'],
+    ['PUT /proposals/12/vote', '`PUT /proposals/{proposal}/ballot`'],
+    ['GET /lot/12', '`GET /lots/{lot}`'],
+    ['POST /party', '`POST /parties`'],
+    ['GET /protocls?limit=1', '`GET /protocols`'],
+    ['GET /api/v1/lots', '`GET /lots`'],
+  ])('such as %s leads to %s', async (route, right) => {
+    expect(await ask(route)).toMatchObject({ status: 404, name: 'NoSuchRoute', hint: `Did you mean ${right}?` });
+  });
+
+  test.each(['/login', '/constructor', '/x'.repeat(3_000)])(
+    'that is like no other leads to the links (%#)',
+    async (path) => {
+      expect(await hintAt(`GET ${path}`)).toBe('`GET /` lists the main routes.');
+    },
+  );
+
+  test('names no route on a page', async () => {
+    expect(await pageAt('/siphon-attempts')).not.toContain('Did you mean');
+  });
+});
+
+describe('a refusal', () => {
+  test('of a method names the methods to use', async () => {
+    expect(await hintAt('GET /views/rebuild')).toBe('Use `POST /views/rebuild`.');
+    expect(await hintAt('DELETE /lots')).toMatch(/^Use `(GET|POST) \/lots` or `(GET|POST) \/lots`\.$/);
+  });
+
+  test('of a page number names the cursor', async () => {
+    expect(await hintAt('GET /lots?page=2')).toContain('`next` of the last response as `cursor`');
+  });
+
+  test('of any other unknown field names those that the route takes', async () => {
+    expect(await hintAt('GET /community?page=2')).toBe('This route takes `asOf` and `waitFor`.');
+    expect(await hintAt(`POST /proposals/${await draft()}/admission`, { revision: 1 })).toBe(
+      'This route takes `textRevision`.',
+    );
+  });
+
+  test('of a sabotage report without a place names the fields for one', async () => {
+    expect(await ask('POST /sabotage', { statement: 'The lock was cut.' })).toMatchObject({
+      name: 'NeedsOnePlace',
+      hint: expect.stringContaining('exactly one of `facility`, `site` and `newPlace`'),
+    });
+  });
+
+  test('to call a vote too early names each step that is missing', async () => {
+    const path = `/proposals/${await draft()}`;
+    expect(await hintAt(`POST ${path}/freeze`)).toContain('`POST /proposals/{proposal}/submission`');
+    await ask(`POST ${path}/submission`, undefined, town.oren.token);
+    expect(await hintAt(`POST ${path}/freeze`)).toContain('`POST /proposals/{proposal}/admission`');
+  });
+
+  test('to rebuild a projection says where to get the token, and the names', async () => {
+    const { body: anonymous } = await call(service.url, 'POST', '/views/rebuild');
+    for (const hint of [anonymous['hint'], await hintAt('POST /views/rebuild')])
+      expect(hint).toContain('biolithic token --operator');
+    const unknown = await ask('POST /views/rebuild', { views: ['weather'] }, await service.operatorToken());
+    expect(unknown['hint']).toContain('`GET /views`');
+    expect((await call(service.url, 'GET', '/my-page')).body).not.toHaveProperty('hint');
+  });
+});
