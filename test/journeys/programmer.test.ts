@@ -111,4 +111,12 @@ describe('a refusal', () => {
     expect(unknown['hint']).toContain('`GET /views`');
     expect((await call(service.url, 'GET', '/my-page')).body).not.toHaveProperty('hint');
   });
+
+  test.each([
+    ['occurredAt', 'POST /sabotage', { statement: 'The lock was cut.', occurredAt: 7 }],
+    ['address', 'PUT /my-page/contact', { address: 7 }],
+    ['measure.kind', 'POST /proposals', { ...RESOLUTION, measure: { kind: 7, protocol: 'copper', clauses: [] } }],
+  ])('of a number as %s has one problem', async (property, route, body) => {
+    expect((await ask(route, body))['details']).toEqual({ problems: [expect.objectContaining({ property })] });
+  });
 });

@@ -1,5 +1,5 @@
 // Validation decorators shared by command classes. The API's description is generated from them too.
-import { plainToInstance, Transform, Type } from 'class-transformer';
+import { Exclude, Expose, plainToInstance, Transform, Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   IsArray,
@@ -129,12 +129,13 @@ export interface TypeOfKind {
   readonly kinds: Kinds;
 }
 
-/** A fallback class for objects of an unknown kind. It fails validation on `kind`. */
+/** A fallback class for objects of an unknown kind. It fails validation on `kind`, and ignores the other properties. */
 function createUnknownKindClass(kinds: Kinds): new () => object {
   class OfSomeKind {
     readonly kind!: string;
   }
-  IsIn(Object.keys(kinds))(OfSomeKind.prototype, 'kind');
+  Exclude()(OfSomeKind);
+  combineDecorators(Expose(), IsIn(Object.keys(kinds)))(OfSomeKind.prototype, 'kind');
   return OfSomeKind;
 }
 

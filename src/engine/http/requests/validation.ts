@@ -19,6 +19,8 @@ const MAX_PROBLEMS = 50;
 
 /** Type checks. If one of these fails, the value's other errors are only noise. */
 const TYPE_CHECKS = ['isObject', 'isArray', 'isString', 'isInt', 'isBoolean'];
+/** Checks that only a string passes. They stand in for `isString`, and their messages say what to write. */
+const FORMAT_CHECKS = ['matches', 'isEmail'];
 
 /** Returns a single error if the property is missing or has the wrong type, in place of one error from every check. */
 function findMissingOrWrongType({
@@ -28,7 +30,8 @@ function findMissingOrWrongType({
 }: ValidationError): readonly [code: string, problem: string] | undefined {
   if (value === undefined && Object.keys(constraints).length > 0 && !('whitelistValidation' in constraints))
     return ['missing', `${property} is missing`];
-  return Object.entries(constraints).find(([code]) => TYPE_CHECKS.includes(code));
+  const findFailed = (codes: readonly string[]) => Object.entries(constraints).find(([code]) => codes.includes(code));
+  return findFailed(TYPE_CHECKS) ?? (typeof value === 'string' ? undefined : findFailed(FORMAT_CHECKS));
 }
 
 function* listPropertyProblems(errors: readonly ValidationError[], under = ''): Generator<PropertyProblem> {
