@@ -120,3 +120,15 @@ describe('a refusal', () => {
     expect((await ask(route, body))['details']).toEqual({ problems: [expect.objectContaining({ property })] });
   });
 });
+
+describe('a case file', () => {
+  test('is the download for a program that asks for no format, and a problem if there is none', async () => {
+    const path = `/proposals/${await draft()}`;
+    await ask(`POST ${path}/submission`, undefined, town.oren.token);
+    await ask(`POST ${path}/admission`);
+    const file = path.replace('/proposals', '/case-files/vote');
+    expect((await ask(`GET ${file}`))['text']).toContain('biolithic-case-file-1');
+    expect(await ask(`GET ${file}?with=names`)).toMatchObject({ status: 403, name: 'NamesForPartiesOnly' });
+    expect(await ask(`GET /case-files/vote/${town.zara.id}`)).toMatchObject({ status: 404, name: 'NotFound' });
+  });
+});

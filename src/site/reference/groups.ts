@@ -267,8 +267,8 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
     {
       page: 'record',
       name: 'Record and proofs',
-      description: 'Read the history as sentences, and prove that an entry is part of it.',
-      members: ['RecordController', 'ReceiptController', 'ProofsController'],
+      description: 'Read the history as sentences, prove that an entry is part of it, and download a case file.',
+      members: ['RecordController', 'ReceiptController', 'ProofsController', 'CaseFileController'],
     },
     {
       page: 'disputes',
