@@ -43,6 +43,8 @@ shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST
     const { responses, programOutput } = await followStartHere(NEW_COMMUNITY, service);
     expect(responses['contest']).toContain('"state": "contestable"');
     expect(responses['request']).toContain('"name": "DeniedByProtocol"');
+    expect(JSON.parse(responses['views'] ?? '')).toEqual({ running: false, views: ['protocol-status'] });
+    expect(responses['yesterday']).toMatch(/^2000-01-\d\d\n.*"title": "Glass stays here"/s);
     expect(programOutput[0]).toBe('Refused by glass-stays and our-glass');
     expect(programOutput.slice(-2)).toEqual([`2000-01-01 ${'█'.repeat(40)} 4960`, 'On record: glass-cullet']);
 

@@ -4,6 +4,7 @@ import { API_GROUPS } from './groups.ts';
 import { eventHref, refusalHref, type Reference } from './reference.ts';
 import { schemasOf, PARAMETER_SECTIONS, SHARED_TOPICS, type Route } from './routes.ts';
 import { propertyNamesIn } from './schemas.ts';
+import { CHAPTERS } from './start/steps.ts';
 
 interface Entry {
   readonly kind: string;
@@ -37,6 +38,12 @@ function listEntries({
       href: `/docs/${page}`,
       title: name,
       text: description,
+    })),
+    ...CHAPTERS.map(({ id, title, steps }) => ({
+      kind: 'Start here',
+      href: `/docs#${id}`,
+      title,
+      text: steps[0]?.text ?? '',
     })),
     ...SHARED_TOPICS.map(({ id, title, text }) => ({
       kind: 'What routes share',

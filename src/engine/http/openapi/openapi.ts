@@ -43,7 +43,7 @@ const ACCESS_WORDS: Record<Access['to'], (access: Access) => string> = {
   public: () => 'No token is required.',
   identified: () => 'Requires a valid token.',
   linked: () => 'Requires the token of a person known to this community.',
-  operator: () => 'Requires the operator’s token.',
+  operator: () => 'Requires the operator’s token, from `biolithic token --operator`.',
   roles: (access) => `Requires one of these roles: ${'roles' in access ? access.roles.join(', ') : ''}.`,
 };
 

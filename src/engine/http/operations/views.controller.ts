@@ -30,7 +30,7 @@ export abstract class ViewKeeping {
 }
 
 class RebuildViews {
-  @Doc('Names of the views to rebuild. Default: all.')
+  @Doc('Names of the views to rebuild, from `GET /views`. Default: all.')
   @Optional()
   @IsArray()
   @ArrayNotEmpty()
@@ -114,7 +114,7 @@ export class ViewsController {
 
   @Get()
   @Describes(
-    'Get the status of the views',
+    'Get the status of the views (projections)',
     'A view is a read model that is built from the log. Includes the progress or result of the latest rebuild.',
   )
   @Answers('Views', KEPT)
@@ -131,7 +131,7 @@ export class ViewsController {
   @Post('rebuild')
   @HttpCode(202)
   @Describes(
-    'Rebuild views from the log',
+    'Rebuild views (projections) by replaying the log',
     'The current views keep serving until the new ones catch up. `GET /views` shows the progress.',
   )
   @Answers('Rebuild', REBUILD, 'one', { status: 202 })

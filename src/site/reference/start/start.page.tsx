@@ -22,7 +22,8 @@ export const StartHere = ({ reference }: { readonly reference: Reference }) => (
     <Title title="Start here">
       <p>
         Follow one decision from proposal to enforcement, with the routes that most programs need. Then{' '}
-        <a href="#typed-client">generate a typed client</a>, and see <a href="#naming">how things are named</a>.
+        <a href="#rebuild">rebuild a projection</a>, <a href="#typed-client">generate a typed client</a>, and see{' '}
+        <a href="#naming">how things are named</a>.
       </p>
     </Title>
     <GetTokens />

@@ -160,8 +160,7 @@ refused=$(last .position)`,
     text: 'The member reports sabotage. Her statement is stored encrypted. For a known place, send its id as `site` instead of `newPlace`.',
     script: `api $MEMBER POST /sabotage -d '{
   "newPlace": "North gate",
-  "statement": "The lock was cut.",
-  "evidence": []
+  "statement": "The lock was cut."
 }'`,
   },
 ];
@@ -214,10 +213,44 @@ const REPLAY: readonly Step[] = [
   },
 ];
 
+const REBUILD: readonly Step[] = [
+  {
+    id: 'rebuild',
+    route: 'ViewsController.rebuild',
+    text:
+      'The API calls a projection a view. The operator rebuilds one by replaying the log, while the old one keeps ' +
+      'answering. Leave out `views` to rebuild them all.',
+    script: `operator=$(biolithic token --operator)
+api $operator POST /views/rebuild \\
+  -d '{"views": ["protocol-status"]}'`,
+  },
+  {
+    id: 'views',
+    route: 'ViewsController.read',
+    text: 'Wait until it has finished. The response also lists every view, with its name and how far it has come.',
+    script: `while api $operator GET /views |
+  jq -e .rebuild.running >/dev/null; do sleep 1; done
+last .rebuild`,
+  },
+  {
+    id: 'yesterday',
+    route: 'ProposalController.list',
+    text:
+      'The rebuilt view has its whole history. Read it as of yesterday, by the service’s clock: a simulated one has ' +
+      'a date of its own. `/proposals` and `/protocols` read `protocol-status`, and `/lots` reads `material-custody`.',
+    script: `yesterday=$(api '' GET /clock | jq -r \\
+  '.now[:19] + "Z" | fromdate - 86400 | todate[:10]')
+echo $yesterday
+api $MEMBER GET "/proposals?asOf=$yesterday&limit=1" |
+  jq '.rows[] | {title, state}'`,
+  },
+];
+
 export const CHAPTERS: readonly Chapter[] = [
   { id: 'propose', title: 'Propose', steps: PROPOSE },
   { id: 'vote', title: 'Vote', steps: VOTE },
   { id: 'defend', title: 'Be refused, and report sabotage', steps: DEFEND },
   { id: 'watch', title: 'Watch custody', steps: WATCH },
   { id: 'replay', title: 'Replay the past', steps: REPLAY },
+  { id: 'rebuild', title: 'Rebuild a projection', steps: REBUILD },
 ];
