@@ -2,7 +2,7 @@
 
 /** The paths that the product is for, from founding to a refusal, an alarm and a dispute. They are never left out. */
 const MISSION =
-  /^(journeys\/(founding|proposal|voter|veto|emergency|keeper|outside-party|sabotage|past|dispute)|browser\/(first-ten-minutes|refused-sale))\.test/;
+  /^(journeys\/(founding|proposal|voter|veto|emergency|keeper|outside-party|sabotage|past|dispute|programmer)|browser\/(first-ten-minutes|refused-sale))\.test/;
 
 /** What the thorough run adds, and its suites under test/. */
 const LEFT_OUT = {
