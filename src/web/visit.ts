@@ -34,6 +34,9 @@ export type { Words };
 
 const THOUSANDFOLD: Partial<Record<Unit, Unit>> = { GRM: 'KGM', KGM: 'TNE', LTR: 'MTQ' };
 
+/** Significant digits. */
+const [READING_DIGITS, SCALE_DIGITS] = [3, 5];
+
 const NOT_FOR_THE_NEXT_PERSON = /^\/(phone|sign-in|join|return|letter|search)(\/|$)/;
 
 /** A rejected form, with the input to show again. */
@@ -271,10 +274,19 @@ export class Visit {
   }
 
   /** Formats a quantity for reading, such as `2,150 kg` or `10.4 t`. From 10,000 on, it takes the next larger unit. */
-  formatQuantity({ amount, unit }: Quantity, largestBeside = 0): string {
+  formatQuantity(quantity: Quantity, largestBeside = 0): string {
+    return this.formatRounded(quantity, largestBeside, READING_DIGITS);
+  }
+
+  /** Like `formatQuantity`, but keeps the decimals that a scale shows: `120.5 kg`. For one lot or handover. */
+  formatWeighed(quantity: Quantity): string {
+    return this.formatRounded(quantity, 0, SCALE_DIGITS);
+  }
+
+  private formatRounded({ amount, unit }: Quantity, largestBeside: number, digits: number): string {
     const larger = Math.max(Number(amount), largestBeside) >= 10_000 ? THOUSANDFOLD[unit] : undefined;
     const [shown, as] = larger ? [Number(amount) / 1000, larger] : [Number(amount), unit];
-    const parts = { amount: this.say.decimal(shown), isPlural: shown !== 1 };
+    const parts = { amount: this.say.decimal(shown, larger ? READING_DIGITS : digits), isPlural: shown !== 1 };
     return as === 'TNE' ? this.words.shortTonnes(parts) : this.words.units[as](parts);
   }
 

@@ -367,7 +367,7 @@ inBrowser('the yard', (browser) => {
     await town.does(town.lee, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(1200) }] });
     network.restore();
     await wake(page);
-    await page.getByRole('heading', { name: 'Was the load in the heap when it was counted?' }).waitFor();
+    await page.getByRole('heading', { name: 'Was the load in the lot when it was counted?' }).waitFor();
     await isAccessible(page);
     await press(page, 'Yes, keep the counted amount');
     await entry(page, 'Recorded', '300 kg').waitFor();

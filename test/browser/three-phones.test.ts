@@ -147,7 +147,11 @@ inBrowser('a cooperative with few phones', (browser) => {
     await oren.getByLabel('How much?').fill('1');
     for (const asked of await oren.getByRole('textbox', { name: /^Where/ }).all()) await asked.fill('The shed');
     await oren.getByRole('button', { name: /^Take in/ }).click();
-    await follow(oren, /1 piece of drill/i);
+    await follow(oren, /1 × drill/i);
+    const drill = oren.url();
+    await oren.goto(`${here.url}/yard/hand-over?lot=${drill.split('/').at(-1)}`);
+    await sees(oren, 'Add more to this lot');
+    await oren.goto(drill);
     await follow(oren, /^Lend$/);
     await oren.getByLabel('To whom?').selectOption({ label: 'Bea' });
     await submit(oren, 'Lend it');

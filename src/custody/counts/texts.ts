@@ -24,6 +24,7 @@ export const counts = {
       'Enter what was there on {when}, or 0 if a lot was gone. Lots you leave blank stay as they are.',
     ),
     heap: 'Heap of several loads',
+    things: 'From several loads',
     empty: 'You do not look after any lots at this place.',
     act: 'Record the count',
     next: message<{ sheet: number }>('Record and go on to sheet {sheet}'),
@@ -33,10 +34,10 @@ export const counts = {
   },
   late: {
     loads: message<{ count: number; when: string; amount: string }>(
-      'This heap was counted on {when} as {amount}. {count, plural, =1 {The load is} other {{count} loads are}} dated before that.',
+      'This lot was counted on {when} as {amount}. {count, plural, =1 {The load is} other {{count} loads are}} dated before that.',
     ),
     question: message<{ count: number }>(
-      '{count, plural, =1 {Was the load} other {Were they}} in the heap when it was counted?',
+      '{count, plural, =1 {Was the load} other {Were they}} in the lot when it was counted?',
     ),
     yes: 'Yes, keep the counted amount',
     no: 'No, add to the counted amount',

@@ -14,6 +14,8 @@ export const materials = {
   /** A material's name within a sentence. */
   stuff: message<{ name: string; lowerCaseName: string }>('{lowerCaseName}'),
   of: message<{ amount: string; material: string }>('{amount} of {material}'),
+  /** For things that are counted. People type a material's name, so it cannot be put into the plural. */
+  times: message<{ count: string; material: string }>('{count} × {material}'),
   number: message<{ number: string }>('Lot {number}'),
   lots: message<{ count: number; formatted: string }>('{formatted} {count, plural, =1 {lot} other {lots}}'),
   severalLoads: 'several loads',
@@ -128,6 +130,7 @@ export const materials = {
     untilNow: message<{ length: string }>('{length} so far'),
     untilThen: message<{ length: string }>('{length} by then'),
     just: 'since just now',
+    until: message<{ day: string }>('until {day}'),
     short: message<{ length: string }>('for {length}'),
     owned: {
       always: message<{ owner: string; ownerIsYou: boolean }>('Owned by {owner} from the start'),

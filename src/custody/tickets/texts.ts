@@ -116,6 +116,8 @@ export const tickets = {
   ),
   whichHeap: message<{ material: string }>('{material}: which heap?'),
   newHeap: 'A new heap',
+  /** Things that are counted do not lie in heaps. */
+  things: { whichHeap: message<{ material: string }>('{material}: which lot?'), newHeap: 'One new lot for all' },
   noHeap: 'None: a lot for each load',
   heapsHow: 'A load in a heap can still be traced and corrected, but cannot be separated again.',
   keptApart: message<{ loads: string }>(

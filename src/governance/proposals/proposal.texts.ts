@@ -212,7 +212,7 @@ export const proposal = {
     refusals: 'What it refused',
     noRefusals: message<{ days: number }>('It has refused nothing in the last {days} days.'),
     latest: sentence<{ link: Link; what: string }>('The latest: <link>{what}</link>.'),
-    load: message<{ amount: string; material: string; party: string }>('{amount} of {material} for {party}'),
+    load: message<{ goods: string; party: string }>('{goods} for {party}'),
     vote: 'The vote that adopted it',
     how: 'How the vote went',
     history: 'Earlier versions',

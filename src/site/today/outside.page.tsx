@@ -34,7 +34,7 @@ const refusalEntries = (visit: Visit, { refused }: OutsideShown): Entry[] =>
   refused.map(({ attempt, material, quantity, at, because }) => ({
     subject: attempt,
     href: `/refused-requests/${attempt}`,
-    title: `${material}, ${visit.formatQuantity(quantity)}`,
+    title: `${material}, ${visit.formatWeighed(quantity)}`,
     detail: [because && visit.words.today.refusedBy({ rule: because }), visit.say.day(at)].filter(Boolean).join(' · '),
   }));
 

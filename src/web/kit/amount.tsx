@@ -14,9 +14,27 @@ export const formatExactNumber = ({ say }: Visit, amount: string): string => say
 export const formatExactQuantity = (visit: Visit, { amount, unit }: Quantity): string =>
   visit.words.units[unit]({ amount: formatExactNumber(visit, amount), isPlural: amount !== '1' });
 
-/** For example, `10,200.5 kg of glass cullet`. Pass the material's name as it stands in a sentence. */
-export const describeExactAmount = (visit: Visit, amount: Quantity, material: string): string =>
-  visit.words.materials.of({ amount: formatExactQuantity(visit, amount), material });
+/**
+ * For example, `120.5 kg of copper` or `4 × bicycle`. Pass the material's name as it stands in a sentence.
+ * @param amount how to write a weight or a volume
+ */
+export const describeGoods = (
+  { words, say }: Pick<Visit, 'words' | 'say'>,
+  quantity: Quantity,
+  material: string,
+  amount: string,
+): string =>
+  quantity.unit === 'H87'
+    ? words.materials.times({ count: say.decimal(quantity.amount), material })
+    : words.materials.of({ amount, material });
+
+/** For example, `10,200.5 kg of glass cullet`. */
+export const describeExactAmount = (visit: Visit, quantity: Quantity, material: string): string =>
+  describeGoods(visit, quantity, material, formatExactQuantity(visit, quantity));
+
+/** Like `describeExactAmount`, but from 10,000 on it rounds: `10.2 t of glass cullet`. */
+export const describeWeighedAmount = (visit: Visit, quantity: Quantity, material: string): string =>
+  describeGoods(visit, quantity, material, visit.formatWeighed(quantity));
 
 export const unitName = ({ words }: Visit, unit: Unit): string =>
   words.units[unit]({ amount: '', isPlural: true }).trim();

@@ -13,7 +13,7 @@ async function takeInLadders(keeper: Page): Promise<void> {
   await keeper.getByLabel('How much?').fill('10');
   for (const asked of await keeper.getByRole('textbox', { name: /^Where/ }).all()) await asked.fill('The shed');
   await keeper.getByRole('button', { name: /^Take in/ }).click();
-  await follow(keeper, /10 pieces of ladders/i);
+  await follow(keeper, /10 × ladders/i);
 }
 
 /** Today folds its tasks away when there are many. */
@@ -35,19 +35,19 @@ export async function lendAndGetBack({ zara, mara, passes }: Group): Promise<voi
   await submit(zara, 'Save the new day');
   await sees(zara, /Offered to Mara as a loan until/);
 
-  await openFromToday(mara, /2 pieces of ladders/);
+  await openFromToday(mara, /2 × ladders/);
   await sees(mara, /It is a loan from the community, and is due back on/);
   await submit(mara, 'Yes, I have it');
   await sees(mara, /Lent to you until/);
-  await openFromToday(mara, /Give back 2 pieces of ladders by/);
+  await openFromToday(mara, /Give back 2 × ladders by/);
   await sees(mara, 'I have given it back');
 
   await passes({ days: 1, hours: 1 });
   await turnTo(mara, 'Materials', 'Loans');
   await sees(mara, 'You have borrowed');
   await sees(mara, 'Overdue');
-  await openFromToday(zara, /Overdue: 2 pieces of ladders, lent to Mara until/);
+  await openFromToday(zara, /Overdue: 2 × ladders, lent to Mara until/);
   await submit(zara, 'Record the return');
-  await sees(zara, /10 pieces of ladders, held and owned by all\sof\sus/);
-  await sees(zara, /2 pieces of ladders came back from Mara on .* Entered by Zara, not confirmed by Mara/);
+  await sees(zara, /10 × ladders, held and owned by all\sof\sus/);
+  await sees(zara, /2 × ladders came back from Mara on .* Entered by Zara, not confirmed by Mara/);
 }

@@ -154,7 +154,7 @@ describe('one material', () => {
     const loan = { until: town.in({ days: 7 }).slice(0, 10) };
     await town.does(kim, `POST /lots/${lot}/handovers`, { to: dealer, passes: 'custody', loan, ...pieces('2') });
     expect(await textOf(`/dashboard?material=${ladders}`)).toMatch(
-      /12 pieces of ladders and kept 75% here.*Pieces by month.*Part of a month.*9 pieces 2 pieces lent/,
+      /12 × ladders and kept 75% here.*Pieces by month.*Part of a month.*9 pieces 2 pieces lent/,
     );
   });
 });

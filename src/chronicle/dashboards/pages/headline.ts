@@ -2,6 +2,7 @@
 import { listInForce } from '#governance';
 import type { Quantity } from '#kernel';
 import type { Sentence } from '#messages';
+import { describeExactAmount } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 import { leavesOutUnits, showsLosses, sumInAllUnits, sumLeaving, type CustodyShown, type Dashboard } from '../index.ts';
@@ -71,5 +72,14 @@ export function describeCustody(visit: Visit, dashboard: Dashboard, isLasting = 
   const when = describeWhen(visit, dashboard, isLasting);
   if (!custody) return headline.protocols({ when, count: countInForce(dashboard) });
   const name = material === null ? undefined : materialInWords(visit, material);
-  return headline.reclaimed({ when, material: name, ...summariseIntake(visit, custody) });
+  const summary = summariseIntake(visit, custody);
+  const [things, ...others] = custody.intake;
+  if (name === undefined || things?.unit !== 'H87' || others.length > 0)
+    return headline.reclaimed({ when, material: name, ...summary });
+  return headline.reclaimed({
+    when,
+    material: undefined,
+    ...summary,
+    amount: describeExactAmount(visit, things, name),
+  });
 }

@@ -2,7 +2,7 @@
 import type { Quantity } from '#kernel';
 import type { Quoted, QuotedProtocol, QuotedTotal, QuotedTotalName, QuotedVote } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
-import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -13,8 +13,12 @@ export const formatExactFigure = (visit: Visit, figure: Quantity | number): stri
 export const formatRoundedFigure = (visit: Visit, figure: Quantity | number): string =>
   typeof figure === 'number' ? visit.say.number(figure) : visit.formatQuantity(figure);
 
+/** Published reports contain this wording, so it stays the same for things that are counted. */
 export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materialName: string): string =>
-  describeExactAmount(visit, quantity, nameInSentence(visit.words, materialName));
+  visit.words.materials.of({
+    amount: formatExactQuantity(visit, quantity),
+    material: nameInSentence(visit.words, materialName),
+  });
 
 export function formatTotalLabel({ words }: Visit, total: QuotedTotalName, materialName: string | null): string {
   const { measures, kept } = words.dashboards;

@@ -6,7 +6,7 @@ import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
+import { describeMixedOrigin, formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
 import { LOTS_PER_SHEET } from './count.form.ts';
 
@@ -34,7 +34,8 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
   const lots = all.slice((sheet - 1) * LOTS_PER_SHEET, sheet * LOTS_PER_SHEET);
   const formatLotLabel = (lot: LotRow): string =>
     `${formatLotName(visit, lot.key)}, ${materialInSentence(visit, tables, lot.material)}`;
-  const describeLotOrigin = (lot: LotRow): string => (isHeap(lot.key) ? words.heap : lot.provenance);
+  const describeLotOrigin = (lot: LotRow): string =>
+    isHeap(lot.key) ? describeMixedOrigin(visit, lot) : lot.provenance;
   return (
     <div class="count-sheet">
       <MaterialPatterns codes={lots.map(({ material }) => material)} />

@@ -1,7 +1,7 @@
 // A load at a glance: what was offered, and how much of it is accepted, refused and missing.
 import type { CustodyTables, LoanHandoverRow, TransferRow } from '#custody';
 import { isNegative, isPositive, negated, quantityOf, subtract, type Quantity } from '#kernel';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { describeGoods, formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
@@ -48,12 +48,9 @@ export function offerInWords(
   transfer: TransferRow,
   loan?: LoanHandoverRow,
 ): string {
-  const { materials } = visit.words;
   const { handovers } = visit.words.custody;
-  const what = materials.of({
-    amount: formatNonBreaking(visit, transfer),
-    material: materialInSentence(visit, tables, transfer.material),
-  });
+  const material = materialInSentence(visit, tables, transfer.material);
+  const what = describeGoods(visit, transfer, material, formatNonBreaking(visit, transfer));
   return isRecordedReturn(transfer) || (loan?.step === 'returned' && transfer.state === 'accepted')
     ? handovers.load.cameBack({ giver: visit.name(loan?.borrower ?? transfer.from), what })
     : handovers.load.offered({ giver: giverNameOf(visit, transfer), what });

@@ -34,7 +34,7 @@ function describeEarlierOffer(visit: Visit, tables: CustodyTables): string | und
   return (
     offer &&
     words.custody.handovers.offer.another({
-      amount: visit.formatQuantity(offer),
+      amount: visit.formatWeighed(offer),
       receiver: visit.name(offer.to),
     })
   );

@@ -18,7 +18,7 @@ interface TheftsPageProps {
 function describeTheftStatus(visit: Visit, { missing, owner }: TheftRow): string {
   const { thefts } = visit.words.custody.heaps;
   return isPositive(missing)
-    ? thefts.missing({ amount: visit.formatQuantity(missing), owner: visit.name(owner) })
+    ? thefts.missing({ amount: visit.formatWeighed(missing), owner: visit.name(owner) })
     : thefts.recovered;
 }
 

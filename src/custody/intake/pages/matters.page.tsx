@@ -1,7 +1,7 @@
 // Open matters: material that moved although its entry was refused.
 import { findLotUnchecked, type CustodyTables } from '#custody';
 import type { MatterRow, YardTables } from '../yard.view.ts';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { describeExactAmount } from '#web/kit/amount.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -16,11 +16,8 @@ interface MatterPageProps {
 }
 
 function MatterSummary({ visit, tables, matter }: MatterPageProps & { readonly matter: MatterRow }) {
-  const { of, did, somebody } = visit.words.custody.intake;
-  const what = of({
-    amount: formatExactQuantity(visit, matter),
-    material: materialInSentence(visit, tables, matter.material),
-  });
+  const { did, somebody } = visit.words.custody.intake;
+  const what = describeExactAmount(visit, matter, materialInSentence(visit, tables, matter.material));
   return (
     <>
       <b>{what}</b> {did[matter.kind]({ party: matter.party === null ? somebody : visit.name(matter.party) })}

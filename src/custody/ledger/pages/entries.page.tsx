@@ -14,7 +14,7 @@ import type { Visit } from '#web/visit.ts';
 import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import { describeCustodyLink } from '../../lots/pages/lot.ts';
-import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
+import { describeMixedOrigin, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { buildHref, materialName, type LedgerProps } from './links.tsx';
 import { isSale, isWeightOfSale } from '../../sales/pages/sale-options.ts';
 
@@ -92,7 +92,7 @@ function describeSource({ visit, custody, heaps, row }: EntryProps & LedgerProps
     row.kind === 'merged' && !row.amount.startsWith('-')
       ? lotById(custody, visit.viewer, row.otherLot ?? '')
       : undefined;
-  if (load && isMixed(heaps, load.key)) return [visit.words.custody.counts.sheet.heap];
+  if (load && isMixed(heaps, load.key)) return [describeMixedOrigin(visit, load)];
   const { provenance, ticket } = load ?? row;
   return [provenance, ticket && visit.words.custody.tickets.ticket({ number: ticket })];
 }

@@ -1,5 +1,6 @@
 import type { LotRow } from '#custody';
 import { runInSteps, type Page } from '#runtime';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { renderEach } from '#web/kit/render-each.ts';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
@@ -25,7 +26,7 @@ export async function LabelsPage({
         <p>
           <b>{formatNonBreakingLotNumber(row.key)}</b>
           <span>{materialName(custody, row.material)}</span>
-          <span>{visit.formatQuantity(row)}</span>
+          <span>{formatExactQuantity(visit, row)}</span>
           <small>{visit.community?.name}</small>
         </p>
       </li>

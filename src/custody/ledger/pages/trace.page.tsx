@@ -1,5 +1,6 @@
 // Shows where a lot came from and where it went: totals first, then the steps. `?steps=up` and `?ends=up` show the full
 // lists.
+import { describeGoods } from '#web/kit/amount.tsx';
 import { paginate } from '#web/kit/pager.tsx';
 import { maySeeBooksOf } from '../ledger.queries.ts';
 import type { Trace, TraceEnd, TraceStep } from '../trace.ts';
@@ -40,7 +41,7 @@ function formatPartAmount({ visit, custody, trace }: TraceSide, { material, shar
   const amount = formatRounded(visit, share);
   return material === trace.material
     ? amount
-    : visit.words.materials.of({ amount, material: materialInSentence(visit, custody, material) });
+    : describeGoods(visit, share, materialInSentence(visit, custody, material), amount);
 }
 
 function describeTraceEnd(visit: Visit, { kind, provenance, party }: TraceEnd): string {

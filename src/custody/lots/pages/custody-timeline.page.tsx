@@ -11,6 +11,9 @@ const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10}
 
 const MINUTE = 60_000;
 
+/** A part that is split off to be handed over has such a first stay, however long it lay in its heap. */
+const isInstant = ({ from, to }: Stay): boolean => to - from < MINUTE;
+
 /** Formats the length of a stay in its largest unit, such as `132 days` or `2 hours`. */
 function formatStayLength({ words: { time } }: Visit, { from, to }: Stay): string {
   const { days, hours, minutes } = toTimeLeft(to - from);
@@ -36,7 +39,7 @@ function describeOwners(visit: Visit, [first, ...later]: readonly Stay[]): strin
 
 function describeStayLength(visit: Visit, stay: Stay, isLast: boolean): string {
   const { hands } = visit.words.materials;
-  if (isLast && stay.to - stay.from < MINUTE) return hands.just;
+  if (isInstant(stay)) return isLast ? hands.just : hands.until({ day: visit.say.day(stay.to) });
   return isLast
     ? (visit.isPast ? hands.untilThen : hands.untilNow)({ length: formatStayLength(visit, stay) })
     : formatStayLength(visit, stay);
@@ -89,8 +92,8 @@ function StayLabelsBelow({ visit, placed }: { readonly visit: Visit; readonly pl
             <line x1={x} x2={x} y1="-62" y2={y + 3} />
             <text x={x} y={y} {...side}>
               <tspan class="strong">{one.name}</tspan>{' '}
-              {one === placed.at(-1)
-                ? describeStayLength(visit, one, true)
+              {one === placed.at(-1) || isInstant(one)
+                ? describeStayLength(visit, one, one === placed.at(-1))
                 : visit.words.materials.hands.short({ length: formatStayLength(visit, one) })}
             </text>
           </>

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { DatedBinding, StandingBarrier } from '#governance';
 import { describeStart } from '#governance/proposals/pages/start.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -106,7 +107,7 @@ function LotLabel({ seen: { visit, tables, row, address } }: { readonly seen: Lo
         <QrCode text={address} label={materials.label.code} isLasting />
         <p>
           <b>{tables.material.get(row.material)?.name ?? row.material}</b>
-          <b>{visit.formatQuantity(row)}</b>
+          <b>{formatExactQuantity(visit, row)}</b>
           {formatLotName(visit, row.key)}
           <br />
           {community?.name}

@@ -181,7 +181,7 @@ export function describeDifferencesFromToday(
   if (row.mergedInto !== null && then.mergedInto === null)
     return [changed.merged({ number: formatNonBreakingLotNumber(row.mergedInto) })];
   return [
-    ...(row.amount === then.amount ? [] : [changed.amount({ amount: visit.formatQuantity(row) })]),
+    ...(row.amount === then.amount ? [] : [changed.amount({ amount: visit.formatWeighed(row) })]),
     ...(row.location === then.location ? [] : [changed.place({ place: row.location })]),
   ];
 }

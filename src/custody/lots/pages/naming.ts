@@ -1,5 +1,6 @@
 // Display names for parties, materials and lots on the material pages.
 import { lotNumberOf, type LotRow, type MaterialRow } from '#custody';
+import { describeWeighedAmount } from '#web/kit/amount.tsx';
 import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -46,11 +47,11 @@ export const describeMaterialAmount = (
   visit: Visit,
   tables: Parameters<typeof materialInSentence>[1],
   row: Pick<LotRow, 'amount' | 'unit' | 'material'>,
-): string =>
-  visit.words.materials.of({
-    amount: visit.formatQuantity(row),
-    material: materialInSentence(visit, tables, row.material),
-  });
+): string => describeWeighedAmount(visit, row, materialInSentence(visit, tables, row.material));
+
+/** Stands for the source of a lot that has several. */
+export const describeMixedOrigin = ({ words }: Visit, { unit }: Pick<LotRow, 'unit'>): string =>
+  unit === 'H87' ? words.custody.counts.sheet.things : words.custody.counts.sheet.heap;
 
 /** Splits a lot number so that it is easier to read aloud: `c22e3d1c` → `c22e 3d1c`. */
 export const formatLotNumber = (number: string): string => `${number.slice(0, 4)} ${number.slice(4)}`;

@@ -4,7 +4,7 @@ import type { Quantity, Rejection } from '#kernel';
 import { refusalText } from '#web/refused.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
-import { materialInSentence } from '../../lots/pages/naming.ts';
+import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 
 export interface ProductionPageProps {
   readonly visit: Visit;
@@ -23,12 +23,7 @@ export const describeAmounts = (
   lines: readonly { readonly material: string; readonly quantity: Quantity }[],
 ): string =>
   visit.say.list(
-    lines.map(({ material, quantity }) =>
-      visit.words.materials.of({
-        amount: visit.formatQuantity(quantity),
-        material: materialInSentence(visit, custody, material),
-      }),
-    ),
+    lines.map(({ material, quantity }) => describeMaterialAmount(visit, custody, { ...quantity, material })),
   );
 
 export const isTicked = ({ refused }: Visit, name: string, atFirst = false): boolean =>

@@ -104,14 +104,15 @@ function HeapChoice({ step, load }: { readonly step: Step; readonly load: Ticket
     checked: { to },
   } = step;
   const { tickets: words } = visit.words.custody;
+  const { whichHeap, newHeap } = load.quantity.unit === 'H87' ? words.things : words;
   const heaps = candidateHeapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
-  const named = heaps.map((row) => [row.key, `${formatLotName(visit, row.key)}, ${visit.formatQuantity(row)}`]);
+  const named = heaps.map((row) => [row.key, `${formatLotName(visit, row.key)}, ${visit.formatWeighed(row)}`]);
   const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
   return (
     <label class="field">
-      {words.whichHeap({ material: materialName(step, load.material) })}
+      {whichHeap({ material: materialName(step, load.material) })}
       <select class="f" name="heap[]">
-        {[...named, [NEW_HEAP, words.newHeap], [NO_HEAP, words.noHeap]].map(([heap, name]) => (
+        {[...named, [NEW_HEAP, newHeap], [NO_HEAP, words.noHeap]].map(([heap, name]) => (
           <option value={`${load.material}=${heap}`} selected={heap === chosen}>
             {name}
           </option>

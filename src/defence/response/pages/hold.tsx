@@ -35,7 +35,7 @@ function HeldLotList({ visit, lots, isElsewhere }: { visit: Visit; lots: readonl
           <span>
             <a href={visit.to(`/lots/${lot.key}`)}>{visit.materialName(lot.material) ?? lot.material}</a>
             <span class="hint">
-              {visit.formatQuantity(quantityOf(lot))}
+              {visit.formatWeighed(quantityOf(lot))}
               {isElsewhere && ` · ${lot.location}`}
             </span>
           </span>

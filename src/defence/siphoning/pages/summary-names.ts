@@ -3,6 +3,7 @@ import { materialCustodyView } from '#custody';
 import { protocolStatusView } from '#governance';
 import type { Quantity } from '#kernel';
 import { FOLLOW_UP_DAYS, type Entry, type Pattern } from '../index.ts';
+import { describeGoods } from '#web/kit/amount.tsx';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
@@ -21,7 +22,7 @@ export async function loadSummaryNames(visit: Visit) {
   return {
     stuff: materialNameInSentence,
     what: (quantity: Quantity, code: string): string =>
-      visit.words.materials.of({ amount: visit.formatQuantity(quantity), material: materialNameInSentence(code) }),
+      describeGoods(visit, quantity, materialNameInSentence(code), visit.formatQuantity(quantity)),
     rule: (by: string) => findRuleLink(governance, by),
     quotedRule: (by: string, position?: number): string =>
       visit.words.people.said({ text: findRuleLink(governance, by, position)?.title ?? by }),

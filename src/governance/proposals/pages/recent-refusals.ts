@@ -4,6 +4,7 @@ import { materialCustodyView } from '#custody';
 import { defenceLogView, listDeniedOffers, listRefusedRequests } from '#defence/defence-log';
 import { recentPeriod, renderKeptLately } from '#defence/defence-log/pages/kept.tsx';
 import { maySee, type Instant } from '#kernel';
+import { describeWeighedAmount } from '#web/kit/amount.tsx';
 import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -47,8 +48,11 @@ export async function loadRecentRefusals(
       at,
       href,
       what: words.decisions.protocols.load({
-        amount: visit.formatQuantity({ amount, unit }),
-        material: nameInSentence(words, custody.material.get(material)?.name ?? material),
+        goods: describeWeighedAmount(
+          visit,
+          { amount, unit },
+          nameInSentence(words, custody.material.get(material)?.name ?? material),
+        ),
         party: visit.name(party),
       }),
     }));

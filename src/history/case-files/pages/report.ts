@@ -1,6 +1,7 @@
 // Tells what a case file says, and how much of it is proven. The file, the verify page and the command line all use
 // this report.
 import type { Language } from '#messages';
+import { describeGoods } from '#web/kit/amount.tsx';
 import type { Words } from '#web/visit.ts';
 import {
   listHandoversFound,
@@ -253,10 +254,8 @@ class CaseFileReportBuilder {
   }
 
   private describeMaterial(quantity: Quantity, material: string): string {
-    return this.all.materials.of({
-      amount: this.formatAmount(quantity),
-      material: this.summary.names[material] ?? material,
-    });
+    const name = this.summary.names[material] ?? material;
+    return describeGoods({ words: this.all, say: this.say }, quantity, name, this.formatAmount(quantity));
   }
 }
 

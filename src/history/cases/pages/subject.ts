@@ -15,6 +15,7 @@ import type { DisputeSummary } from '#governance/disputes/pages/layout.tsx';
 import { defined, quantityOf, type Quantity } from '#kernel';
 import { describeLoanHandover, describeLoanInFull } from '#custody/loans/pages/describe-loan.ts';
 import { formatNonBreakingLotNumber, materialInSentence } from '#custody/lots/pages/naming.ts';
+import { describeWeighedAmount } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export interface SubjectLink {
@@ -49,8 +50,7 @@ export function describeSubject(
   const { viewer, words } = visit;
   const { subjects } = words.cases;
   const stuff = materialInSentence(visit, tables.custody, material);
-  const formatAmountOfMaterial = (row: Quantity) =>
-    words.materials.of({ amount: visit.formatQuantity(quantityOf(row)), material: stuff });
+  const formatAmountOfMaterial = (row: Quantity) => describeWeighedAmount(visit, quantityOf(row), stuff);
   if (about === 'lot') {
     const href = lotById(tables.custody, viewer, subject) && `/lots/${subject}`;
     return {

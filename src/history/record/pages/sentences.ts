@@ -13,7 +13,7 @@
 import { loansView, type LoanTables, type Price } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { eventTextsOf } from '#web/words/event-texts.ts';
 import { caseById, casesView, type CaseTables } from '../../cases/index.ts';
@@ -58,6 +58,9 @@ function templatesFor(templates: Templates, type: string, data: Data): string[] 
   );
   return [...variants, type].flatMap((key) => templates[key] ?? []);
 }
+
+/** A change without its sign. */
+const sizeOf = ({ amount, unit }: Quantity): Quantity => ({ amount: amount.replace('-', ''), unit });
 
 const isQuantity = (value: unknown): value is Quantity =>
   typeof value === 'object' && value !== null && 'amount' in value && 'unit' in value;
@@ -139,7 +142,7 @@ class SentenceBuilder {
       );
     if (name === 'price') return formatPrice(this.visit, this.data[name] as Price | undefined);
     if (name === 'unsignedChange')
-      return isQuantity(this.data['change']) ? this.formatSize(this.data['change']) : undefined;
+      return isQuantity(this.data['change']) ? formatExactQuantity(this.visit, sizeOf(this.data['change'])) : undefined;
     const value = valueAt(this.data, name);
     if (typeof value === 'number') return say.number(value);
     if (isQuantity(value)) return formatExactQuantity(this.visit, value);
@@ -196,11 +199,7 @@ class SentenceBuilder {
     const row = isUuid(transfer) ? names.transferRow(transfer) : undefined;
     const amount = [quantity, change, row && quantityOf(row)].find(isQuantity);
     const stuff = names.material(material);
-    return amount ? this.visit.words.materials.of({ amount: this.formatSize(amount), material: stuff }) : stuff;
-  }
-
-  private formatSize({ amount, unit }: Quantity): string {
-    return formatExactQuantity(this.visit, { amount: amount.replace('-', ''), unit });
+    return amount ? describeExactAmount(this.visit, sizeOf(amount), stuff) : stuff;
   }
 }
 

@@ -37,12 +37,10 @@ describe('a loan', () => {
     expect((await mara.open(lot)).html).not.toContain(`${lot}/loan`);
     expect(/<input[^>]*name="amount"[^>]*>/.exec((await kim.open(`${lot}/loan`)).html)?.[0]).toContain('required');
     const lent = (await kim.send(`${lot}/loan`, { to: town.mara.id, amount: '2', until: inDays(30) })).location ?? '';
-    expect((await kim.open('/loans')).text).toMatch(
-      /2 pieces of ladders Offered to Mara as a loan until .*, and not yet/,
-    );
+    expect((await kim.open('/loans')).text).toMatch(/2 × ladders Offered to Mara as a loan until .*, and not yet/);
     await mara.send(actionIn((await mara.open(lent)).html, 'acceptance'), { location: 'With the borrower' });
-    expect((await mara.open('/loans')).text).toMatch(/You have borrowed 2 pieces of ladders Lent to you until/);
-    expect((await kim.open('/lots')).text).toMatch(/2 pieces of ladders Held by Mara.*? On loan/);
+    expect((await mara.open('/loans')).text).toMatch(/You have borrowed 2 × ladders Lent to you until/);
+    expect((await kim.open('/lots')).text).toMatch(/2 × ladders Held by Mara.*? On loan/);
     expect((await mara.open('/')).text).not.toContain('Give back');
     const rana = await browserOf(town.service, town.rana.id);
     expect((await rana.open('/loans')).text).toContain('Nothing is on loan.');
@@ -50,7 +48,7 @@ describe('a loan', () => {
     expect((await mara.open(lent)).text).toContain('I have given it back');
     await mara.send(`${lent}/offers`, { to: town.community, passes: 'custody' });
     expect((await mara.open(lent)).text).toContain('Its return has yet to be confirmed. I still have it');
-    expect((await kim.open('/')).text).toContain('Mara has given back 2 pieces of ladders');
+    expect((await kim.open('/')).text).toContain('Mara has given back 2 × ladders');
     expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Mara gave it back on/);
     expect(await kim.send(actionIn((await kim.open(lent)).html, 'acceptance'))).toMatchObject({ location: lot });
     expect((await kim.open('/loans')).text).toContain('Nothing is on loan.');
@@ -62,7 +60,7 @@ describe('a loan', () => {
     const { text, html } = await lee.open(lent);
     expect(text).toContain('It is back, or never left');
     expect(await lee.send(actionIn(html, 'withdrawal'))).toMatchObject({ location: lot });
-    expect((await kim.open(lot)).text).toMatch(/10 pieces of ladders(?!.*several loads).*never confirmed by Mara/);
+    expect((await kim.open(lot)).text).toMatch(/10 × ladders(?!.*several loads).*never confirmed by Mara/);
   });
 
   test('to a new outside party needs a valid date before the party is registered, and can be returned in parts', async () => {
@@ -86,13 +84,39 @@ describe('a loan', () => {
     const back = await kim.send(`${lent}/loan/return`, { amount: '1' });
     expect(back.location).toBe(lot);
     expect((await kim.open(lot)).text).toMatch(
-      /8 pieces of ladders.*came back from Roofers on .* Entered by Kim, not confirmed by Roofers/,
+      /8 × ladders.*came back from Roofers on .* Entered by Kim, not confirmed by Roofers/,
     );
     const handover = /href="(\/transfers\/[0-9a-f-]{36}[^"]*)"/.exec((await kim.open('/transfers')).html)?.[1] ?? '';
-    expect((await kim.open(handover)).text).toMatch(/1.piece of ladders came back from Roofers/);
-    expect((await kim.open('/loans')).text).toContain('2 pieces of ladders Lent to Roofers');
+    expect((await kim.open(handover)).text).toMatch(/1 × ladders came back from Roofers/);
+    expect((await kim.open('/loans')).text).toContain('2 × ladders Lent to Roofers');
     await kim.send(`${lent}/loan/return`, { amount: '', place: '' });
     expect((await lee.send(`${lent}/loan/return`)).text).toContain('This lot is not on loan. It may be back already.');
+  });
+});
+
+describe('a lot', () => {
+  test('of bicycles is counted, and is no heap', async () => {
+    const bicycle = await town.material('Bicycle');
+    const lot = await town.lot(bicycle, 4, { quantity: { amount: '4', unit: 'H87' }, method: 'counted' });
+    for (const path of [`/lots/${lot}`, '/lots', '/record', `/dashboard?material=${bicycle}`])
+      expect((await kim.open(path)).text).toMatch(/^(?!.*pieces of).*4 × bicycle/);
+    const { text } = await kim.open(`/yard/take-in?material=${bicycle}&into=${lot}&unit=H87`);
+    expect(text).toMatch(/^(?!.*heap).*Which lot\? A new lot .*4 × bicycle/);
+  });
+
+  test('of 120.5 kg says so in its headline and on its labels', async () => {
+    const pewter = await town.material('Pewter');
+    const lot = await town.lot(pewter, 1, { quantity: { amount: '120.5', unit: 'KGM' } });
+    expect((await kim.open(`/lots/${lot}`)).text).toMatch(
+      /^(?!.*121 kg).*120\.5 kg of pewter, held.*Pewter 120\.5 kg Lot/,
+    );
+    expect((await kim.open(`/labels?material=${pewter}`)).text).toContain('Pewter 120.5 kg');
+  });
+
+  test('that is sold straight from a heap was ours until that day, not for 0 minutes', async () => {
+    const lot = await lotOf(await town.material());
+    const sold = (await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glaziers', amount: '40' })).location ?? '';
+    expect((await kim.open(sold)).text).toMatch(/^(?!.*0 minutes).*All of us until \d+ \w+/);
   });
 });
 

@@ -137,7 +137,9 @@ export function OfferForm({
       <BackdateInput form={form} summary={words.earlier} label={words.when} />
       <YardSubmitButton text={quantity ? words.act({ goods: say.what({ material, quantity }) }) : words.title} />
       <p class="foot">
-        <a href={`/yard/take-in?material=${material}&into=${id}`}>{words.addLoad}</a>
+        <a href={`/yard/take-in?material=${material}&into=${id}`}>
+          {lot.quantity.unit === 'H87' ? words.addThings : words.addLoad}
+        </a>
         {!isOffline && !id.startsWith(TEMPORARY_LOT_PREFIX) && (
           <>
             <a href={`/lots/${id}/loan`}>{words.lend}</a>

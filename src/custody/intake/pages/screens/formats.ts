@@ -24,11 +24,12 @@ export function createYardFormats({ timeZone, units, materials, recipients, memb
     number: formatNumber,
     unit: formatUnit,
     amount: formatQuantity,
-    what: ({ quantity, material }: Pick<YardLot, 'quantity' | 'material'>): string =>
-      words.of({
-        amount: formatQuantity(quantity),
-        material: materials.find(({ id }) => id === material)?.stuff ?? material,
-      }),
+    what({ quantity, material: code }: Pick<YardLot, 'quantity' | 'material'>): string {
+      const material = materials.find(({ id }) => id === code)?.stuff ?? code;
+      return quantity.unit === 'H87'
+        ? words.times({ count: formatNumber(quantity), material })
+        : words.of({ amount: formatQuantity(quantity), material });
+    },
     label: (lot: string): string =>
       lot.startsWith(TEMPORARY_LOT_PREFIX) ? words.lots.noNumber : `${lot.slice(0, 4)} ${lot.slice(4, 8)}`,
     name: (party: string | undefined, otherwise = words.somebody): string =>

@@ -141,12 +141,13 @@ const TareFields = ({
 function DestinationFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
   const heaps = heapsThatCanTakeLoad(yard, form.fields);
+  const { into, newHeap, usualHeap } = form.fields['unit'] === 'H87' ? words.things : words;
   return (
     <>
       {(heaps.length > 0 || form.faults['into']) && (
-        <SelectInput form={form} name="into" label={words.into}>
-          <option value="">{words.newHeap}</option>
-          {form.fields['into'] === USUAL_HEAP && <option value={USUAL_HEAP}>{words.usualHeap}</option>}
+        <SelectInput form={form} name="into" label={into}>
+          <option value="">{newHeap}</option>
+          {form.fields['into'] === USUAL_HEAP && <option value={USUAL_HEAP}>{usualHeap}</option>}
           {heaps.map((heap) => (
             <option value={heap.id}>{`${heap.location}: ${say.what(heap)} (${say.label(heap.id)})`}</option>
           ))}
