@@ -1,11 +1,11 @@
 // The founders' checklist: a new community's next steps, worked out from what it has done so far.
-import type { CustodyTables } from '#custody';
 import type { GovernanceTables } from '#governance';
 import { after } from '#kernel';
+import type { MyPageTables } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 
 export interface NextStep {
-  readonly step: 'rule' | 'keeper' | 'load' | 'handover' | 'invite';
+  readonly step: 'rule' | 'keeper' | 'load' | 'handover' | 'invite' | 'meeting';
   readonly isDone: boolean;
   readonly href: string;
   /** Who has to do it, if the reader cannot. */
@@ -30,7 +30,7 @@ function ruleStep({ protocol, proposal }: GovernanceTables): NextStep {
 }
 
 /** Only for founders. Empty once everything is done, or the community is no longer new. */
-export function nextSteps(visit: Visit, governance: GovernanceTables, custody: CustodyTables): readonly NextStep[] {
+export function nextSteps(visit: Visit, { governance, custody, sessions }: MyPageTables): readonly NextStep[] {
   const { community, people, viewer, now } = visit;
   if (!community?.inForceSince || after(community.inForceSince, NEW_FOR) < now) return [];
   if (!community.founders.includes(viewer.person ?? '')) return [];
@@ -50,6 +50,7 @@ export function nextSteps(visit: Visit, governance: GovernanceTables, custody: C
       href: '/invitations',
       ...by('steward'),
     },
+    { step: 'meeting', isDone: sessions.session.list(ONE).rows.length > 0, href: '/sessions/new', ...by('steward') },
   ];
   return steps.every(({ isDone }) => isDone) ? [] : steps;
 }

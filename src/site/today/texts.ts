@@ -158,6 +158,11 @@ export const today = {
         about: 'Send a link, or print a poster with a code to scan.',
         act: 'Invite people',
       },
+      meeting: {
+        title: 'Call your first meeting',
+        about: 'Members can add to its agenda, and the minutes are kept here.',
+        act: 'Call a meeting',
+      },
     },
   },
   allProtocols: 'All protocols',

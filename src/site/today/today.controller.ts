@@ -100,7 +100,7 @@ export class TodayPages {
     return ForYou({
       visit,
       shown: await loadForYou(visit, tables, this.tasks.read, (moment) => this.lookups.peopleAt(moment)),
-      steps: nextSteps(visit, tables.governance, tables.custody),
+      steps: nextSteps(visit, tables),
       live: await renderRunningLivePages(visit),
       noEmail: this.example === undefined && shouldWarnOfNoMail(this.post.means, viewer),
       unconfirmed: await this.unconfirmed(visit),

@@ -125,6 +125,14 @@ test('Today shows the next steps instead of empty sections', async () => {
   expect(text).not.toMatch(/Elect a keeper|No vote is open|Refused at the gate/);
 });
 
+test('the next steps suggest a meeting, until one is called', async () => {
+  expect((await zara.open('/')).text).toMatch(/Call your first meeting .* Call a meeting/);
+  const form = fieldsOn((await zara.open('/sessions/new')).html, '/sessions');
+  const beginsAt = `${new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)}T18:00`;
+  await zara.send('/sessions', { ...form, title: 'First meeting', place: 'The shed', beginsAt });
+  expect((await zara.open('/')).text).toContain('Call your first meeting Done');
+});
+
 test('a mistyped address keeps the founder signed in', async () => {
   const { status, text } = await zara.open('/no-such-page');
   expect([status, text]).toEqual([404, expect.stringContaining('Zara')]);
