@@ -56,7 +56,7 @@ export const founding = {
   invite: message<{ number: number }>(
     'Invite the {number, plural, =1 {first} =2 {second} =3 {third} =4 {fourth} =5 {fifth} =6 {sixth} other {next}} co-founder',
   ),
-  subject: message<{ name: string }>('Found {name} with us'),
+  subject: message<{ inviter: string; name: string }>('{inviter} invites you to found {name}'),
   oneEach: message<{ day: string }>('One person can use it, until {day}.'),
   isOver: 'This invitation expired before anybody used it.',
   offerAnew: 'Make a new link',

@@ -227,7 +227,7 @@ export const joining = {
   },
   invitation: {
     one: ['Invite', 'one person.'] satisfies [string, string],
-    subject: message<{ name: string }>('Join {name}'),
+    subject: message<{ inviter: string; name: string }>('{inviter} invites you to join {name}'),
     oneUse: message<{ day: string }>('One person can use it to apply, until {day}. Then a steward lets them in.'),
     revoke: 'Cancel this invitation',
     join: pair<{ name: string }>('Join', '{name}.'),

@@ -151,7 +151,10 @@ export interface Seat {
 function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
   const { founding } = visit.words;
   const { link } = visit.words.joining;
-  const subject = founding.subject({ name: visit.community?.name ?? '' });
+  const subject = founding.subject({
+    inviter: visit.capitalisedName(visit.viewer.person ?? ''),
+    name: visit.community?.name ?? '',
+  });
   return (
     <>
       {seats.map(({ invitation, expiresAt, url }, i) => {

@@ -69,7 +69,10 @@ export function MemberInvitationPage(one: Invitation) {
     <SingleUseInvitation
       {...one}
       title={words.one}
-      subject={words.subject({ name: visit.community?.name ?? '' })}
+      subject={words.subject({
+        inviter: visit.capitalisedName(visit.viewer.person ?? ''),
+        name: visit.community?.name ?? '',
+      })}
       oneUse={words.oneUse({ day: visit.say.end.day(expiresAt) })}
       back={['/invitations', invitations.back]}
     />

@@ -9,6 +9,7 @@ import { issuerSignInPath } from './account.ts';
 import type { PublicFigures, Offer } from './joining.ts';
 import { ProgressSteps, type Step } from './steps.tsx';
 import { NewPinFields } from '#web/kit/pin.tsx';
+import { nameOnPhone } from '../../phones/pages/names.page.tsx';
 import { ShareThisPhone } from '../../phones/pages/sharing.page.tsx';
 
 /** Introduces the community to a newcomer with two figures: its voters and its decisions. */
@@ -153,15 +154,19 @@ export function JoinPage({ visit, offer, deeds, steps, as, account, isPosted }: 
   const { invitation, party, expiresAt } = offer;
   const { name = '', charterText = '' } = visit.community ?? {};
   const look = `yours${deeds ? ' above' : ''}`;
+  // A phone that the inviter has handed over shows their name anyway.
+  const issuedBy = visit.people.invitation.get(invitation)?.issuedBy;
+  const inviter = visit.phone?.users.find(({ person }) => person === issuedBy);
   const labels = { name: join.name, address: join.address, code: visit.words.signIn.code };
   return (
     <div class="slim">
-      <h1 data-unnamed="">
+      <h1 data-unnamed="" hidden={inviter !== undefined}>
         <Phrase of={join.invited({ community: name })} />
       </h1>
-      {/* Only somebody with the code may learn who invited them. A script sends the code and fills in the name. */}
-      <h1 data-named="" hidden>
-        <span data-inviter="" /> <Phrase of={join.invitedBy({ community: name })} />
+      {/* Anybody else needs the code to learn who invited them. A script sends the code and fills in the name. */}
+      <h1 data-named="" hidden={inviter === undefined}>
+        <span data-inviter="">{inviter && nameOnPhone(visit, inviter)}</span>{' '}
+        <Phrase of={join.invitedBy({ community: name })} />
       </h1>
       {party !== undefined && <p class="big">{join.actFor({ party })}</p>}
       <UserText class="big">{visit.words.people.said({ text: charterText })}</UserText>

@@ -54,6 +54,7 @@ export function ShareableLink({ visit, url, label, subject, how }: LinkProps) {
           wide
           href={`mailto:?subject=${encodeURIComponent(subject)}&body=${encodeURIComponent(url)}`}
           data-share={url}
+          data-subject={subject}
           data-copied={link.copied}
         >
           {link.send}

@@ -79,6 +79,11 @@ test('founding leads to the other founders’ invitations, and cannot be submitt
   expect(invitationsOn((await new Browser(here.url).open('/founding')).html)).toEqual([]);
 });
 
+test('the message that carries an invitation says who sends it', async () => {
+  const subject = encodeURIComponent('Zara invites you to found Rivermouth');
+  expect((await zara.open('/founding')).html).toContain(`mailto:?subject=${subject}`);
+});
+
 test('unused founding links stop working once there is a community', async () => {
   expect((await new Browser(here.url).send('/sign-in', fieldsOfLink(left))).status).toBe(410);
 });

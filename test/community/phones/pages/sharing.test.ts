@@ -57,6 +57,14 @@ test('somebody who is invited joins on the steward’s phone, and a mistyped PIN
   expect([(await phone.unlock(rosa, '9999')).status, (await phone.unlock(rosa, '2468')).status]).toEqual([401, 303]);
 });
 
+test('a phone that is handed over names the inviter at once, while another browser needs the code', async () => {
+  const phone = await ownPhoneOf(town.zara.id);
+  const invitation = await phone.open((await phone.send('/invitations')).location ?? '');
+  const [path = ''] = (await phone.submit(invitation, '/phone/sharing', newPin('1111'))).location!.split('#');
+  expect((await phone.open(path)).html).toMatch(/<h1 data-named(="")?><span data-inviter(="")?>Zara</);
+  expect((await SharedBrowser.with(town.url, '').open(path)).html).not.toContain('Zara');
+});
+
 test('a signed-in browser offers to share itself wherever somebody else’s link is opened', async () => {
   const phone = await ownPhoneOf(town.iva.id);
   const invitation = await town.makes(town.zara, 'POST /invitations');
