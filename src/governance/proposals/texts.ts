@@ -146,6 +146,7 @@ export const decisions = {
   by: message<{ name: string }>('Proposed by {name}'),
   until: message<{ when: string }>('Open until {when}'),
   vote: 'Vote',
+  youVoted: 'You voted',
   state: {
     draft: 'Idea',
     submitted: 'Waiting for a steward',

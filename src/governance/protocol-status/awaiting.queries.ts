@@ -163,6 +163,10 @@ export function votesAwaitingBallot(
   });
 }
 
+/** Online or on paper. A delegate's vote is not the voter's own. */
+export const hasVoted = (tables: GovernanceTables, row: ProposalRow, voter: string): boolean =>
+  ballotOf(tables, row, voter) !== undefined || hasVotedOnPaper(tables, row, voter);
+
 /** Whether a voter is entitled to vote online in this vote, and has not yet voted. */
 export const awaitsBallot = (
   tables: GovernanceTables,
@@ -173,5 +177,4 @@ export const awaitsBallot = (
   isOnProposalRoll(row, voter, admissions) &&
   mayVoteOnline(row.frozenAt ?? 0, admissions) &&
   meetsPresenceRule(tables, row, voter) &&
-  !ballotOf(tables, row, voter) &&
-  !hasVotedOnPaper(tables, row, voter);
+  !hasVoted(tables, row, voter);

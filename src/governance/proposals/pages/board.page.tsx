@@ -12,6 +12,7 @@ import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { countStandingComments, type CommentTables } from '../../deliberation/comments.queries.ts';
+import { hasVoted } from '../../protocol-status/awaiting.queries.ts';
 import {
   certifiedCountsOf,
   isVotingOpen,
@@ -72,7 +73,13 @@ interface BoardContext {
 /** States that their group's heading already names. */
 const NAMED_BY_GROUP = ['submitted', 'deliberation'];
 
-function OpenItem({ visit, row, isAwaited }: BoardEntry & { readonly visit: Visit }) {
+/** Tells only the reader, and only that they have voted: somebody may be looking over their shoulder. */
+function VotedBadge({ visit: { viewer, words }, tables, row }: BoardContext & { readonly row: ProposalRow }) {
+  if (viewer.person === undefined || !isVotingOpen(row) || !hasVoted(tables, row, viewer.person)) return null;
+  return <Badge tone="good">{words.decisions.youVoted}</Badge>;
+}
+
+function OpenItem({ visit, tables, row, isAwaited }: BoardContext & BoardEntry) {
   const { vote } = visit.words.decisions;
   const href = visit.to(`/proposals/${row.key}`);
   const detail = NAMED_BY_GROUP.includes(row.state) ? describeProposer(visit, row) : describeProposalStatus(visit, row);
@@ -84,6 +91,7 @@ function OpenItem({ visit, row, isAwaited }: BoardEntry & { readonly visit: Visi
           <span class="unseen">: {row.title}</span>
         </ButtonLink>
       )}
+      <VotedBadge visit={visit} tables={tables} row={row} />
     </ListItem>
   );
 }
@@ -183,7 +191,7 @@ export function OpenPage({ visit, tables, board, comments }: OpenPageProps) {
               group === 'drafts' ? (
                 <IdeaItem visit={visit} row={entry.row} comments={comments} />
               ) : (
-                <OpenItem visit={visit} {...entry} />
+                <OpenItem visit={visit} tables={tables} {...entry} />
               ),
             )}
           </List>
@@ -252,7 +260,9 @@ export function AllPage({ visit, tables, all: { rows, next } }: BoardContext & {
                   title={row.title}
                   href={visit.to(`/proposals/${row.key}`)}
                   detail={describeProposalStatus(visit, row)}
-                />
+                >
+                  <VotedBadge visit={visit} tables={tables} row={row} />
+                </ListItem>
               );
             })}
           </List>

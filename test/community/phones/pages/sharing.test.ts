@@ -74,6 +74,26 @@ test('a signed-in browser offers to share itself wherever somebody else’s link
   expect((await phone.open(linkFor(town.iva.id))).text).not.toMatch(/PIN|Share/);
 });
 
+test('the list of votes says "You voted" only to the person who did, and never how', async () => {
+  const { phone, member } = await shareWith('Caio');
+  const measure = { kind: 'grant-role', person: town.iva.id, role: 'keeper' };
+  const path = `/proposals/${await town.makes(town.zara, 'POST /proposals', { title: 'Keys', prose: 'Keys', measure })}`;
+  await town.does(town.zara, `POST ${path}/submission`);
+  for (const step of ['admission', 'freeze']) await town.does(town.oren, `POST ${path}/${step}`);
+  await town.passes({ days: 3 });
+  await town.does(member, `PUT ${path}/ballot`, { choice: 'no' });
+  expect(await town.reads(member, path)).toMatchObject({ privacy: 'secret' });
+
+  for (const list of ['/proposals', '/proposals?all=1']) {
+    await phone.unlock(member.id, '2222');
+    expect((await phone.open(list)).html).toContain('>You voted</span>');
+    await phone.lock();
+    expect((await phone.open(list)).text).not.toContain('You voted');
+    await phone.unlock(town.zara.id, '1111');
+    expect((await phone.open(list)).text).toMatch(/^(?!.*You voted).*Keys/);
+  }
+});
+
 test('a forgotten PIN is replaced by a link from another device', async () => {
   const { phone, member } = await shareWith('Bea');
   await phone.add(town.service, member.id, '3333');
