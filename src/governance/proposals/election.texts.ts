@@ -25,6 +25,8 @@ export const elections = {
     method: { approval: 'Tick every candidate they accept', ranked: 'Rank the candidates' },
     tie: { label: 'What if there is a tie for the last seat?', 'status-quo': 'The seat stays empty' },
   },
+  candidates: message<{ names: string }>('Standing for election: {names}.'),
+  candidate: message<{ number: number }>('Candidate {number}'),
   elect: message<{ posts: string }>('Members elect {posts}.'),
   replaces: message<{ names: string }>(
     'The present holders {hasNames, select, true {({names}) } other {}}lose the role unless they are elected. If too few are elected, nobody loses it.',

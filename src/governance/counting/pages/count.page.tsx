@@ -7,14 +7,8 @@ import type { Recount } from '../recount.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { VoteStanding } from '../../proposals/pages/proposal.ts';
-import {
-  explainCount,
-  countTableRows,
-  hasPreferenceCycle,
-  MAX_OPTIONS_COMPARED,
-  compareOptionPairs,
-  optionTitleLookup,
-} from './count.ts';
+import { explainCount, countTableRows, hasPreferenceCycle, MAX_OPTIONS_COMPARED, compareOptionPairs } from './count.ts';
+import { optionLabelLookup } from '../../proposals/pages/candidates.ts';
 
 export interface VoteCountPageProps {
   readonly visit: Visit;
@@ -97,7 +91,7 @@ function PairwiseResults({
     },
     say,
   } = visit;
-  const titleOf = optionTitleLookup(visit, row);
+  const titleOf = optionLabelLookup(visit, row.measure);
   const pairs = compareOptionPairs(vote.election);
   return (
     <Section title={words.pairs}>

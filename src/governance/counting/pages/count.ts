@@ -8,6 +8,7 @@ import { isElection, replacedRoleOf, type Measure } from '../../proposal-state/m
 import { grantsTo, winnersOf } from '../../proposal-state/seats.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { Election } from '../../voting/election.ts';
+import { optionLabelLookup } from '../../proposals/pages/candidates.ts';
 
 export interface CountStep {
   readonly title: string;
@@ -196,7 +197,7 @@ export function countTableRows(
   if ('unopened' in vote) return [all];
   if (!('election' in vote)) return [[roll.yes, vote.yes], [roll.no, vote.no], [roll.abstain, vote.abstain], all];
   const { election, ballots, abstain } = vote;
-  const titleOf = optionTitleLookup(visit, row);
+  const titleOf = optionLabelLookup(visit, row.measure);
   const approvals =
     election.method === 'approval'
       ? election.approvals.map((votes, i) => [titleOf(election.options[i] as string), votes] as const)

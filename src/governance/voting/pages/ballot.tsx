@@ -4,6 +4,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ChooseOne, Option } from '../../proposal-state/measure.ts';
+import { labelOptions } from '../../proposals/pages/candidates.ts';
 import { noteIfCandidateLeft } from '../../proposals/pages/seating.ts';
 import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import {
@@ -122,7 +123,7 @@ export function BallotFields({ visit, row, chosen }: FieldsProps & { readonly ro
   const election = electionOf(row);
   if (!election) return <YesNoFields visit={visit} chosen={chosen} />;
   const Fields = election.method === 'approval' ? ApprovalFields : RankingFields;
-  return <Fields visit={visit} election={election} chosen={chosen} />;
+  return <Fields visit={visit} election={{ ...election, options: labelOptions(visit, election) }} chosen={chosen} />;
 }
 
 /** The JSON that the browser needs to encrypt a sealed ballot, so that nobody can read it before the vote closes. */

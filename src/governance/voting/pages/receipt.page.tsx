@@ -10,6 +10,7 @@ import { electionOf, type OwnBallot, type ProposalRow } from '../../protocol-sta
 import { NextVote } from './next-vote.tsx';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
 import { isChoice } from '../../proposal-state/choice.ts';
+import { labelOptions } from '../../proposals/pages/candidates.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -74,14 +75,16 @@ function ReceiptSlip({
 }
 
 /** Repeats the voter's choice if ballots are open. Otherwise says that the ballot is secret. */
-function describeOwnChoice({ words: { decisions }, say }: Visit, row: ProposalRow, { choice }: OwnBallot): string {
+function describeOwnChoice(visit: Visit, row: ProposalRow, { choice }: OwnBallot): string {
+  const { say } = visit;
+  const { decisions } = visit.words;
   const { receipt } = decisions;
   if (choice === null || row.privacy !== 'open') return receipt.secret;
   if (isChoice(choice)) return receipt.youSaid({ choice: decisions.choice[choice].toLowerCase() });
   const election = electionOf(row);
   if (!election) return '';
-  const { method, options } = election;
-  if (method === 'approval') {
+  const options = labelOptions(visit, election);
+  if (election.method === 'approval') {
     const ticked = options.filter(({ option }) => choice.split(',').includes(option)).map(({ title }) => title);
     return ticked.length === 0 ? decisions.approvedNone : decisions.approved({ titles: say.list(ticked) });
   }

@@ -15,6 +15,7 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { isChoice } from '../../proposal-state/choice.ts';
+import { optionLabelLookup } from '../../proposals/pages/candidates.ts';
 
 interface Voter {
   readonly person: string;
@@ -82,14 +83,16 @@ export function loadRollPage(
   );
 }
 
-export function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, choice: string | null): string {
+export function choiceInWords(visit: Visit, row: ProposalRow, choice: string | null): string {
+  const { say } = visit;
+  const { decisions } = visit.words;
   if (choice === null) return decisions.voters.unreadable;
   if (isChoice(choice)) return decisions.choice[choice];
   const election = electionOf(row);
   if (!election) return choice;
-  const { method, options } = election;
+  const { method } = election;
   const formatOptionTitles = (codes: readonly string[]): string =>
-    say.list(codes.map((code) => options.find(({ option }) => option === code)?.title ?? decisions.statusQuo));
+    say.list(codes.map(optionLabelLookup(visit, election)));
   if (method === 'approval')
     return choice === 'none' ? decisions.voters.approvedNone : formatOptionTitles(choice.split(','));
   return choice

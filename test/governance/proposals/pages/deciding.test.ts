@@ -366,11 +366,13 @@ test('an election names its candidates to members, shows the figures, and lists 
     measure: { kind: 'grant-role', person, role: 'guardian' },
   }));
   const at = await voting({ measure: { kind: 'choose-one', method: 'ranked', tie: 'lot', options } });
+  expect((await browsers.mara.open(at)).text).toMatch(
+    /^(?!.*becomes a guardian).*Members elect a guardian\..* Mara Iva/,
+  );
+  expect((await visitor.open(at)).text).toMatch(/^(?!.*becomes a guardian).*Candidate 1 Candidate 2/);
   await decided(at, 'first>second');
   const { text } = await browsers.mara.open(at);
-  expect(text).toMatch(
-    /Mara becomes a guardian Chosen Iva becomes a guardian 0 ranked it above “Mara.*”, and [1-9] below/,
-  );
+  expect(text).toMatch(/Mara Chosen Iva 0 ranked it above “Mara”, and [1-9] below/);
   expect(text).toContain('What it changes Mara becomes a guardian Comments');
   expect((await visitor.open(at)).html).not.toMatch(/\b(Mara|Iva)\b/);
 });

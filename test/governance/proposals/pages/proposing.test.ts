@@ -427,7 +427,7 @@ describe('a choice between options', () => {
     const { location } = await send(await form('kind=election'), board);
     const { text } = await steward.open(location ?? '');
     expect(text).toContain('The present holders (Iva, Oren and Zara) lose the role unless they are elected.');
-    expect(text).toContain('Mara becomes a steward');
+    expect(text).toMatch(/^(?!.*becomes a steward).*Standing for election: Mara, Zara, Oren and Iva\./);
   });
 
   test('refuses fewer candidates than seats, and keeps what was typed', async () => {

@@ -10,6 +10,7 @@ import {
   isChoice,
 } from '../../../proposal-state/choice.ts';
 import type { ChooseOne } from '../../../proposal-state/measure.ts';
+import { optionLabelLookup } from '../../../proposals/pages/candidates.ts';
 
 /** Answers that name no option, such as abstaining. Each has its own field on the count form. */
 export function choicesWithoutOption(election: ChooseOne | undefined): readonly string[] {
@@ -23,12 +24,12 @@ export const markableOptionsOf = ({ method, options }: ChooseOne): string[] => [
   ...(method === 'ranked' ? [STATUS_QUO] : []),
 ];
 
-export function describePaperChoice({ words, say }: Visit, election: ChooseOne | undefined, choice: string): string {
+export function describePaperChoice(visit: Visit, election: ChooseOne | undefined, choice: string): string {
+  const { words, say } = visit;
   if (isChoice(choice)) return words.decisions.choice[choice];
   if (!election) return choice;
   if (choice === NONE) return words.polling.count.noneTicked;
-  const titleOf = (code: string): string =>
-    election.options.find(({ option }) => option === code)?.title ?? words.decisions.statusQuo;
+  const titleOf = optionLabelLookup(visit, election);
   return election.method === 'approval'
     ? say.list(parseApprovals(choice).map(titleOf))
     : parseRanking(choice)

@@ -1,0 +1,29 @@
+// Lists an election's candidates by name. Their stored titles say "Ada becomes a steward", which only winners do. Pure.
+import type { Visit } from '#web/visit.ts';
+import { generateTitle, regenerateTitles } from '../../proposal-state/generated-titles.ts';
+import { isElection, sharedTermOf, type ChooseOne, type Measure, type Option } from '../../proposal-state/measure.ts';
+
+/** A reader who may not see the name gets the candidate's number on the ballot. */
+export const nameCandidate = (visit: Visit, person: string, index: number): string =>
+  visit.nameOf(person) ?? visit.words.decisions.elections.candidate({ number: index + 1 });
+
+function hasGeneratedTitle({ say: { language } }: Visit, option: Option): boolean {
+  const { title, measure } = regenerateTitles(option, () => undefined, language);
+  return 'person' in measure && title === generateTitle(measure, language);
+}
+
+/** The options as a ballot lists them. Titles that a person wrote are left alone, as is any other kind of choice. */
+export function labelOptions(visit: Visit, election: ChooseOne): readonly Option[] {
+  if (!sharedTermOf(election)) return election.options;
+  return election.options.map((option, index) =>
+    'person' in option.measure && hasGeneratedTitle(visit, option)
+      ? { ...option, title: nameCandidate(visit, option.measure.person, index) }
+      : option,
+  );
+}
+
+/** Returns a function that gives an option's label for its code. Any other code stands for the status quo. */
+export function optionLabelLookup(visit: Visit, measure: Measure): (code: string) => string {
+  const options = isElection(measure) ? labelOptions(visit, measure) : [];
+  return (code) => options.find(({ option }) => option === code)?.title ?? visit.words.decisions.statusQuo;
+}
