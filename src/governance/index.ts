@@ -162,6 +162,7 @@ export {
 } from './protocol-status/binding.queries.ts';
 export {
   findTimeInForce,
+  listCoursesUnderWay,
   listInForce,
   listProtocolCourses,
   listProtocolPhases,

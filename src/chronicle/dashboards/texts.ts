@@ -237,6 +237,7 @@ const custody = {
   unprotected: sentence<{ link: Link; canPropose: boolean }>(
     'Nothing{canPropose, select, true {. <link>Propose a protocol</link>} other {}}',
   ),
+  notYet: sentence<{ link: Link }>('Nothing yet. <link>See the proposal</link>'),
   more: message<{ count: number }>('{count} more materials'),
   equation: 'How the stock adds up',
   allByWeight: 'All, by weight',

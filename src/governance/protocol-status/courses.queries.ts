@@ -74,7 +74,7 @@ function listProposedProtocols({ title, measure, elected }: ProposalRow) {
 }
 
 /** Each proposed protocol as a course of its own, as if nothing else had that code. */
-function* listCoursesUnderWay({ proposal: proposals, admission }: GovernanceTables): Generator<ProtocolCourse> {
+export function* listCoursesUnderWay({ proposal: proposals, admission }: GovernanceTables): Generator<ProtocolCourse> {
   for (const [state, proposalStates] of UNDER_WAY)
     for (const proposalState of proposalStates)
       for (const kind of ['adopt-protocol', 'choose-one'] as const)

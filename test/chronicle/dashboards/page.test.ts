@@ -136,3 +136,11 @@ test('once the charter withholds totals and decisions, a visitor sees only the p
   expect(text).not.toMatch(/40\.5|Turnout|refused|Download|Discussion and vote/);
   expect(await listRefusedLinks(visitor, '/dashboard')).toEqual([]);
 });
+
+test('while a protocol for a material is being voted on, members are led to it instead of proposing another', async () => {
+  const clause = { kind: 'untouchable', id: 'stays', materials: [oil], parties: 'all-external', exceptions: [] };
+  const proposal = await town.proposal('oil-stays', [clause]);
+  const { text, html } = await member.open('/dashboard');
+  expect(text).toMatch(/^(?!.*Propose a protocol).*200 litres Nothing yet\. See the proposal/);
+  expect(linkOn(html, 'See the proposal')).toBe(`/proposals/${proposal}`);
+});

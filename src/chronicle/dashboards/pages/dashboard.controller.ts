@@ -4,7 +4,7 @@ import { NoCommunity } from '#community/founding/pages/no-community.tsx';
 import { sumShortfalls } from '#custody';
 import { withLaterEntries } from '#custody/ledger/pages/later.page.tsx';
 import { defenceLogView } from '#defence/defence-log';
-import { protocolStatusView } from '#governance';
+import { listCoursesUnderWay, protocolStatusView } from '#governance';
 import { parsePeriod, SeeOther, notFound, Views, type Html } from '#http';
 import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day } from '#kernel';
 import { parseChoice } from '#web/kit/query.ts';
@@ -61,7 +61,8 @@ export class DashboardPages {
     const sold = await loadPricedOrWeighed(visit, dashboard, dashboard.material ?? undefined);
     const shortfalls = visit.viewer.member ? sumShortfalls(sold) : await loadDashboardShortfalls(visit, dashboard);
     const notes = await loadNotes(visit, this.lookups, governance, dashboard);
-    const main = DashboardPage({ visit, dashboard, wrongDates, notes, sold, shortfalls });
+    const proposed = [...listCoursesUnderWay(governance)];
+    const main = DashboardPage({ visit, dashboard, wrongDates, notes, proposed, sold, shortfalls });
     const about = { material: dashboard.material ?? undefined, changesFigures: true } as const;
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,

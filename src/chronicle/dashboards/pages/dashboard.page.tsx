@@ -1,5 +1,6 @@
 // The dashboard: what is in force, where our material is, and whether the protocols worked.
 import type { SaleLine } from '#custody';
+import type { ProtocolCourse } from '#governance';
 import { maySee, type Quantity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -25,6 +26,7 @@ import { SalesLine } from '#custody/trade/pages/in-figures.tsx';
 
 interface Props extends PeriodChoiceProps {
   readonly notes: ReadonlyMap<string, string>;
+  readonly proposed: readonly ProtocolCourse[];
   readonly sold: readonly SaleLine[];
   readonly shortfalls: readonly Quantity[];
 }
@@ -98,7 +100,7 @@ function Missing({ visit, dashboard }: ChartProps) {
 }
 
 export function DashboardPage(props: Props) {
-  const { visit, dashboard, notes, sold, shortfalls, wrongDates } = props;
+  const { visit, dashboard, notes, proposed, sold, shortfalls, wrongDates } = props;
   const { page, protocols, custody: words } = visit.words.dashboards;
   const { custody } = dashboard;
   const shown = { visit, dashboard, shortfalls };
@@ -128,7 +130,7 @@ export function DashboardPage(props: Props) {
       {custody && hasMaterial(dashboard) && (
         <Section title={words.title}>
           {hasWeightMoved(shown) && <CustodyChart {...shown} />}
-          <Materials {...shown} custody={custody} />
+          <Materials {...shown} custody={custody} proposed={proposed} />
         </Section>
       )}
       <Threats {...shown} />

@@ -1,5 +1,6 @@
 // Each material's figures, who holds it and what protects it.
-import { listInForce } from '#governance';
+import { coversMaterial } from '#community';
+import { listInForce, type ProtocolCourse } from '#governance';
 import { isInPeriod, countDays, type Quantity } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import {
@@ -19,6 +20,8 @@ import { formatAlike } from './wording.ts';
 
 interface Props extends ChartProps {
   readonly custody: CustodyShown;
+  /** The protocols that are being discussed or voted on, or have passed and are not in force yet. */
+  readonly proposed: readonly ProtocolCourse[];
   readonly shortfalls?: readonly Quantity[];
 }
 
@@ -82,7 +85,7 @@ function describeSpan({ visit: { words, say }, dashboard, of }: RowProps, protoc
 }
 
 function Protection(props: RowProps) {
-  const { visit, dashboard, of } = props;
+  const { visit, dashboard, proposed, of } = props;
   const rules = dashboard.protocols.filter(({ key }) => of.protectedBy.includes(key));
   const show = (rule: ProtocolShown, index: number) => {
     const span = describeSpan(props, rule);
@@ -95,9 +98,13 @@ function Protection(props: RowProps) {
   if (rules.length > 0) return <>{rules.map(show)}</>;
   const link = linkTo(`/proposals/new?rule=untouchable&materials=${encodeURIComponent(of.material)}`);
   const canPropose = visit.viewer.member && !visit.isPast && !isOver(dashboard);
+  const coming = canPropose && proposed.find((one) => coversMaterial(one, of.material));
+  const { unprotected, notYet } = visit.words.dashboards.custody;
   return (
     <span class="soft">
-      <Phrase of={visit.words.dashboards.custody.unprotected({ link, canPropose })} />
+      <Phrase
+        of={coming ? notYet({ link: linkTo(`/proposals/${coming.proposal}`) }) : unprotected({ link, canPropose })}
+      />
     </span>
   );
 }
