@@ -351,7 +351,8 @@ inBrowser('the yard', (browser) => {
     const page = await browser.page(PHONE, CUT);
     await page.addInitScript('delete Navigator.prototype.storage');
     await openAs(town.kim, page);
-    await page.getByText('This browser may delete entries').waitFor();
+    const warning = page.getByText('This browser may delete entries');
+    expect(await warning.count()).toBe(0);
     const manifest = await page.request.get(network.url + (await page.getAttribute('link[rel=manifest]', 'href')));
     expect(await manifest.json()).toMatchObject({ start_url: '/yard' });
     const alerts: string[] = [];
@@ -363,6 +364,7 @@ inBrowser('the yard', (browser) => {
     await page.getByLabel('Where from?').selectOption({ index: 1 });
     await press(page, 'Take in 300 kg');
     await waiting(page, '300 kg').waitFor();
+    await warning.waitFor();
     await town.passes({ hours: 1 });
     await town.does(town.lee, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(1200) }] });
     network.restore();
@@ -371,6 +373,7 @@ inBrowser('the yard', (browser) => {
     await isAccessible(page);
     await press(page, 'Yes, keep the counted amount');
     await entry(page, 'Recorded', '300 kg').waitFor();
+    expect(await warning.count()).toBe(0);
     expect([await rows(`/lots?material=${material}`), alerts]).toMatchObject([[{ amount: '1200' }], []]);
   });
 

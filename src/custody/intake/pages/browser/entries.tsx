@@ -206,7 +206,7 @@ export function OutboxEntries(props: Props) {
       {renderEntryList(words.recorded, ({ status }) => status.state === 'recorded')}
       {ofOthers > 0 && <p class="yard-note">{words.ofOthers({ count: ofOthers })}</p>}
       {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
-      {!isPersistent && <p class={hasUnrecorded ? 'yard-note' : 'yard-note soft small'}>{words.mayBeCleared}</p>}
+      {!isPersistent && (hasUnrecorded || ofOthers > 0) && <p class="yard-note">{words.mayBeCleared}</p>}
     </>
   );
 }
