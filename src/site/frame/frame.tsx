@@ -17,6 +17,8 @@ export interface Around {
   readonly strata: Strata | undefined;
   /** The tabs that the reader is offered. */
   readonly tabs: readonly Tab[];
+  /** The log position after which an entry is news to the reader. */
+  readonly newsAfter: number;
   readonly asset: (name: string) => string;
   /** Above everything: who one can be in the example. */
   readonly top?: VNode | undefined;
@@ -111,7 +113,7 @@ export function Document({
     <html lang={say.language} class={[isPast && 'then', alone && 'alone'].filter(Boolean).join(' ') || undefined}>
       <Head visit={visit} shown={shown} asset={asset} />
       <body
-        data-position={visit.position}
+        data-position={around.newsAfter}
         data-reader={reader}
         data-shared={visit.phone && ''}
         data-news={frame.showNews}

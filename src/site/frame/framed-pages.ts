@@ -1,7 +1,8 @@
 // Renders a page's content inside the site's frame.
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { renderToString } from 'preact-render-to-string';
-import { assetPath, ClockDial, ExampleCast, Html, Views } from '#http';
+import { disclosureEvents } from '#community';
+import { assetPath, ClockDial, ExampleCast, Html, LogReader, Views } from '#http';
 import { ExampleSignInBar } from '../example/cast.tsx';
 import { TrialBar } from '../example/skip.tsx';
 import type { Pages, Shown } from '#web/pages.ts';
@@ -13,6 +14,8 @@ import type { Visit } from '#web/visit.ts';
 
 isolateRenderedTexts();
 
+const MAX_DISCLOSURES_OF_A_PAGE = 5;
+
 @Injectable()
 export class FramedPages implements Pages {
   private readonly tabs = new OfferedTabs(async (view) => (await this.views.read(view)).tables);
@@ -20,6 +23,7 @@ export class FramedPages implements Pages {
   constructor(
     private readonly core: Core,
     private readonly views: Views,
+    private readonly log: LogReader,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
     @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
   ) {}
@@ -29,9 +33,18 @@ export class FramedPages implements Pages {
     const around = {
       strata: visit.isPast ? this.core.strata() : undefined,
       tabs: await this.tabs.list(visit.viewer, visit.path),
+      newsAfter: this.skipDisclosures(visit),
       asset: assetPath,
       top: this.example ? ExampleSignInBar({ visit, cast: this.example.cast }) : this.dial && TrialBar({ visit }),
     };
     return new Html(`<!doctype html>${renderToString(Document({ visit, shown, around }))}`, status);
+  }
+
+  /** Reading something confidential is itself recorded, after the page's position. That is no news to its reader. */
+  private skipDisclosures({ position, isPast }: Visit): number {
+    if (isPast || this.log.head().position === position) return position;
+    const since = this.log.readAll(position, MAX_DISCLOSURES_OF_A_PAGE);
+    const news = since.findIndex(({ type }) => type !== disclosureEvents.MatterDisclosed.wire);
+    return position + (news < 0 ? since.length : news);
   }
 }

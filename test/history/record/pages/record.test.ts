@@ -164,6 +164,14 @@ describe('each reader sees only their part', () => {
     await town.reads(town.zara, '/record?limit=400');
     expect(log.readAll(log.head().position - 1, 1)).toMatchObject([{ data: { reader: town.zara.id, matter: 'log' } }]);
   });
+
+  test('that note of their own look is no news to the officer', async () => {
+    const { log } = town.service.service.stores;
+    const { html } = await (await browserOf(town.service, town.oren.id)).open(`/record?by=${town.lee.id}`);
+    const { position } = log.head();
+    expect(log.readAll(position - 1, 1)).toMatchObject([{ data: { reader: town.oren.id, matter: 'log' } }]);
+    expect(html).toContain(`data-position="${position}"`);
+  });
 });
 
 test('API clients page through the same entries', async () => {
