@@ -52,6 +52,31 @@ inBrowser('an attachment', (browser) => {
     expect(String((await town.zara.reads(path.replace('/picture', ''))).body)).toContain(POSITION);
   });
 
+  test('that is a photo is shown as soon as it is chosen, until it is removed', async () => {
+    const page = await reporting('The lock is gone.');
+    await choose(page, 'lock.jpg', await page.screenshot({ type: 'jpeg' }));
+    await page.getByRole('img', { name: 'lock.jpg' }).waitFor();
+    await page.locator('.attachment').getByRole('button').last().click();
+    expect(await page.getByRole('img', { name: 'lock.jpg' }).count()).toBe(0);
+  });
+
+  test('to a proposal is shown before it is sent, and beside its name afterwards', async () => {
+    const draft = { title: 'A new roof', prose: 'It leaks.', measure: { kind: 'resolution' } };
+    const url = `${town.service.url}/proposals/${await town.makes(town.oren, 'POST /proposals', draft)}`;
+    const page = await browser.page(PHONE);
+    await signIn(page, town.service, town.oren.id);
+    await page.goto(`${url}/attachments`);
+    const photo = { name: 'roof.png', mimeType: 'image/png', buffer: await page.screenshot() };
+    await page.getByLabel('A photo or document').setInputFiles(photo);
+    await page.getByRole('img', { name: 'roof.png' }).waitFor();
+    await press(page, 'Attach it');
+    await page.getByRole('link', { name: 'roof.png', exact: true }).waitFor();
+    await page.goto(url);
+    const thumbnail = page.getByRole('link', { name: 'roof.png', exact: true }).locator('img');
+    await thumbnail.evaluate((image: HTMLImageElement) => image.decode());
+    expect(await barriers(page)).toEqual([]);
+  });
+
   test('that is too large is turned down with the limit, and another can be added later', async () => {
     const page = await reporting('The fence is down.');
     await choose(page, 'clip.mp4', Buffer.alloc(25 * 1024 * 1024 + 1));

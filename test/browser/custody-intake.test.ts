@@ -139,6 +139,7 @@ inBrowser('the yard', (browser) => {
     await page
       .getByLabel('Take a photo')
       .setInputFiles({ name: 'wet.png', mimeType: 'image/png', buffer: await page.screenshot() });
+    await page.locator('.photo-preview').evaluate((image: HTMLImageElement) => image.decode());
     await press(page, 'Accept 10,200 kg');
     await waiting(page, 'Waiting for a second person').waitFor();
     await town.does(town.lee, `POST /lots/${lot}/offers/${transfer}/confirmation`);

@@ -1,5 +1,6 @@
 // Uploads an evidence file as soon as it is chosen. Submitting the form waits for the upload. If the upload failed, the
 // user is asked whether to submit without the file.
+import { createPhotoPreview } from './photo-preview.ts';
 import { watchButtons } from './send-form.ts';
 import { sentBy } from './phone/requests.ts';
 
@@ -46,6 +47,7 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
   let held: HTMLButtonElement | undefined;
   const lastPressed = watchButtons(form);
   let hasFailed = false;
+  const showPreview = createPhotoPreview(hash);
 
   const showStatus = (text: string, isFailure = false): void => {
     hasFailed = isFailure;
@@ -59,6 +61,7 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
     running?.abort();
     running = held = undefined;
     hash.value = '';
+    showPreview();
   };
 
   /**
@@ -88,6 +91,7 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
     if (!file) return;
     if (file.size > limit) return resetField(words.tooLarge);
     cancelAttachment();
+    showPreview(file);
     const request = (running = startUpload(to, file, mimeTypeOf(file, types), progress));
     for (const end of ['load', 'error']) request.addEventListener(end, () => onUploadFinished(request));
     showStatus(words.sending);

@@ -1,5 +1,5 @@
 // The form for accepting a delivery. More or less than was offered may arrive, and part of it may be refused.
-import { useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Quantity } from '#kernel';
 import { patternFillOf } from '#web/kit/material.tsx';
 import {
@@ -143,6 +143,12 @@ function RefusalReasons({
   );
 }
 
+function PhotoPreview({ photo }: { readonly photo: Blob }) {
+  const url = useMemo(() => URL.createObjectURL(photo), [photo]);
+  useEffect(() => () => URL.revokeObjectURL(url), [url]);
+  return <img class="photo-preview" src={url} alt="" />;
+}
+
 export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arrival & Pick<FilledForm, 'photo'>) {
   const { yard, say } = screen;
   const { accept: words, scale, howMuch, takeIn, entries } = say.words;
@@ -183,6 +189,7 @@ export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arri
             capture="environment"
             onChange={(event) => choosePhoto(event.currentTarget)}
           />
+          {photo && <PhotoPreview photo={photo} />}
           <span class="btn wide">{words.takePhoto}</span>
           <span class="hint">{yard.photos?.whoSees}</span>
         </label>
