@@ -147,8 +147,15 @@ export interface Seat {
   readonly url: string;
 }
 
+interface ProgressProps {
+  readonly visit: Visit;
+  readonly shown: FoundingShown;
+  /** The seats that are still open. */
+  readonly seats: readonly Seat[];
+}
+
 /** Shows the first founder the invitation links for the other founders. All but the first link are collapsed. */
-function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
+function FounderInvitations({ visit, shown, seats }: ProgressProps) {
   const { founding } = visit.words;
   const { link } = visit.words.joining;
   const subject = founding.subject({
@@ -174,9 +181,10 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
           </ActionButton>
         );
         const about = !isOver && <p class="soft">{founding.oneEach({ day: visit.say.end.day(expiresAt) })}</p>;
+        const title = founding.invite({ number: shown.seats - seats.length + i });
         return i === 0 ? (
           <>
-            <Section class="yours" title={founding.invite({ number: 1 })}>
+            <Section class="yours" title={title}>
               {!isOver && <HereWithMe visit={visit} to={pathOfLink(url)} />}
               {card}
             </Section>
@@ -185,7 +193,7 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
           </>
         ) : (
           <details>
-            <summary>{founding.invite({ number: i + 1 })}</summary>
+            <summary>{title}</summary>
             {card}
             {about}
             {again}
@@ -219,15 +227,7 @@ export function FoundingCompletePage({ visit, founders }: { readonly visit: Visi
   );
 }
 
-export function FoundingProgressPage({
-  visit,
-  shown,
-  seats,
-}: {
-  readonly visit: Visit;
-  readonly shown: FoundingShown;
-  readonly seats: readonly Seat[];
-}) {
+export function FoundingProgressPage({ visit, shown, seats }: ProgressProps) {
   const { founding } = visit.words;
   const { name = '', charterText = '' } = visit.community ?? {};
   const missing = shown.seats - shown.agreed.length;
@@ -251,7 +251,7 @@ export function FoundingProgressPage({
           </ActionButton>
         </Section>
       )}
-      {seats.length > 0 && <FounderInvitations visit={visit} seats={seats} />}
+      {seats.length > 0 && <FounderInvitations visit={visit} shown={shown} seats={seats} />}
       {seats.length === 0 && hasAgreed && (
         <p class="big">{founding.wait({ founders: founding.few({ count: shown.seats }) })}</p>
       )}

@@ -102,6 +102,7 @@ test('the community comes into force when the last founder agrees', async () => 
   const names = ['Oren', 'Iva'];
   for (const url of invitationsOn((await zara.open('/founding')).html)) {
     const [{ path, code }, name = ''] = [partsOf(url), names.pop()];
+    expect((await zara.open('/founding')).text.includes('Invite the first co-founder')).toBe(name === 'Iva');
     const founder = new Browser(here.url);
     expect((await founder.open(path)).text).toContain(WORDS);
     expect(await founder.send(path, { name, code })).toMatchObject({ status: 303, location: '/founding' });
