@@ -60,7 +60,7 @@ inBrowser('an attachment', (browser) => {
     expect(await page.getByRole('img', { name: 'lock.jpg' }).count()).toBe(0);
   });
 
-  test('to a proposal is shown before it is sent, and beside its name afterwards', async () => {
+  test('to a proposal is shown before it is sent', async () => {
     const draft = { title: 'A new roof', prose: 'It leaks.', measure: { kind: 'resolution' } };
     const url = `${town.service.url}/proposals/${await town.makes(town.oren, 'POST /proposals', draft)}`;
     const page = await browser.page(PHONE);
@@ -71,10 +71,6 @@ inBrowser('an attachment', (browser) => {
     await page.getByRole('img', { name: 'roof.png' }).waitFor();
     await press(page, 'Attach it');
     await page.getByRole('link', { name: 'roof.png', exact: true }).waitFor();
-    await page.goto(url);
-    const thumbnail = page.getByRole('link', { name: 'roof.png', exact: true }).locator('img');
-    await thumbnail.evaluate((image: HTMLImageElement) => image.decode());
-    expect(await barriers(page)).toEqual([]);
   });
 
   test('that is too large is turned down with the limit, and another can be added later', async () => {

@@ -56,15 +56,8 @@ export function AttachmentItem({ visit, file, files, children }: ItemProps) {
       )}
     </>
   );
-  const picture = `/evidence/${file.hash}/picture`;
-  const title = (
-    <>
-      {isPhoto && <img src={picture} alt="" loading="lazy" />}
-      {name}
-    </>
-  );
   return (
-    <ListItem title={title} href={isPhoto ? picture : download} detail={detail}>
+    <ListItem title={name} href={isPhoto ? `/evidence/${file.hash}/picture` : download} detail={detail}>
       {children}
     </ListItem>
   );
