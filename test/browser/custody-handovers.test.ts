@@ -52,7 +52,7 @@ inBrowser('handing over', (browser) => {
     await mara.getByLabel('Amount refused').fill('1,200');
     const buffer = await mara.locator('.load-scale').screenshot();
     await mara.getByLabel('Take a photo').setInputFiles({ name: 'wet.png', mimeType: 'image/png', buffer });
-    await mara.getByText('The file is attached.').waitFor();
+    await mara.getByText('The file is ready').waitFor();
     await shows(mara, 'Accept 10,200 kg');
     await press(mara, 'Accept 10,200 kg');
     await mara.getByText('You have not said why').waitFor();

@@ -295,7 +295,7 @@ inBrowser('the example', (browser) => {
         press(page.getByLabel('A photo, video'), 'Space'),
       ]);
       await chooser.setFiles(PHOTO);
-      await page.getByText('The file is attached.').waitFor();
+      await page.getByText('The file is ready').waitFor();
       expect(await barriers(page)).toEqual([]);
       await press(page.getByRole('button', { name: 'Report it' }));
       await page.getByText('Reported by Rosa Quispe').waitFor();

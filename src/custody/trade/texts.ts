@@ -4,9 +4,7 @@ import { tradeEvents } from './event.texts.ts';
 
 export const trade = {
   ...tradeEvents,
-  refusedLine: message<{ material: string; lot: string }>(
-    'This concerns the line {material} ({lot}). None of the lines has taken effect.',
-  ),
+  refusedLine: message<{ material: string; lot: string }>('Nothing was recorded, because of {material} ({lot}).'),
   difference: 'Difference at the buyer’s scale',
   withDifference: message<{ losses: string; amount: string }>(
     '{losses}, with {amount} of difference at the buyer’s scale',

@@ -324,9 +324,7 @@ export const writing = {
       '{count, plural, =1 {once} =2 {twice} other {{formatted} times}}',
     ),
     more: message<{ count: number; formatted: string }>('{count, plural, =1 {One more} other {{formatted} more}}'),
-    others: message<{ count: number; formatted: string }>(
-      '{count, plural, =1 {One other movement} other {{formatted} other movements}} would have gone through.',
-    ),
+    others: 'Everything else would have gone through.',
     endsTooSoon: 'This would end before an ordinary vote could put it into effect.',
     nothingMoved: 'No material has changed hands lately, so there is nothing to test this against.',
   },

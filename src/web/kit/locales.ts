@@ -52,8 +52,9 @@ export function nameOfLanguage(code: string): string {
 export const languageOptions = (): Choice[] =>
   LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const).toSorted(([, a], [, b]) => a.localeCompare(b));
 
-/** The city of a time zone: `America/Port_of_Spain` → `Port of Spain`. */
-export const cityOfTimeZone = (timeZone: string): string => timeZone.replace(/.*\//, '').replaceAll('_', ' ');
+/** The city of a time zone: `America/Port_of_Spain` → `Port of Spain`. Zones' names have no accents. */
+export const cityOfTimeZone = (timeZone: string): string =>
+  timeZone.replace(/.*\//, '').replaceAll('_', ' ').replace('Sao ', 'São ');
 
 /**
  * Lists all time zones. `here` is the server's own zone. It is added explicitly, because it may have an old name that

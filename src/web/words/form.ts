@@ -42,7 +42,7 @@ export const form = {
     tooLarge: message<{ size: string }>('This file is too large. Choose one of at most {size}.'),
     sending: 'Sending the file …',
     waiting: 'The form will be sent as soon as the file has arrived.',
-    added: 'The file is attached.',
+    added: 'The file is ready, and goes with this form.',
     failed: 'The file could not be sent. Choose it again, or continue without it.',
     without: 'The file is not attached. Continue without it?',
     needsScript: 'Attaching a file needs JavaScript.',

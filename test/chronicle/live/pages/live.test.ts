@@ -232,7 +232,7 @@ describe('a crowd behind one address', () => {
     expect(pages.filter(({ text }) => !/Jetzt live .* Soup is ready\./.test(text))).toEqual([]);
     expect((await opens(path)).text).toContain('Live now');
     expect((await opens(path, 'pt-PT')).text).toContain('em direto');
-    expect((await opens(path, 'pt-BR,pt;q=0.9')).text).not.toContain('em direto');
+    expect((await opens(path, 'pt-BR,pt;q=0.9')).text).toContain('ao vivo');
     // A member's page is their own.
     expect((await zara.open(path)).text).toContain('Write on the live page');
     expect((await opens(path)).text).not.toContain('Write on the live page');

@@ -54,6 +54,7 @@ test('founders choose from languages listed by their native names, and from ever
     expect.arrayContaining(['Etc/Here', 'UTC', 'Europe/Lisbon']),
   );
   expect(cityOfTimeZone('America/Port_of_Spain')).toBe('Port of Spain');
+  expect(cityOfTimeZone('America/Sao_Paulo')).toBe('São Paulo');
 });
 
 test('a newly admitted member can vote once the charter’s waiting period is over', () => {

@@ -74,7 +74,7 @@ test('a signed-in browser offers to share itself wherever somebody else’s link
   expect((await phone.open(linkFor(town.iva.id))).text).not.toMatch(/PIN|Share/);
 });
 
-test('the list of votes says "You voted" only to the person who did, and never how', async () => {
+test('the list of votes says "You voted" only to the person who did', async () => {
   const { phone, member } = await shareWith('Caio');
   const measure = { kind: 'grant-role', person: town.iva.id, role: 'keeper' };
   const path = `/proposals/${await town.makes(town.zara, 'POST /proposals', { title: 'Keys', prose: 'Keys', measure })}`;
