@@ -48,6 +48,9 @@ describe('a wrong address', () => {
     ['GET /meetings/12/minutes', '`GET /sessions/{session}/minutes`'],
     ['GET /disputes', '`GET /cases` or `GET /proposals/{proposal}/disputes`'],
     ['GET /blocked-offers', '`GET /denied-offers`'],
+    ['GET /alarms', '`GET /incidents`'],
+    ['GET /decisions', '`GET /proposals`'],
+    ['GET /rules', '`GET /protocols`'],
     ['GET /books', '`GET /ledger`'],
     ['GET /annual-reports', '`GET /documentaries`'],
     ['POST /proposals/12/submit', '`POST /proposals/{proposal}/submission`'],
@@ -109,7 +112,16 @@ describe('a refusal', () => {
       expect(hint).toContain('biolithic token --operator');
     const unknown = await ask('POST /views/rebuild', { views: ['weather'] }, await service.operatorToken());
     expect(unknown['hint']).toContain('`GET /views`');
-    expect((await call(service.url, 'GET', '/my-page')).body).not.toHaveProperty('hint');
+  });
+
+  test('to read as a member says where to get that token, also to the operator', async () => {
+    const { body: anonymous } = await call(service.url, 'GET', '/my-page');
+    const operator = await ask('GET /lots', undefined, await service.operatorToken());
+    for (const { hint } of [anonymous, operator]) expect(hint).toContain('biolithic token NAME');
+  });
+
+  test('for a case file of an unknown kind lists the kinds', async () => {
+    expect(await hintAt(`GET /case-files/proposal/${await draft()}`)).toContain('`vote`');
   });
 
   test.each([

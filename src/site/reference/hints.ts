@@ -1,4 +1,5 @@
 // What a refusal tells a programmer to use next. Its `rule` cannot say this, because pages show that to everybody.
+import { FILE_KINDS } from '#history/case-files';
 import type { Hints, PropertyProblem, RefusedCall } from '#http';
 import { findSimilarRoutes } from './similar-routes.ts';
 
@@ -40,10 +41,16 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   deliberation: 'The proposal is admitted. Next, a steward calls its vote with `POST /proposals/{proposal}/freeze`.',
 };
 
-const suggestOperatorToken = ({ route }: RefusedCall): string | undefined =>
-  route?.access?.to === 'operator'
-    ? 'On the server, `biolithic token --operator --data DIRECTORY` prints a token. Send it as `Authorization: Bearer TOKEN`.'
-    : undefined;
+function suggestToken({ route }: RefusedCall): string {
+  const whose = route?.access?.to === 'operator' ? '--operator' : 'NAME';
+  return `On the server, \`biolithic token ${whose} --data DIRECTORY\` prints a token. Send it as \`Authorization: Bearer TOKEN\`.`;
+}
+
+/** By what was not found. */
+const WHERE_TO_LOOK: Readonly<Record<string, string>> = {
+  view: '`GET /views` lists the names.',
+  'case file': `The kind is ${listAsCode(FILE_KINDS, 'disjunction')}. A vote has its proposal’s id.`,
+};
 
 export const HINTS: Hints = {
   NoSuchRoute: suggestRoutes,
@@ -51,8 +58,9 @@ export const HINTS: Hints = {
   MalformedRequest: suggestFields,
   NeedsOnePlace: suggestPlaceFields,
   WrongPhase: ({ rejection }) => NEXT_STEPS[String(rejection.details['phase'])],
-  TokenRequired: suggestOperatorToken,
-  InvalidToken: suggestOperatorToken,
-  OperatorOnly: suggestOperatorToken,
-  NotFound: ({ rejection }) => (rejection.details['what'] === 'view' ? '`GET /views` lists the names.' : undefined),
+  TokenRequired: suggestToken,
+  InvalidToken: suggestToken,
+  OperatorOnly: suggestToken,
+  NotLinked: () => 'The operator’s token is no person’s. To read or act as somebody, use `biolithic token NAME`.',
+  NotFound: ({ rejection }) => WHERE_TO_LOOK[String(rejection.details['what'])],
 };

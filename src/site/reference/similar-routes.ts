@@ -7,12 +7,15 @@ type Route = RefusedCall['routes'][number];
 /** What the API calls the things that pages, the manual and programmers have other words for. */
 const API_WORDS = new Map([
   ['admit', 'admission'],
+  ['alarms', 'incidents'],
   ['annual-reports', 'documentaries'],
+  ['attempts', 'refused-requests'],
   ['blocked-offers', 'denied-offers'],
   ['books', 'ledger'],
   ['calls', 'calls-for-help'],
   ['charter', 'community'],
   ['custody', 'lots'],
+  ['decisions', 'proposals'],
   ['disputes', 'cases'],
   ['emails', 'notices'],
   ['handovers', 'transfers'],
@@ -20,10 +23,13 @@ const API_WORDS = new Map([
   ['material-custody', 'lots'],
   ['meetings', 'sessions'],
   ['openapi', 'openapi.json'],
+  ['people', 'members'],
   ['projections', 'views'],
   ['protocol-status', 'protocols'],
   ['replay', 'rebuild'],
+  ['rules', 'protocols'],
   ['siphon-attempts', 'refused-requests'],
+  ['stock', 'lots'],
   ['submit', 'submission'],
   ['votes', 'ballot'],
 ]);
@@ -40,7 +46,7 @@ const toPlural = (word: string): string => `${word.replace(/y$/, 'ie')}s`;
 function recognise(part: string, known: readonly string[]): string | undefined {
   const typed = part.toLowerCase();
   const exact = [typed, toPlural(typed)].find((word) => known.includes(word));
-  return exact ?? findSimilarName(typed, known, typed.length > 5 ? 2 : 1);
+  return exact ?? findSimilarName(typed, known, typed.length > 8 ? 2 : 1);
 }
 
 function keepLowest<T>(all: readonly T[], cost: (one: T) => number): T[] {
