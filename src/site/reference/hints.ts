@@ -61,6 +61,6 @@ export const HINTS: Hints = {
   TokenRequired: suggestToken,
   InvalidToken: suggestToken,
   OperatorOnly: suggestToken,
-  NotLinked: () => 'The operator’s token is no person’s. To read or act as somebody, use `biolithic token NAME`.',
+  NotLinked: () => 'If you sent the operator’s token, send a person’s instead, from `biolithic token NAME`.',
   NotFound: ({ rejection }) => WHERE_TO_LOOK[String(rejection.details['what'])],
 };
