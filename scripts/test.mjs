@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { isQuickSuite, THOROUGH_ADDS } from '../test/runner/quick-run.mjs';
 
 /** About how long each run takes on two cores. */
-const MINUTES = { quick: 8, thorough: 30 };
+const MINUTES = { quick: 9, thorough: 35 };
 
 const given = process.argv.slice(2);
 const firstFlag = given.findIndex((argument) => argument.startsWith('-'));
@@ -150,8 +150,8 @@ if (isWholeRun) {
 }
 // Suites use the build for the pages' assets, and to run the product as a process of its own.
 check('build', 'node', ['scripts/build.mjs']);
-const chosen = (isQuick ? quickSuites : names).map((name) => `test/${name}`);
-runSuites(isQuick ? ['--runTestsByPath', ...chosen] : chosen);
+// Given as paths, all the quick suites would be listed again in Jest's summary.
+runSuites(isQuick ? quickSuites.map((suite) => `--testMatch=**/test/${suite}`) : names.map((name) => `test/${name}`));
 if (isQuick) {
   console.log(`\n"npm test -- thorough" takes about ${MINUTES.thorough} minutes, and is what CI runs. It adds:`);
   console.log(`${THOROUGH_ADDS.map((what) => `  - ${what}`).join('\n')}\n`);
