@@ -2,10 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@jest/globals';
 import { readRecorded } from '#site/reference/start/recorded.ts';
-import { NEW_COMMUNITY } from '#site/reference/start/setup.ts';
+import { NEW_COMMUNITY, SHELL_FUNCTIONS } from '#site/reference/start/setup.ts';
 import { CHAPTERS } from '#site/reference/start/steps.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { followStartHere, runInBash, shellTest } from '../support/shell.ts';
+import { TestTown } from '../support/town.ts';
 
 const fileAt = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 const read = (path: string): string => readFileSync(fileAt(path), 'utf8');
@@ -58,5 +59,16 @@ shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST
     const page = await (await fetch(`${service.url}/docs`)).text();
     const routes = CHAPTERS.flatMap(({ steps }) => steps).map(({ route }) => route);
     expect(routes.filter((route) => !page.includes(`#${route}"`))).toEqual([]);
+  }),
+);
+
+shellTest('“Start here” also finds yesterday on the system clock, which has no route', () =>
+  withService('system', async (service) => {
+    const step = CHAPTERS.flatMap(({ steps }) => steps).find(({ id }) => id === 'yesterday');
+    const { zara } = await TestTown.found(service);
+    const yesterday = () => new Date(Date.now() - 86_400_000).toISOString().slice(0, 10);
+    const before = yesterday();
+    const printed = await runInBash(`${SHELL_FUNCTIONS}\nMEMBER=${zara.token}\n${step?.script}\nlast .rows`, service);
+    expect([before, yesterday()].map((day) => `${day}\n[]\n`)).toContain(printed);
   }),
 );

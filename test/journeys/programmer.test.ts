@@ -50,6 +50,7 @@ describe('a wrong address', () => {
     ['GET /blocked-offers', '`GET /denied-offers`'],
     ['GET /alarms', '`GET /incidents`'],
     ['GET /decisions', '`GET /proposals`'],
+    ['GET /votes', '`GET /proposals` or `POST /sessions/{session}/votes`'],
     ['GET /rules', '`GET /protocols`'],
     ['GET /books', '`GET /ledger`'],
     ['GET /annual-reports', '`GET /documentaries`'],
@@ -85,6 +86,11 @@ describe('a refusal', () => {
     expect(await hintAt('GET /lots?page=2')).toContain('`next` of the last response as `cursor`');
   });
 
+  test('of a time in the future names the latest one that works', async () => {
+    const [latest] = /\d{4}-\S+Z/.exec(String(await hintAt('GET /proposals?asOf=2999-01-01'))) ?? [];
+    expect(await ask(`GET /proposals?asOf=${latest}`)).toHaveProperty('rows');
+  });
+
   test('of any other unknown field names those that the route takes', async () => {
     expect(await hintAt('GET /community?page=2')).toBe('This route takes `asOf` and `waitFor`.');
     expect(await hintAt(`POST /proposals/${await draft()}/admission`, { revision: 1 })).toBe(
@@ -118,6 +124,7 @@ describe('a refusal', () => {
     const { body: anonymous } = await call(service.url, 'GET', '/my-page');
     const operator = await ask('GET /lots', undefined, await service.operatorToken());
     for (const { hint } of [anonymous, operator]) expect(hint).toContain('biolithic token NAME');
+    expect(anonymous['hint']).toContain('on My page');
   });
 
   test('for a case file of an unknown kind lists the kinds', async () => {

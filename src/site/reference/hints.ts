@@ -42,8 +42,11 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
 };
 
 function suggestToken({ route }: RefusedCall): string {
-  const whose = route?.access?.to === 'operator' ? '--operator' : 'NAME';
-  return `On the server, \`biolithic token ${whose} --data DIRECTORY\` prints a token. Send it as \`Authorization: Bearer TOKEN\`.`;
+  const source =
+    route?.access?.to === 'operator'
+      ? 'on the server with `biolithic token --operator --data DIRECTORY`'
+      : 'on My page, under More, or on the server with `biolithic token NAME --data DIRECTORY`';
+  return `Get a token ${source}. Send it as \`Authorization: Bearer TOKEN\`.`;
 }
 
 /** By what was not found. */
@@ -58,6 +61,8 @@ export const HINTS: Hints = {
   MalformedRequest: suggestFields,
   NeedsOnePlace: suggestPlaceFields,
   WrongPhase: ({ rejection }) => NEXT_STEPS[String(rejection.details['phase'])],
+  InstantInFuture: ({ rejection }) =>
+    `By the service’s clock, \`asOf\` can be ${String(rejection.details['now'])} at the latest.`,
   TokenRequired: suggestToken,
   InvalidToken: suggestToken,
   OperatorOnly: suggestToken,

@@ -34,6 +34,10 @@ const API_WORDS = new Map([
   ['votes', 'ballot'],
 ]);
 
+/** A vote is a stage of its proposal. Only under a proposal does the word mean one person's ballot. */
+const toApiWord = (word: string, index: number): string =>
+  word === 'votes' && index === 0 ? 'proposals' : (API_WORDS.get(word) ?? word);
+
 /** Anybody can send a long address, and each of its parts is compared with every known word. */
 const MAX_PARTS = 8;
 const MAX_SUGGESTIONS = 3;
@@ -81,7 +85,7 @@ export function findSimilarRoutes({ path, method, routes }: RefusedCall): Route[
   const typed = parts.filter((word) => word !== undefined);
   // What comes before the first known word is a prefix, such as /api/v1. Any other unknown part is an id.
   const ids = parts.length - parts.findIndex(Boolean) - typed.length;
-  const found = [typed.map((word) => API_WORDS.get(word) ?? word), typed].flatMap((words) =>
+  const found = [typed.map(toApiWord), typed].flatMap((words) =>
     findNearest(routes, words, ids, method).map((route) => ({ route, shared: countShared(route, words) })),
   );
   const best = keepLowest(found, ({ shared }) => -shared).map(({ route }) => route);

@@ -3,7 +3,7 @@ import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, isISO8601, IsString, Max, MaxLength, Min } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
-import { boundsOfDay, INSTANT, msOf } from '#kernel';
+import { boundsOfDay, INSTANT, instantOf, msOf } from '#kernel';
 import type { ReadAt } from '#runtime';
 import { isForbiddenName } from './body.ts';
 import { describeRoute, routeMetadata } from '../openapi/metadata.ts';
@@ -76,7 +76,7 @@ function parseAsOfTime(asOf: string, timeline: Timeline): number {
   if (!(isDay || INSTANT.test(asOf)) || !isISO8601(asOf, { strict: true })) throw edgeRejections.InvalidAsOf();
   const day = isDay ? boundsOfDay(asOf, timeline.timeZone()) : undefined;
   const start = day?.start ?? msOf(asOf);
-  if (start > timeline.now()) throw edgeRejections.InstantInFuture({ asOf });
+  if (start > timeline.now()) throw edgeRejections.InstantInFuture({ asOf, now: instantOf(timeline.now()) });
   return day ? Math.min(day.end - 1, timeline.now()) : start;
 }
 

@@ -239,7 +239,8 @@ last .rebuild`,
       'The rebuilt view has its whole history. Read it as of yesterday, by the service’s clock: a simulated one has ' +
       'a date of its own. `/proposals` and `/protocols` read `protocol-status`, and `/lots` reads `material-custody`.',
     script: `yesterday=$(api '' GET /clock | jq -r \\
-  '.now[:19] + "Z" | fromdate - 86400 | todate[:10]')
+  '(.now // (now | todate))[:19] + "Z"
+  | fromdate - 86400 | todate[:10]')
 echo $yesterday
 api $MEMBER GET "/proposals?asOf=$yesterday&limit=1" |
   jq '.rows[] | {title, state}'`,
