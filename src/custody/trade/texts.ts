@@ -4,7 +4,7 @@ import { tradeEvents } from './event.texts.ts';
 
 export const trade = {
   ...tradeEvents,
-  refusedLine: message<{ material: string; lot: string }>('Nothing was recorded, because of {material} ({lot}).'),
+  refusedLine: message<{ material: string; lot: string }>('Nothing went through, because of {material} ({lot}).'),
   difference: 'Difference at the buyer’s scale',
   withDifference: message<{ losses: string; amount: string }>(
     '{losses}, with {amount} of difference at the buyer’s scale',

@@ -54,7 +54,7 @@ export const languageOptions = (): Choice[] =>
 
 /** The city of a time zone: `America/Port_of_Spain` → `Port of Spain`. Zones' names have no accents. */
 export const cityOfTimeZone = (timeZone: string): string =>
-  timeZone.replace(/.*\//, '').replaceAll('_', ' ').replace('Sao ', 'São ');
+  timeZone.replace(/.*\//, '').replaceAll('_', ' ').replace('Sao Paulo', 'São Paulo');
 
 /**
  * Lists all time zones. `here` is the server's own zone. It is added explicitly, because it may have an old name that

@@ -56,7 +56,7 @@ describe('the form', () => {
     [{ price: 'R$ 2' }, {}, 'Glass : Enter a number with up to four decimals'],
     [{ price: '2.12345' }, {}, 'up to four decimals'],
     [{ price: '2' }, { currency: '' }, 'Currency :'],
-    [{ amount: '11' }, {}, 'Nothing was recorded, because of Glass'],
+    [{ amount: '11' }, {}, 'Nothing went through, because of Glass'],
   ])('refuses %j %j, and keeps what was typed', async (fields, more, message) => {
     const { text, html } = await send({ ...lineFields(await town.lot(glass, 10), fields), ...more });
     expect(text).toContain(message);
