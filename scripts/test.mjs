@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { isQuickSuite, THOROUGH_ADDS } from '../test/runner/quick-run.mjs';
 
 /** About how long each run takes on two cores. */
-const MINUTES = { quick: 9, thorough: 35 };
+const MINUTES = { quick: 10, thorough: 40 };
 
 const given = process.argv.slice(2);
 const firstFlag = given.findIndex((argument) => argument.startsWith('-'));
