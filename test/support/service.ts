@@ -15,6 +15,7 @@ import { startService, type Service } from '#app/service.ts';
 import { freezeLog } from '../structure/view-hashes/frozen-logs.ts';
 import { CHILD_ENV } from './child-env.ts';
 import { catchingUp } from './requests.ts';
+import { PATIENCE } from './until.ts';
 
 export interface TestServiceOptions {
   /** The service's flags, apart from host, port and data. */
@@ -68,12 +69,13 @@ const flagsOf = (data: string, argv: readonly string[]): string[] => [
 const newDirectory = (): string => mkdtempSync(join(tmpdir(), 'biolithic-service-'));
 
 /** Reads each view that is behind, since only a reader makes the projection hurry. One that is being built or has failed is left out. */
-async function viewsCaughtUp({ stores: { log, views } }: Service): Promise<void> {
+export async function viewsCaughtUp({ stores: { log, views } }: Service): Promise<void> {
   const head = log.head().position;
   const behind = views.status().filter(({ state, position }) => state === 'live' && position < head);
   if (behind.length === 0) return;
   const awaited = viewsOf(registry).filter(({ name }) => behind.some((view) => view.name === name));
-  await Promise.allSettled(awaited.map((view) => views.read(view, { waitFor: head })));
+  // `waitFor` gives up after five seconds, and a large import can leave the views further behind than that.
+  await Promise.allSettled(awaited.map((view) => views.read(view, { catchUpFor: PATIENCE })));
 }
 
 /**

@@ -1,6 +1,7 @@
 // Builders of a `TestTown` that has its own service and a simulated clock.
 import { randomUUID } from 'node:crypto';
 import { communityView } from '#community';
+import { viewsCaughtUp } from './service.ts';
 import { SimulatedService, type SimulatedOptions } from './simulated-service.ts';
 import { TestTown } from './town.ts';
 
@@ -47,9 +48,11 @@ export async function openTownWithYard(options: TownOptions = {}) {
   });
   await kim.accepts(seat.invitation, seat.code, 'Kim');
 
-  /** Waits until pages show every write so far. Pages are rendered as of this view's position. */
-  const shown = () => {
+  /** Waits until pages and downloads show every write so far. */
+  const shown = async () => {
+    await viewsCaughtUp(service.service);
     const { views, log } = service.service.stores;
+    // Pages are rendered as of this view's position, so fail here if it is still behind.
     return views.read(communityView, { waitFor: log.head().position });
   };
   town.does = (...request) => does(...request).finally(shown);
