@@ -36,7 +36,7 @@ import { NamesModule } from '#custody/names/names.module.ts';
 import { RunsModule } from '#custody/runs/runs.module.ts';
 import { LoansModule } from '#custody/loans/loans.module.ts';
 import { TradeModule } from '#custody/trade/trade.module.ts';
-import { SalesModule } from '#custody/sales/sales.module.ts';
+import { RecordedHandoversModule } from '#custody/recorded-handovers/recorded-handovers.module.ts';
 import { TicketsModule } from '#custody/tickets/tickets.module.ts';
 import { TrustModule } from '#custody/trust/trust.module.ts';
 import { CallsForHelpModule } from '#defence/calls-for-help/calls-for-help.module.ts';
@@ -110,7 +110,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   NamesModule,
   BroughtModule,
   FactorsModule,
-  SalesModule,
+  RecordedHandoversModule,
   TradeModule,
   LoansModule,
   FoundingModule,

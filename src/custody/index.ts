@@ -19,7 +19,7 @@ export * from './material-custody/index.ts';
 export * from './movements/index.ts';
 export * from './names/index.ts';
 export * from './runs/index.ts';
-export * from './sales/index.ts';
+export * from './recorded-handovers/index.ts';
 export * from './tickets/index.ts';
 export * from './trade/index.ts';
 export * from './trust/index.ts';

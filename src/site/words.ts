@@ -34,7 +34,7 @@ import { names } from '#custody/names/texts.ts';
 import { runs } from '#custody/runs/texts.ts';
 import { loans } from '#custody/loans/texts.ts';
 import { trade } from '#custody/trade/texts.ts';
-import { sales } from '#custody/sales/texts.ts';
+import { sales } from '#custody/recorded-handovers/texts.ts';
 import { tickets } from '#custody/tickets/texts.ts';
 import { callsForHelp } from '#defence/calls-for-help/texts.ts';
 import { defence } from '#defence/defence-log/texts.ts';

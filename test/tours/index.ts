@@ -32,7 +32,7 @@ import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
 import { loans } from '../custody/loans/tour.ts';
 import { trade } from '../custody/trade/tour.ts';
-import { sales } from '../custody/sales/tour.ts';
+import { recordedHandovers } from '../custody/recorded-handovers/tour.ts';
 import { tickets } from '../custody/tickets/tour.ts';
 import { trust } from '../custody/trust/tour.ts';
 import { callsForHelp } from '../defence/calls-for-help/tour.ts';
@@ -103,7 +103,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   intake,
   corrections,
   handovers,
-  sales,
+  recordedHandovers,
   trade,
   loans,
   tickets,

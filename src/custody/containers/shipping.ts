@@ -11,7 +11,7 @@ import { asUnpacked, containerFold, type Container, type ContainerEvent } from '
 import { containerRejections as rejections } from './rejections.ts';
 import { countsTowardsLimit } from '../lots/leaving.ts';
 import { decideAllOrNone } from '../lots/all-or-none.ts';
-import { recordAcceptanceDecider } from '../sales/recorded-handover.ts';
+import { recordAcceptanceDecider } from '../recorded-handovers/recorded-handover.ts';
 
 type ShippingEvent = ContainerEvent | AnyLotEvent;
 

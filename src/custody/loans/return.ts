@@ -17,7 +17,7 @@ import { lotFold, type AnyLotEvent, type Lot } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { loadHolderIfAny, loadOfferContext } from '../lots/transfer.context.ts';
 import { endOffer } from '../lots/transfer.ts';
-import { recordBothSides, type HandoverContext } from '../sales/recorded-handover.ts';
+import { recordBothSides, type HandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { isOwnLoan } from './extension.ts';
 import type { RecordLoanReturn } from './loan.commands.ts';
 import { borrowerOf, loanOf } from './loan.ts';

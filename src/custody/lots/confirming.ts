@@ -3,7 +3,7 @@
 import { isMember } from '#community';
 import { accept, decider, refuse, type Decision } from '#kernel';
 import { custodyRejections as rejections } from '../lot-state/rejections.ts';
-import { completeRecordedHandover, type RecordedHandoverContext } from '../sales/recorded-handover.ts';
+import { completeRecordedHandover, type RecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
 import type { ConfirmTransfer } from './lot.commands.ts';
 import { lotFold, type AnyLotEvent, type Lot } from '../lot-state/lot.ts';

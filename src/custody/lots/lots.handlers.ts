@@ -4,7 +4,7 @@ import { materialStream, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { LapseForbiddenOffer, LapseForbiddenRequest } from '../impact/grandfathering.commands.ts';
-import { loadRecordedHandoverContext } from '../sales/recorded-handover.ts';
+import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { transferConfirmationDecider } from './confirming.ts';
 import { loadIntakeContext, lotRegistrationDecider } from './intake.ts';
 import {

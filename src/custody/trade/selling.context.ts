@@ -7,7 +7,7 @@ import { lotFold, type HeldLot } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { buildRecipientCheck, drawsOnAllowance } from '../lots/receiving.ts';
 import { loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
-import { loadRecordedHandoverContext } from '../sales/recorded-handover.ts';
+import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { tradeRejections } from './rejections.ts';
 import type { Sale } from './sale.events.ts';
 import type { AcceptSale, Sell } from './trade.commands.ts';

@@ -8,7 +8,7 @@ import { decideAllOrNone } from '../lots/all-or-none.ts';
 import { transferConfirmationDecider } from '../lots/confirming.ts';
 import type { TransferContext } from '../lots/transfer.context.ts';
 import { offerAnswerDecider, offerDecider } from '../lots/transfer.ts';
-import { recordAcceptanceDecider, recordHandoverDecider } from '../sales/recorded-handover.ts';
+import { recordAcceptanceDecider, recordHandoverDecider } from '../recorded-handovers/recorded-handover.ts';
 import { requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { priceSetEvent, saleFold, type OnLine, type Sale, type SaleEvent } from './sale.events.ts';

@@ -15,7 +15,7 @@ import { FileReport } from '#custody/limits/report.commands.ts';
 import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import type { Passes } from '#custody/lot-state/lot.events.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
-import { RecordHandover } from '#custody/sales/sale.commands.ts';
+import { RecordHandover } from '#custody/recorded-handovers/recorded-handover.commands.ts';
 import { after, instantOf, quantity, type Duration, type Unit } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, refusal, silkStays } from '../in-memory-town.ts';
 

@@ -10,7 +10,7 @@ import {
   yieldEntryProcess,
 } from '#custody';
 import { AcceptOffer, GiveUpOwnership, OfferCustody } from '#custody/lots/lot.commands.ts';
-import { RecordHandover } from '#custody/sales/sale.commands.ts';
+import { RecordHandover } from '#custody/recorded-handovers/recorded-handover.commands.ts';
 import { after, instantOf, quantity, type Duration, type Quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal } from '../in-memory-town.ts';
 

@@ -5,7 +5,7 @@ import { findLotUnchecked, loansView, materialCustodyView, overdueNotingProcess,
 import { SplitLot, WriteOff } from '#custody/heaps/heaps.commands.ts';
 import { ExtendLoan, RecordLoanReturn } from '#custody/loans/loan.commands.ts';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
-import { RecordHandover } from '#custody/sales/sale.commands.ts';
+import { RecordHandover } from '#custody/recorded-handovers/recorded-handover.commands.ts';
 import { KeepTrust } from '#custody/trust/trust.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal } from '../in-memory-town.ts';

@@ -20,7 +20,7 @@ import {
   OfferCustody,
 } from '#custody/lots/lot.commands.ts';
 import { RegisterPlace } from '#custody/movements/place.commands.ts';
-import { RecordHandover } from '#custody/sales/sale.commands.ts';
+import { RecordHandover } from '#custody/recorded-handovers/recorded-handover.commands.ts';
 import { KeepTrust } from '#custody/trust/trust.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';

@@ -49,7 +49,7 @@ import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { ContainerPage } from './container.page.tsx';
 import { ContainersPage } from './containers.page.tsx';
 import { PackPage } from './pack.page.tsx';
-import { isRecordedOnBehalf, isSale } from '../../sales/pages/sale-options.ts';
+import { isRecordedOnBehalf, isSale } from '../../recorded-handovers/pages/handover-options.ts';
 import { derivedId } from '#kernel';
 
 class FilledContainer extends IntersectionType(OmitType(RegisterContainer, ['place'] as const), ChosenPlace) {}

@@ -10,7 +10,7 @@ import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { describeWhoSeesPlace, placeOptions } from '../../lots/pages/place-options.ts';
 import type { Recipients } from '../../lots/pages/recipients.ts';
 import { MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 
 export interface Handover {
   readonly visit: Visit;

@@ -4,7 +4,7 @@ import type { CustodyTables } from '#custody';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
-import { isWeightOfSale } from '../../sales/pages/sale-options.ts';
+import { isWeightOfSale } from '../../recorded-handovers/pages/handover-options.ts';
 import { communityView } from '#community';
 
 export interface CorrectionPageProps {

@@ -27,7 +27,7 @@ import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
-import { renderForeseenRefusal } from '../../sales/pages/foreseen-refusal.tsx';
+import { renderForeseenRefusal } from '../../recorded-handovers/pages/foreseen-refusal.tsx';
 import { ArrivalPage } from './arrival.page.tsx';
 import { RequestMaterialPage } from './asking.page.tsx';
 import {

@@ -5,7 +5,7 @@ import { describeGoods, formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
-import { isRecordedReturn } from '../../sales/pages/recorded-on-behalf.ts';
+import { isRecordedReturn } from '../../recorded-handovers/pages/recorded-on-behalf.ts';
 
 export interface Load {
   readonly accepted: Quantity;

@@ -18,7 +18,7 @@ import type { HandoversOverview } from './overview.ts';
 import { describeRoute } from './route.ts';
 import { saleLineOf, type SaleLine } from '#custody';
 import { dealOf } from '../../trade/pages/wording.ts';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 
 /** A buyer who already holds the lot gets it from its owner. */
 const giverOf = ({ from, to, owner }: TransferRow): string => (from === to ? owner : from);

@@ -19,7 +19,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
-import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorded-on-behalf.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
 import { describePrice, describeSoldLine } from '../../trade/pages/wording.ts';

@@ -17,7 +17,7 @@ import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
 import { partyRelativeToReader } from '../../lots/pages/naming.ts';
 import { StockAndLots, type StockPageProps } from '../../lots/pages/stock.page.tsx';
 import { visiblePlaces } from './possible-changes.ts';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 
 /** The parties that the reader can add a place for. */
 function placeOwnerOptions(visit: Visit): readonly (readonly [id: string, name: string])[] {

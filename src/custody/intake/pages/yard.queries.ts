@@ -25,7 +25,7 @@ import { amountsSent } from '../../handovers/pages/requested-loads.tsx';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { loadProtectedMaterialsHint } from '../../lots/pages/protected.ts';
 import { listRecipients } from '../../lots/pages/recipients.ts';
-import { isKeeper, isRecordedOnBehalf, privateBuyersPartyId } from '../../sales/pages/sale-options.ts';
+import { isKeeper, isRecordedOnBehalf, privateBuyersPartyId } from '../../recorded-handovers/pages/handover-options.ts';
 import { partiesForReaderTasks, partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import {
   INTAKE_UNITS,

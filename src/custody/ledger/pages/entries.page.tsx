@@ -12,11 +12,11 @@ import { Section } from '#web/kit/section.tsx';
 import { HappenedAndRecordedDates } from './timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
-import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorded-on-behalf.ts';
 import { describeCustodyLink } from '../../lots/pages/lot.ts';
 import { describeMixedOrigin, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { buildHref, materialName, type LedgerProps } from './links.tsx';
-import { isSale, isWeightOfSale } from '../../sales/pages/sale-options.ts';
+import { isSale, isWeightOfSale } from '../../recorded-handovers/pages/handover-options.ts';
 
 interface EntryProps {
   readonly visit: Visit;

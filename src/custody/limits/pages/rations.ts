@@ -6,7 +6,7 @@ import { compare, convert, isPositive, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { isCommunityOrFacility, isKeeper } from '../../sales/pages/sale-options.ts';
+import { isCommunityOrFacility, isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 
 /** Returns what a member has left of each ration that would count the lot. Suspended ones are left out. */
 export async function loadRationBalances(visit: Visit, lot: LotRow): Promise<(member: string) => RationBalance[]> {

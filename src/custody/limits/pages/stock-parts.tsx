@@ -10,7 +10,7 @@ import { clauseInWords } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import { FileReport } from '../report.commands.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { clauseOfDuty, filingPath, mayFileReport, MAX_DUTIES, protocolTitleOfDuty } from './duties.ts';
 import { DueReports } from './reports.page.tsx';

@@ -5,8 +5,8 @@ import { dayOf } from '#kernel';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
-import { SaleFormLayout, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
+import { LotFormLayout, type LotFormProps } from '../../recorded-handovers/pages/lot-form.tsx';
 import { describeLoan, hasLenderLeft } from './describe-loan.ts';
 
 interface Props {
@@ -60,16 +60,16 @@ export const ExtensionFold = (seen: Props) =>
   ) : null;
 
 /** Shows the form again after a refusal. */
-export function ExtensionPage({ loan, ...seen }: SaleFormProps & { readonly loan: LoanRow | undefined }) {
+export function ExtensionPage({ loan, ...seen }: LotFormProps & { readonly loan: LoanRow | undefined }) {
   const { extend, lend } = seen.visit.words.custody.loans;
   return (
-    <SaleFormLayout {...seen} title={extend.title} labels={{ until: lend.until }}>
+    <LotFormLayout {...seen} title={extend.title} labels={{ until: lend.until }}>
       {loan && (
         <>
           <p>{describeLoan(seen.visit, loan)}</p>
           <ExtensionForm {...seen} loan={loan} />
         </>
       )}
-    </SaleFormLayout>
+    </LotFormLayout>
   );
 }

@@ -4,11 +4,11 @@ import { Field, PostForm } from '#web/kit/form.tsx';
 import { onBehalfOf, type LotActionData } from '../../lots/pages/acts.ts';
 import { MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
 import type { Recipients } from '../../lots/pages/recipients.ts';
-import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
+import { LotFormLayout, SubmitWithNote, type LotFormProps } from '../../recorded-handovers/pages/lot-form.tsx';
 import { LoanAmountField } from './amount-field.tsx';
 
 /** Members first, since they borrow most. The owner cannot borrow. */
-function listBorrowers({ row }: SaleFormProps, { groups, areMany }: Recipients): Recipients {
+function listBorrowers({ row }: LotFormProps, { groups, areMany }: Recipients): Recipients {
   return {
     areMany,
     groups: [...groups.filter(({ isMembers }) => isMembers), ...groups.filter(({ isMembers }) => !isMembers)]
@@ -17,13 +17,13 @@ function listBorrowers({ row }: SaleFormProps, { groups, areMany }: Recipients):
   };
 }
 
-export function LendPage(seen: SaleFormProps & { readonly acts: LotActionData | undefined }) {
+export function LendPage(seen: LotFormProps & { readonly acts: LotActionData | undefined }) {
   const { visit, row, acts } = seen;
   const { lend: words } = visit.words.custody.loans;
   const action = `/lots/${row.key}/loan`;
   const recipients = acts?.recipients && listBorrowers(seen, acts.recipients);
   return (
-    <SaleFormLayout
+    <LotFormLayout
       {...seen}
       title={words.title}
       labels={{ amount: words.amount, until: words.until, when: words.when }}
@@ -38,6 +38,6 @@ export function LendPage(seen: SaleFormProps & { readonly acts: LotActionData | 
           <SubmitWithNote {...seen} text={words.act} note={words.note} />
         </PostForm>
       )}
-    </SaleFormLayout>
+    </LotFormLayout>
   );
 }

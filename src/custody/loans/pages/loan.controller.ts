@@ -14,10 +14,10 @@ import { loadLotActions } from '../../lots/pages/acts.ts';
 import { refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { occurredAtField } from '../../movements/movement.ts';
-import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
-import { handedOverLotPath, loadRequestedLot, loadSalePageData } from '../../sales/pages/sale.controller.ts';
-import { parseLoadFields } from '../../sales/pages/sale.form.ts';
-import { RecordHandover } from '../../sales/sale.commands.ts';
+import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
+import { handedOverLotPath, loadRequestedLot, loadLotFormData } from '../../recorded-handovers/pages/return.controller.ts';
+import { parseLoadFields } from '../../recorded-handovers/pages/handover.form.ts';
+import { RecordHandover } from '../../recorded-handovers/recorded-handover.commands.ts';
 import { ExtendLoan, RecordLoanReturn } from '../loan.commands.ts';
 import { loanRejections } from '../rejections.ts';
 import { lotPathAfterLoan } from './after-loan.ts';
@@ -51,7 +51,7 @@ export class LoanPages {
 
   @Page('lots/:lot/loan')
   async lending(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await loadSalePageData(visit);
+    const seen = await loadLotFormData(visit);
     const { key } = seen.row;
     const acts = await loadLotActions(visit, seen.tables, seen.governance, key);
     const mayLend = acts?.may.offer.may && !(await visit.read(loansView)).loan.get(key);
@@ -83,7 +83,7 @@ export class LoanPages {
 
   @Page('lots/:lot/loan/extension')
   async extending(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await loadSalePageData(visit);
+    const seen = await loadLotFormData(visit);
     const found = loanOfLot(await visit.read(loansView), visit.viewer, seen.row.key);
     const loan = found && mayExtendLoan(visit, found) ? found : undefined;
     if (!loan && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
@@ -99,7 +99,7 @@ export class LoanPages {
 
   @Page('lots/:lot/loan/return')
   async returning(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await loadSalePageData(visit);
+    const seen = await loadLotFormData(visit);
     const found = loanOfLot(await visit.read(loansView), visit.viewer, seen.row.key);
     const loan = found?.accepted && mayRecordLoanReturn(visit, seen.row, found) ? found : undefined;
     if (!loan && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));

@@ -18,7 +18,7 @@ import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { ActionPanel, offersPathOf } from '../../lots/pages/answers.page.tsx';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
-import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorded-on-behalf.ts';
 import { describeLoanHandover, describeLoanInFull, hasLenderLeft, lenderNameOf, returnDayOf } from './describe-loan.ts';
 import { ExtensionFold } from './extension.page.tsx';
 import { describeUnconfirmedReturn } from './return.page.tsx';

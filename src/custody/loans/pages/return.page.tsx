@@ -5,8 +5,8 @@ import { PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
-import { isCommunityOrFacility, isKeeper } from '../../sales/pages/sale-options.ts';
-import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
+import { isCommunityOrFacility, isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
+import { LotFormLayout, SubmitWithNote, type LotFormProps } from '../../recorded-handovers/pages/lot-form.tsx';
 import { LoanAmountField } from './amount-field.tsx';
 import { describeLoan, hasLenderLeft } from './describe-loan.ts';
 
@@ -24,7 +24,7 @@ export const describeUnconfirmedReturn = (visit: Visit, { borrower }: LoanRow): 
     ? ''
     : visit.words.custody.sales.back.note({ holder: visit.name(borrower) });
 
-export function ReturnPage(seen: SaleFormProps & { readonly loan: LoanRow | undefined }) {
+export function ReturnPage(seen: LotFormProps & { readonly loan: LoanRow | undefined }) {
   const { visit, tables, row, loan } = seen;
   const { loans, sales } = visit.words.custody;
   const goesToLender = loan && !hasLenderLeft(visit, loan);
@@ -32,7 +32,7 @@ export function ReturnPage(seen: SaleFormProps & { readonly loan: LoanRow | unde
     .filter(({ party }) => (goesToLender && party === loan.lender) || isCommunityOrFacility(visit, party))
     .map(({ key, name }) => [key, name] as const);
   return (
-    <SaleFormLayout
+    <LotFormLayout
       {...seen}
       title={sales.back.title}
       labels={{ amount: loans.back.amount, place: sales.back.place, when: loans.back.when }}
@@ -52,6 +52,6 @@ export function ReturnPage(seen: SaleFormProps & { readonly loan: LoanRow | unde
           <SubmitWithNote {...seen} text={sales.back.act} note={describeUnconfirmedReturn(visit, loan)} />
         </PostForm>
       )}
-    </SaleFormLayout>
+    </LotFormLayout>
   );
 }

@@ -12,7 +12,7 @@ import {
 import { protocolStatusView } from '#governance';
 import { dimensionOf } from '#kernel';
 import type { LotParts, StockParts } from '../../lots/pages/custody-pages.ts';
-import { isKeeper, isLotAvailable } from '../../sales/pages/sale-options.ts';
+import { isKeeper, isLotAvailable } from '../../recorded-handovers/pages/handover-options.ts';
 import {
   AcceptLoanForm,
   AcceptReturnForm,

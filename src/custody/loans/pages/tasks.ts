@@ -13,7 +13,7 @@ import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import { returnDayOf } from './describe-loan.ts';
 
 const MAX_LOANS = 50;

@@ -7,7 +7,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf, type LotActionData } from './acts.ts';
 import { describeOwner, partyAsObject, partyRelativeToReader } from './naming.ts';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import type { LotParts } from './custody-pages.ts';
 
 export interface Props {

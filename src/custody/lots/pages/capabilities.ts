@@ -5,7 +5,7 @@ import { buildLotHoldNotice } from '../../holds/pages/on-lot.tsx';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import type { LotParts } from './custody-pages.ts';
-import { salesParts } from '../../sales/pages/stock-parts.tsx';
+import { recordedHandoverParts } from '../../recorded-handovers/pages/stock-parts.tsx';
 import { loansParts } from '../../loans/pages/stock-parts.tsx';
 import { intakeParts } from '../../intake/pages/stock-parts.ts';
 import { broughtParts } from '../../brought/pages/stock-parts.tsx';
@@ -22,7 +22,7 @@ import { tradeParts } from '../../trade/pages/stock-parts.tsx';
 
 const ALL = [
   loansParts,
-  salesParts,
+  recordedHandoverParts,
   tradeParts,
   intakeParts,
   correctionsParts,
@@ -46,7 +46,7 @@ export async function custodyTasks(visit: Visit): Promise<Task[]> {
 /** Sub-features whose actions are hidden while a lot is on hold, because they would be rejected. */
 const STOPPED_BY_HOLD = [
   loansParts,
-  salesParts,
+  recordedHandoverParts,
   intakeParts,
   correctionsParts,
   handoversParts,

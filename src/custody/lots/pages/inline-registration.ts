@@ -15,7 +15,7 @@ import { Visits } from '#web/visits.ts';
 import { partyCommandId } from './refused-buyers.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
-import { privateBuyersPartyId } from '../../sales/pages/sale-options.ts';
+import { privateBuyersPartyId } from '../../recorded-handovers/pages/handover-options.ts';
 import { privateBuyersCommandId } from '#community';
 
 /** The "add a facility" option in a list of recipients. `NEW_OPTION` adds an outside party there. */

@@ -9,8 +9,8 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRationLeft, loadRationBalances, mostMemberMayTake } from '../../limits/pages/rations.ts';
-import { foreseeTaking } from '../../sales/foreseen-refusal.ts';
-import { isCommunityOrFacility, isKeeper } from '../../sales/pages/sale-options.ts';
+import { foreseeTaking } from '../../recorded-handovers/foreseen-refusal.ts';
+import { isCommunityOrFacility, isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 
 const MAX_KEEPERS_NAMED = 5;
 

@@ -6,7 +6,7 @@ import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { ActionPanel } from '../../lots/pages/answers.page.tsx';
-import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import { LineChoice, LineFields } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
 import { isOnOffer, isSold } from './lines.tsx';

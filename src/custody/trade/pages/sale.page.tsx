@@ -7,7 +7,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { Badge } from '#web/kit/list.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorded-on-behalf.ts';
 import type { SaleLine } from '../sales.queries.ts';
 import { sumShortfalls, sumSurpluses, sumValues } from '../totals.ts';
 import { Answers } from './answers.tsx';

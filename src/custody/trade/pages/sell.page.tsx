@@ -10,7 +10,7 @@ import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
 import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { allocationPurposesFor } from '../../lots/pages/acts.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
-import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
+import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
 import { lastPriceKey, SETTINGS } from '../sales.view.ts';
 import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields } from './line-fields.tsx';
 import { fieldOf, typedIn, typedOnLine } from './lines.form.ts';

@@ -15,7 +15,7 @@ import type { Visit } from '#web/visit.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { withRationsLeft } from '../../limits/pages/rations.ts';
 import { loadRefusedBuyerTest } from '../../lots/pages/refused-buyers.ts';
-import { isKeeper, isLotAvailable, listBuyers } from '../../sales/pages/sale-options.ts';
+import { isKeeper, isLotAvailable, listBuyers } from '../../recorded-handovers/pages/handover-options.ts';
 import { MAX_LINES } from '../sale.events.ts';
 import { salesView } from '../sales.view.ts';
 import { listChosenLots, typedIn } from './lines.form.ts';

@@ -3,7 +3,7 @@ import { isOurPartyInView, listSpeakersForParty } from '../index.ts';
 import { isActiveParty } from '#community';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field } from '#web/kit/form.tsx';
-import { privateBuyersPartyId } from '#custody/sales/pages/sale-options.ts';
+import { privateBuyersPartyId } from '#custody/recorded-handovers/pages/handover-options.ts';
 import type { Visit } from '#web/visit.ts';
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 

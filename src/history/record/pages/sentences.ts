@@ -19,7 +19,7 @@ import { eventTextsOf } from '#web/words/event-texts.ts';
 import { caseById, casesView, type CaseTables } from '../../cases/index.ts';
 import { RecordNames } from './record-names.ts';
 import { loadThings, type Thing, type Things } from './things.ts';
-import { isSale } from '#custody/sales/pages/sale-options.ts';
+import { isSale } from '#custody/recorded-handovers/pages/handover-options.ts';
 import { describeGoods } from '#custody/trade/pages/offers.ts';
 import { formatPrice } from '#custody/trade/pages/wording.ts';
 

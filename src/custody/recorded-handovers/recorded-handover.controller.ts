@@ -1,7 +1,7 @@
 // API routes with which a keeper records a handover for somebody without an account.
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Creates, Describes, ForLinkedPersons, Rejects } from '#http';
-import { RecordAcceptance, RecordHandover } from './sale.commands.ts';
+import { RecordAcceptance, RecordHandover } from './recorded-handover.commands.ts';
 
 @Controller('lots')
 export class SaleController {

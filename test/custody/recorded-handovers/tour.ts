@@ -1,8 +1,8 @@
-// A tour of the routes for sales to somebody without an account.
+// A tour of the routes that record a handover for somebody without an account.
 import { kg } from '../../support/town-builders.ts';
 import type { YardTour } from '../../tours/tour.ts';
 
-export const sales: YardTour = {
+export const recordedHandovers: YardTour = {
   sight: {},
   async walk(town) {
     const { kim, community, place, does, makes, reads } = town;

@@ -2,8 +2,8 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
 import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
-import { RecordHandover } from '../sale.commands.ts';
-import { saleRejections } from '../index.ts';
+import { RecordHandover } from '../recorded-handover.commands.ts';
+import { recordedHandoverRejections } from '../index.ts';
 import { mandatesView, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -12,9 +12,9 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
-import { isKeeper, mayRecordReturn } from './sale-options.ts';
-import { FilledReturn, parseLoadFields } from './sale.form.ts';
-import { ReturnPage } from './sale.page.tsx';
+import { isKeeper, mayRecordReturn } from './handover-options.ts';
+import { FilledReturn, parseLoadFields } from './handover.form.ts';
+import { ReturnPage } from './return.page.tsx';
 
 export async function loadRequestedLot(visit: Visit): Promise<LotRow> {
   if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
@@ -22,7 +22,7 @@ export async function loadRequestedLot(visit: Visit): Promise<LotRow> {
   return lotById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('lot', id);
 }
 
-export async function loadSalePageData(visit: Visit) {
+export async function loadLotFormData(visit: Visit) {
   const row = await loadRequestedLot(visit);
   const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
   const refusal = explainRuleRefusal(visit, governance, await visit.read(mandatesView));
@@ -43,10 +43,10 @@ export class SalePages {
 
   @Page('return')
   async returning(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await loadSalePageData(visit);
-    if (!mayRecordReturn(visit, seen.row) && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
+    const props = await loadLotFormData(visit);
+    if (!mayRecordReturn(visit, props.row) && !visit.refused) return new SeeOther(visit.to(`/lots/${props.row.key}`));
     const { title } = visit.words.custody.sales.back;
-    return this.pages.show(visit, { title, alone: true, main: ReturnPage(seen) });
+    return this.pages.show(visit, { title, alone: true, main: ReturnPage(props) });
   }
 
   @Form('return', 'returning')
@@ -57,7 +57,7 @@ export class SalePages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const load = parseLoadFields(visit, await loadRequestedLot(visit), filled);
-    if (!isKeeper(visit)) throw saleRejections.OnlyKeepersRecord();
+    if (!isKeeper(visit)) throw recordedHandoverRejections.OnlyKeepersRecord();
     const to = visit.community?.community ?? '';
     const place = await this.adding.resolvePlace(visit, acting, filled, to);
     const command = Object.assign(new RecordHandover(), load, { to, place, passes: filled.passes });

@@ -9,7 +9,7 @@ import {
   takingSettlementProcess,
 } from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
-import { RecordAcceptance, RecordHandover } from '#custody/sales/sale.commands.ts';
+import { RecordAcceptance, RecordHandover } from '#custody/recorded-handovers/recorded-handover.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 

@@ -5,7 +5,7 @@ import { loadDestination } from '../movements/destination.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { loadOfferContext } from '../lots/transfer.context.ts';
 import { recordAcceptanceDecider, recordHandoverDecider, loadRecordedHandoverContext } from './recorded-handover.ts';
-import { RecordAcceptance, RecordHandover } from './sale.commands.ts';
+import { RecordAcceptance, RecordHandover } from './recorded-handover.commands.ts';
 
 /**
  * Records a sale, gift or return in one step. If a protocol forbids it, it is refused and recorded as a denied offer.

@@ -1,13 +1,13 @@
-// What sales add to a lot's page.
+// What recorded handovers add to a lot's page.
 import { listTransfers, loansView, type CustodyTables, type LoanTables, type LotRow } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
 import { describeRecordedOnBehalf, isRecordedReturn } from './recorded-on-behalf.ts';
-import { listBuyers, mayRecordReturn } from './sale-options.ts';
+import { listBuyers, mayRecordReturn } from './handover-options.ts';
 
 /** Describes the lot's last handover if a keeper recorded it. */
-function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables, loans: LoanTables): string | undefined {
+function describeLastHandover(visit: Visit, lot: LotRow, tables: CustodyTables, loans: LoanTables): string | undefined {
   const { sales } = visit.words.custody;
   const [latest] = listTransfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;
   const entered = describeRecordedOnBehalf(visit, latest);
@@ -19,11 +19,11 @@ function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables, lo
     : entered;
 }
 
-export const salesParts: StockParts = {
+export const recordedHandoverParts: StockParts = {
   async onLot(visit, lot, tables) {
     const { sale, back } = visit.words.custody.sales;
     const loans = await visit.read(loansView);
-    const notice = describeSaleNotice(visit, lot, tables, loans);
+    const notice = describeLastHandover(visit, lot, tables, loans);
     const isOnLoan = loans.loan.get(lot.key) !== undefined;
     return {
       acts: [

@@ -40,8 +40,8 @@ import {
 import { Movement } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
-import { saleRejections as rejections } from './rejections.ts';
-import type { RecordAcceptance, RecordHandover } from './sale.commands.ts';
+import { recordedHandoverRejections as rejections } from './rejections.ts';
+import type { RecordAcceptance, RecordHandover } from './recorded-handover.commands.ts';
 
 export interface RecordedHandoverContext extends AnswerContext {
   /** The current membership of the keeper who recorded the open offer. */

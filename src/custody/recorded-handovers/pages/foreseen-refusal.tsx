@@ -12,7 +12,7 @@ import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { findPartyNamed } from '../../lots/pages/inline-registration.ts';
 import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeRefusal } from '../foreseen-refusal.ts';
-import { privateBuyersPartyId } from './sale-options.ts';
+import { privateBuyersPartyId } from './handover-options.ts';
 
 function chosenRecipient(visit: Visit): string | undefined {
   const { to, newParty = '' } = visit.query;

@@ -2,7 +2,7 @@
 import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { IsIn } from 'class-validator';
 import type { LotRow } from '#custody';
-import { RecordHandover } from '../sale.commands.ts';
+import { RecordHandover } from '../recorded-handover.commands.ts';
 import { defined } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';

@@ -1,7 +1,7 @@
 // Rejections for a handover that a keeper records for somebody without an account.
 import { defineRejections } from '#kernel';
 
-export const saleRejections = defineRejections({
+export const recordedHandoverRejections = defineRejections({
   OnlyKeepersRecord: [
     403,
     'only a keeper can record a handover for somebody without an account',

@@ -1,0 +1,1 @@
+export { recordedHandoverRejections } from './rejections.ts';

@@ -1,0 +1,14 @@
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { SaleController } from './recorded-handover.controller.ts';
+import * as handlers from './recorded-handover.handlers.ts';
+import { SalePages } from './pages/return.controller.ts';
+
+@Module(
+  featureModule({
+    handlers: [handlers],
+    controllers: [SaleController],
+    pages: [SalePages],
+  }),
+)
+export class RecordedHandoversModule {}

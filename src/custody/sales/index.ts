@@ -1,1 +1,0 @@
-export { saleRejections } from './rejections.ts';
