@@ -204,7 +204,7 @@ export {
 } from './sessions/sessions.queries.ts';
 export { sessionsView } from './sessions/sessions.view.ts';
 export { showOfHandsRegistry } from './show-of-hands/index.ts';
-export { awaitsShowOfHands } from './show-of-hands/meeting.queries.ts';
+export { awaitsShowOfHands } from './show-of-hands/show-of-hands.queries.ts';
 export { suspensionsRegistry } from './suspensions/index.ts';
 export type { BallotEvent } from './voting/ballot.ts';
 export type { Election } from './voting/election.ts';

@@ -3,7 +3,7 @@ import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, isMember } from '#community';
 import type { AcceptAmendment } from './amendment.commands.ts';
 import { requireOpenAmendment, type Amendment } from './amendment.ts';
-import type { DeliberationContext } from '../proposals/deliberation.ts';
+import type { ProposalContext } from '../proposals/proposal.decider.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -15,7 +15,7 @@ export const acceptAmendmentDecider = decider<ProposalEvent, Proposal>()({
     AcceptAmendment(
       { proposal: id }: AcceptAmendment,
       state,
-      context: DeliberationContext & { readonly amendment: Amendment } & Act,
+      context: ProposalContext & { readonly amendment: Amendment } & Act,
     ): Decision<ProposalEvent> {
       const open = requireOpenAmendment(context.amendment, state, id);
       if ('refused' in open) return open.refused;

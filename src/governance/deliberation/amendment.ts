@@ -18,7 +18,7 @@ import { communityRejections, isMember, proposalReaders } from '#community';
 import type { Encrypted } from '#runtime';
 import { acceptWithinLimit, type Contributions } from './contributions.ts';
 import type { ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
-import { toProposedText, type DeliberationContext } from '../proposals/deliberation.ts';
+import { toProposedText, type ProposalContext } from '../proposals/proposal.decider.ts';
 import type { ProposedText } from '../proposal-state/measure.ts';
 import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -103,7 +103,7 @@ export function requireOpenAmendment(
   return { found: state, present: proposal };
 }
 
-type Context = DeliberationContext & {
+type Context = ProposalContext & {
   readonly proposal: Proposal;
   /** The author's contributions so far. */ readonly contributions?: Contributions;
 } & Act;

@@ -11,7 +11,7 @@ import {
   type Charter,
   type CharterEvent,
 } from '#community';
-import type { DeliberationContext } from '../proposals/deliberation.ts';
+import type { ProposalContext } from '../proposals/proposal.decider.ts';
 import { checkProposedText } from '../proposals/text-checks.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { OrderBarrier } from './mandate.commands.ts';
@@ -22,7 +22,7 @@ const MAX_ORDER_DURATION = { hours: 72 };
 
 interface Context
   extends
-    Pick<DeliberationContext, 'membership' | 'unregistered' | 'uncatalogued' | 'tooManyNamed' | 'concerned'>,
+    Pick<ProposalContext, 'membership' | 'unregistered' | 'uncatalogued' | 'tooManyNamed' | 'concerned'>,
     Act {
   /** The ids of the parties that the guardian represents. */
   readonly represented: readonly string[];

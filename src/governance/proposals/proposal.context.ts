@@ -70,7 +70,7 @@ const loadSealingKeys = ({ trusteeKeys = [] }: FreezeProposal, load: Load, state
   serviceKey: () => (state.status === 'absent' ? '' : serviceKeyFor(state.proposal, state.round + 1, load)),
 });
 
-export const loadDeliberationContext = (command: object, load: Load, { actor, now }: Act, state: Proposal) => {
+export const loadProposalContext = (command: object, load: Load, { actor, now }: Act, state: Proposal) => {
   const actorMembership = load(membership, memberStream(actor));
   return {
     charter: load(charter, CHARTER_STREAM),

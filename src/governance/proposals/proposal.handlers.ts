@@ -3,7 +3,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { findProtocolInForce } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { deliberationDecider } from './deliberation.ts';
+import { proposalDecider } from './proposal.decider.ts';
 import { inactivityDecider } from './inactivity.ts';
 import {
   AdmitProposal,
@@ -16,55 +16,55 @@ import {
   SubmitProposal,
   WithdrawProposal,
 } from './proposal.commands.ts';
-import { loadDeliberationContext, loadTextReferences } from './proposal.context.ts';
+import { loadProposalContext, loadTextReferences } from './proposal.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { renewalDecider } from './renewal.ts';
 import { revisionDecider } from './revising.ts';
 
 @CommandHandler(DraftProposal)
-export class DraftProposalHandler extends DeciderHandler(deliberationDecider, DraftProposal, {
+export class DraftProposalHandler extends DeciderHandler(proposalDecider, DraftProposal, {
   stream: (_, act) => proposalStream(act.newId()),
-  context: loadDeliberationContext,
+  context: loadProposalContext,
 }) {}
 
 @CommandHandler(SubmitProposal)
-export class SubmitProposalHandler extends DeciderHandler(deliberationDecider, SubmitProposal, {
+export class SubmitProposalHandler extends DeciderHandler(proposalDecider, SubmitProposal, {
   stream: (command) => proposalStream(command.proposal),
-  context: loadDeliberationContext,
+  context: loadProposalContext,
 }) {}
 
-const deliberationStreams: StreamsOf<typeof deliberationDecider> = {
+const proposalStreams: StreamsOf<typeof proposalDecider> = {
   stream: (command, act) => proposalStream('proposal' in command ? command.proposal : act.newId()),
-  context: loadDeliberationContext,
+  context: loadProposalContext,
 };
 
 @CommandHandler(RebaseProposal)
-export class RebaseProposalHandler extends DeciderHandler(deliberationDecider, RebaseProposal, deliberationStreams) {}
+export class RebaseProposalHandler extends DeciderHandler(proposalDecider, RebaseProposal, proposalStreams) {}
 
 @CommandHandler(AdmitProposal)
-export class AdmitProposalHandler extends DeciderHandler(deliberationDecider, AdmitProposal, deliberationStreams) {}
+export class AdmitProposalHandler extends DeciderHandler(proposalDecider, AdmitProposal, proposalStreams) {}
 
 @CommandHandler(WithdrawProposal)
 export class WithdrawProposalHandler extends DeciderHandler(
-  deliberationDecider,
+  proposalDecider,
   WithdrawProposal,
-  deliberationStreams,
+  proposalStreams,
 ) {}
 
 @CommandHandler(FreezeProposal)
-export class FreezeProposalHandler extends DeciderHandler(deliberationDecider, FreezeProposal, deliberationStreams) {}
+export class FreezeProposalHandler extends DeciderHandler(proposalDecider, FreezeProposal, proposalStreams) {}
 
 @CommandHandler(ReviseProposal)
 export class ReviseProposalHandler extends DeciderHandler(revisionDecider, ReviseProposal, {
   stream: (command) => proposalStream(command.proposal),
-  context: loadDeliberationContext,
+  context: loadProposalContext,
 }) {}
 
 @CommandHandler(RenewProtocol)
 export class RenewProtocolHandler extends DeciderHandler(renewalDecider, RenewProtocol, {
   stream: (_, act) => proposalStream(act.newId()),
   context: (command, load, act, state) => {
-    const context = loadDeliberationContext(command, load, act, state);
+    const context = loadProposalContext(command, load, act, state);
     const inForce = findProtocolInForce(context.charter, command.protocol);
     return {
       ...context,

@@ -12,7 +12,7 @@ import {
 } from '#community';
 import { commandToRun, process } from '#runtime';
 import { decidedTextOf } from '../proposal-state/measure.ts';
-import { toProposedText, type DeliberationContext } from './deliberation.ts';
+import { toProposedText, type ProposalContext } from './proposal.decider.ts';
 import { checkProposedText } from './text-checks.ts';
 import type { AnnounceSunset, EndProtocol, RenewProtocol } from './proposal.commands.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
@@ -94,7 +94,7 @@ export const sunsetAnnouncementProcess = process<CharterEvent>()({
   run: ({ key }) => commandToRun<AnnounceSunset>('AnnounceSunset', { protocol: key }),
 });
 
-interface RenewalContext extends DeliberationContext {
+interface RenewalContext extends ProposalContext {
   /** The proposal that enacted the current text. */
   readonly before: Proposal;
 }

@@ -3,7 +3,7 @@ import { accept, contentHash, decider, refuse, type Act, type Decision } from '#
 import { communityRejections, isInForce, isMember, type Charter } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { charterChangeSince } from '../proposal-state/charter-changes.ts';
-import { toProposedText, type DeliberationContext } from './deliberation.ts';
+import { toProposedText, type ProposalContext } from './proposal.decider.ts';
 import { checkProposedText } from './text-checks.ts';
 import { measureSubjectOf, withAttachments, type ProposedText } from '../proposal-state/measure.ts';
 import type { ReviseProposal } from './proposal.commands.ts';
@@ -15,7 +15,7 @@ import type { ProposalState } from '../proposal-state/machine.ts';
 /** The phases in which the text can still be revised. */
 export const REVISABLE: readonly ProposalState[] = ['draft', 'submitted', 'deliberation'];
 
-type Context = DeliberationContext & Act;
+type Context = ProposalContext & Act;
 export type RevisingContext = Pick<Context, 'charter' | 'membership' | 'actor'>;
 
 /** Runs `decide` if the actor is the proposer and the text can still be revised; otherwise refuses. */

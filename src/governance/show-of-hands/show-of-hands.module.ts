@@ -1,8 +1,8 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { showOfHandsRegistry } from './index.ts';
-import { MeetingController } from './meeting.controller.ts';
-import * as handlers from './meeting.handlers.ts';
+import { MeetingController } from './show-of-hands.controller.ts';
+import * as handlers from './show-of-hands.handlers.ts';
 import { handsForms } from './pages/hands.forms.ts';
 
 @Module(

@@ -14,9 +14,9 @@ import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { findActiveSession, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
-import type { CallShowOfHands, ConcludeShowOfHands } from './meeting.commands.ts';
+import type { CallShowOfHands, ConcludeShowOfHands } from './show-of-hands.commands.ts';
 
-export const meetingRejections = defineRejections({
+export const showOfHandsRejections = defineRejections({
   NoShowOfHands: [
     409,
     'the charter does not let a show of hands decide',
@@ -79,15 +79,15 @@ export const showOfHandsDecider = decider<ProposalEvent, Proposal>()({
     CallShowOfHands(command: CallShowOfHands, state, context: Context & FreezeContext): Decision<ProposalEvent> {
       const { sessions, now } = context;
       return decideFreeze(command, state, context, ({ present, rules, leeway }) => {
-        if (!rules.showOfHands) return meetingRejections.NoShowOfHands();
-        if (!isForShowOfHands(present.text, rules)) return meetingRejections.NotForShowOfHands();
+        if (!rules.showOfHands) return showOfHandsRejections.NoShowOfHands();
+        if (!isForShowOfHands(present.text, rules)) return showOfHandsRejections.NotForShowOfHands();
         const session = findActiveSession(sessions, command.session);
         if (!session) return sessionRejections.NoSuchSession();
         const { kind, agenda, beginsAt: opensAt, endsAt: closesAt } = session;
         const isListed = agenda.some((item) => 'proposal' in item && item.proposal === present.proposal);
-        if (kind !== 'ordinary' || !isListed) return meetingRejections.NotOnSessionAgenda();
+        if (kind !== 'ordinary' || !isListed) return showOfHandsRejections.NotOnSessionAgenda();
         const earliest = earliestShowOfHandsTime(rules, now);
-        if (opensAt < earliest) return meetingRejections.SessionTooSoon({ earliest });
+        if (opensAt < earliest) return showOfHandsRejections.SessionTooSoon({ earliest });
         const latest = after(earliest, leeway);
         if (opensAt > latest) return proposalRejections.VotingTooFar({ latest, opensAt });
         return { opensAt, closesAt, meeting: session.session };
@@ -105,7 +105,7 @@ export const concludeShowOfHandsDecider = decider<ProposalEvent, Proposal>()({
       { sessions, isCounted }: Context & { readonly isCounted: boolean },
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'frozen', ({ proposal: id, frozen, roll }) => {
-        if (frozen?.meeting === undefined) return refuse(meetingRejections.NoHandsAwaited());
+        if (frozen?.meeting === undefined) return refuse(showOfHandsRejections.NoHandsAwaited());
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (isCounted) return accept({ type: 'PollsClosed', data: { proposal: id } });
         return findActiveSession(sessions, frozen.meeting)

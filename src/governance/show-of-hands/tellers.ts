@@ -18,8 +18,8 @@ import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { findActiveSession, type Sessions } from '../sessions/session.events.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
-import type { CountHands, NameTellers } from './meeting.commands.ts';
-import { meetingRejections } from './show-of-hands.ts';
+import type { CountHands, NameTellers } from './show-of-hands.commands.ts';
+import { showOfHandsRejections } from './show-of-hands.ts';
 
 /** The codes of the tellers' station and batch. */
 export const TELLERS = { station: 'meeting', batch: 'hands' } as const;
@@ -34,8 +34,8 @@ function withPendingShowOfHands(
 ): Decision<PollingEvent> {
   if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   const session = proposal.frozen?.meeting;
-  if (session === undefined) return refuse(meetingRejections.NoHandsAwaited());
-  if (areHandsCounted(state, proposal.round)) return refuse(meetingRejections.HandsCounted());
+  if (session === undefined) return refuse(showOfHandsRejections.NoHandsAwaited());
+  if (areHandsCounted(state, proposal.round)) return refuse(showOfHandsRejections.HandsCounted());
   return decide(proposal, session);
 }
 
@@ -46,7 +46,7 @@ export const nameTellersDecider = decider<PollingEvent, Polling>()({
       return withPendingShowOfHands(state, context.proposal, (present) => {
         if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
         const unfit = findIneligibleOfficers(present, tellers, [], context);
-        if (unfit.length > 0) return refuse(meetingRejections.TellerIsParty({ tellers: unfit }));
+        if (unfit.length > 0) return refuse(showOfHandsRejections.TellerIsParty({ tellers: unfit }));
         // Count only the stewards who are not nominated as tellers, since nobody can approve their own nomination.
         // Otherwise, in a community of three stewards, the second approval could never be given.
         const stewards =
@@ -72,14 +72,14 @@ export const countHandsDecider = decider<PollingEvent, Polling>()({
       const { sessions, membership, actor, now, rehearsed } = context;
       return withPendingShowOfHands(state, context.proposal, ({ proposal, round }, session) => {
         const station = stationAt(state, round, TELLERS.station);
-        if (!station || !mayOfficiate(station, actor, membership)) return refuse(meetingRejections.NotATeller());
+        if (!station || !mayOfficiate(station, actor, membership)) return refuse(showOfHandsRejections.NotATeller());
         const held = findActiveSession(sessions, session);
         if (!held?.open || now >= held.endsAt) return refuse(sessionRejections.SessionNotOpen());
         const arrivals = context.arrivals.filter((one) => one !== undefined).toSorted((a, b) => a - b);
-        if (arrivals.length < context.arrivals.length) return refuse(meetingRejections.NotAllPresent());
+        if (arrivals.length < context.arrivals.length) return refuse(showOfHandsRejections.NotAllPresent());
         const raised = yes + no + abstain;
         if (raised === 0 || raised > arrivals.length)
-          return refuse(meetingRejections.HandsDoNotFit({ hands: raised, present: arrivals.length }));
+          return refuse(showOfHandsRejections.HandsDoNotFit({ hands: raised, present: arrivals.length }));
         const counted = Object.entries({ abstain, no, yes }).flatMap(([choice, papers]) =>
           papers > 0 ? { choice, papers } : [],
         );

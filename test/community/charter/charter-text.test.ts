@@ -4,7 +4,7 @@ import { charter, FOUNDING_RULES, isInForce, type CharterEvent } from '#communit
 import { enactMeasureDecider } from '#governance/enactment/enact-measure.ts';
 import { decisionClassOf } from '#governance/proposal-state/measure.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { folded, given } from '../../support/given.ts';
 import { drafted, ILMARI, inForce, living, member, P, passed, text } from '../../governance/village.ts';
 
@@ -19,7 +19,7 @@ const changed = (proposal: string, charterText: string, charterRevision = 2): Ch
 describe('a draft of a new text', () => {
   const context = { charter: folded(charter, ...inForce, changed('earlier', NEW)), membership: member };
   const drafting = (replaces: string, proposed: string) =>
-    given(deliberationDecider, [], context).when(
+    given(proposalDecider, [], context).when(
       'DraftProposal',
       { ...text, measure: { ...measure, replaces, text: proposed } },
       { actor: ILMARI },

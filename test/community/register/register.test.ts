@@ -17,7 +17,7 @@ import {
 import { Namesakes } from '#community/register/namesakes.ts';
 import { readRegister, REGISTER_UPLOAD } from '#community/register/register-file.ts';
 import { openRegister } from '#community/register/register-table.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { after, SYSTEM_ACTOR } from '#kernel';
 import { folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { RememberedView } from '../../support/memory-tables.ts';
@@ -163,7 +163,7 @@ describe('an import', () => {
 
   test('is never half entered when a roll is fixed', () => {
     const freeze = (past: readonly RegisterEvent[], now = NOON) =>
-      given(deliberationDecider, inDeliberation, {
+      given(proposalDecider, inDeliberation, {
         charter: living,
         membership: steward,
         register: folded(registerFold, ...past),

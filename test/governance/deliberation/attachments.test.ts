@@ -7,7 +7,7 @@ import { textsView } from '#governance/deliberation/texts.view.ts';
 import type { ProposedText } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { revisionDecider } from '#governance/proposals/revising.ts';
 import { contentHash } from '#kernel';
 import { folded, given, recorded } from '../../support/given.ts';
@@ -118,7 +118,7 @@ describe('the files stay', () => {
   });
 
   test('in a rebase', () => {
-    given(deliberationDecider, having(QUOTE), overtaken)
+    given(proposalDecider, having(QUOTE), overtaken)
       .when('RebaseProposal', { proposal: P, ...anew, writtenAgainst: 2 }, asIlmari)
       .then({ type: 'ProposalRebased', data: { proposal: P, writtenAgainst: 2, ...kept } });
   });

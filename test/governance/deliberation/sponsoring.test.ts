@@ -7,7 +7,7 @@ import { sponsorshipDecider, sponsors, type SponsorEvent } from '#governance/del
 import { sponsorsView } from '#governance/deliberation/sponsors.view.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { SYSTEM_ACTOR } from '#kernel';
 import { folded, given } from '../../support/given.ts';
@@ -158,13 +158,13 @@ describe('a steward', () => {
 
   test('can be overruled only by sponsors, and the proposer may withdraw the proposal', () => {
     const context = { charter: living, membership: steward, unregistered: [], uncatalogued: [] };
-    given(deliberationDecider, drafted(), submitted, found, context)
+    given(proposalDecider, drafted(), submitted, found, context)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('WrongPhase', { phase: 'inadmissible' });
     given(sponsorshipDecider, sponsored(ZARA), around(drafted(), submitted, found))
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .then(sponsored(NOOR), reached(2));
-    given(deliberationDecider, drafted(), submitted, found, { ...context, membership: member })
+    given(proposalDecider, drafted(), submitted, found, { ...context, membership: member })
       .when('WithdrawProposal', { proposal: P }, { actor: ILMARI })
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: false } });
   });

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { membership, type MembershipEvent } from '#community';
 import { takeoverDecider } from '#governance/deliberation/takeover.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { revisionDecider } from '#governance/proposals/revising.ts';
 import { proposalsAwaitingTakeover } from '#governance/protocol-status/awaiting.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
@@ -73,10 +73,10 @@ describe('a proposal whose proposer is gone', () => {
   });
 
   test('cannot be withdrawn by the person who took it over, only by its original author', () => {
-    given(deliberationDecider, ...inDeliberation, takenOver())
+    given(proposalDecider, ...inDeliberation, takenOver())
       .when('WithdrawProposal', { proposal: P }, { actor: NOOR })
       .thenRefused('NotOnesOwn');
-    given(deliberationDecider, ...inDeliberation)
+    given(proposalDecider, ...inDeliberation)
       .when('WithdrawProposal', { proposal: P }, { actor: ILMARI })
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } });
   });

@@ -35,7 +35,7 @@ import {
 } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import {
   carryOutOrderProcess,
   concludeEnactmentProcess,
@@ -145,7 +145,7 @@ describe('a measure about a person', () => {
 
   test('can be proposed only if it would change something for a member', () => {
     const draft = (measure: Measure, concerned = noor()) =>
-      given(deliberationDecider, { ...context, concerned: { persons: { [NOOR]: concerned }, parties: {} } }).when(
+      given(proposalDecider, { ...context, concerned: { persons: { [NOOR]: concerned }, parties: {} } }).when(
         'DraftProposal',
         about(measure),
         asIlmari,
@@ -162,16 +162,16 @@ describe('a measure about a person', () => {
   test('cannot be admitted, frozen or ruled inadmissible by the person it concerns, even a steward', () => {
     const own = about({ ...recall, person: ZARA, role: 'steward' });
     const bySteward = { ...context, membership: steward, concerned: { persons: {}, parties: {} }, representatives: [] };
-    given(deliberationDecider, drafted(ILMARI, 1, own), submitted, bySteward)
+    given(proposalDecider, drafted(ILMARI, 1, own), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('OwnCase');
     given(inadmissibilityDecider, drafted(ILMARI, 1, own), submitted, bySteward)
       .when('FindInadmissible', { proposal: P, textRevision: 1, reason: 'No.' }, { actor: ZARA })
       .thenRefused('OwnCase');
-    given(deliberationDecider, drafted(ILMARI, 1, own), submitted, admittedBy('another'), bySteward)
+    given(proposalDecider, drafted(ILMARI, 1, own), submitted, admittedBy('another'), bySteward)
       .when('FreezeProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('OwnCase');
-    given(deliberationDecider, drafted(ILMARI, 1, about(recall)), submitted, bySteward)
+    given(proposalDecider, drafted(ILMARI, 1, about(recall)), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .then(admittedBy(ZARA));
   });
@@ -203,7 +203,7 @@ describe('a measure about a person', () => {
       },
     });
     const freeze = (until: string) =>
-      given(deliberationDecider, drafted(ILMARI, 1, about({ ...grant, until })), submitted, admittedBy(), {
+      given(proposalDecider, drafted(ILMARI, 1, about({ ...grant, until })), submitted, admittedBy(), {
         ...context,
         charter: openly,
         membership: steward,
@@ -321,7 +321,7 @@ describe('a decision about a party', () => {
 
   test('can be proposed only if it would change something for a registered party', () => {
     const draft = (measure: Measure, ...past: readonly PartyEvent[]) =>
-      given(deliberationDecider, {
+      given(proposalDecider, {
         charter: living,
         membership: member,
         unregistered: [],

@@ -21,7 +21,7 @@ import type { Measure } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent, TimelockReason } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
 import type { UndertakingEvent } from '#governance/proposal-state/undertaking.events.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { enactMeasureProcess, closePollsProcess } from '#governance/proposals/proposal.process.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { ballotDecider, type BallotEvent } from '#governance/voting/ballot.ts';
@@ -130,7 +130,7 @@ describe('the charter’s waiting periods after a certificate', () => {
       uncatalogued: [],
     };
     expect(
-      given(deliberationDecider, inDeliberation, living).when('FreezeProposal', { proposal: P, textRevision: 1 })
+      given(proposalDecider, inDeliberation, living).when('FreezeProposal', { proposal: P, textRevision: 1 })
         .decision,
     ).toMatchObject({
       accepted: true,

@@ -16,7 +16,7 @@ import {
 import type { Measure } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider, toProposedText } from '#governance/proposals/deliberation.ts';
+import { proposalDecider, toProposedText } from '#governance/proposals/proposal.decider.ts';
 import { inactivityProcess, inactivityDecider } from '#governance/proposals/inactivity.ts';
 import { concludeEnactmentProcess, enactMeasureProcess } from '#governance/proposals/proposal.process.ts';
 import { revisionDecider } from '#governance/proposals/revising.ts';
@@ -72,7 +72,7 @@ describe('a proposal that another one requires', () => {
     required,
   });
   const draft = (required: RequiredProposals, ...requires: string[]) =>
-    given(deliberationDecider, context(required)).when('DraftProposal', requiring(...requires), { actor: ILMARI });
+    given(proposalDecider, context(required)).when('DraftProposal', requiring(...requires), { actor: ILMARI });
 
   test('must be enacted already, or still have a chance to be', () => {
     for (const one of [isPassed, isEnacted, folded(proposalFold, drafted())])
@@ -124,7 +124,7 @@ describe('a proposal that another one requires', () => {
   test('stops the other from being frozen once it has failed, since the vote would be pointless', () => {
     const waiting = [drafted(ILMARI, 1, requiring(A)), submitted, admittedBy()];
     const freeze = (one: Proposal) =>
-      given(deliberationDecider, waiting, { ...context({ [A]: one }), membership: steward }).when(
+      given(proposalDecider, waiting, { ...context({ [A]: one }), membership: steward }).when(
         'FreezeProposal',
         { proposal: P, textRevision: 1 },
         { actor: ZARA },

@@ -7,7 +7,7 @@ import { charterChangeSince } from '#governance/proposal-state/charter-changes.t
 import type { Measure } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { concludeEnactmentProcess, enactMeasureProcess } from '#governance/proposals/proposal.process.ts';
 import { barrierOrderDecider } from '#governance/mandates/barrier-order.ts';
 import { barrierEndDecider, barrierEndProcess } from '#governance/mandates/barrier.ts';
@@ -61,7 +61,7 @@ const standing = (events: readonly Past<CharterEvent>[], now: string) =>
 
 describe('a barrier', () => {
   const draft = (measure: Measure, more: object = {}) =>
-    given(deliberationDecider, [], {
+    given(proposalDecider, [], {
       charter: living,
       membership: member,
       unregistered: [],

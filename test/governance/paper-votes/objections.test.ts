@@ -11,7 +11,7 @@ import {
 } from '#governance/paper-votes/objections.ts';
 import { applyRollCorrections, hasVote } from '#governance/proposal-state/on-roll.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { after, derivedId } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { at, COMMAND, folded, given, NOON, type Past } from '../../support/given.ts';
@@ -91,7 +91,7 @@ describe('a roll', () => {
 
   test('is fixed after the objection period, and before its findings expire', () => {
     const freeze = (past: readonly ObjectionEvent[], now: string) =>
-      given(deliberationDecider, inDeliberation, {
+      given(proposalDecider, inDeliberation, {
         charter: careful,
         membership: steward,
         objections: folded(objections, ...past),

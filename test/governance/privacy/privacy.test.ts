@@ -7,7 +7,7 @@ import type { ChooseOne, Measure, ProposedText } from '#governance/proposal-stat
 import { privacyOf } from '#governance/proposal-state/privacy.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { ballotDecider } from '#governance/voting/ballot.ts';
 import { concealChoice, isConcealed, maxChoiceLength, choiceRevealerFor } from '#governance/voting/secrecy.ts';
 import { at, folded, given, NOON } from '../../support/given.ts';
@@ -81,7 +81,7 @@ describe('the charter', () => {
   test('sets a minimum privacy for votes on a person, which the proposer cannot lower', () => {
     for (const less of ['open', 'sealed'] as const) expect(privacyOf(asking(recall, less), {})).toBeUndefined();
     expect(privacyOf(asking(recall, 'open'), ruled({ persons: 'sealed' }))).toBeUndefined();
-    given(deliberationDecider, {
+    given(proposalDecider, {
       charter: living,
       membership: member,
       unregistered: [],
@@ -124,7 +124,7 @@ describe('a freeze', () => {
     concerned: { persons: {}, parties: {} },
   };
   const onIt = (written: ProposedText) =>
-    given(deliberationDecider, [drafted(ILMARI, 1, written), submitted, admittedBy()], context).when(
+    given(proposalDecider, [drafted(ILMARI, 1, written), submitted, admittedBy()], context).when(
       'FreezeProposal',
       { proposal: P, textRevision: 1 },
       { actor: ZARA },
@@ -155,10 +155,10 @@ describe('a freeze', () => {
       },
     });
     const asked = asking(resolution, 'secret');
-    given(deliberationDecider, [drafted(ILMARI, 1, asked), submitted, admittedBy()], { ...context, charter: strict })
+    given(proposalDecider, [drafted(ILMARI, 1, asked), submitted, admittedBy()], { ...context, charter: strict })
       .when('FreezeProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('PrivacyNotAllowed');
-    given(deliberationDecider, { ...context, membership: member, charter: strict })
+    given(proposalDecider, { ...context, membership: member, charter: strict })
       .when('DraftProposal', asked, { actor: ILMARI })
       .thenRefused('PrivacyNotAllowed', { allowed: [] });
     expect(living.status).toBe('in-force');

@@ -20,7 +20,7 @@ import type { Choice } from '#governance/proposal-state/choice.ts';
 import type { Measure } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, proposalStream } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { certificationProcess } from '#governance/proposals/proposal.process.ts';
 import { ballotStream } from '#governance/voting/ballot.ts';
 import {
@@ -347,7 +347,7 @@ describe('a trustee’s key', () => {
     };
     const freeze = (until: string, trusteeKeys: readonly string[]) =>
       given(
-        deliberationDecider,
+        proposalDecider,
         drafted(ILMARI, 1, { ...text, privacy: 'sealed', measure: { ...measure, until } }),
         submitted,
         admittedBy(),

@@ -18,7 +18,7 @@ import { polling } from '#governance/paper-votes/paper-votes.ts';
 import { PROPOSAL_MACHINE, nextStatesFor, PROPOSAL_STATES } from '#governance/proposal-state/machine.ts';
 import { proposalEvents, type ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, type Proposal } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { inactivityDecider } from '#governance/proposals/inactivity.ts';
 import { revisionDecider } from '#governance/proposals/revising.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
@@ -102,7 +102,7 @@ const takeBack: Decides = (_, vote, context) => {
 const DECIDERS = [
   { decide: { TakeBackVote: takeBack } },
   emergencyVoteDecider,
-  deliberationDecider,
+  proposalDecider,
   revisionDecider,
   attachmentDecider,
   inadmissibilityDecider,

@@ -12,7 +12,7 @@ import {
 import { textsView } from '#governance/deliberation/texts.view.ts';
 import type { Measure, ProposedText } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { revisionDecider } from '#governance/proposals/revising.ts';
 import { contentHash, type Viewer } from '#kernel';
 import { folded, given, NOON, recorded } from '../../support/given.ts';
@@ -158,7 +158,7 @@ describe('a revision', () => {
       type: 'RulesChanged',
       data: { proposal: 'r', rules, charterRevision: 2 },
     });
-    const { decision } = given(deliberationDecider, inDeliberation, written, {
+    const { decision } = given(proposalDecider, inDeliberation, written, {
       ...byMember,
       charter: charterNow,
       membership: steward,
@@ -172,7 +172,7 @@ describe('a revision', () => {
   });
 
   test('is identified in the freeze by its number and hash', () => {
-    const { decision } = given(deliberationDecider, inDeliberation, revision(2, true), {
+    const { decision } = given(proposalDecider, inDeliberation, revision(2, true), {
       ...byMember,
       membership: steward,
     }).when('FreezeProposal', { proposal: P, textRevision: 2 }, { actor: ZARA });

@@ -10,7 +10,7 @@ import type { Certificate } from '#governance/proposal-state/certificate.ts';
 import type { ChooseOne, ProposedText } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, proposalStream, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import {
   outlookFor,
   findVisibleProposal,
@@ -89,7 +89,7 @@ const byMember = { charter: living, membership: member, unregistered: [], uncata
 
 describe('a proposal with options', () => {
   const draft = (text: ProposedText<ChooseOne>, charter = living) =>
-    given(deliberationDecider, { ...byMember, charter }).when('DraftProposal', text, { actor: ILMARI });
+    given(proposalDecider, { ...byMember, charter }).when('DraftProposal', text, { actor: ILMARI });
 
   test('is drafted with what each of them does', () => {
     expect(draft(yard).state).toMatchObject({ status: 'draft', text: yard });
@@ -127,7 +127,7 @@ describe('a proposal with options', () => {
         prose: '',
         measure: { kind: 'grant-role', person, role: 'keeper' } as const,
       }));
-      return given(deliberationDecider, { ...byMember, concerned: { persons, parties: {} } }).when(
+      return given(proposalDecider, { ...byMember, concerned: { persons, parties: {} } }).when(
         'DraftProposal',
         choose('approval', ...options),
         { actor: ILMARI },
@@ -138,7 +138,7 @@ describe('a proposal with options', () => {
   });
 
   const freeze = (text: ProposedText<ChooseOne>, charterNow = living) =>
-    given(deliberationDecider, drafted(ILMARI, 1, text), submitted, admittedBy(), {
+    given(proposalDecider, drafted(ILMARI, 1, text), submitted, admittedBy(), {
       ...byMember,
       charter: charterNow,
       membership: steward,

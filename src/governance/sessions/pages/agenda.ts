@@ -16,7 +16,7 @@ import type { Line } from '../paper/line.ts';
 import { describeOutcome } from '../paper/outcomes.ts';
 import { wasDecidedAt } from '../possible.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
-import { awaitsShowOfHands } from '../../show-of-hands/meeting.queries.ts';
+import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import {
   canDecideByShowOfHands,

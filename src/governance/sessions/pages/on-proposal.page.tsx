@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Visit } from '#web/visit.ts';
 import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
-import { awaitsShowOfHands } from '../../show-of-hands/meeting.queries.ts';
+import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { renderPendingShowOfHands, renderShowOfHandsOffer } from '../../show-of-hands/pages/hands.page.tsx';
 import { canDecideByShowOfHands } from '../../show-of-hands/pages/hands.ts';
 import { renderEarlyCloseOffer } from './early-close.page.tsx';

@@ -3,11 +3,11 @@ import { isolate } from '#messages';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { CallShowOfHands, CountHands, NameTellers } from '../meeting.commands.ts';
+import { CallShowOfHands, CountHands, NameTellers } from '../show-of-hands.commands.ts';
 import { pollingView } from '../../paper-votes/paper-votes.view.ts';
 import { upcomingSessions } from '../../sessions/sessions.queries.ts';
 import { sessionsView } from '../../sessions/sessions.view.ts';
-import { tellersOf } from '../meeting.queries.ts';
+import { tellersOf } from '../show-of-hands.queries.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, listVotersPresent } from './hands.ts';
 

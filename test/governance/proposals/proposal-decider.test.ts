@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, type CharterEvent, type Rules } from '#community';
 import { decisionRuleFor, type Measure } from '#governance/proposal-state/measure.ts';
 import { proposalEvents, type ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
-import { deliberationDecider } from '#governance/proposals/deliberation.ts';
+import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { loadTextReferences } from '#governance/proposals/proposal.context.ts';
 import { after, contentHash, derivedId } from '#kernel';
 import type { Load } from '#runtime';
@@ -53,7 +53,7 @@ describe('a draft', () => {
       ProposalEvent,
       { type: 'ProposalDrafted' }
     >['data'];
-    given(deliberationDecider, {
+    given(proposalDecider, {
       ...byMember,
       charter: folded(charter, ...inForce, enacted('a', 2, 'a'), enacted('b', 3, 'b')),
     })
@@ -67,7 +67,7 @@ describe('a draft', () => {
       charter: folded(charter, ...inForce, enacted('rival', 2), enacted('other', 3, 'another-protocol')),
     };
     const draft = (writtenAgainst: number) =>
-      given(deliberationDecider, moved).when('DraftProposal', { ...text, writtenAgainst }, asIlmari);
+      given(proposalDecider, moved).when('DraftProposal', { ...text, writtenAgainst }, asIlmari);
     draft(1).thenRefused('NeedsRebase', { touched: 'protocol moss-stays', movedTo: 2, writtenAgainst: 1 });
     expect(draft(2).decision).toMatchObject({ accepted: true, events: [{ data: { writtenAgainst: 2 } }] });
     draft(4).thenRefused('NoSuchCharterRevision', { revision: 3 });
@@ -80,7 +80,7 @@ describe('a draft', () => {
     };
     const charterNow = folded(charter, ...inForce, enacted('a', 2), enacted('b', 3, 'gone'), repealed);
     const draft = (of: Measure, said: object = {}) =>
-      given(deliberationDecider, { ...byMember, charter: charterNow }).when(
+      given(proposalDecider, { ...byMember, charter: charterNow }).when(
         'DraftProposal',
         { ...text, measure: of, ...said },
         asIlmari,
@@ -128,42 +128,42 @@ describe('a draft', () => {
     const nothing = (() => {
       throw new Error('looked up');
     }) as unknown as Load;
-    given(deliberationDecider, { ...byMember, ...loadTextReferences(many, nothing) })
+    given(proposalDecider, { ...byMember, ...loadTextReferences(many, nothing) })
       .when('DraftProposal', many, asIlmari)
       .thenRefused('TooManyNamed', { named: 1001, most: 1000 });
   });
 
   test('is refused for non-members, and while the community is forming', () => {
-    given(deliberationDecider, byOutsider).when('DraftProposal', text, { actor: STRANGER }).thenRefused('MembersOnly');
-    given(deliberationDecider, { ...byMember, charter: forming })
+    given(proposalDecider, byOutsider).when('DraftProposal', text, { actor: STRANGER }).thenRefused('MembersOnly');
+    given(proposalDecider, { ...byMember, charter: forming })
       .when('DraftProposal', text, asIlmari)
       .thenRefused('CommunityNotInForce');
   });
 
   test('must use each clause id once, and name only registered parties', () => {
-    given(deliberationDecider, byMember)
+    given(proposalDecider, byMember)
       .when('DraftProposal', { ...text, measure: { ...measure, clauses: [clause, clause] } }, asIlmari)
       .thenRefused('ClauseIdTwice');
-    given(deliberationDecider, { ...byMember, uncatalogued: ['mos'] })
+    given(proposalDecider, { ...byMember, uncatalogued: ['mos'] })
       .when('DraftProposal', text, asIlmari)
       .thenRefused('NotInTheCatalogue', { materials: ['mos'] });
-    given(deliberationDecider, { ...byMember, unregistered: ['p'] })
+    given(proposalDecider, { ...byMember, unregistered: ['p'] })
       .when('DraftProposal', text, asIlmari)
       .thenRefused('PartyNotRegistered', { parties: ['p'] });
   });
 
   test('is submitted by its proposer', () => {
-    given(deliberationDecider, drafted(), byMember).when('SubmitProposal', { proposal: P }, asIlmari).then(submitted);
-    given(deliberationDecider, drafted(), bySteward)
+    given(proposalDecider, drafted(), byMember).when('SubmitProposal', { proposal: P }, asIlmari).then(submitted);
+    given(proposalDecider, drafted(), bySteward)
       .when('SubmitProposal', { proposal: P }, asZara)
       .thenRefused('NotTheProposer');
-    given(deliberationDecider, drafted(), byOutsider)
+    given(proposalDecider, drafted(), byOutsider)
       .when('SubmitProposal', { proposal: P }, asIlmari)
       .thenRefused('MembersOnly');
-    given(deliberationDecider, drafted(), submitted, byMember)
+    given(proposalDecider, drafted(), submitted, byMember)
       .when('SubmitProposal', { proposal: P }, asIlmari)
       .thenRefused('WrongPhase', { phase: 'submitted' });
-    given(deliberationDecider, byMember)
+    given(proposalDecider, byMember)
       .when('SubmitProposal', { proposal: P }, asIlmari)
       .thenRefused('NoSuchProposal');
   });
@@ -171,25 +171,25 @@ describe('a draft', () => {
 
 describe('admission', () => {
   test('is done by a steward', () => {
-    given(deliberationDecider, drafted(), submitted, bySteward)
+    given(proposalDecider, drafted(), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .then(admittedBy(ZARA));
-    given(deliberationDecider, drafted(), submitted, byMember)
+    given(proposalDecider, drafted(), submitted, byMember)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asIlmari)
       .thenRefused('StewardRequired');
   });
 
   test('is never done by the proposer', () => {
-    given(deliberationDecider, drafted(ZARA), submitted, bySteward)
+    given(proposalDecider, drafted(ZARA), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('OwnProposal');
   });
 
   test('comes after submission, once', () => {
-    given(deliberationDecider, drafted(), bySteward)
+    given(proposalDecider, drafted(), bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('WrongPhase', { phase: 'draft' });
-    given(deliberationDecider, inDeliberation, bySteward)
+    given(proposalDecider, inDeliberation, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('WrongPhase', { phase: 'deliberation' });
   });
@@ -205,11 +205,11 @@ test('admitting or freezing applies to the text the steward read, not to one tha
     ['FreezeProposal', [...inDeliberation, revised(true)]],
   ] as const;
   for (const [judges, past] of inTime) {
-    given(deliberationDecider, past, bySteward)
+    given(proposalDecider, past, bySteward)
       .when(judges, { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('TextChanged', { textRevision: 2 });
     expect(
-      given(deliberationDecider, past, bySteward).when(judges, { proposal: P, textRevision: 2 }, asZara).decision
+      given(proposalDecider, past, bySteward).when(judges, { proposal: P, textRevision: 2 }, asZara).decision
         .accepted,
     ).toBe(true);
   }
@@ -220,22 +220,22 @@ describe('a withdrawal', () => {
 
   test('can be made by the proposer, until the freeze', () => {
     for (const past of [[drafted()], [drafted(), submitted]]) {
-      given(deliberationDecider, past, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(withdrawal);
+      given(proposalDecider, past, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(withdrawal);
     }
     const inPublic: ProposalEvent = { type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } };
-    given(deliberationDecider, inDeliberation, byMember)
+    given(proposalDecider, inDeliberation, byMember)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .then(inPublic);
-    given(deliberationDecider, inDeliberation, bySteward)
+    given(proposalDecider, inDeliberation, bySteward)
       .when('WithdrawProposal', { proposal: P }, asZara)
       .thenRefused('NotTheProposer');
-    given(deliberationDecider, inVoting, byMember)
+    given(proposalDecider, inVoting, byMember)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .thenRefused('NoLongerWithdrawable', { phase: 'voting' });
-    given(deliberationDecider, drafted(), withdrawal, byMember)
+    given(proposalDecider, drafted(), withdrawal, byMember)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .thenRefused('WrongPhase', { phase: 'withdrawn' });
-    given(deliberationDecider, byMember)
+    given(proposalDecider, byMember)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .thenRefused('NoSuchProposal');
   });
@@ -248,7 +248,7 @@ describe('a withdrawal', () => {
   });
 
   test('ends the proposal', () => {
-    given(deliberationDecider, drafted(), submitted, withdrawal, bySteward)
+    given(proposalDecider, drafted(), submitted, withdrawal, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('WrongPhase', { phase: 'withdrawn' });
   });
@@ -258,11 +258,11 @@ describe('calling the vote (a freeze)', () => {
   const freeze = { proposal: P, textRevision: 1 };
 
   test('fixes text, charter revision, rule and deadlines: by default the shortest that the charter allows', () => {
-    given(deliberationDecider, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara).then(frozen());
+    given(proposalDecider, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara).then(frozen());
   });
 
   test('accepts deadlines with any offset, and stores them in UTC', () => {
-    given(deliberationDecider, inDeliberation, bySteward)
+    given(proposalDecider, inDeliberation, bySteward)
       .when(
         'FreezeProposal',
         { ...freeze, opensAt: '2026-06-25T02:00:00+02:00', closesAt: '2026-07-10T00:00:00Z' },
@@ -282,13 +282,13 @@ describe('calling the vote (a freeze)', () => {
 
   test('must leave the full reading and voting periods, to the millisecond', () => {
     const earlier = (instant: string) => new Date(Date.parse(instant) - 1).toISOString();
-    given(deliberationDecider, inDeliberation, bySteward)
+    given(proposalDecider, inDeliberation, bySteward)
       .when('FreezeProposal', { ...freeze, opensAt: earlier(OPENS) }, asZara)
       .thenRefused('ReadingTooShort', { earliest: OPENS });
-    given(deliberationDecider, inDeliberation, bySteward)
+    given(proposalDecider, inDeliberation, bySteward)
       .when('FreezeProposal', { ...freeze, closesAt: earlier(CLOSES) }, asZara)
       .thenRefused('VotingTooShort', { earliest: CLOSES });
-    given(deliberationDecider, inDeliberation, bySteward)
+    given(proposalDecider, inDeliberation, bySteward)
       .when('FreezeProposal', { ...freeze, opensAt: OPENS, closesAt: CLOSES }, asZara)
       .then(frozen());
   });
@@ -296,7 +296,7 @@ describe('calling the vote (a freeze)', () => {
   test('refuses deadlines in the past, and any that are more than 30 days after the earliest possible ones', () => {
     const month = { days: 30 };
     const tried = (times: object) =>
-      given(deliberationDecider, inDeliberation, bySteward).when('FreezeProposal', { ...freeze, ...times }, asZara);
+      given(proposalDecider, inDeliberation, bySteward).when('FreezeProposal', { ...freeze, ...times }, asZara);
     tried({ opensAt: '2020-01-01T00:00:00Z' }).thenRefused('ReadingTooShort');
     for (const opensAt of [after(OPENS, { ...month, seconds: 1 }), '9999-12-31T23:59:59Z'])
       tried({ opensAt }).thenRefused('VotingTooFar', { latest: after(OPENS, month) });
@@ -306,20 +306,20 @@ describe('calling the vote (a freeze)', () => {
   });
 
   test('needs a steward and an admitted proposal, and happens only once', () => {
-    given(deliberationDecider, inDeliberation, byMember)
+    given(proposalDecider, inDeliberation, byMember)
       .when('FreezeProposal', freeze, asIlmari)
       .thenRefused('StewardRequired');
-    given(deliberationDecider, drafted(), submitted, bySteward)
+    given(proposalDecider, drafted(), submitted, bySteward)
       .when('FreezeProposal', freeze, asZara)
       .thenRefused('WrongPhase', { phase: 'submitted' });
-    given(deliberationDecider, inDeliberation, frozen(), sealed(), bySteward)
+    given(proposalDecider, inDeliberation, frozen(), sealed(), bySteward)
       .when('FreezeProposal', freeze, asZara)
       .thenRefused('WrongPhase', { phase: 'frozen' });
   });
 
   test('can also be done by the proposer once the text is 30 days old, but only with the shortest periods', () => {
     const freezes = (past: readonly Past<ProposalEvent>[], days: number, how: object = {}, by: object = byMember) =>
-      given(deliberationDecider, past, by).when(
+      given(proposalDecider, past, by).when(
         'FreezeProposal',
         { ...freeze, ...how },
         { ...asIlmari, now: after(NOON, { days }) },
@@ -332,7 +332,7 @@ describe('calling the vote (a freeze)', () => {
     freezes(inDeliberation, 30, { opensAt: after(OPENS, { days: 31 }) }).thenRefused('VotingTooFar');
     freezes(inDeliberation, 30, { closesAt: after(CLOSES, { days: 31 }) }).thenRefused('VotingTooFar');
     freezes(inDeliberation, 30, {}, byOutsider).thenRefused('StewardRequired');
-    given(deliberationDecider, inDeliberation, byMember)
+    given(proposalDecider, inDeliberation, byMember)
       .when('FreezeProposal', freeze, { actor: STRANGER, now: after(NOON, { days: 30 }) })
       .thenRefused('StewardRequired');
     const admittedLater = [drafted(), submitted, at(admittedBy(), { time: Date.parse(after(NOON, { days: 1 })) })];
@@ -352,7 +352,7 @@ describe('calling the vote (a freeze)', () => {
       })),
     };
     const freezes = (actor: string, days: number, by: object, how: object = {}) =>
-      given(deliberationDecider, drafted(ILMARI, 1, { ...text, measure }), submitted, admittedBy(), by).when(
+      given(proposalDecider, drafted(ILMARI, 1, { ...text, measure }), submitted, admittedBy(), by).when(
         'FreezeProposal',
         { ...freeze, ...how },
         { actor, now: after(NOON, { days }) },
@@ -376,9 +376,9 @@ describe('calling the vote (a freeze)', () => {
     const measure: Measure = { kind: 'choose-one', method: 'approval', tie: 'status-quo', seats: 2, options };
     const board = [drafted(ILMARI, 1, { ...text, measure }), submitted];
     const admits = (actor: string) =>
-      given(deliberationDecider, board, bySteward).when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor });
+      given(proposalDecider, board, bySteward).when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor });
     const freezes = (how: object = {}) =>
-      given(deliberationDecider, board, admittedBy(), bySteward).when(
+      given(proposalDecider, board, admittedBy(), bySteward).when(
         'FreezeProposal',
         { ...freeze, ...how },
         { actor: ZARA },
@@ -391,18 +391,18 @@ describe('calling the vote (a freeze)', () => {
 
   test('is refused if the protocol has changed since the text was written, so nothing is silently overwritten', () => {
     const moved = folded(charter, ...inForce, enacted('rival', 2));
-    given(deliberationDecider, inDeliberation, { ...bySteward, charter: moved })
+    given(proposalDecider, inDeliberation, { ...bySteward, charter: moved })
       .when('FreezeProposal', freeze, asZara)
       .thenRefused('NeedsRebase', { touched: 'protocol moss-stays', writtenAgainst: 1, movedTo: 2 });
   });
 
   test('succeeds when only other protocols have changed, or when the text was written after the change', () => {
     const elsewhere = folded(charter, ...inForce, enacted('other', 2, 'another-protocol'));
-    given(deliberationDecider, inDeliberation, { ...bySteward, charter: elsewhere })
+    given(proposalDecider, inDeliberation, { ...bySteward, charter: elsewhere })
       .when('FreezeProposal', freeze, asZara)
       .then(frozen(2));
     const moved = folded(charter, ...inForce, enacted('older', 2));
-    given(deliberationDecider, drafted(ILMARI, 2), submitted, admittedBy(), { ...bySteward, charter: moved })
+    given(proposalDecider, drafted(ILMARI, 2), submitted, admittedBy(), { ...bySteward, charter: moved })
       .when('FreezeProposal', freeze, asZara)
       .then(frozen(2));
   });
@@ -411,13 +411,13 @@ describe('calling the vote (a freeze)', () => {
     const rules = { ...AT_ONCE, lateSwing: { n: 0, d: 1 } };
     const changed: CharterEvent = { type: 'RulesChanged', data: { proposal: 'c', rules, charterRevision: 2 } };
     const { lateSwing: _, ...data } = frozen(2).data as Extract<ProposalEvent, { type: 'ProposalFrozen' }>['data'];
-    given(deliberationDecider, inDeliberation, { ...bySteward, charter: folded(charter, ...inForce, changed) })
+    given(proposalDecider, inDeliberation, { ...bySteward, charter: folded(charter, ...inForce, changed) })
       .when('FreezeProposal', freeze, asZara)
       .then({ type: 'ProposalFrozen', data });
   });
 
   test('hashes the exact text that is put to the vote', () => {
-    const { state } = given(deliberationDecider, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara);
+    const { state } = given(proposalDecider, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara);
     if (state.status === 'absent' || state.frozen?.textHash !== contentHash(text))
       throw new Error('another text was frozen');
     if (state.frozen.membershipBeforeFreeze !== FOUNDING_RULES.membershipBeforeFreeze)
@@ -431,10 +431,10 @@ const charterRule = FOUNDING_RULES.decision.charter;
 describe('a measure', () => {
   test('repeals only what is in force', () => {
     const repeal = measured({ kind: 'repeal-protocol', protocol: measure.protocol });
-    given(deliberationDecider, byMember)
+    given(proposalDecider, byMember)
       .when('DraftProposal', repeal, asIlmari)
       .thenRefused('ProtocolNotInForce', { protocol: measure.protocol });
-    const { decision } = given(deliberationDecider, {
+    const { decision } = given(proposalDecider, {
       ...byMember,
       charter: folded(charter, ...inForce, enacted('a', 2)),
     }).when('DraftProposal', { ...repeal, writtenAgainst: 2 }, asIlmari);
@@ -446,8 +446,8 @@ describe('a measure', () => {
 
   test('for a temporary protocol must end after its vote, allowing for any extension', () => {
     const until = (instant: string) => measured({ ...measure, until: instant });
-    given(deliberationDecider, byMember).when('DraftProposal', until(NOON), asIlmari).thenRefused('SunsetTooEarly');
-    const { decision } = given(deliberationDecider, byMember).when(
+    given(proposalDecider, byMember).when('DraftProposal', until(NOON), asIlmari).thenRefused('SunsetTooEarly');
+    const { decision } = given(proposalDecider, byMember).when(
       'DraftProposal',
       until('2027-01-01T01:00:00+01:00'),
       asIlmari,
@@ -457,7 +457,7 @@ describe('a measure', () => {
       events: [{ data: { measure: { until: '2027-01-01T00:00:00.000Z' } } }],
     });
     const freeze = (instant: string) =>
-      given(deliberationDecider, drafted(ILMARI, 1, until(instant)), submitted, admittedBy(), bySteward).when(
+      given(proposalDecider, drafted(ILMARI, 1, until(instant)), submitted, admittedBy(), bySteward).when(
         'FreezeProposal',
         { proposal: P, textRevision: 1 },
         asZara,
@@ -483,7 +483,7 @@ describe('a measure', () => {
     const enactedAt = after(EXTENDED_TO, { days: 8 });
     const freeze = (until: string) =>
       given(
-        deliberationDecider,
+        proposalDecider,
         drafted(ILMARI, 1, measured({ ...measure, until })),
         submitted,
         admittedBy(),
@@ -495,7 +495,7 @@ describe('a measure', () => {
 
   test('can change the rules only to valid ones that differ from the current ones', () => {
     const change = (rules: Extract<Measure, { kind: 'change-rules' }>['rules']) =>
-      given(deliberationDecider, byMember).when(
+      given(proposalDecider, byMember).when(
         'DraftProposal',
         { ...measured({ kind: 'change-rules', rules }), writtenAgainst: 1 },
         asIlmari,
@@ -514,7 +514,7 @@ describe('a measure', () => {
   test('is decided by its class’s rule; a charter-class measure needs the strictest of the old and new rules of both classes', () => {
     const frozenAs = (of: Measure) => {
       const { decision } = given(
-        deliberationDecider,
+        proposalDecider,
         drafted(ILMARI, 1, measured(of)),
         submitted,
         admittedBy(),
@@ -548,10 +548,10 @@ describe('a rebase', () => {
   const again = { ...anew, proposal: P, writtenAgainst: 2 };
 
   test('sends a passed but outdated proposal back to deliberation, with a text written against the current charter', () => {
-    given(deliberationDecider, passed, needsRebase(2), moved)
+    given(proposalDecider, passed, needsRebase(2), moved)
       .when('RebaseProposal', again, asIlmari)
       .then(rebased(2, anew));
-    given(deliberationDecider, passed, needsRebase(2), rebased(2, anew), { ...moved, membership: steward })
+    given(proposalDecider, passed, needsRebase(2), rebased(2, anew), { ...moved, membership: steward })
       .when('FreezeProposal', { proposal: P, textRevision: 2 }, asZara)
       .then({
         type: 'ProposalFrozen',
@@ -565,55 +565,55 @@ describe('a rebase', () => {
 
   test('must say which charter it was written against', () => {
     const { writtenAgainst: _, ...unsaid } = again;
-    given(deliberationDecider, passed, needsRebase(2), moved)
+    given(proposalDecider, passed, needsRebase(2), moved)
       .when('RebaseProposal', unsaid, asIlmari)
       .thenRefused('CharterRevisionRequired', { revision: 2, read: '/protocols/moss-stays' });
   });
 
   test('is refused if the charter has changed again since it was written', () => {
     const twice = { ...byMember, charter: folded(charter, ...inForce, enacted('rival', 2), enacted('third', 3)) };
-    given(deliberationDecider, passed, needsRebase(2), twice)
+    given(proposalDecider, passed, needsRebase(2), twice)
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('NeedsRebase', { movedTo: 3, writtenAgainst: 2 });
-    given(deliberationDecider, passed, needsRebase(2), twice)
+    given(proposalDecider, passed, needsRebase(2), twice)
       .when('RebaseProposal', { ...again, writtenAgainst: 3 }, asIlmari)
       .then(rebased(3, anew));
   });
 
   test('is also possible during deliberation, once the relevant part of the charter has changed', () => {
-    given(deliberationDecider, inDeliberation, moved).when('RebaseProposal', again, asIlmari).then(rebased(2, anew));
-    given(deliberationDecider, inDeliberation, byMember)
+    given(proposalDecider, inDeliberation, moved).when('RebaseProposal', again, asIlmari).then(rebased(2, anew));
+    given(proposalDecider, inDeliberation, byMember)
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('NoRebaseNeeded');
     const elsewhere = { ...byMember, charter: folded(charter, ...inForce, enacted('other', 2, 'another-protocol')) };
-    given(deliberationDecider, inDeliberation, elsewhere)
+    given(proposalDecider, inDeliberation, elsewhere)
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('NoRebaseNeeded');
   });
 
   test('must come from the proposer, while still a member, with a measure that can be enacted', () => {
-    given(deliberationDecider, passed, needsRebase(2), { ...moved, membership: steward })
+    given(proposalDecider, passed, needsRebase(2), { ...moved, membership: steward })
       .when('RebaseProposal', again, asZara)
       .thenRefused('NotTheProposer');
-    given(deliberationDecider, passed, needsRebase(2), { ...moved, membership: outsider })
+    given(proposalDecider, passed, needsRebase(2), { ...moved, membership: outsider })
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('MembersOnly');
     const gone: ProposalEvent[] = [
       drafted(ILMARI, 1, measured({ kind: 'repeal-protocol', protocol: 'gone' })),
       ...(passed.slice(1) as ProposalEvent[]),
     ];
-    given(deliberationDecider, gone, needsRebase(2), moved)
+    given(proposalDecider, gone, needsRebase(2), moved)
       .when('RebaseProposal', { ...again, measure: { kind: 'repeal-protocol', protocol: 'gone' } }, asIlmari)
       .thenRefused('ProtocolNotInForce');
-    given(deliberationDecider, passed, moved)
+    given(proposalDecider, passed, moved)
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('WrongPhase', { phase: 'passed' });
-    given(deliberationDecider, moved).when('RebaseProposal', again, asIlmari).thenRefused('NoSuchProposal');
+    given(proposalDecider, moved).when('RebaseProposal', again, asIlmari).thenRefused('NoSuchProposal');
   });
 
   test('must keep the kind of measure and the protocol that were admitted', () => {
     const rebase = (of: Measure) =>
-      given(deliberationDecider, passed, needsRebase(2), moved).when(
+      given(proposalDecider, passed, needsRebase(2), moved).when(
         'RebaseProposal',
         { ...again, measure: of },
         asIlmari,
@@ -627,7 +627,7 @@ describe('a rebase', () => {
   });
 
   test('can be declined by withdrawing the proposal publicly', () => {
-    given(deliberationDecider, passed, needsRebase(2), moved)
+    given(proposalDecider, passed, needsRebase(2), moved)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } });
   });
@@ -640,7 +640,7 @@ describe('a rebase', () => {
     const rules: Rules = { ...FOUNDING_RULES, reading: { days: 4 } };
     const changed: CharterEvent = { type: 'RulesChanged', data: { proposal: 'c', rules, charterRevision: 2 } };
     const freeze = (written: ProposalEvent, ...events: CharterEvent[]) =>
-      given(deliberationDecider, written, submitted, admittedBy(), {
+      given(proposalDecider, written, submitted, admittedBy(), {
         ...bySteward,
         charter: folded(charter, ...inForce, ...events),
       }).when('FreezeProposal', { proposal: P, textRevision: 1 }, asZara);

@@ -21,7 +21,7 @@ import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { loadDirectRequirements } from '../enactment/requirements.ts';
 import { isPresent, presence, presenceStream } from '../voting/presence.ts';
 import { sessions, SESSIONS_STREAM } from '../sessions/session.events.ts';
-import { CallShowOfHands, ConcludeShowOfHands, CountHands, NameTellers } from './meeting.commands.ts';
+import { CallShowOfHands, ConcludeShowOfHands, CountHands, NameTellers } from './show-of-hands.commands.ts';
 import { concludeShowOfHandsDecider, showOfHandsDecider } from './show-of-hands.ts';
 import { areHandsCounted, countHandsDecider, nameTellersDecider, TELLERS } from './tellers.ts';
 

@@ -30,9 +30,9 @@ import { checkProposedText, type TextReferences } from './text-checks.ts';
 
 const WITHDRAWABLE: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'];
 
-export interface DeliberationContext extends TextReferences, FreezeContext {}
+export interface ProposalContext extends TextReferences, FreezeContext {}
 
-type Context = DeliberationContext & Act;
+type Context = ProposalContext & Act;
 
 /** Converts the text fields of a validated command into an ordinary object in canonical form. */
 export function toProposedText({ title, prose, measure, topic, requires = [], privacy }: StatedText): ProposedText {
@@ -116,7 +116,7 @@ function decideRebase(command: RebaseProposal, state: Proposal, context: Context
   });
 }
 
-export const deliberationDecider = decider<ProposalEvent, Proposal>()({
+export const proposalDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
     DraftProposal: decideDraft,

@@ -1,7 +1,7 @@
 // Routes for a show of hands.
 import { Controller, Post, Put } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
-import { CallShowOfHands, CountHands, NameTellers } from './meeting.commands.ts';
+import { CallShowOfHands, CountHands, NameTellers } from './show-of-hands.commands.ts';
 
 @Controller('proposals/:proposal')
 export class MeetingController {
