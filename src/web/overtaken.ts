@@ -1,7 +1,7 @@
 // Recognises a form that was refused because somebody else was faster, and says what they did.
 import { Injectable } from '@nestjs/common';
 import { SESSIONS_STREAM } from '#governance';
-import { joinIntoActs } from '#history/record';
+import { groupEntries } from '#history/record';
 import { createEventDescriber } from '#history/record/pages/sentences.ts';
 import { RecordReader } from '#history/record/record.service.ts';
 import { isUuid, type Rejection } from '#kernel';
@@ -24,7 +24,7 @@ export const MOVED_ON: ReadonlySet<string> = new Set(
   ].flat(),
 );
 
-/** An older act may not be the cause: an offer, for one, also ends by expiring. */
+/** An older command may not be the cause: an offer, for one, also ends by expiring. */
 const JUST_NOW_MS = 60 * 60_000;
 
 @Injectable()
@@ -34,16 +34,16 @@ export class Overtaken {
   /** What somebody else has just done, in the record's words. Undefined if that is not why the form was refused. */
   async describe(visit: Visit, { name, stream }: Rejection): Promise<string | undefined> {
     if (stream === undefined || !MOVED_ON.has(name)) return undefined;
-    // A meeting is refused this for the state of a proposal, which no act on the meeting explains.
+    // A meeting is refused this for the state of a proposal, which no command on the meeting explains.
     if (name === 'WrongPhase' && stream === SESSIONS_STREAM) return undefined;
-    const [act] = joinIntoActs(await this.record.readLatestAct(visit.viewer, stream, visit.position));
-    if (!act) return undefined;
-    const [{ actor, time }] = act.main;
+    const [group] = groupEntries(await this.record.readLatestCommand(visit.viewer, stream, visit.position));
+    if (!group) return undefined;
+    const [{ actor, time }] = group.main;
     if (actor === visit.viewer.person || visit.say.now - time >= JUST_NOW_MS) return undefined;
-    // Many things share a stream, such as all meetings or a lot's offers, so the act must be about this one.
+    // Many things share a stream, such as all meetings or a lot's offers, so the command must be about this one.
     const subject = Object.values(visit.params).findLast(isUuid);
-    if (subject === undefined || !JSON.stringify([stream, act.main]).includes(subject)) return undefined;
+    if (subject === undefined || !JSON.stringify([stream, group.main]).includes(subject)) return undefined;
     const tell = await createEventDescriber(visit);
-    return act.main.map((event) => toPlainText(tell(event))).join(' ');
+    return group.main.map((event) => toPlainText(tell(event))).join(' ');
   }
 }

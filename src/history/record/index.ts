@@ -1,7 +1,7 @@
 import type { Registered } from '#runtime';
 import { recordView } from './record.view.ts';
 
-export { joinIntoActs, type Act } from './acts.ts';
+export { groupEntries, type EntryGroup } from './entry-groups.ts';
 export type { BallotRun, RecordQuery } from './record.queries.ts';
 export {
   CHARTER_SUBJECT,

@@ -47,7 +47,7 @@ export class RecordReader {
   }
 
   /** What the viewer may see of the latest command that a person sent to a stream, up to a position. */
-  async readLatestAct(viewer: Viewer, stream: string, upTo: number): Promise<Recorded[]> {
+  async readLatestCommand(viewer: Viewer, stream: string, upTo: number): Promise<Recorded[]> {
     const from = Math.max(0, (this.log.streamHead(stream)?.revision ?? 0) - LATEST_IN_STREAM);
     const byPeople = this.log
       .readStream(stream, { from, upTo })

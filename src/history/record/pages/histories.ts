@@ -1,19 +1,19 @@
-// Loads log entries for a page, and turns each act into a line.
+// Loads log entries for a page, and turns each group of them into a line.
 import { Injectable } from '@nestjs/common';
 import { LogReader, createPositionTimeLookup } from '#http';
 import { timingOf, type Timing } from '#custody';
 import { defined, instantOf, type Recorded } from '#kernel';
 import type { Sentence } from '#messages';
 import type { Replay } from '#web/pages.ts';
-import { joinIntoActs, type Act, type BallotRun, type RecordQuery } from '../index.ts';
+import { groupEntries, type EntryGroup, type BallotRun, type RecordQuery } from '../index.ts';
 import { RecordReader } from '../record.service.ts';
 import type { Visit } from '#web/visit.ts';
 import { createEventDescriber, type DescribeEvent } from './sentences.ts';
 import { RecordNames } from './record-names.ts';
 
-/** One act, or several consecutive ballots. */
+/** One group of entries, or several consecutive ballots. */
 export interface Line {
-  /** The log position at which the act was complete. */
+  /** The log position at which the group was complete. */
   readonly position: number;
   /** Milliseconds since the epoch. */
   readonly time: number;
@@ -22,7 +22,7 @@ export interface Line {
   readonly event?: Recorded;
   /** When it happened and when it was recorded. Set only for a late entry or a correction. */
   readonly timing?: Timing | undefined;
-  /** The act's entries, oldest first, if it has more than one. */
+  /** The group's entries, oldest first, if it has more than one. */
   readonly entries?: readonly { readonly position: number; readonly sentence: Sentence }[];
 }
 
@@ -35,7 +35,7 @@ export interface HistoryLines {
 }
 
 const LINES_PER_PAGE = 15;
-/** Enough to fill a page even if most of its acts have several entries. */
+/** Enough to fill a page even if most of its groups have several entries. */
 const ENTRIES_PER_PAGE = 4 * LINES_PER_PAGE;
 
 export const recordPath = (query: Readonly<Record<string, string | number | undefined>>): string => {
@@ -55,14 +55,14 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
   });
 }
 
-const entriesOf = ({ main, steps }: Act): Recorded[] => [...main, ...steps].toSorted((a, b) => a.position - b.position);
+const entriesOf = ({ main, steps }: EntryGroup): Recorded[] => [...main, ...steps].toSorted((a, b) => a.position - b.position);
 
-function describeAct(visit: Visit, act: Act, tell: DescribeEvent, timeAt: (position: number) => number): Line {
-  const [event] = act.main;
-  const entries = entriesOf(act);
+function describeGroup(visit: Visit, group: EntryGroup, tell: DescribeEvent, timeAt: (position: number) => number): Line {
+  const [event] = group.main;
+  const entries = entriesOf(group);
   // The first sentence already says who acted.
   const signature = ` ${visit.words.record.enteredBy({ name: visit.name(event.actor) })}`;
-  const rest = act.main.slice(1).flatMap((one) => [' ', ...tell(one).filter((part) => part !== signature)]);
+  const rest = group.main.slice(1).flatMap((one) => [' ', ...tell(one).filter((part) => part !== signature)]);
   return {
     position: entries.findLast(({ commandId }) => commandId === event.commandId)?.position ?? event.position,
     time: event.time,
@@ -73,9 +73,9 @@ function describeAct(visit: Visit, act: Act, tell: DescribeEvent, timeAt: (posit
   };
 }
 
-/** The log position at which a page of `count` acts begins, without cutting through one. Undefined if all acts fit. */
-function findPageStart(acts: readonly Act[], count: number): number | undefined {
-  const spans = acts.map((act) => entriesOf(act).map(({ position }) => position));
+/** The log position at which a page of `count` groups begins, without cutting through one. Undefined if all groups fit. */
+function findPageStart(groups: readonly EntryGroup[], count: number): number | undefined {
+  const spans = groups.map((group) => entriesOf(group).map(({ position }) => position));
   const newestFirst = spans.toSorted((a, b) => Math.max(...b) - Math.max(...a));
   let start = Infinity;
   for (const [index, span] of newestFirst.entries()) {
@@ -93,19 +93,19 @@ export class Histories {
   ) {}
 
   /**
-   * The latest acts that the reader may see, by default up to the visit's position. Without a `limit` on the entries,
+   * The latest lines that the reader may see, by default up to the visit's position. Without a `limit` on the entries,
    * it loads one short page.
    */
   async load(visit: Visit, given: Partial<RecordQuery>): Promise<HistoryLines> {
     const asked = { limit: ENTRIES_PER_PAGE, ...given, upTo: Math.min(given.upTo ?? Infinity, visit.position) };
     const page = await this.record.readPage(visit.viewer, asked);
-    const acts = joinIntoActs(page.entries);
-    const start = findPageStart(acts, given.limit ?? LINES_PER_PAGE);
+    const groups = groupEntries(page.entries);
+    const start = findPageStart(groups, given.limit ?? LINES_PER_PAGE);
     const isOnPage = ({ position }: { readonly position: number }): boolean => position >= (start ?? 0);
     const [tell, things] = [await createEventDescriber(visit), await RecordNames.of(visit)];
     const timeAt = createPositionTimeLookup(this.log);
     const lines: Line[] = [
-      ...acts.filter(({ main }) => isOnPage(main[0])).map((act) => describeAct(visit, act, tell, timeAt)),
+      ...groups.filter(({ main }) => isOnPage(main[0])).map((group) => describeGroup(visit, group, tell, timeAt)),
       ...page.runs.filter(isOnPage).map((run) => ({
         position: run.position,
         time: timeAt(run.position),

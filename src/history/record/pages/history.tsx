@@ -19,7 +19,7 @@ const ProofLink = ({ visit, position }: { readonly visit: Visit; readonly positi
   </a>
 );
 
-/** Holds the single entries of an act and, in the record itself, their proofs. */
+/** Holds the single entries of a group and, in the record itself, their proofs. */
 function LineFold({ visit, line, actions }: Omit<EntriesProps, 'lines'> & { readonly line: Line }) {
   const { event, entries, position } = line;
   const links = actions?.(line);

@@ -1,7 +1,7 @@
-// Joins the entries that make up one act, so that the record can show the act as one line.
+// Groups the entries that belong together, so that the record can show them as one line.
 import type { Recorded } from '#kernel';
 
-export interface Act {
+export interface EntryGroup {
   /** The entries that say what was done, oldest first. There are two if, say, a judge's opinion settles a dispute. */
   readonly main: readonly [Recorded, ...Recorded[]];
   /** Its bookkeeping and automatic steps, oldest first. */
@@ -35,12 +35,12 @@ const LESSER = [
   'ProposalDisputable',
 ];
 
-/** Entries that another command writes just before or after an act. */
+/** Entries that another command writes just before or after the main ones. */
 interface Sequence {
   readonly steps: readonly string[];
-  /** Left out if the steps can belong to any kind of act. */
+  /** Left out if the steps can belong to any kind of group. */
   readonly of?: readonly string[];
-  /** Reads from a step the id that its act must mention. */
+  /** Reads from a step the id that its group must mention. */
   readonly link: (data: StepData) => string | undefined;
 }
 
@@ -100,21 +100,21 @@ const SEQUENCES: readonly Sequence[] = [
   { steps: ['AlertRoundTaken', 'AlertSent'], link: ({ owed, subject }) => owed?.subject ?? subject },
 ];
 
-/** A step that is further than this from its act, such as a vote that opens days after it was called, is news. */
+/** A step that is further than this from its group, such as a vote that opens days after it was called, is news. */
 const MAX_GAP_MS = 60 * 60_000;
 
 const weightOf = ({ type }: Recorded): number => (LESSER.includes(type) ? LESSER.indexOf(type) : LESSER.length);
 
-function actOfCommand(entries: readonly Recorded[]): Act {
+function groupOfCommand(entries: readonly Recorded[]): EntryGroup {
   const most = Math.max(...entries.map(weightOf));
   const telling = entries.filter((entry) => weightOf(entry) === most);
   const main = telling.filter((entry) => entry === telling.find(({ type }) => type === entry.type));
   return { main: main as [Recorded, ...Recorded[]], steps: entries.filter((entry) => !main.includes(entry)) };
 }
 
-/** The act that `act` is only a step of: the closest before it, or else the closest after it. */
-function findLargerAct(act: Act, acts: readonly Act[]): Act | undefined {
-  const [step] = act.main;
+/** The group that `group` is only a step of: the closest before it, or else the closest after it. */
+function findLargerGroup(group: EntryGroup, groups: readonly EntryGroup[]): EntryGroup | undefined {
+  const [step] = group.main;
   const sequence = SEQUENCES.find(({ steps }) => steps.includes(step.type));
   const id = sequence?.link(step.data as StepData);
   if (!sequence || id === undefined) return undefined;
@@ -122,23 +122,23 @@ function findLargerAct(act: Act, acts: readonly Act[]): Act | undefined {
     (sequence.of?.includes(type) ?? true) &&
     Math.abs(time - step.time) <= MAX_GAP_MS &&
     JSON.stringify(data).includes(JSON.stringify(id));
-  const candidates = acts.filter((other) => other !== act && [...other.main, ...other.steps].some(fits));
+  const candidates = groups.filter((other) => other !== group && [...other.main, ...other.steps].some(fits));
   return candidates.findLast(({ main }) => main[0].position < step.position) ?? candidates[0];
 }
 
 const byPosition = (a: Recorded, b: Recorded): number => a.position - b.position;
 
-/** Every entry ends up in exactly one act. The acts come oldest first. */
-export function joinIntoActs(entries: readonly Recorded[]): Act[] {
+/** Every entry ends up in exactly one group. The groups come oldest first. */
+export function groupEntries(entries: readonly Recorded[]): EntryGroup[] {
   const commands = Map.groupBy(entries.toSorted(byPosition), ({ commandId }) => commandId);
-  const all = [...commands.values()].map(actOfCommand);
-  let acts = all;
-  for (const act of all) {
-    const larger = findLargerAct(act, acts);
+  const all = [...commands.values()].map(groupOfCommand);
+  let groups = all;
+  for (const group of all) {
+    const larger = findLargerGroup(group, groups);
     if (!larger) continue;
-    larger.steps.push(...act.main, ...act.steps);
+    larger.steps.push(...group.main, ...group.steps);
     larger.steps.sort(byPosition);
-    acts = acts.filter((other) => other !== act);
+    groups = groups.filter((other) => other !== group);
   }
-  return acts;
+  return groups;
 }
