@@ -10,7 +10,7 @@ export * from './intake.ts';
 export * from './lapse.process.ts';
 export * from './leaving.ts';
 export * from './material.ts';
-export * from './may.queries.ts';
+export * from './permissions.queries.ts';
 export * from './recheck-refusal.ts';
 export * from './request.ts';
 export * from './transfer.ts';

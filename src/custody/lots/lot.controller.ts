@@ -54,8 +54,8 @@ import {
 import { findActiveHoldOnLot, holdsView } from '../holds/index.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
-import { lotActionsFor } from './may.queries.ts';
-import { LOT_MAY } from './may.schemas.ts';
+import { lotPermissionsFor } from './permissions.queries.ts';
+import { LOT_PERMISSIONS } from './permissions.schemas.ts';
 import { Doc, DocsFrom, IsText, Optional } from '#validation';
 import { LOT_COLUMNS } from './columns.schemas.ts';
 
@@ -305,7 +305,7 @@ export class LotController {
   @Get(':lot')
   @ForLinkedPersons()
   @Describes('Get a lot, with its owner, holder and location')
-  @Answers('LotDetail', withProperties(lotRow, { may: LOT_MAY }))
+  @Answers('LotDetail', withProperties(lotRow, { may: LOT_PERMISSIONS }))
   async one(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     const row = lotById(tables, viewer, lot) ?? notFound('lot', lot);
@@ -318,8 +318,8 @@ export class LotController {
     ]);
     const now = momentOf(at, this.log, this.clock);
     const isOnHold = findActiveHoldOnLot(holds, row, now) !== undefined;
-    const may = lotActionsFor(tables, { viewer, people, governance, now, isOnHold }, lot);
-    return timeDependentAnswer(position, { ...named(row), may });
+    const permissions = lotPermissionsFor(tables, { viewer, people, governance, now, isOnHold }, lot);
+    return timeDependentAnswer(position, { ...named(row), may: permissions });
   }
 }
 

@@ -13,9 +13,9 @@ export const broughtParts: StockParts = {
     const load = tables.load.get(lot);
     if (!load) return {};
     const { lot: words, form } = visit.words.custody.brought;
-    const acts = visit.actsAs('keeper') ? [{ href: `/lots/${lot}/bringer`, text: form.title }] : [];
+    const links = visit.actsAs('keeper') ? [{ href: `/lots/${lot}/bringer`, text: form.title }] : [];
     const corrections = tables.correction.list({ where: { lot }, order: 'newest' }).rows;
-    if (load.member === null && corrections.length === 0) return { acts };
+    if (load.member === null && corrections.length === 0) return { links };
     const broughtBy = isMixed(await visit.read(heapsView), lot) ? words.firstBy : words.by;
     // Printing this page prints the lot's label, which must not name anybody.
     const section = (
@@ -39,6 +39,6 @@ export const broughtParts: StockParts = {
         )}
       </Section>
     );
-    return { acts, section };
+    return { links, section };
   },
 };

@@ -6,10 +6,10 @@ import { PostForm, Radios, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partyRelativeToReader, partyAsObject } from '../../lots/pages/naming.ts';
-import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { describeWhoSeesPlace, placeOptions } from '../../lots/pages/place-options.ts';
 import type { Recipients } from '../../lots/pages/recipients.ts';
-import { MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
+import { MemberSearch, RecipientField } from '../../lots/pages/actions.page.tsx';
 import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 
 export interface Handover {

@@ -11,7 +11,7 @@ export const containersParts: StockParts = {
 
   async onLot(visit, lot) {
     if (mayPack(visit, lot))
-      return { acts: [{ href: `/containers/new?lot=${lot.key}`, text: visit.words.custody.containers.pack.act }] };
+      return { links: [{ href: `/containers/new?lot=${lot.key}`, text: visit.words.custody.containers.pack.act }] };
     const row =
       lot.container === null ? undefined : containerById(await visit.read(containersView), visit.viewer, lot.container);
     return { notice: row && PackedInContainerNotice({ visit, row }) };

@@ -48,7 +48,7 @@ export const correctionsParts: StockParts = {
     found.push(...waiting.filter((row) => wasMergedInto(custody, row.lot, lot)));
     const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
     return {
-      acts: entry
+      links: entry
         ? [{ href: another ? `/lots/${lot}/entries` : entryPath(entry), text: visit.words.custody.corrections.correct }]
         : [],
       notice: WaitingCorrections({ visit, custody, rows }),

@@ -8,7 +8,7 @@ import { AmountField, formatExactQuantity, formatExactNumber, unitName } from '#
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { describeOwner } from '../../lots/pages/naming.ts';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';

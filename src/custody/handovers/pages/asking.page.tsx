@@ -13,7 +13,7 @@ import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
-import { RequestForm } from '../../lots/pages/acts.page.tsx';
+import { RequestForm } from '../../lots/pages/actions.page.tsx';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';

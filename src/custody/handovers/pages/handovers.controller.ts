@@ -7,7 +7,7 @@ import {
   loansView,
   lotById,
   materialCustodyView,
-  lotActionsFor,
+  lotPermissionsFor,
   requestById,
   saleLineOf,
   salesView,
@@ -24,7 +24,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { loadLotActions } from '../../lots/pages/acts.ts';
+import { loadLotActions } from '../../lots/pages/actions.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { renderForeseenRefusal } from '../../recorded-handovers/pages/foreseen-refusal.tsx';
@@ -91,8 +91,8 @@ export class HandoverPages {
     } = visit;
     const seen = await loadHandoverPageData(visit);
     const row = lotById(seen.tables, viewer, lot) ?? notFound('lot', lot);
-    const acts = await loadLotActions(visit, seen.tables, seen.governance, lot);
-    if (!acts?.may.offer.may && !refused) return new SeeOther(visit.to(`/lots/${lot}`));
+    const actions = await loadLotActions(visit, seen.tables, seen.governance, lot);
+    if (!actions?.permissions.offer.may && !refused) return new SeeOther(visit.to(`/lots/${lot}`));
     const request = requestById(seen.tables, viewer, refused?.typed.get('request') ?? query['request'] ?? '');
     return this.pages.show(visit, {
       title: words.materials.offer.title,
@@ -100,7 +100,7 @@ export class HandoverPages {
       main: OfferPage({
         ...seen,
         row,
-        acts,
+        actions,
         request,
         foreseen: await renderForeseenRefusal(visit, [{ row, fields: query }], this.executor),
       }),
@@ -134,7 +134,7 @@ export class HandoverPages {
     if (
       !isPast &&
       transfer.state === 'offered' &&
-      lotActionsFor(tables, { viewer, people, governance, now }, transfer.lot)?.answer.may
+      lotPermissionsFor(tables, { viewer, people, governance, now }, transfer.lot)?.answer.may
     ) {
       return this.pages.show(visit, { ...page, alone: true, scripts: ['arrival'], main: ArrivalPage(seen) });
     }

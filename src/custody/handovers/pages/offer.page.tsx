@@ -4,8 +4,8 @@ import { transferById, type CustodyTables, type LotRow, type RequestRow } from '
 import { commandIdOfRequest, derivedId } from '#kernel';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { LotActionData } from '../../lots/pages/acts.ts';
-import { OfferLotForm } from '../../lots/pages/acts.page.tsx';
+import type { LotActionData } from '../../lots/pages/actions.ts';
+import { OfferLotForm } from '../../lots/pages/actions.page.tsx';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
@@ -16,7 +16,7 @@ interface OfferPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly row: LotRow;
-  readonly acts: LotActionData | undefined;
+  readonly actions: LotActionData | undefined;
   readonly request: RequestRow | undefined;
   readonly refusal: RefusalExplained | undefined;
   readonly foreseen: ComponentChildren;
@@ -40,7 +40,7 @@ function describeEarlierOffer(visit: Visit, tables: CustodyTables): string | und
   );
 }
 
-export function OfferPage({ visit, tables, row, acts, request, refusal, foreseen }: OfferPageProps) {
+export function OfferPage({ visit, tables, row, actions, request, refusal, foreseen }: OfferPageProps) {
   const { materials } = visit.words;
   const { offer } = visit.words.custody.handovers;
   const question = describeEarlierOffer(visit, tables);
@@ -66,11 +66,11 @@ export function OfferPage({ visit, tables, row, acts, request, refusal, foreseen
         <RefusalNotice visit={visit} refusal={refusal} labels={{ amount: offer.amount, when: offer.when }} />
       )}
       <div class="lead near">
-        {acts && (
+        {actions && (
           <OfferLotForm
             visit={visit}
             row={row}
-            acts={acts}
+            actions={actions}
             foreseen={foreseen}
             {...(request && suggestNextLoad({ visit, tables, request }, row))}
           />

@@ -14,7 +14,7 @@ import { DatedStepList } from '#web/kit/steps.tsx';
 import { HappenedAndRecordedDates } from '../../ledger/pages/timing.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';

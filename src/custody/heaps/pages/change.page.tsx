@@ -7,7 +7,7 @@ import { AmountField, describeExactAmount, formatExactQuantity } from '#web/kit/
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';

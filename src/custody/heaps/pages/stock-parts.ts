@@ -34,7 +34,7 @@ export const heapsParts: StockParts = {
     const missing = theft && isPositive(theft.missing) ? TheftNotice({ visit, theft }) : undefined;
     const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
     return {
-      acts: changeLinks(visit, lot.key, possibleChanges(visit, lot, theft, isOnLoan)),
+      links: changeLinks(visit, lot.key, possibleChanges(visit, lot, theft, isOnLoan)),
       notice: lot.mergedInto === null ? missing : MergedIntoNotice({ visit, tables, lot }),
       isMixed: isMixed(heaps, lot.key),
     };

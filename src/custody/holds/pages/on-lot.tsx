@@ -12,10 +12,10 @@ export async function buildLotHoldNotice(visit: Visit, lot: LotRow): Promise<Lot
   if (!hold || lot.mergedInto !== null) return undefined;
   const { holds: words } = visit.words;
   const isHolder = viewerActsFor(visit, lot.custodian, 'transfers');
-  const acts: Link[] = [];
+  const links: Link[] = [];
   if (possibleChanges(visit, lot, undefined).includes('move'))
-    acts.push({ href: changePath(lot.key, 'move'), text: words.move, isMain: true });
-  if (isHolder && lot.place !== null) acts.push({ href: `/counts/new?place=${lot.place}`, text: words.count });
+    links.push({ href: changePath(lot.key, 'move'), text: words.move, isMain: true });
+  if (isHolder && lot.place !== null) links.push({ href: `/counts/new?place=${lot.place}`, text: words.count });
   const notice = (
     <p class="wrong slim">
       <b>{words.onHold}</b> {describeHold(visit, hold)} {words.onlyMoved}{' '}
@@ -23,5 +23,5 @@ export async function buildLotHoldNotice(visit: Visit, lot: LotRow): Promise<Lot
       {visit.viewer.member && <a href={`${visit.to(`/incidents/${hold.incident}`)}#hold`}>{words.seeIncident}</a>}
     </p>
   );
-  return { notice, acts, isOnHold: true };
+  return { notice, links, isOnHold: true };
 }

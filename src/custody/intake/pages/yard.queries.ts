@@ -4,7 +4,7 @@ import { findActiveHoldOnLot, holdsView, type HoldTables } from '../../holds/ind
 import {
   findLotUnchecked,
   materialCustodyView,
-  lotActionsFor,
+  lotPermissionsFor,
   missingConfirmationRoles,
   type LotActionContext,
   type CustodyTables,
@@ -102,8 +102,8 @@ function listOpenOffers(
     (end) => tables.transfer.list({ where: { ...end, state: 'offered' }, order: 'newest', limit: MAX_OFFERS }).rows,
   );
   return uniqueByKey(open).flatMap((offer) => {
-    const [row, may] = [tables.lot.get(offer.lot), lotActionsFor(tables, asking, offer.lot)];
-    if (!row || !may) return [];
+    const [row, permissions] = [tables.lot.get(offer.lot), lotPermissionsFor(tables, asking, offer.lot)];
+    if (!row || !permissions) return [];
     return {
       ...toYardLot(row),
       transfer: offer.key,
@@ -112,8 +112,8 @@ function listOpenOffers(
       whoSeesPlace: describeWhoSeesPlace(visit, offer),
       passesOwnership: offer.passes !== 'custody',
       needsSecond: missingConfirmationRoles(asking, offer).length > 0,
-      mayAccept: may.answer.may,
-      mayConfirm: may.confirm.may,
+      mayAccept: permissions.answer.may,
+      mayConfirm: permissions.confirm.may,
     };
   });
 }

@@ -4,7 +4,7 @@ import { hasNoAccount, viewerActsFor, type LoanRow, type LotRow } from '#custody
 import { dayOf } from '#kernel';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import { LotFormLayout, type LotFormProps } from '../../recorded-handovers/pages/lot-form.tsx';
 import { describeLoan, hasLenderLeft } from './describe-loan.ts';

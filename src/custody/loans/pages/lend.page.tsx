@@ -1,8 +1,8 @@
 // The form for lending all or part of a lot.
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
-import { onBehalfOf, type LotActionData } from '../../lots/pages/acts.ts';
-import { MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
+import { onBehalfOf, type LotActionData } from '../../lots/pages/actions.ts';
+import { MemberSearch, RecipientField } from '../../lots/pages/actions.page.tsx';
 import type { Recipients } from '../../lots/pages/recipients.ts';
 import { LotFormLayout, SubmitWithNote, type LotFormProps } from '../../recorded-handovers/pages/lot-form.tsx';
 import { LoanAmountField } from './amount-field.tsx';
@@ -17,11 +17,11 @@ function listBorrowers({ row }: LotFormProps, { groups, areMany }: Recipients): 
   };
 }
 
-export function LendPage(seen: LotFormProps & { readonly acts: LotActionData | undefined }) {
-  const { visit, row, acts } = seen;
+export function LendPage(seen: LotFormProps & { readonly actions: LotActionData | undefined }) {
+  const { visit, row, actions } = seen;
   const { lend: words } = visit.words.custody.loans;
   const action = `/lots/${row.key}/loan`;
-  const recipients = acts?.recipients && listBorrowers(seen, acts.recipients);
+  const recipients = actions?.recipients && listBorrowers(seen, actions.recipients);
   return (
     <LotFormLayout
       {...seen}

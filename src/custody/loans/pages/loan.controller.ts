@@ -10,7 +10,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { OfferCustody } from '../../lots/lot.commands.ts';
 import type { LotEvent } from '../../lot-state/lot.events.ts';
-import { loadLotActions } from '../../lots/pages/acts.ts';
+import { loadLotActions } from '../../lots/pages/actions.ts';
 import { refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { occurredAtField } from '../../movements/movement.ts';
@@ -53,11 +53,11 @@ export class LoanPages {
   async lending(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const seen = await loadLotFormData(visit);
     const { key } = seen.row;
-    const acts = await loadLotActions(visit, seen.tables, seen.governance, key);
-    const mayLend = acts?.may.offer.may && !(await visit.read(loansView)).loan.get(key);
+    const actions = await loadLotActions(visit, seen.tables, seen.governance, key);
+    const mayLend = actions?.permissions.offer.may && !(await visit.read(loansView)).loan.get(key);
     if (!mayLend && !visit.refused) return new SeeOther(visit.to(`/lots/${key}`));
     const { title } = visit.words.custody.loans.lend;
-    return this.pages.show(visit, { title, alone: true, main: LendPage({ ...seen, acts }) });
+    return this.pages.show(visit, { title, alone: true, main: LendPage({ ...seen, actions }) });
   }
 
   /** A borrower with an account gets an offer, and accepts it themselves. */

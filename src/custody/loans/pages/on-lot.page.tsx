@@ -14,7 +14,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Badge } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { ActionPanel, offersPathOf } from '../../lots/pages/answers.page.tsx';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';

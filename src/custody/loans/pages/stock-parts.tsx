@@ -91,6 +91,6 @@ export const loansParts: StockParts = {
     if (!isLotAvailable(visit, row) || !viewerActsFor(visit, row.custodian, 'transfers')) return { notice };
     // People lend tools and crates every week, but seldom a heap.
     const isBeside = dimensionOf(row.unit) === 'count';
-    return { notice, acts: [{ href: `/lots/${row.key}/loan`, text: visit.words.custody.loans.lend.title, isBeside }] };
+    return { notice, links: [{ href: `/lots/${row.key}/loan`, text: visit.words.custody.loans.lend.title, isBeside }] };
   },
 };

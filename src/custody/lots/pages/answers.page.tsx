@@ -5,7 +5,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onBehalfOf, type LotActionData } from './acts.ts';
+import { onBehalfOf, type LotActionData } from './actions.ts';
 import { describeOwner, partyAsObject, partyRelativeToReader } from './naming.ts';
 import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import type { LotParts } from './custody-pages.ts';
@@ -13,7 +13,7 @@ import type { LotParts } from './custody-pages.ts';
 export interface Props {
   readonly visit: Visit;
   readonly row: LotRow;
-  readonly acts: LotActionData;
+  readonly actions: LotActionData;
 }
 
 export const offersPathOf = (row: Pick<LotRow, 'key'>, transfer?: string): string =>
@@ -26,12 +26,12 @@ export const ActionPanel = ({ title, children }: { readonly title: string; reado
   </div>
 );
 
-function AnswerOfferForm({ visit, row, acts: { may, offer } }: Props) {
+function AnswerOfferForm({ visit, row, actions: { permissions, offer } }: Props) {
   const { say } = visit;
   const { clauses } = visit.words;
   const words = visit.words.materials.answer;
-  if (!may.answer.may || !offer) return null;
-  const { as, missing } = may.answer;
+  if (!permissions.answer.may || !offer) return null;
+  const { as, missing } = permissions.answer;
   const to = offersPathOf(row, offer.key);
   return (
     <ActionPanel title={words.title(partyRelativeToReader(visit, as))}>
@@ -70,7 +70,7 @@ function AnswerOfferForm({ visit, row, acts: { may, offer } }: Props) {
 }
 
 /** Lets a keeper record a collection by a buyer without an account, whose offer would otherwise stay open for ever. */
-function CollectionForm({ visit, row, acts: { offer, missing } }: Props) {
+function CollectionForm({ visit, row, actions: { offer, missing } }: Props) {
   const { collected: words } = visit.words.custody.sales;
   if (!offer || missing.length > 0 || row.container !== null || !hasNoAccount(visit, offer.to)) return null;
   const buyer = visit.name(offer.to);
@@ -87,9 +87,9 @@ function CollectionForm({ visit, row, acts: { offer, missing } }: Props) {
   );
 }
 
-function ConfirmOfferForm({ visit, row, acts: { may, offer } }: Props) {
+function ConfirmOfferForm({ visit, row, actions: { permissions, offer } }: Props) {
   const { confirm: words } = visit.words.materials;
-  if (!may.confirm.may || !offer) return null;
+  if (!permissions.confirm.may || !offer) return null;
   return (
     <ActionPanel title={words.title}>
       <p>
@@ -158,15 +158,15 @@ export function OwnershipField({
 export function AnswerRequestForm({
   visit,
   row,
-  acts: { may, closed },
+  actions: { permissions, closed },
   request,
   isAlone = false,
 }: Props & { readonly request: RequestRow; readonly isAlone?: boolean }) {
   const { requested: words, offer } = visit.words.materials;
-  if (!may.reply.may) return null;
-  const { as } = may.reply;
+  if (!permissions.reply.may) return null;
+  const { as } = permissions.reply;
   const [party, forbidden, id] = [visit.name(request.party), closed.get(request.party), `r-${request.key}`];
-  const offers = may.offer.may && forbidden === undefined;
+  const offers = permissions.offer.may && forbidden === undefined;
   return (
     <ActionPanel title={isAlone ? words.answer : words.title({ party })}>
       {!isAlone && <UserText>{visit.words.materials.quoted({ text: request.purpose })}</UserText>}
@@ -175,12 +175,12 @@ export function AnswerRequestForm({
           <b>{offer.closed({ title: forbidden })}.</b>
         </p>
       )}
-      {forbidden === undefined && !may.offer.may && <p>{words.taken}</p>}
-      {may.offer.may && offers && (
+      {forbidden === undefined && !permissions.offer.may && <p>{words.taken}</p>}
+      {permissions.offer.may && offers && (
         <PostForm id={id} action={offersPathOf(row)} onBehalfOf={onBehalfOf(visit, as)}>
           <input type="hidden" name="to" value={request.party} />
           <input type="hidden" name="request" value={request.key} />
-          <OwnershipField visit={visit} row={row} owned={may.offer.owned} id={id} />
+          <OwnershipField visit={visit} row={row} owned={permissions.offer.owned} id={id} />
         </PostForm>
       )}
       <PostForm id={`${id}-no`} action={`/requests/${request.key}/refusal`} onBehalfOf={onBehalfOf(visit, as)}>
@@ -208,7 +208,7 @@ export function AnswerRequestForm({
 /** The offers and requests that await the reader's answer, shown at the top of the page. */
 export function PendingAnswers({ parts, ...props }: Props & { readonly parts: readonly LotParts[] }) {
   const {
-    acts: { requests },
+    actions: { requests },
   } = props;
   const isPartOfSale = parts.some((part) => part.isPartOfSale);
   return (

@@ -59,7 +59,7 @@ export async function loadLotPageParts(visit: Visit, lot: LotRow, tables: Custod
   const hold = await buildLotHoldNotice(visit, lot);
   const parts = ALL.map(async (pages) => {
     const part = (await pages.onLot?.(visit, lot, tables)) ?? {};
-    return hold && STOPPED_BY_HOLD.includes(pages) ? { ...part, acts: [] } : part;
+    return hold && STOPPED_BY_HOLD.includes(pages) ? { ...part, links: [] } : part;
   });
   return [hold ?? {}, ...(await Promise.all(parts))];
 }

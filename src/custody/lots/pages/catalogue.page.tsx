@@ -47,11 +47,11 @@ function describeStockOf({ visit, balances }: CatalogueData, material: string): 
 const protocolsOn = ({ visit, governance }: CatalogueData, material: string) =>
   protocolsCovering(governance, material, visit.now).filter(({ clauses }) => clauses.length > 0);
 
-export function CataloguePage({ rows, next, ...seen }: CatalogueData & Page<MaterialRow>) {
-  const { visit, tables } = seen;
+export function CataloguePage({ rows, next, ...props }: CatalogueData & Page<MaterialRow>) {
+  const { visit, tables } = props;
   const { catalogue, intake } = visit.words.materials;
   const summarise = (material: string): string =>
-    [describeStockOf(seen, material), ...protocolsOn(seen, material).map(({ title }) => title)]
+    [describeStockOf(props, material), ...protocolsOn(props, material).map(({ title }) => title)]
       .filter(Boolean)
       .join(' · ');
   const actions = (
@@ -84,11 +84,11 @@ export function CataloguePage({ rows, next, ...seen }: CatalogueData & Page<Mate
 
 type MaterialData = CatalogueData & { readonly row: MaterialRow; readonly factors: readonly Factor[] };
 
-export function MaterialPage({ row, factors, ...seen }: MaterialData) {
-  const { visit, tables } = seen;
+export function MaterialPage({ row, factors, ...props }: MaterialData) {
+  const { visit, tables } = props;
   const { key, name, wasteCode, productClass } = row;
   const { catalogue, rules, stock } = visit.words.materials;
-  const [inStock, bindings] = [describeStockOf(seen, key), protocolsOn(seen, key)];
+  const [inStock, bindings] = [describeStockOf(props, key), protocolsOn(props, key)];
   const facts = [
     // Outsiders see only their own lots, which says nothing about the community's stock.
     inStock ?? (visit.viewer.member && catalogue.none),

@@ -15,7 +15,7 @@ export interface Link {
 
 export interface LotParts {
   /** Links to the pages where the reader can act on the lot. Omitted when viewing the past. */
-  readonly acts?: readonly Link[];
+  readonly links?: readonly Link[];
   /** An important message, shown directly under the heading. */
   readonly notice?: VNode | undefined;
   /** True if the notice has the page's main button, so that all links go under More. */

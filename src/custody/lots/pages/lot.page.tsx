@@ -13,8 +13,8 @@ import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { WhatChanged } from '#web/kit/two-days.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { LotActionData } from './acts.ts';
-import { LotActions } from './acts.page.tsx';
+import type { LotActionData } from './actions.ts';
+import { LotActions } from './actions.page.tsx';
 import { PendingAnswers } from './answers.page.tsx';
 import type { LotParts, Link } from './custody-pages.ts';
 import { locationOf } from './community-stock.ts';
@@ -38,7 +38,7 @@ export interface LotPageProps {
   readonly tables: CustodyTables;
   readonly row: LotRow;
   readonly parts: readonly LotParts[];
-  readonly mayITake: VNode | undefined;
+  readonly availability: VNode | undefined;
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly DatedBinding[];
   readonly barriers: readonly StandingBarrier[];
@@ -47,13 +47,13 @@ export interface LotPageProps {
   /** The lot's current state. Set only when viewing the past. */
   readonly present: PresentLotState | undefined;
   /** Undefined when viewing the past. */
-  readonly acts: LotActionData | undefined;
+  readonly actions: LotActionData | undefined;
   readonly refusal: RefusalExplained | undefined;
   /** The URL in the label's QR code. */
   readonly address: string;
 }
 
-function LotRules({ seen: { visit, row, bindings, barriers, votes, parts } }: { readonly seen: LotPageProps }) {
+function LotRules({ visit, row, bindings, barriers, votes, parts }: LotPageProps) {
   const { say } = visit;
   const { rules } = visit.words.materials;
   const isOnHold = parts.some((part) => part.isOnHold);
@@ -98,7 +98,7 @@ function LotRules({ seen: { visit, row, bindings, barriers, votes, parts } }: { 
   );
 }
 
-function LotLabel({ seen: { visit, tables, row, address } }: { readonly seen: LotPageProps }) {
+function LotLabel({ visit, tables, row, address }: LotPageProps) {
   const { community } = visit;
   const { materials } = visit.words;
   return (
@@ -121,12 +121,11 @@ function LotLabel({ seen: { visit, tables, row, address } }: { readonly seen: Lo
 }
 
 function ChangesSinceViewedTime({
-  seen: { visit, row, bindings },
+  visit,
+  row,
+  bindings,
   present,
-}: {
-  readonly seen: LotPageProps;
-  readonly present: PresentLotState;
-}) {
+}: LotPageProps & { readonly present: PresentLotState }) {
   const { changed } = visit.words.materials;
   const [steps, gone] = [
     describeEventsSinceViewedTime(visit, bindings, present),
@@ -158,18 +157,18 @@ function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: V
 }
 
 /** One main button, and the rest under More. */
-function LotHeadlineActions({ seen: { visit, row, chain, parts, acts } }: { readonly seen: LotPageProps }) {
-  const links: Link[] = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
+function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps) {
+  const links: Link[] = visit.isPast ? [] : parts.flatMap((part) => part.links ?? []);
   const handOver = { href: `/lots/${row.key}/handover`, text: visit.words.materials.offer.title, isMain: true };
   const all: Link[] = [
     ...links.filter(({ isMain }) => isMain),
-    ...(row.amount !== '0' && acts?.may.offer.may ? [handOver] : []),
+    ...(row.amount !== '0' && actions?.permissions.offer.may ? [handOver] : []),
     ...links.filter(({ isMain }) => !isMain),
   ];
   const buttons = parts.some(({ hasMainButton }) => hasMainButton) ? [] : all;
   const [main, second] = [buttons.find(({ isMain }) => isMain), buttons.find(({ isBeside }) => isBeside)];
   // Answering a request comes first, and has its own button.
-  const isAsked = acts?.may.offer.may && acts.requests.some(({ state }) => state === 'open');
+  const isAsked = actions?.permissions.offer.may && actions.requests.some(({ state }) => state === 'open');
   // A lot that has never changed hands gives a mediator nothing to judge, unless somebody disputes it.
   const hasChangedHands = chain.length > 1 || parts.some(({ isDivided }) => isDivided);
   const hasCaseFile = (visit.viewer.member && hasChangedHands) || parts.some(({ isDisputed }) => isDisputed);
@@ -198,8 +197,8 @@ function LotHeadlineActions({ seen: { visit, row, chain, parts, acts } }: { read
   );
 }
 
-export function LotPage({ seen }: { readonly seen: LotPageProps }) {
-  const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
+export function LotPage(props: LotPageProps) {
+  const { visit, tables, row, chain, bindings, present, actions, refusal, parts } = props;
   const isFilled = row.amount !== '0';
   const isMixed = parts.some((part) => part.isMixed);
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
@@ -212,14 +211,14 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
   return (
     <>
       <p class="when">{formatLotName(visit, row.key)}</p>
-      <Headline detail={origin} actions={<LotHeadlineActions seen={seen} />}>
+      <Headline detail={origin} actions={<LotHeadlineActions {...props} />}>
         <Phrase of={lotHeadingOf(visit, tables, row)} />
       </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
-      {acts && <PendingAnswers visit={visit} row={row} acts={acts} parts={parts} />}
+      {actions && <PendingAnswers visit={visit} row={row} actions={actions} parts={parts} />}
       <div class="lead">
-        {seen.mayITake}
+        {props.availability}
         {isFilled && chain.length > 1 && (
           <CustodyTimeline
             visit={visit}
@@ -230,12 +229,12 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
       </div>
       <div class={isFilled ? 'two near' : 'lead slim'}>
         <div>
-          {isFilled && <LotRules seen={seen} />}
+          {isFilled && <LotRules {...props} />}
           {parts.map(({ section }) => section)}
         </div>
         <div>
-          {acts && isFilled && <LotActions visit={visit} row={row} acts={acts} hasOwnAnswer={hasOwnAnswer} />}
-          {present ? <ChangesSinceViewedTime seen={seen} present={present} /> : isFilled && <LotLabel seen={seen} />}
+          {actions && isFilled && <LotActions visit={visit} row={row} actions={actions} hasOwnAnswer={hasOwnAnswer} />}
+          {present ? <ChangesSinceViewedTime {...props} present={present} /> : isFilled && <LotLabel {...props} />}
         </div>
       </div>
     </>

@@ -4,8 +4,8 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { LotActionData } from './acts.ts';
-import { RequestLotSection } from './acts.page.tsx';
+import type { LotActionData } from './actions.ts';
+import { RequestLotSection } from './actions.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 
@@ -13,11 +13,11 @@ export interface PublicLotPageProps {
   readonly visit: Visit;
   readonly lot: string;
   readonly told: PublicLotFacts;
-  readonly acts: LotActionData | undefined;
+  readonly actions: LotActionData | undefined;
   readonly refusal: RefusalExplained | undefined;
 }
 
-export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPageProps) {
+export function PublicLotPage({ visit, lot, told, actions, refusal }: PublicLotPageProps) {
   const { community } = visit;
   const { materials } = visit.words;
   const name = community?.name ?? '';
@@ -28,9 +28,9 @@ export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPage
         <Phrase of={materials.told.title({ owner: visit.nameOf(told.owner), community: name })} />
       </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
-      {acts && (
+      {actions && (
         <div class="lead slim">
-          <RequestLotSection visit={visit} lot={lot} acts={acts} />
+          <RequestLotSection visit={visit} lot={lot} actions={actions} />
         </div>
       )}
     </>

@@ -28,7 +28,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { loadLotActions } from './acts.ts';
+import { loadLotActions } from './actions.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { RequestPage, RequestsPage } from './requests.page.tsx';
 
@@ -72,7 +72,7 @@ export class RequestPages {
       waiting.length > 0
         ? words.waiting({ count: waiting.length })
         : words.open({ count: open, who: party === undefined ? undefined : visit.name(party) });
-    const seen = {
+    const props = {
       visit,
       tables,
       governance,
@@ -84,7 +84,7 @@ export class RequestPages {
       barred: barred.rows,
       nextBarred: barred.next,
     };
-    return this.pages.show(visit, { title: words.title, main: RequestsPage(seen) });
+    return this.pages.show(visit, { title: words.title, main: RequestsPage(props) });
   }
 
   @Page('requests/:request')
@@ -99,22 +99,22 @@ export class RequestPages {
     const id = params['request'] ?? '';
     const request = requestById(tables, viewer, id) ?? notFound('request', id);
     const back = mayWithdrawRequest({ viewer, people, governance, now }, request);
-    const seen = {
+    const props = {
       visit,
       tables,
       governance,
       request,
       lot: request.lot === null ? undefined : lotById(tables, viewer, request.lot),
-      acts: request.lot === null ? undefined : await loadLotActions(visit, tables, governance, request.lot),
+      actions: request.lot === null ? undefined : await loadLotActions(visit, tables, governance, request.lot),
       takesBack: !isPast && back.may ? back.as : undefined,
       refusal: explainRuleRefusal(visit, governance, mandates),
       since: instantOf(createPositionTimeLookup(this.log)(request.since)),
     };
-    const marks = [{ at: request.since, time: seen.since, title: words.materials.request.mark }];
+    const marks = [{ at: request.since, time: props.since, title: words.materials.request.mark }];
     return this.pages.show(visit, {
       title: words.materials.requests.title,
       marks,
-      main: RequestPage({ seen }),
+      main: RequestPage(props),
     });
   }
 

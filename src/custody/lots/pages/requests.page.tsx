@@ -12,7 +12,7 @@ import { DatedStepList } from '#web/kit/steps.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { LotActionData } from './acts.ts';
+import type { LotActionData } from './actions.ts';
 import { AnswerRequestForm } from './answers.page.tsx';
 import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
 import { ChooseLotForRequest } from '../../handovers/pages/asking.page.tsx';
@@ -100,8 +100,8 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
   );
 }
 
-export function RequestsPage(seen: RequestsPageProps) {
-  const { visit, heading, rows, barred } = seen;
+export function RequestsPage(props: RequestsPageProps) {
+  const { visit, heading, rows, barred } = props;
   const { requests: words } = visit.words.materials;
   if (visit.viewer.person === undefined) return <Headline>{words.closed}</Headline>;
   const actions = (
@@ -123,8 +123,8 @@ export function RequestsPage(seen: RequestsPageProps) {
         <Phrase of={heading} />
       </Headline>
       <div class="halves">
-        <RequestList {...seen} />
-        <RefusedRequestList {...seen} />
+        <RequestList {...props} />
+        <RefusedRequestList {...props} />
       </div>
     </>
   );
@@ -137,7 +137,7 @@ export interface RequestPageProps {
   readonly request: RequestRow;
   /** Undefined unless the reader may see the lot. */
   readonly lot: LotRow | undefined;
-  readonly acts: LotActionData | undefined;
+  readonly actions: LotActionData | undefined;
   /** The party for which the reader can withdraw the request, if any. */
   readonly takesBack: string | undefined;
   readonly refusal: RefusalExplained | undefined;
@@ -145,8 +145,8 @@ export interface RequestPageProps {
   readonly since: string;
 }
 
-export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
-  const { visit, tables, governance, request, lot, acts, takesBack, refusal, since } = seen;
+export function RequestPage(props: RequestPageProps) {
+  const { visit, tables, governance, request, lot, actions, takesBack, refusal, since } = props;
   const { request: words } = visit.words.materials;
   const party = visit.name(request.party);
   const steps = [
@@ -157,7 +157,7 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
   ];
   const lotId = (request.transfer && transferById(tables, visit.viewer, request.transfer)?.lot) ?? request.lot;
   const isOffered = !visit.isPast && request.state === 'offered' && viewerActsFor(visit, request.party, 'transfers');
-  const actions = takesBack !== undefined && (
+  const more = takesBack !== undefined && (
     <More visit={visit}>
       <ActionButton action={`/requests/${request.key}/withdrawal`} onBehalfOf={takesBack}>
         {words.withdraw}
@@ -168,7 +168,7 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
     <>
       <Headline
         detail={<UserText as="span">{visit.words.materials.quoted({ text: request.purpose })}</UserText>}
-        actions={actions}
+        actions={more}
       >
         <Phrase
           of={words.title({
@@ -179,8 +179,8 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
         />
       </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
-      {acts && lot && request.state === 'open' && (
-        <AnswerRequestForm visit={visit} row={lot} acts={acts} request={request} isAlone />
+      {actions && lot && request.state === 'open' && (
+        <AnswerRequestForm visit={visit} row={lot} actions={actions} request={request} isAlone />
       )}
       {request.lot === null && request.state === 'open' && (
         <ChooseLotForRequest visit={visit} tables={tables} request={request} />

@@ -88,12 +88,12 @@ function describeLotInList(visit: Visit, { key, custodian, owner, offeredTo, pro
 }
 
 /** The totals and one page of lots, for the whole stock or for one place. */
-export function StockAndLots(seen: StockPageProps) {
-  const { visit, tables, loans, asked, rows, next } = seen;
+export function StockAndLots(props: StockPageProps) {
+  const { visit, tables, loans, asked, rows, next } = props;
   const { stock: words } = visit.words.materials;
   return (
     <div class="halves">
-      <StockTotals {...seen} />
+      <StockTotals {...props} />
       {rows.length > 0 && (
         <Section id="lots" title={words.list}>
           <List>
@@ -124,12 +124,12 @@ function listPagesWithoutTab(visit: Visit): Link[] {
   ];
 }
 
-function StockActions(seen: StockPageProps) {
-  const { visit, tables, asked } = seen;
+function StockActions(props: StockPageProps) {
+  const { visit, tables, asked } = props;
   const { materials, custody } = visit.words;
   const { member, person } = visit.viewer;
   if (person === undefined) return <ButtonLink href={visit.to('/materials')}>{materials.stock.catalogue}</ButtonLink>;
-  const isStocked = hasStock(seen);
+  const isStocked = hasStock(props);
   return (
     <>
       {mayManageYard(visit) && <ButtonLink href="/yard/take-in">{materials.stock.takeIn}</ButtonLink>}
@@ -161,19 +161,19 @@ function explainEmptyStock({ visit, asked }: StockPageProps) {
   return visit.viewer.member ? [stock.empty, stock.emptyWhy] : [stock.ownEmpty, stock.ownEmptyWhy];
 }
 
-export function StockPage(seen: StockPageProps, locked?: VNode) {
-  const { visit, asked, stock } = seen;
-  const isStocked = hasStock(seen) || leavesOutSoldLots(visit, seen.tables, asked);
+export function StockPage(props: StockPageProps, locked?: VNode) {
+  const { visit, asked, stock } = props;
+  const isStocked = hasStock(props) || leavesOutSoldLots(visit, props.tables, asked);
   const note = asked.search === undefined ? stock.note : visit.words.materials.stock.found({ search: asked.search });
-  const [heading, detail] = isStocked ? [<Phrase of={stock.heading} />, note] : explainEmptyStock(seen);
+  const [heading, detail] = isStocked ? [<Phrase of={stock.heading} />, note] : explainEmptyStock(props);
   return (
     <>
-      <Headline detail={detail} actions={<StockActions {...seen} />}>
+      <Headline detail={detail} actions={<StockActions {...props} />}>
         {heading}
       </Headline>
       {locked}
-      {(isStocked || hasFilters(asked)) && <StockSearchForm {...seen} />}
-      {isStocked && <StockAndLots {...seen} />}
+      {(isStocked || hasFilters(asked)) && <StockSearchForm {...props} />}
+      {isStocked && <StockAndLots {...props} />}
     </>
   );
 }

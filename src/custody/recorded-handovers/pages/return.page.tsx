@@ -7,7 +7,7 @@ import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import { isCommunityOrFacility, mayRecordReturn } from './handover-options.ts';
-import { LoadAmountField } from '../../lots/pages/acts.page.tsx';
+import { LoadAmountField } from '../../lots/pages/actions.page.tsx';
 import { LotFormLayout, SubmitWithNote, type LotFormProps } from './lot-form.tsx';
 
 function LoadFields({ visit, row }: LotFormProps) {

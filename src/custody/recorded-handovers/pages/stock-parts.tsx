@@ -26,7 +26,7 @@ export const recordedHandoverParts: StockParts = {
     const notice = describeLastHandover(visit, lot, tables, loans);
     const isOnLoan = loans.loan.get(lot.key) !== undefined;
     return {
-      acts: [
+      links: [
         ...(listBuyers(visit, lot) ? [{ href: `/lots/${lot.key}/sale`, text: sale.title, isMain: true }] : []),
         ...(!isOnLoan && mayRecordReturn(visit, lot) ? [{ href: `/lots/${lot.key}/return`, text: back.title }] : []),
       ],

@@ -23,14 +23,14 @@ export const runsParts: StockParts = {
 
   async onLot(visit, { key: lot, madeOf, custodian, amount, transfer }) {
     const isAtFacility = visit.people.party.get(custodian)?.kind === 'facility' && amount !== '0' && transfer === null;
-    const acts =
+    const links =
       isAtFacility && mayMoveMaterialFor(visit, custodian)
         ? [{ href: `/facilities/${custodian}/runs/new`, text: visit.words.custody.runs.form.title }]
         : [];
-    if (madeOf === null) return { acts };
+    if (madeOf === null) return { links };
     const tables = await visit.read(productionView);
     const [product] = tables.product.scan({ lot });
     const run = product && runById(tables, visit.viewer, product.run);
-    return { acts, notice: run && MadeInRunLink({ visit, run }) };
+    return { links, notice: run && MadeInRunLink({ visit, run }) };
   },
 };

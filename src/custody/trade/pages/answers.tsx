@@ -1,10 +1,10 @@
 // What the reader can do about the lines of a sale that are still on offer.
-import { hasNoAccount, lotActionsFor, missingConfirmationRoles } from '#custody';
+import { hasNoAccount, lotPermissionsFor, missingConfirmationRoles } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { ActionPanel } from '../../lots/pages/answers.page.tsx';
 import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import { LineChoice, LineFields } from './line-fields.tsx';
@@ -49,8 +49,8 @@ export function Answers(props: SaleProps) {
   const open = lines.filter(isOnOffer);
   if (open.length === 0 || visit.isPast) return null;
   const asking = { viewer, people, now, governance };
-  const may = open.flatMap(({ lot }) => lotActionsFor(custody, asking, lot) ?? []);
-  const mayAnswer = may.every(({ answer }) => answer.may);
+  const permissions = open.flatMap(({ lot }) => lotPermissionsFor(custody, asking, lot) ?? []);
+  const mayAnswer = permissions.every(({ answer }) => answer.may);
   const missing = open
     .map(({ key, lot }) => ({ ...custody.transfer.require(key), madeOf: custody.lot.get(lot)?.madeOf }))
     .flatMap((offer) => missingConfirmationRoles(asking, offer, mayAnswer ? viewer.person : undefined))
@@ -62,7 +62,7 @@ export function Answers(props: SaleProps) {
   );
 
   function renderNextStep() {
-    if (may.some(({ confirm }) => confirm.may))
+    if (permissions.some(({ confirm }) => confirm.may))
       return (
         <ActionPanel title={words.materials.confirm.title}>
           <p>
@@ -87,7 +87,7 @@ export function Answers(props: SaleProps) {
   return (
     <div class="sale-answers no-print">
       {renderNextStep()}
-      {may.every(({ withdraw }) => withdraw.may) && (
+      {permissions.every(({ withdraw }) => withdraw.may) && (
         <ActionButton class="acts" action={`/sales/${sale}/withdrawal`} variant="secondary">
           {words.materials.offered.withdraw}
         </ActionButton>

@@ -8,7 +8,7 @@ import { humaniseCode } from '#web/kit/clause.ts';
 import { Folded } from '#web/kit/folded.tsx';
 import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
 import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
-import { allocationPurposesFor } from '../../lots/pages/acts.ts';
+import { allocationPurposesFor } from '../../lots/pages/actions.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
 import { lastPriceKey, SETTINGS } from '../sales.view.ts';

@@ -35,7 +35,7 @@ export const tradeParts: StockParts = {
     const line = latest && saleLineOf(sales, visit.viewer, latest.key);
     if (!line) return {};
     const href = `/sales/${line.sale}`;
-    if (isSold(line)) return { acts: [{ href, text: words.see, isBeside: true }] };
+    if (isSold(line)) return { links: [{ href, text: words.see, isBeside: true }] };
     if (!isOnOffer(line) || !sales.whole.get(line.sale)) return {};
     return {
       isPartOfSale: true,

@@ -120,7 +120,7 @@ export const casesOnLots: StockParts = {
     const things = latest ? [toDisputableHandover(latest, words.dispute.latest), itself] : [itself];
     const open = rows.find(({ state }) => state === 'open');
     return {
-      acts: listDisputeLinks(visit, rows, things, since),
+      links: listDisputeLinks(visit, rows, things, since),
       isDisputed: rows.length > 0,
       notice: open && (
         <p class="wait">

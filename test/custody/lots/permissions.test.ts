@@ -5,9 +5,9 @@ import {
   partiesBarredFrom,
   materialCustodyView,
   mayWithdrawRequest,
-  lotActionsFor,
+  lotPermissionsFor,
   offersAwaitingConfirmation,
-  type LotMay,
+  type LotPermissions,
   type RequestRow,
 } from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody } from '#custody/lots/lot.commands.ts';
@@ -35,9 +35,9 @@ const asking = (name: string) => ({
   governance: town.tables(protocolStatusView),
   now: MIDSUMMER,
 });
-const may = (name: string, id = lot): LotMay =>
-  lotActionsFor(town.tables(materialCustodyView), asking(name), id) as LotMay;
-const who = (act: keyof LotMay): string[] =>
+const may = (name: string, id = lot): LotPermissions =>
+  lotPermissionsFor(town.tables(materialCustodyView), asking(name), id) as LotPermissions;
+const who = (act: keyof LotPermissions): string[] =>
   ['zara', 'kaito', 'works-agent', 'meridian-agent', 'aurelia-agent'].filter((name) => may(name)[act].may);
 
 describe('a lot that nobody has offered', () => {

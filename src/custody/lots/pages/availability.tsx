@@ -70,7 +70,7 @@ async function answer(asked: Asked, member: string): Promise<readonly string[]> 
 }
 
 /** Keepers hand lots out themselves, and a member who is being offered the lot has the offer to answer. */
-export async function renderMayITake(asked: Asked): Promise<VNode | undefined> {
+export async function renderAvailability(asked: Asked): Promise<VNode | undefined> {
   const { visit, row } = asked;
   const { person, member } = visit.viewer;
   if (!member || person === undefined || visit.isPast || isKeeper(visit)) return undefined;

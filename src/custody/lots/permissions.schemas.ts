@@ -1,6 +1,6 @@
 // The API schema of a lot's `may` field, which lists the actions open to the caller.
 import { objectOf } from '#http';
-import type { LotMay } from './may.queries.ts';
+import type { LotPermissions } from './permissions.queries.ts';
 
 const party = { type: 'string', format: 'uuid', description: 'Id of the party the caller would act for.' };
 const refused = objectOf({
@@ -12,8 +12,8 @@ const actionSchema = (description: string, details: Readonly<Record<string, obje
   oneOf: [objectOf({ may: { const: true, description: 'The caller can do this.' }, ...details }), refused],
 });
 
-export const LOT_MAY = {
-  ...objectOf<LotMay>({
+export const LOT_PERMISSIONS = {
+  ...objectOf<LotPermissions>({
     offer: actionSchema('Offer the lot.', {
       as: party,
       owned: { type: 'boolean', description: 'Whether the caller can pass ownership too.' },

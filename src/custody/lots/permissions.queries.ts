@@ -21,21 +21,21 @@ import type { custodyRejections } from '../lot-state/rejections.ts';
  */
 type WhyNot = keyof typeof custodyRejections | 'LotIsEmpty' | 'LotIsPacked' | 'LotOnHold' | 'AskedAlready';
 
-export type May<T = object> = ({ readonly may: true } & T) | { readonly may: false; readonly why: WhyNot };
+export type Permission<T = object> = ({ readonly may: true } & T) | { readonly may: false; readonly why: WhyNot };
 
-export interface LotMay {
+export interface LotPermissions {
   /** `as` is the party that the viewer would act for. `owned` is true if ownership can be passed too. */
-  readonly offer: May<{ readonly as: string; readonly owned: boolean }>;
+  readonly offer: Permission<{ readonly as: string; readonly owned: boolean }>;
   /** Accept or decline the open offer. `missing` lists the roles that still have to confirm it first. */
-  readonly answer: May<{ readonly as: string; readonly missing: readonly Role[] }>;
-  readonly withdraw: May<{ readonly as: string }>;
+  readonly answer: Permission<{ readonly as: string; readonly missing: readonly Role[] }>;
+  readonly withdraw: Permission<{ readonly as: string }>;
   /** Confirm the open offer as a second person. */
-  readonly confirm: May;
+  readonly confirm: Permission;
   /** Request the lot on behalf of one of these parties. */
-  readonly ask: May<{ readonly as: readonly string[] }>;
+  readonly ask: Permission<{ readonly as: readonly string[] }>;
   /** Answer the open requests for the lot, on behalf of its holder. */
-  readonly reply: May<{ readonly as: string }>;
-  readonly giveUp: May;
+  readonly reply: Permission<{ readonly as: string }>;
+  readonly giveUp: Permission;
 }
 
 /** The viewer, and the state that their permissions depend on. */
@@ -94,7 +94,7 @@ export function missingConfirmationRoles(
   return [...required].filter((role) => !seconds.some((roles) => roles.includes(role)));
 }
 
-function mayOffer(asking: LotActionContext, lot: LotRow): LotMay['offer'] {
+function mayOffer(asking: LotActionContext, lot: LotRow): LotPermissions['offer'] {
   const { custodian, owner, inTrustFor, transfer } = lot;
   if (!viewerActsFor(asking, custodian, 'transfers')) return mayNot('NotTheCustodian');
   if (lot.amount === '0') return mayNot('LotIsEmpty');
@@ -106,7 +106,7 @@ function mayOffer(asking: LotActionContext, lot: LotRow): LotMay['offer'] {
     : mayNot('AlreadyOffered');
 }
 
-function mayConfirmOffer(asking: LotActionContext, offer: OfferOfLot): May {
+function mayConfirmOffer(asking: LotActionContext, offer: OfferOfLot): Permission {
   const { person, member, roles } = asking.viewer;
   if (person === undefined || !member) return mayNot('MayNotConfirm');
   if (offer.confirmedBy.includes(person)) return mayNot('ConfirmedAlready');
@@ -135,7 +135,7 @@ function mayRequestLot(
   asking: LotActionContext,
   { custodian, offeredTo, amount }: LotRow,
   requests: readonly RequestRow[],
-): LotMay['ask'] {
+): LotPermissions['ask'] {
   const appointed = partiesViewerRequestsFor(asking);
   if (appointed.length === 0) return mayNot('MayNotRequest');
   if (amount === '0') return mayNot('LotIsEmpty');
@@ -152,13 +152,13 @@ function mayRequestLot(
 export function mayWithdrawRequest(
   asking: LotActionContext,
   { party, state }: RequestRow,
-): May<{ readonly as: string }> {
+): Permission<{ readonly as: string }> {
   if (!viewerActsFor(asking, party, 'requests')) return mayNot('MayNotRequest');
   if (state === 'offered') return mayNot('RequestBeingAnswered');
   return state === 'open' ? { may: true, as: party } : mayNot('RequestSettled');
 }
 
-function mayGiveUp({ viewer, isOnHold }: LotActionContext, { owner, amount }: LotRow): May {
+function mayGiveUp({ viewer, isOnHold }: LotActionContext, { owner, amount }: LotRow): Permission {
   if (owner !== viewer.person) return mayNot('NotTheOwner');
   if (amount === '0') return mayNot('LotIsEmpty');
   return isOnHold ? mayNot('LotOnHold') : { may: true };
@@ -168,7 +168,7 @@ function mayGiveUp({ viewer, isOnHold }: LotActionContext, { owner, amount }: Lo
  * Lists what the viewer may do with a lot, or undefined if it does not exist. A viewer may request a lot even if they
  * cannot see it.
  */
-export function lotActionsFor(tables: CustodyTables, asking: LotActionContext, id: string): LotMay | undefined {
+export function lotPermissionsFor(tables: CustodyTables, asking: LotActionContext, id: string): LotPermissions | undefined {
   const { transfer, request } = tables;
   const row = findLotUnchecked(tables, id);
   if (!row) return undefined;

@@ -3,12 +3,12 @@ import { coversMaterial } from '#community';
 import {
   partiesBarredFrom,
   lotById,
-  lotActionsFor,
+  lotPermissionsFor,
   missingConfirmationRoles,
   listRequests,
   transferById,
   type CustodyTables,
-  type LotMay,
+  type LotPermissions,
   type LotRow,
   type RequestRow,
   type TransferRow,
@@ -20,7 +20,7 @@ import type { Visit } from '#web/visit.ts';
 import { listRecipients, type Recipients } from './recipients.ts';
 
 export interface LotActionData {
-  readonly may: LotMay;
+  readonly permissions: LotPermissions;
   /** The open offer, if the reader may see it. */
   readonly offer: TransferRow | undefined;
   /** The roles from which the open offer still needs a confirmation. */
@@ -50,15 +50,15 @@ export async function loadLotActions(
   const row = lotById(tables, viewer, id);
   const isOnHold = row !== undefined && findActiveHoldOnLot(await visit.read(holdsView), row, now) !== undefined;
   const asking = { viewer, people, governance, now, isOnHold };
-  const may = isPast || viewer.person === undefined ? undefined : lotActionsFor(tables, asking, id);
-  if (!may) return undefined;
+  const permissions = isPast || viewer.person === undefined ? undefined : lotPermissionsFor(tables, asking, id);
+  if (!permissions) return undefined;
   const closed =
-    row && (may.offer.may || may.reply.may)
+    row && (permissions.offer.may || permissions.reply.may)
       ? partiesBarredFrom(asking, row.material, row.madeOf)
       : new Map<string, string>();
   const offer = row?.transfer ? transferById(tables, viewer, row.transfer) : undefined;
   return {
-    may,
+    permissions,
     closed,
     offer,
     missing: offer ? missingConfirmationRoles(asking, { ...offer, madeOf: row?.madeOf }) : [],
@@ -66,11 +66,11 @@ export async function loadLotActions(
       WAITING_STATES.includes(state),
     ),
     recipients:
-      may.offer.may && row
+      permissions.offer.may && row
         ? await listRecipients(visit, row.custodian, closed, query['member'] || undefined, row)
         : undefined,
     purposes:
-      row && may.offer.may && may.offer.owned && row.owner === visit.community?.community
+      row && permissions.offer.may && permissions.offer.owned && row.owner === visit.community?.community
         ? allocationPurposesFor(governance, row)
         : [],
   };

@@ -10,7 +10,7 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
-import { offerExpiryOptions, onBehalfOf, type LotActionData } from './acts.ts';
+import { offerExpiryOptions, onBehalfOf, type LotActionData } from './actions.ts';
 import { NEW_FACILITY } from './inline-registration.ts';
 import { offersPathOf, OwnershipField, type Props } from './answers.page.tsx';
 import { MoreToComeField, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
@@ -18,11 +18,11 @@ import { partyRelativeToReader, partyAsObject } from './naming.ts';
 import type { Recipients } from './recipients.ts';
 
 /** Shows an open offer that someone other than the reader has to answer. */
-function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
+function PendingOffer({ visit, row, actions: { permissions, offer, missing } }: Props) {
   const { say } = visit;
   const { clauses } = visit.words;
   const { offered: words, answer } = visit.words.materials;
-  if (!offer || may.answer.may) return null;
+  if (!offer || permissions.answer.may) return null;
   const seconds = offer.confirmedBy.map((person) => visit.name(person));
   return (
     <Section title={words.title}>
@@ -47,8 +47,8 @@ function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
           </b>
         </p>
       )}
-      {may.withdraw.may && (
-        <PostForm action={`${offersPathOf(row, offer.key)}/withdrawal`} onBehalfOf={onBehalfOf(visit, may.withdraw.as)}>
+      {permissions.withdraw.may && (
+        <PostForm action={`${offersPathOf(row, offer.key)}/withdrawal`} onBehalfOf={onBehalfOf(visit, permissions.withdraw.as)}>
           <div class="acts">
             <button class="btn line">{words.withdraw}</button>
           </div>
@@ -58,8 +58,8 @@ function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
   );
 }
 
-function InTrustNotice({ visit, row, acts: { may } }: Props) {
-  if (may.offer.may || may.offer.why !== 'HeldInTrust') return null;
+function InTrustNotice({ visit, row, actions: { permissions } }: Props) {
+  if (permissions.offer.may || permissions.offer.why !== 'HeldInTrust') return null;
   return (
     <section>
       <p>{visit.words.materials.offer.inTrust({ who: visit.name(row.inTrustFor ?? '') })}</p>
@@ -151,7 +151,7 @@ export function LoadAmountField({
 export function OfferLotForm({
   visit,
   row,
-  acts,
+  actions,
   request,
   wanted,
   foreseen,
@@ -160,13 +160,13 @@ export function OfferLotForm({
   const words = visit.words.materials.offer;
   const load = visit.words.custody.handovers.offer;
   const held = quantityOf(row);
-  const { may, recipients, purposes } = acts;
-  if (!may.offer.may) return null;
+  const { permissions, recipients, purposes } = actions;
+  if (!permissions.offer.may) return null;
   return (
     <Section title={words.title}>
-      <p class="soft">{words.as(partyRelativeToReader(visit, may.offer.as))}</p>
+      <p class="soft">{words.as(partyRelativeToReader(visit, permissions.offer.as))}</p>
       {!request && <MemberSearch visit={visit} recipients={recipients} action={`/lots/${row.key}/handover`} />}
-      <PostForm action={`/lots/${row.key}/handover`} onBehalfOf={onBehalfOf(visit, may.offer.as)}>
+      <PostForm action={`/lots/${row.key}/handover`} onBehalfOf={onBehalfOf(visit, permissions.offer.as)}>
         {request ? (
           <>
             <input type="hidden" name="to" value={request.party} />
@@ -184,7 +184,7 @@ export function OfferLotForm({
           value={wanted && compare(wanted, held) < 0 ? wanted.amount : undefined}
         />
         {request && <MoreToComeField visit={visit} held={held} wanted={wanted} />}
-        <OwnershipField visit={visit} row={row} owned={may.offer.owned} id="offer" />
+        <OwnershipField visit={visit} row={row} owned={permissions.offer.owned} id="offer" />
         {purposes.length > 0 && (
           <Select
             visit={visit}
@@ -246,17 +246,17 @@ export function RequestForm({ visit, action, as, children }: AskProps) {
 export function RequestLotSection({
   visit,
   lot,
-  acts: { may, requests },
+  actions: { permissions, requests },
 }: {
   readonly visit: Visit;
   readonly lot: string;
-  readonly acts: LotActionData;
+  readonly actions: LotActionData;
 }) {
   const { ask: words } = visit.words.materials;
-  if (may.ask.may)
+  if (permissions.ask.may)
     return (
       <Section title={words.title}>
-        <RequestForm visit={visit} action={`/lots/${lot}/requests`} as={may.ask.as} />
+        <RequestForm visit={visit} action={`/lots/${lot}/requests`} as={permissions.ask.as} />
       </Section>
     );
   const own = requests.find(({ party }) => visit.viewer.parties.includes(party));
@@ -271,24 +271,24 @@ export function RequestLotSection({
 }
 
 /** The request form, collapsed: members who act for one of our facilities have other ways to get the lot. */
-function CollapsedRequestForm({ visit, row, acts: { may } }: Props) {
+function CollapsedRequestForm({ visit, row, actions: { permissions } }: Props) {
   const { ask: words } = visit.words.materials;
-  if (!may.ask.may || may.reply.may) return null;
+  if (!permissions.ask.may || permissions.reply.may) return null;
   return (
     <section class="fold">
       <details open={visit.refused?.typed.has('purpose')}>
         <summary>{words.title}</summary>
-        <RequestForm visit={visit} action={`/lots/${row.key}/requests`} as={may.ask.as} />
+        <RequestForm visit={visit} action={`/lots/${row.key}/requests`} as={permissions.ask.as} />
       </details>
     </section>
   );
 }
 
 /** Lists the other parties' requests for this lot. */
-function OtherRequests({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'acts'>) {
+function OtherRequests({ visit, actions: { permissions, requests } }: Pick<Props, 'visit' | 'actions'>) {
   const { say } = visit;
   const { requested } = visit.words.materials;
-  if (may.reply.may || requests.length === 0) return null;
+  if (permissions.reply.may || requests.length === 0) return null;
   return (
     <Section title={requested.others}>
       <ul class="news">
@@ -304,9 +304,9 @@ function OtherRequests({ visit, acts: { may, requests } }: Pick<Props, 'visit' |
   );
 }
 
-function RelinquishForm({ visit, row, acts: { may } }: Props) {
+function RelinquishForm({ visit, row, actions: { permissions } }: Props) {
   const { giveUp: words } = visit.words.materials;
-  if (!may.giveUp.may) return null;
+  if (!permissions.giveUp.may) return null;
   return (
     <section class="fold">
       <details>
@@ -325,7 +325,7 @@ function RelinquishForm({ visit, row, acts: { may } }: Props) {
 /** The optional actions on a lot, shown beside the main content. */
 export const LotActions = ({ hasOwnAnswer, ...props }: Props & { readonly hasOwnAnswer: boolean }) => (
   <>
-    {(!hasOwnAnswer || props.acts.missing.length > 0) && <PendingOffer {...props} />}
+    {(!hasOwnAnswer || props.actions.missing.length > 0) && <PendingOffer {...props} />}
     <InTrustNotice {...props} />
     <OtherRequests {...props} />
     <CollapsedRequestForm {...props} />
