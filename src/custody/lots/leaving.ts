@@ -48,7 +48,7 @@ const NIL = '00000000-0000-0000-0000-000000000000';
 export const ANY_OUTSIDER = NIL;
 
 /** An outsider with no exemption, no quota and no history. */
-export const STRANGER: Holder = {
+export const UNREGISTERED_OUTSIDER: Holder = {
   kind: 'external',
   id: ANY_OUTSIDER,
   party: {
@@ -73,7 +73,7 @@ function whyHandoverWouldFail(lot: HeldLot, to: string, passes: Passes, load: Lo
   const terms = { to, passes: open?.passes ?? passes, ...defined({ purpose: open?.purpose }) };
   const transfer = open?.transfer ?? NIL;
   const loaded = loadOfferContext(lot, { ...terms, transfer }, load, act);
-  const context = { ...act, ...loaded, ...(to === ANY_OUTSIDER && { recipient: STRANGER }) };
+  const context = { ...act, ...loaded, ...(to === ANY_OUTSIDER && { recipient: UNREGISTERED_OUTSIDER }) };
 
   const offering = decideAuthorisedOffer(open ? unoffered : lot, terms, context, transfer);
   if (!offering.accepted) return offering.rejection;
@@ -95,7 +95,7 @@ function whyHandoverWouldFail(lot: HeldLot, to: string, passes: Passes, load: Lo
 function checkBarriersAfterHandover(lot: HeldLot, context: TransferContext): Rejection | undefined {
   const { material, madeOf } = lot;
   const { charter, custodian: holder, now } = context;
-  const leaves = leavesCommunity(lot, context, STRANGER);
+  const leaves = leavesCommunity(lot, context, UNREGISTERED_OUTSIDER);
   const violations = checkTransfer(charter, now, {
     act: 'offer',
     gets: 'custody',

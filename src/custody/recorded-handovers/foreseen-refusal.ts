@@ -4,7 +4,7 @@ import { defined, type Instant, type Quantity, type Rejection } from '#kernel';
 import type { StreamCache } from '#runtime';
 import { checkTransfer, type Violations } from '../enforcement/check-transfer.ts';
 import { buildRecipientCheck } from '../lots/receiving.ts';
-import { ANY_OUTSIDER, createCachingLoader, dryRunAct, STRANGER } from '../lots/leaving.ts';
+import { ANY_OUTSIDER, createCachingLoader, dryRunAct, UNREGISTERED_OUTSIDER } from '../lots/leaving.ts';
 import { isUnrepresented } from '../lot-state/holder.ts';
 import { lotStream, type Passes } from '../lot-state/lot.events.ts';
 import { lotFold } from '../lot-state/lot.ts';
@@ -36,7 +36,7 @@ export function foreseeRefusal(
   const lot = { ...whole, ...defined({ quantity }) };
   const transfer = act.newId();
   const loaded = loadOfferContext(lot, { ...terms, transfer }, load, act);
-  const recipient = terms.to === ANY_OUTSIDER ? STRANGER : loaded.recipient;
+  const recipient = terms.to === ANY_OUTSIDER ? UNREGISTERED_OUTSIDER : loaded.recipient;
   const context = { ...act, ...loaded, recipient, destination: undefined };
   const decision = isUnrepresented(recipient, now)
     ? recordBothSides(lot, terms, { absent: [recipient], taker: context.membership }, context)

@@ -3,7 +3,7 @@ import type { CharterEvent } from '#community';
 import { defined, instantOf } from '#kernel';
 import { view, type RowsOf } from '#runtime';
 import { presenceKey } from '../voting/presence.rows.ts';
-import { evolveAttendee, STRANGER, type AttendeeEvent } from './minutes/attendee.ts';
+import { evolveAttendee, INITIAL_ATTENDEE, type AttendeeEvent } from './minutes/attendee.ts';
 import type { MinutesEvent } from './minutes/minutes.events.ts';
 import { minutesProjection, minutesTables, textProjection } from './minutes/minutes.rows.ts';
 import type { AgendaItem, SessionEvent } from './session.events.ts';
@@ -30,7 +30,7 @@ const projectAttendee =
   (event: AttendeeEvent, rows: RowsOf<typeof tables>): void => {
     const { session, person } = event.data;
     const key = presenceKey(session, person);
-    const before = rows.attendee.current(key) ?? STRANGER;
+    const before = rows.attendee.current(key) ?? INITIAL_ATTENDEE;
     const attendee = evolveAttendee(before, event, rows.session.cell(session, 'openedAt') !== null);
     rows.attendee.put(key, { ...attendee, session, person });
     const checkIns = Number(attendee.hasCheckedIn) - Number(before.hasCheckedIn);

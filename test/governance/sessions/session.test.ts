@@ -613,7 +613,7 @@ describe('a session’s papers', () => {
       approvedHere: [],
       votes: [{ proposal: P, wording: { ...text, title: 'Suppe', prose: 'Für alle.' }, entries, later: [] }],
       objections: [],
-      sequels: [],
+      agreementOutcomes: [],
     });
     expect(renderMinutes(voiceIn('de'), 'Mossgate', 'ordinary', paper).split(/\n+/)).toEqual([
       '# Protokoll: Frühling',

@@ -25,7 +25,7 @@ export interface Attendee {
   readonly apologisedFor: Instant | null;
 }
 
-export const STRANGER: Attendee = { isListed: false, hasCheckedIn: false, apologisedFor: null };
+export const INITIAL_ATTENDEE: Attendee = { isListed: false, hasCheckedIn: false, apologisedFor: null };
 
 /** Whoever leaves stays on the list, unless the session had yet to be opened. */
 export function evolveAttendee(attendee: Attendee, event: AttendeeEvent, wasOpened: boolean): Attendee {

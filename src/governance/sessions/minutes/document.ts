@@ -5,7 +5,7 @@ import {
   APOLOGY_EVENTS,
   evolveAttendee,
   PRESENCE_EVENTS,
-  STRANGER,
+  INITIAL_ATTENDEE,
   type Attendee,
   type AttendeeEvent,
 } from './attendee.ts';
@@ -35,7 +35,7 @@ export interface Objection extends Signed {
 }
 
 /** What became of an agreement. */
-interface Sequel extends Stamp {
+interface AgreementOutcome extends Stamp {
   /** The words of the agreement that replaced it. Without them, it was marked as done. */
   readonly replacedBy?: string;
   readonly agreement: string;
@@ -57,7 +57,7 @@ export interface Minutes {
   readonly approval?: Approval & Signed;
   readonly votes: readonly MinutedVote[];
   readonly objections: readonly Objection[];
-  readonly sequels: readonly Sequel[];
+  readonly agreementOutcomes: readonly AgreementOutcome[];
 }
 
 const ATTENDEE_EVENTS = [...PRESENCE_EVENTS, ...APOLOGY_EVENTS, 'AttendanceCorrected'];
@@ -78,7 +78,7 @@ function listAttendees(events: readonly SourceEvent[], { session, opened }: Minu
     if (event.position > upTo) break;
     const { person } = event.data;
     const wasOpened = opened !== undefined && opened.position < event.position;
-    attendees.set(person, evolveAttendee(attendees.get(person) ?? STRANGER, event, wasOpened));
+    attendees.set(person, evolveAttendee(attendees.get(person) ?? INITIAL_ATTENDEE, event, wasOpened));
   }
   return [...attendees].map(([person, attendee]) => ({ person, ...attendee }));
 }
@@ -112,7 +112,7 @@ function listObjections(own: readonly SourceEvent[]): Objection[] {
 }
 
 /** An agreement is replaced when the first minutes that replace it are approved. */
-function listSequels(events: readonly SourceEvent[], text: MinutesText): Sequel[] {
+function listAgreementOutcomes(events: readonly SourceEvent[], text: MinutesText): AgreementOutcome[] {
   const ticks = eventsOfType(eventsOfSession(events, text.session), 'AgreementTicked');
   const replacements = eventsOfType(events, 'MinutesApproved').flatMap(({ position, time, data }) =>
     foldText(events, data.session)
@@ -175,6 +175,6 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
     ...(later && { approval: { ...text.approved, title: later.title, ...describeApproving(events, text, later) } }),
     ...describeProposals(events, text),
     objections: listObjections(eventsOfSession(events, session)),
-    sequels: listSequels(events, text),
+    agreementOutcomes: listAgreementOutcomes(events, text),
   };
 }

@@ -162,10 +162,10 @@ function describeVotesBesides(voice: Voice, { text, votes }: Minutes): Passage[]
     }));
 }
 
-function describeSequels(voice: Voice, { text, sequels, votes }: Minutes): Passage[] {
+function describeAgreementOutcomes(voice: Voice, { text, agreementOutcomes, votes }: Minutes): Passage[] {
   const ofAgreements = text.agreements.map(({ agreement, terms }) => ({
     title: terms.text,
-    lines: sequels
+    lines: agreementOutcomes
       .filter((one) => one.agreement === agreement)
       .map(({ replacedBy, time, position }) =>
         fact(
@@ -250,7 +250,7 @@ export function composePaper(reader: Voice, all: CountedMinutes, { withWithdrawn
     part('approval', [{ lines: describeApproval(voice, minutes) }]),
     part('corrections', describeCorrections(voice, minutes)),
     part('objections', describeOtherObjections(voice, minutes)),
-    part('since', describeSequels(voice, minutes)),
+    part('since', describeAgreementOutcomes(voice, minutes)),
   ];
   const { title, place } = text;
   return { title, held: describeHeld(voice, text), place, parts: parts.filter(({ passages }) => passages.length > 0) };

@@ -54,7 +54,7 @@ export class Dispatcher {
     const round = await prepareRound(owed, this.parts, this.push);
     // An empty round finishes an obsolete alert, which may have no event left to discharge it. A vote always has one.
     const mustFinish = round.isObsolete && owed.kind !== 'vote-closes';
-    if (owed.round === 1 && round.errands.length === 0 && !round.findLate && !mustFinish) return { position: 0 };
+    if (owed.round === 1 && round.sends.length === 0 && !round.findLate && !mustFinish) return { position: 0 };
     // Derive a command id that is unique to this process. The obligation's id is the same on every replica, so each
     // would take another's claim for its own retry, and all would send.
     const id = derivedId(commandId, this.parts.run);
@@ -96,19 +96,19 @@ export class Dispatcher {
    */
   private async sendAll(
     owed: AlertOwed,
-    { title, subject = owed.subject, errands: known, findLate }: Round,
+    { title, subject = owed.subject, sends: known, findLate }: Round,
     id: string,
   ): Promise<void> {
     const { clock } = this.parts;
     const lastStart = clock.monotonic() + roundDurationMs(owed.round) - MARGIN;
     const hasTime = () => !this.stopping && clock.monotonic() < lastStart;
-    const errands = [...known];
+    const sends = [...known];
     const answers: Delivery[] = [];
     const underWay = new Set<Promise<void>>();
     let [begun, settled, records] = [0, 0, 0];
-    const startSend = (errand: PendingSend): void => {
-      const { to } = errand;
-      const sending = this.trySend(owed, errand).then((outcome) => {
+    const startSend = (pending: PendingSend): void => {
+      const { to } = pending;
+      const sending = this.trySend(owed, pending).then((outcome) => {
         underWay.delete(sending);
         if (outcome.cause !== 'Unavailable') settled += 1;
         const isKnown = to.wasTried && (outcome.cause === 'Unavailable' || outcome.cause === 'Expired');
@@ -121,21 +121,21 @@ export class Dispatcher {
     if (findLate) {
       const finding = this.awaitLateSends(findLate, hasTime)
         .then((late) => {
-          errands.push(...(late ?? []));
+          sends.push(...(late ?? []));
           knowsAll = late !== undefined;
         }, this.parts.failed)
         .finally(() => underWay.delete(finding));
       underWay.add(finding);
     }
-    const mayStartMoreSends = () => begun < errands.length && hasTime();
+    const mayStartMoreSends = () => begun < sends.length && hasTime();
     do {
-      if (mayStartMoreSends()) errands.slice(begun, begun + BATCH).forEach(startSend);
+      if (mayStartMoreSends()) sends.slice(begun, begun + BATCH).forEach(startSend);
       await (mayStartMoreSends() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
       const body: RecordDeliveries = {
         owed: { ...owed, subject },
         title,
         deliveries: answers.splice(0),
-        isLast: knowsAll && settled === errands.length,
+        isLast: knowsAll && settled === sends.length,
       };
       if (body.deliveries.length > 0 || body.isLast)
         await this.runCommand('RecordDeliveries', body, derivedId(id, String((records += 1))));

@@ -32,7 +32,7 @@ export interface Round {
   readonly title: string;
   /** What that list links to, if not the alert's own subject. */
   readonly subject?: string | undefined;
-  readonly errands: readonly PendingSend[];
+  readonly sends: readonly PendingSend[];
   /** Finds an alarm's push messages. They need views, so the round begins without them. @throws Rejection ViewLagging */
   readonly findLate?: () => Promise<readonly PendingSend[]>;
   readonly isObsolete?: true;
@@ -46,7 +46,7 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   const load: LoadNow = (fold, stream) => executor.folds.load(fold, stream, true).state;
   const address = () => addressAlert(owed, read, load, instantOf(clock.now()));
   const [about, here] = [await address(), load(charter, CHARTER_STREAM)];
-  if (!about || here.status === 'absent') return { title: '', errands: [], isObsolete: true };
+  if (!about || here.status === 'absent') return { title: '', sends: [], isObsolete: true };
   const place = { timeZone: here.timeZone, url: site.url };
   const progress = load(alertProgressFold, alertStream(owed.alert));
 
@@ -79,12 +79,12 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
 
   const title = owed.kind === 'vote-closes' ? '' : about.facts.title;
   if (owed.kind !== 'alarm')
-    return { title, subject: about.subject, errands: [...toWebhooks, ...(await toPeople(about))] };
+    return { title, subject: about.subject, sends: [...toWebhooks, ...(await toPeople(about))] };
   const findLate = async () => {
     const recipients = findAlarmRecipients(owed, await read(communityView));
     // The incident may have been closed or located during the wait.
     const current = await address();
     return current ? toPeople({ ...current, ...recipients }) : [];
   };
-  return { title, errands: toWebhooks, findLate };
+  return { title, sends: toWebhooks, findLate };
 }
