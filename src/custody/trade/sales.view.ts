@@ -16,6 +16,7 @@ import {
 import { facts, json, nullable, oneOf, temporal, view, type RowsOf } from '#runtime';
 import type { CorrectionEvent } from '../corrections/correction.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
+import type { Booking } from '../lot-state/movement.events.ts';
 import type { TransferState } from '../material-custody/transfer.rows.ts';
 import type { Price } from './price.ts';
 import { saleIdOf, type LineChange, type SaleEvent } from './sale.events.ts';
@@ -150,24 +151,61 @@ function addShortfall(rows: Rows, transfer: string, change: Quantity): void {
   rows.shortfall.put(key, before ? add(before, quantity) : quantity);
 }
 
-function projectBooking({ data, position }: Of<'QuantityBooked'>, rows: Rows): void {
-  const { lot, left, cause, change, partOf, corrects, reweighed, passedOn = [] } = data;
-  rows.lot.change(lot, left);
-  const weighed = partOf?.kind === 'transfer' ? partOf.id : reweighed?.transfer;
-  if (weighed !== undefined && rows.line.current(weighed)) {
-    rows.line.change(weighed, { isPricedOrWeighed: true });
-    if (reweighed) addToLine(rows, weighed, 'arrived', change);
-    else rows.entry.open(String(position), { transfer: weighed });
+/** The transfer that the booking weighs on arrival, or whose weight on arrival it corrects. */
+function weighedTransferOf({ partOf, reweighed }: Booking): string | undefined {
+  return partOf?.kind === 'transfer' ? partOf.id : reweighed?.transfer;
+}
+
+function projectWeighing({ data, position }: Of<'QuantityBooked'>, rows: Rows): void {
+  const transfer = weighedTransferOf(data);
+  if (transfer === undefined || !rows.line.current(transfer)) return;
+  rows.line.change(transfer, { isPricedOrWeighed: true });
+  if (data.reweighed) addToLine(rows, transfer, 'arrived', data.change);
+  else rows.entry.open(String(position), { transfer });
+}
+
+/** A loss on the buyer's scale, or a correction of one, changes the seller's shortfall. */
+function projectShortfall({ data, position }: Of<'QuantityBooked'>, rows: Rows): void {
+  if (data.cause !== 'lost') return;
+  const entry = rows.entry.current(String(data.corrects ?? position));
+  if (entry) addShortfall(rows, entry.transfer, data.change);
+}
+
+/** An earlier entry of the lot was wrong. If the buyer has weighed it since, that only changes what was sent. */
+function correctSentAmount({ corrects, reweighed, change }: Booking, rows: Rows): void {
+  if (corrects === undefined || reweighed) return;
+  const entry = rows.entry.current(String(corrects));
+  if (entry) addToLine(rows, entry.transfer, 'sent', negated(change));
+}
+
+/** Corrects the lines that passed on the wrong amount, apart from the one that the booking weighs. */
+function correctPassedOnLines(booking: Booking, rows: Rows): void {
+  const weighed = weighedTransferOf(booking);
+  for (const position of booking.passedOn ?? []) {
+    const entry = rows.entry.current(String(position));
+    if (!entry || entry.transfer === weighed) continue;
+    addToLine(rows, entry.transfer, 'sent', booking.change);
+    addToLine(rows, entry.transfer, 'arrived', booking.change);
   }
-  const corrected = corrects === undefined ? undefined : rows.entry.current(String(corrects));
-  const weight = rows.entry.current(String(corrects ?? position));
-  if (weight && cause === 'lost') addShortfall(rows, weight.transfer, change);
-  // An earlier entry of the lot was wrong. If the buyer has weighed it since, that only changes what was sent.
-  if (corrected && !reweighed) addToLine(rows, corrected.transfer, 'sent', negated(change));
-  for (const { transfer } of passedOn.flatMap((one) => rows.entry.current(String(one)) ?? []))
-    if (transfer !== weighed) for (const part of ['sent', 'arrived'] as const) addToLine(rows, transfer, part, change);
-  const returns = [...passedOn, ...(reweighed ? [corrects] : [])].map((one) => rows.returning.current(String(one)));
-  for (const one of returns) if (one) addToLine(rows, one.transfer, 'returned', change);
+}
+
+/** Corrects the returns that passed on the wrong amount, or whose weight on arrival was wrong. */
+function correctReturns({ passedOn = [], reweighed, corrects, change }: Booking, rows: Rows): void {
+  const positions = reweighed ? [...passedOn, corrects] : passedOn;
+  for (const position of positions) {
+    const returned = rows.returning.current(String(position));
+    if (returned) addToLine(rows, returned.transfer, 'returned', change);
+  }
+}
+
+function projectBooking(event: Of<'QuantityBooked'>, rows: Rows): void {
+  const booking = event.data;
+  rows.lot.change(booking.lot, booking.left);
+  projectWeighing(event, rows);
+  projectShortfall(event, rows);
+  correctSentAmount(booking, rows);
+  correctPassedOnLines(booking, rows);
+  correctReturns(booking, rows);
 }
 
 const endAs =
