@@ -14,6 +14,7 @@ import {
   type Identity,
   type PhoneAccess,
   type PhoneCookie,
+  type SharedPhone,
 } from '#http';
 import { Standing } from '../people/standing.service.ts';
 import type { Sharer } from './phone.ts';
@@ -21,7 +22,8 @@ import { Phones } from './phones.service.ts';
 
 const IDLE_LIMIT_MS = 10 * 60_000;
 
-const idleDeadlineOf = ({ isOwner }: Sharer, usedAt: number): number => (isOwner ? Infinity : usedAt + IDLE_LIMIT_MS);
+const idleDeadlineOf = ({ isOwner }: Sharer, { usedAt = 0 }: PhoneCookie): number =>
+  isOwner ? Infinity : usedAt + IDLE_LIMIT_MS;
 
 /** A page that reloads itself, or that a script refreshes, says so with `Cache-Control`. It keeps no phone awake. */
 const isByHand = (request: FastifyRequest): boolean =>
@@ -30,6 +32,18 @@ const isByHand = (request: FastifyRequest): boolean =>
 interface Exchange {
   readonly request: FastifyRequest;
   readonly reply: FastifyReply | undefined;
+}
+
+/** A shared phone as one request finds it. */
+interface PhoneState {
+  readonly cookie: PhoneCookie;
+  readonly users: readonly Sharer[];
+  /** Whose unlock the cookie holds, if the log still has it open. */
+  readonly unlocked: Sharer | undefined;
+  /** The same person, unless the phone has been locked by hand or left idle. */
+  readonly active: Sharer | undefined;
+  /** Whether the request carried the PIN of somebody who was already using the phone. */
+  readonly hasPin: boolean;
 }
 
 @Injectable()
@@ -51,12 +65,13 @@ export class SharedPhoneAccess implements PhoneAccess {
     if (unlock ? !this.phones.findUnlocked(phone, unlock) : this.phones.sharersOf(phone).length === 0)
       await this.standing.catchUp().catch(() => undefined);
     const pin = pinFieldOf(request, 'pin');
-    const identity = await this.admit(cookie, exchange, false);
+    const identity = await this.admit(this.readState(cookie), exchange);
     return pin === undefined ? identity : this.unlock(cookie, pin, exchange);
   }
 
   private async unlock(cookie: PhoneCookie, pin: string, exchange: Exchange): Promise<Identity | undefined> {
-    const [{ phone }, { request, reply }] = [cookie, exchange];
+    const { phone } = cookie;
+    const { request, reply } = exchange;
     const author = this.phones.sharersOf(phone).findLast(({ person }) => person === authorOf(request));
     if (!author) throw edgeRejections.FormOfAnotherPerson();
     // A PIN that only unlocks is no consent to whatever form was waiting.
@@ -64,11 +79,13 @@ export class SharedPhoneAccess implements PhoneAccess {
     const round = Number(pinFieldOf(request, 'pin-round'));
     if (!Number.isSafeInteger(round)) throw edgeRejections.PinRequired();
     const outcome = await this.phones.enterPin(phone, author.signIn, pin, round);
-    if (outcome?.type === 'PhoneUnlocked')
-      return this.admit({ phone, unlock: outcome.data.unlock, usedAt: this.clock.now() }, exchange, wasActive);
+    if (outcome?.type === 'PhoneUnlocked') {
+      const state = this.readState({ phone, unlock: outcome.data.unlock, usedAt: this.clock.now() });
+      return this.admit({ ...state, hasPin: wasActive }, exchange);
+    }
     if (outcome?.type !== 'PhoneSharingEnded') {
       // The refusal's page needs the new count of tries.
-      await this.admit(cookie, exchange, false);
+      await this.admit(this.readState(cookie), exchange);
       throw outcome ? edgeRejections.WrongPin() : edgeRejections.PinRequired();
     }
     setPhone(request, undefined);
@@ -77,34 +94,67 @@ export class SharedPhoneAccess implements PhoneAccess {
     return this.browsers.identityOf(browser);
   }
 
-  private async admit(cookie: PhoneCookie, { request, reply }: Exchange, hasPin: boolean) {
-    const { phone, unlock, usedAt = 0, isLockedByHand } = cookie;
-    const [users, signIn] = [this.phones.sharersOf(phone), this.phones.findUnlocked(phone, unlock)];
-    const unlocked = users.find((one) => one.signIn === signIn);
-    const active =
-      unlocked && !isLockedByHand && this.clock.now() < idleDeadlineOf(unlocked, usedAt) ? unlocked : undefined;
-    const setCookie = (next: PhoneCookie) =>
-      void reply?.header('set-cookie', this.browsers.phoneCookieHeaders(request, next));
-    const lock = (): Promise<void> => {
-      // First, so that this browser is locked even if the log cannot be written.
-      setCookie({ phone });
-      return this.phones.lock(phone, unlock);
-    };
-    setPhone(request, users.length === 0 ? undefined : { id: phone, users, active, hasPin, lock });
-    if (unlocked && isLockedByHand)
-      await this.phones
-        .lock(phone, unlock)
-        .catch((error: unknown) => this.logger.warn(`a lock was not recorded: ${String(error)}`));
-    const identity = active && this.browsers.identityOf({ person: active.signedInAs, signIn: active.signIn });
+  private readState(cookie: PhoneCookie): PhoneState {
+    const users = this.phones.sharersOf(cookie.phone);
+    const signIn = this.phones.findUnlocked(cookie.phone, cookie.unlock);
+    const unlocked = users.find((user) => user.signIn === signIn);
+    const active = unlocked && this.isInUse(unlocked, cookie) ? unlocked : undefined;
+    return { cookie, users, unlocked, active, hasPin: false };
+  }
+
+  private isInUse(user: Sharer, cookie: PhoneCookie): boolean {
+    if (cookie.isLockedByHand) return false;
+    return this.clock.now() < idleDeadlineOf(user, cookie);
+  }
+
+  /** Returns undefined if nobody is using the phone. The request learns of the phone either way. */
+  private async admit(state: PhoneState, exchange: Exchange): Promise<Identity | undefined> {
+    const { cookie, unlocked, active } = state;
+    const { request } = exchange;
+    setPhone(request, this.toSharedPhone(state, exchange));
+    if (unlocked && cookie.isLockedByHand) await this.recordLock(cookie);
+    if (!active) return undefined;
+    const identity = this.browsers.identityOf({ person: active.signedInAs, signIn: active.signIn });
     if (!identity) return undefined;
-    if (isByHand(request)) setCookie({ phone, unlock, usedAt: this.clock.now() });
-    if (identity.isDue && request.method === 'GET')
-      await this.renewals.renew(active.signedInAs, active.signIn, identity.expiresAt);
+    if (isByHand(request)) this.keepAwake(cookie, exchange);
+    const shouldRenew = identity.isDue && request.method === 'GET';
+    if (shouldRenew) await this.renewals.renew(active.signedInAs, active.signIn, identity.expiresAt);
+    return this.limitToUnlock(identity, active, cookie);
+  }
+
+  private toSharedPhone({ cookie, users, active, hasPin }: PhoneState, exchange: Exchange): SharedPhone | undefined {
+    if (users.length === 0) return undefined;
+    return { id: cookie.phone, users, active, hasPin, lock: () => this.lock(cookie, exchange) };
+  }
+
+  private lock({ phone, unlock }: PhoneCookie, exchange: Exchange): Promise<void> {
+    // First, so that this browser is locked even if the log cannot be written.
+    this.setCookie({ phone }, exchange);
+    return this.phones.lock(phone, unlock);
+  }
+
+  /** Records a lock that the page made by itself. The browser stays locked even if this fails. */
+  private recordLock({ phone, unlock }: PhoneCookie): Promise<void> {
+    return this.phones
+      .lock(phone, unlock)
+      .catch((error: unknown) => this.logger.warn(`a lock was not recorded: ${String(error)}`));
+  }
+
+  private keepAwake({ phone, unlock }: PhoneCookie, exchange: Exchange): void {
+    this.setCookie({ phone, unlock, usedAt: this.clock.now() }, exchange);
+  }
+
+  private setCookie(cookie: PhoneCookie, { request, reply }: Exchange): void {
+    void reply?.header('set-cookie', this.browsers.phoneCookieHeaders(request, cookie));
+  }
+
+  /** On a shared phone, an identity ends when the phone is locked or left idle. */
+  private limitToUnlock(identity: Identity, user: Sharer, cookie: PhoneCookie): Identity {
     return {
       ...identity,
       isDue: false,
-      expiresAt: Math.min(identity.expiresAt, idleDeadlineOf(active, usedAt)),
-      isUnlocked: () => this.phones.findUnlocked(phone, unlock) !== undefined,
+      expiresAt: Math.min(identity.expiresAt, idleDeadlineOf(user, cookie)),
+      isUnlocked: () => this.phones.findUnlocked(cookie.phone, cookie.unlock) !== undefined,
     };
   }
 }
