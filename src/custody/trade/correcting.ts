@@ -1,7 +1,18 @@
 // Decides on the buyer's weights and on later prices. A keeper enters them for a whole sale, and one second person
-// confirms them all.
+// confirms them all. No refusal here records an event, so the checks throw and the decisions only accept.
 import { holdsRole, isOnlyEligibleConfirmer } from '#community';
-import { accept, add, compare, decider, defined, quantity, refuse, subtract, type Act, type Event } from '#kernel';
+import {
+  accept,
+  add,
+  compare,
+  decider,
+  defined,
+  quantity,
+  subtract,
+  type Act,
+  type Event,
+  type Quantity,
+} from '#kernel';
 import { buildCorrectionTerms, carryOutCorrection, currentEntryAmount } from '../corrections/correction.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
@@ -11,49 +22,105 @@ import { assertOneIncreasePerAccount } from '../runs/recording/correcting.ts';
 import type { loadSaleCorrectionContext } from './correcting.context.ts';
 import { isSamePrice, requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
-import { priceSetEvent, saleFold, type Sale, type SaleCorrection, type SaleEvent } from './sale.events.ts';
+import {
+  priceSetEvent,
+  saleFold,
+  type LineChange,
+  type Sale,
+  type SaleCorrection,
+  type SaleEvent,
+} from './sale.events.ts';
 import type { ConfirmSaleCorrection, CorrectSale, DropSaleCorrection } from './trade.commands.ts';
 
 type Context = Act & ReturnType<typeof loadSaleCorrectionContext>;
 type Line = Context['lines'][number];
 type Terms = Omit<SaleCorrection, 'lines'>;
 
-/** Keeps only what differs from the sale as it stands. */
-function keepDifferences({ line, change, context }: Line, { prices }: Sale): Line[] {
-  const was = currentEntryAmount(context.trail);
-  const arrived = change.arrived && quantity(change.arrived.amount, change.arrived.unit);
-  const { weighed, change: difference } = context.trail.entry;
+/** A weight may rise to at most twice what was sent. */
+function assertPlausibleWeight(arrived: Quantity, { context: { trail } }: Line): void {
+  const was = currentEntryAmount(trail);
+  const { weighed, change: difference } = trail.entry;
   const sent = weighed ? subtract(weighed.arrived, difference) : was;
-  if (arrived && compare(arrived, was) > 0 && compare(arrived, add(sent, sent)) > 0) throw rejections.FarMoreThanSent();
-  const price = change.price && requireValidPrice(change.price, was.unit);
-  const weight = arrived && compare(arrived, was) !== 0 && { arrived, was };
-  const priced = price !== undefined && !isSamePrice(price, prices[line.lot]) && { price };
-  return weight || priced ? [{ line, context, change: { lot: line.lot, ...weight, ...priced } }] : [];
+  const isRaised = compare(arrived, was) > 0;
+  if (isRaised && compare(arrived, add(sent, sent)) > 0) throw rejections.FarMoreThanSent();
+}
+
+/** Returns undefined if the line states no weight, or the one that it has. */
+function findWeightChange(line: Line): Pick<LineChange, 'arrived' | 'was'> | undefined {
+  const stated = line.change.arrived;
+  if (!stated) return undefined;
+  const arrived = quantity(stated.amount, stated.unit);
+  assertPlausibleWeight(arrived, line);
+  const was = currentEntryAmount(line.context.trail);
+  return compare(arrived, was) === 0 ? undefined : { arrived, was };
+}
+
+/** Returns undefined if the line states no price, or the one that it has. A price of null clears it. */
+function findPriceChange({ line, change, context }: Line, { prices }: Sale): Pick<LineChange, 'price'> | undefined {
+  if (change.price === undefined) return undefined;
+  const { unit } = currentEntryAmount(context.trail);
+  const price = change.price === null ? null : requireValidPrice(change.price, unit);
+  return isSamePrice(price, prices[line.lot]) ? undefined : { price };
+}
+
+/** Keeps only what differs from the sale as it stands. */
+function keepDifferences(line: Line, sale: Sale): Line[] {
+  const weight = findWeightChange(line);
+  const price = findPriceChange(line, sale);
+  if (!weight && !price) return [];
+  return [{ ...line, change: { lot: line.line.lot, ...weight, ...price } }];
+}
+
+function requireDifferences(lines: readonly Line[], sale: Sale): [Line, ...Line[]] {
+  const [first, ...others] = lines.flatMap((one) => namingLot(one.line.lot, () => keepDifferences(one, sale)));
+  if (!first) throw rejections.SaleSaysSoAlready();
+  return [first, ...others];
+}
+
+function raisesWeight({ change: { arrived, was } }: Line): boolean {
+  if (!arrived || !was) return false;
+  return compare(arrived, was) > 0;
 }
 
 /** Each weight is checked and booked by itself, so no two may draw on one quota or change one heap. */
 function assertIndependent(lines: readonly Line[]): void {
   const weighed = lines.filter(({ change }) => change.arrived);
-  if (new Set(weighed.map(({ context }) => context.lot.lot)).size < weighed.length) throw rejections.LinesShareAHeap();
-  const raised = weighed.filter(({ change: { arrived, was } }) => arrived && was && compare(arrived, was) > 0);
+  const heaps = new Set(weighed.map(({ context }) => context.lot.lot));
+  if (heaps.size < weighed.length) throw rejections.LinesShareAHeap();
+  const raised = weighed.filter(raisesWeight);
   assertOneIncreasePerAccount(raised.map(({ context }) => context.trail));
 }
 
-function correctLine({ sale, to, proposedBy }: Terms, { line, change, context }: Line): Event[] {
-  const [{ lot, transfer, material }, { arrived, was, price }] = [line, change];
-  if (was && compare(was, currentEntryAmount(context.trail)) !== 0) throw correctionRejections.CorrectionOvertaken();
-  const weight = arrived && { ...buildCorrectionTerms({ lot, quantity: arrived }, context), proposedBy };
-  const priced = { sale, to, lot, transfer, material, proposedBy, ...defined({ price: price ?? undefined }) };
-  return [
-    ...(weight ? carryOutCorrection(weight, context) : []),
-    ...(price === undefined ? [] : [priceSetEvent(priced, context.charter)]),
-  ];
+/** Another correction may have changed the weight since this one was proposed. */
+function assertNotOvertaken({ change: { was }, context }: Line): void {
+  if (!was) return;
+  const current = currentEntryAmount(context.trail);
+  if (compare(was, current) !== 0) throw correctionRejections.CorrectionOvertaken();
+}
+
+function correctWeight({ proposedBy }: Terms, { line, change, context }: Line): readonly Event[] {
+  if (!change.arrived) return [];
+  const terms = buildCorrectionTerms({ lot: line.lot, quantity: change.arrived }, context);
+  return carryOutCorrection({ ...terms, proposedBy }, context);
+}
+
+function correctPrice({ sale, to, proposedBy }: Terms, { line, change, context }: Line): Event[] {
+  if (change.price === undefined) return [];
+  const { lot, transfer, material } = line;
+  const price = defined({ price: change.price ?? undefined });
+  return [priceSetEvent({ sale, to, lot, transfer, material, proposedBy, ...price }, context.charter)];
+}
+
+function correctLine(terms: Terms, line: Line): Event[] {
+  assertNotOvertaken(line);
+  return [...correctWeight(terms, line), ...correctPrice(terms, line)];
 }
 
 function correctSale(terms: Terms, lines: readonly Line[]): Event[] {
   assertIndependent(lines);
   const corrected: SaleEvent = { type: 'SaleCorrected', data: terms };
-  return [corrected, ...lines.flatMap((one) => namingLot(one.line.lot, () => correctLine(terms, one)))];
+  const ofLines = lines.flatMap((one) => namingLot(one.line.lot, () => correctLine(terms, one)));
+  return [corrected, ...ofLines];
 }
 
 /** An answer names its correction, so that nobody confirms other figures than those that they saw. */
@@ -62,35 +129,46 @@ export function requireWaiting({ correction }: { readonly correction: string }, 
   return waiting;
 }
 
+function assertInOwnName(context: Context): void {
+  if (!isInNameOf(context)) throw custodyRejections.InAnotherName();
+}
+
+function assertMayPropose(sale: Sale, context: Context): void {
+  if (!holdsRole(context.membership, 'keeper')) throw rejections.OnlyKeepersCorrectSales();
+  assertInOwnName(context);
+  if (sale.waiting) throw rejections.SaleCorrectionWaits();
+}
+
+/** @param people those who may give this answer */
+function assertMayAnswer(people: readonly string[], context: Context): void {
+  if (!people.includes(context.actor)) throw correctionRejections.MayNotSecondCorrection();
+  assertInOwnName(context);
+}
+
 export const saleCorrectionDecider = decider<Event, Sale>()({
   ...saleFold,
   decide: {
     CorrectSale({ sale }: CorrectSale, state, context: Context) {
-      if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.OnlyKeepersCorrectSales());
-      if (!isInNameOf(context)) return refuse(custodyRejections.InAnotherName());
-      if (state.waiting) return refuse(rejections.SaleCorrectionWaits());
-      const lines = context.lines.flatMap((one) => namingLot(one.line.lot, () => keepDifferences(one, state)));
-      if (!lines[0]) return refuse(rejections.SaleSaysSoAlready());
-      const terms = { sale, to: lines[0].line.to, correction: context.newId(), proposedBy: context.actor };
+      assertMayPropose(state, context);
+      const lines = requireDifferences(context.lines, state);
+      const { to } = lines[0].line;
+      const terms = { sale, to, correction: context.newId(), proposedBy: context.actor };
       // Work out the events first, so that nobody is asked to confirm what is impossible.
       const events = correctSale(terms, lines);
       if (isOnlyEligibleConfirmer(context)) return accept(...events);
-      const data = { ...terms, lines: lines.map(({ change }) => change) };
-      return accept<SaleEvent>({ type: 'SaleCorrectionProposed', data });
+      const changes = lines.map(({ change }) => change);
+      return accept<SaleEvent>({ type: 'SaleCorrectionProposed', data: { ...terms, lines: changes } });
     },
 
     ConfirmSaleCorrection(command: ConfirmSaleCorrection, state, context: Context) {
       const { lines: _, ...terms } = requireWaiting(command, state);
-      if (!context.seconds.includes(context.actor)) return refuse(correctionRejections.MayNotSecondCorrection());
-      if (!isInNameOf(context)) return refuse(custodyRejections.InAnotherName());
+      assertMayAnswer(context.seconds, context);
       return accept(...correctSale(terms, context.lines));
     },
 
     DropSaleCorrection(command: DropSaleCorrection, state, context: Context) {
       const { sale, to, correction, proposedBy } = requireWaiting(command, state);
-      if (![proposedBy, ...context.seconds].includes(context.actor))
-        return refuse(correctionRejections.MayNotSecondCorrection());
-      if (!isInNameOf(context)) return refuse(custodyRejections.InAnotherName());
+      assertMayAnswer([proposedBy, ...context.seconds], context);
       return accept<SaleEvent>({ type: 'SaleCorrectionDropped', data: { sale, to, correction } });
     },
   },
