@@ -2,7 +2,11 @@
 
 export type Details = Readonly<Record<string, unknown>>;
 
-/** A named refusal. Deciders return it as a value, and the HTTP layer throws it. */
+/**
+ * A named refusal. A decision returns it with `refuse`, and its helpers and loaders may throw it. The executor treats
+ * both alike, but a thrown one records nothing. So a refusal that records events, such as a siphon attempt, must be
+ * returned.
+ */
 export class Rejection extends Error {
   /** The rejection's name, the last part of its problem type. */
   override readonly name: string;
