@@ -168,7 +168,11 @@ function mayGiveUp({ viewer, isOnHold }: LotActionContext, { owner, amount }: Lo
  * Lists what the viewer may do with a lot, or undefined if it does not exist. A viewer may request a lot even if they
  * cannot see it.
  */
-export function lotPermissionsFor(tables: CustodyTables, asking: LotActionContext, id: string): LotPermissions | undefined {
+export function lotPermissionsFor(
+  tables: CustodyTables,
+  asking: LotActionContext,
+  id: string,
+): LotPermissions | undefined {
   const { transfer, request } = tables;
   const row = findLotUnchecked(tables, id);
   if (!row) return undefined;

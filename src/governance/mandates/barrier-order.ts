@@ -21,9 +21,7 @@ import { emergencyRejections } from '../enactment/emergency-limits.ts';
 const MAX_ORDER_DURATION = { hours: 72 };
 
 interface Context
-  extends
-    Pick<ProposalContext, 'membership' | 'unregistered' | 'uncatalogued' | 'tooManyNamed' | 'concerned'>,
-    Act {
+  extends Pick<ProposalContext, 'membership' | 'unregistered' | 'uncatalogued' | 'tooManyNamed' | 'concerned'>, Act {
   /** The ids of the parties that the guardian represents. */
   readonly represented: readonly string[];
 }

@@ -45,11 +45,7 @@ export class RebaseProposalHandler extends DeciderHandler(proposalDecider, Rebas
 export class AdmitProposalHandler extends DeciderHandler(proposalDecider, AdmitProposal, proposalStreams) {}
 
 @CommandHandler(WithdrawProposal)
-export class WithdrawProposalHandler extends DeciderHandler(
-  proposalDecider,
-  WithdrawProposal,
-  proposalStreams,
-) {}
+export class WithdrawProposalHandler extends DeciderHandler(proposalDecider, WithdrawProposal, proposalStreams) {}
 
 @CommandHandler(FreezeProposal)
 export class FreezeProposalHandler extends DeciderHandler(proposalDecider, FreezeProposal, proposalStreams) {}

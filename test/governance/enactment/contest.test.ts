@@ -130,8 +130,7 @@ describe('the charter’s waiting periods after a certificate', () => {
       uncatalogued: [],
     };
     expect(
-      given(proposalDecider, inDeliberation, living).when('FreezeProposal', { proposal: P, textRevision: 1 })
-        .decision,
+      given(proposalDecider, inDeliberation, living).when('FreezeProposal', { proposal: P, textRevision: 1 }).decision,
     ).toMatchObject({
       accepted: true,
       events: [{ type: 'ProposalFrozen', data: { aftermath: { timelock: { days: 5 } } } }],

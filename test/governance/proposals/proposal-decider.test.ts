@@ -163,9 +163,7 @@ describe('a draft', () => {
     given(proposalDecider, drafted(), submitted, byMember)
       .when('SubmitProposal', { proposal: P }, asIlmari)
       .thenRefused('WrongPhase', { phase: 'submitted' });
-    given(proposalDecider, byMember)
-      .when('SubmitProposal', { proposal: P }, asIlmari)
-      .thenRefused('NoSuchProposal');
+    given(proposalDecider, byMember).when('SubmitProposal', { proposal: P }, asIlmari).thenRefused('NoSuchProposal');
   });
 });
 
@@ -209,8 +207,7 @@ test('admitting or freezing applies to the text the steward read, not to one tha
       .when(judges, { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('TextChanged', { textRevision: 2 });
     expect(
-      given(proposalDecider, past, bySteward).when(judges, { proposal: P, textRevision: 2 }, asZara).decision
-        .accepted,
+      given(proposalDecider, past, bySteward).when(judges, { proposal: P, textRevision: 2 }, asZara).decision.accepted,
     ).toBe(true);
   }
 });
@@ -223,9 +220,7 @@ describe('a withdrawal', () => {
       given(proposalDecider, past, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(withdrawal);
     }
     const inPublic: ProposalEvent = { type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } };
-    given(proposalDecider, inDeliberation, byMember)
-      .when('WithdrawProposal', { proposal: P }, asIlmari)
-      .then(inPublic);
+    given(proposalDecider, inDeliberation, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(inPublic);
     given(proposalDecider, inDeliberation, bySteward)
       .when('WithdrawProposal', { proposal: P }, asZara)
       .thenRefused('NotTheProposer');
@@ -235,9 +230,7 @@ describe('a withdrawal', () => {
     given(proposalDecider, drafted(), withdrawal, byMember)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .thenRefused('WrongPhase', { phase: 'withdrawn' });
-    given(proposalDecider, byMember)
-      .when('WithdrawProposal', { proposal: P }, asIlmari)
-      .thenRefused('NoSuchProposal');
+    given(proposalDecider, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).thenRefused('NoSuchProposal');
   });
 
   test('is shown to everybody who could see the proposal, including the public once it was admitted', () => {
@@ -482,13 +475,11 @@ describe('a measure', () => {
     };
     const enactedAt = after(EXTENDED_TO, { days: 8 });
     const freeze = (until: string) =>
-      given(
-        proposalDecider,
-        drafted(ILMARI, 1, measured({ ...measure, until })),
-        submitted,
-        admittedBy(),
-        slow,
-      ).when('FreezeProposal', { proposal: P, textRevision: 1 }, asZara);
+      given(proposalDecider, drafted(ILMARI, 1, measured({ ...measure, until })), submitted, admittedBy(), slow).when(
+        'FreezeProposal',
+        { proposal: P, textRevision: 1 },
+        asZara,
+      );
     freeze(enactedAt).thenRefused('SunsetTooEarly', { earliest: enactedAt });
     expect(freeze(after(enactedAt, { seconds: 1 })).decision).toMatchObject({ accepted: true });
   });
@@ -613,11 +604,7 @@ describe('a rebase', () => {
 
   test('must keep the kind of measure and the protocol that were admitted', () => {
     const rebase = (of: Measure) =>
-      given(proposalDecider, passed, needsRebase(2), moved).when(
-        'RebaseProposal',
-        { ...again, measure: of },
-        asIlmari,
-      );
+      given(proposalDecider, passed, needsRebase(2), moved).when('RebaseProposal', { ...again, measure: of }, asIlmari);
     rebase({ kind: 'change-rules', rules: { voting: { seconds: 1 } } }).thenRefused('AnotherMatter', {
       proposed: 'adopt-protocol, protocol moss-stays',
     });

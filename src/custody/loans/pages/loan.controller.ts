@@ -15,7 +15,11 @@ import { refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { occurredAtField } from '../../movements/movement.ts';
 import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
-import { handedOverLotPath, loadRequestedLot, loadLotFormData } from '../../recorded-handovers/pages/return.controller.ts';
+import {
+  handedOverLotPath,
+  loadRequestedLot,
+  loadLotFormData,
+} from '../../recorded-handovers/pages/return.controller.ts';
 import { parseLoadFields } from '../../recorded-handovers/pages/handover.form.ts';
 import { RecordHandover } from '../../recorded-handovers/recorded-handover.commands.ts';
 import { ExtendLoan, RecordLoanReturn } from '../loan.commands.ts';

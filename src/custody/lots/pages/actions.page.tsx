@@ -48,7 +48,10 @@ function PendingOffer({ visit, row, actions: { permissions, offer, missing } }: 
         </p>
       )}
       {permissions.withdraw.may && (
-        <PostForm action={`${offersPathOf(row, offer.key)}/withdrawal`} onBehalfOf={onBehalfOf(visit, permissions.withdraw.as)}>
+        <PostForm
+          action={`${offersPathOf(row, offer.key)}/withdrawal`}
+          onBehalfOf={onBehalfOf(visit, permissions.withdraw.as)}
+        >
           <div class="acts">
             <button class="btn line">{words.withdraw}</button>
           </div>

@@ -55,9 +55,15 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
   });
 }
 
-const entriesOf = ({ main, steps }: EntryGroup): Recorded[] => [...main, ...steps].toSorted((a, b) => a.position - b.position);
+const entriesOf = ({ main, steps }: EntryGroup): Recorded[] =>
+  [...main, ...steps].toSorted((a, b) => a.position - b.position);
 
-function describeGroup(visit: Visit, group: EntryGroup, tell: DescribeEvent, timeAt: (position: number) => number): Line {
+function describeGroup(
+  visit: Visit,
+  group: EntryGroup,
+  tell: DescribeEvent,
+  timeAt: (position: number) => number,
+): Line {
   const [event] = group.main;
   const entries = entriesOf(group);
   // The first sentence already says who acted.
