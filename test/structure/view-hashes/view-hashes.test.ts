@@ -1,8 +1,9 @@
 // A service rebuilds a view when its version changes. So that must rise whenever the same log gives different rows.
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeEach, describe, expect, test } from '@jest/globals';
+import { diffLines } from 'diff';
 import type { PartyEvent } from '#community';
 import * as registry from '#registry.ts';
 import { process, temporal, view, type Projection } from '#runtime';
@@ -18,9 +19,8 @@ describe('every view and process', () => {
   test('makes the rows that are recorded for its version', () => {
     const recorded = readPins(PINS_FILE);
     assertVersionsRose(recorded, pins);
-    const stale = Object.keys({ ...recorded, ...pins }).filter((one) => !isDeepStrictEqual(recorded[one], pins[one]));
-    if (stale.length > 0)
-      throw new Error(`Run \`npm run view-hashes\`, and commit the result. Out of date: ${stale.join(', ')}.`);
+    if (!isDeepStrictEqual(recorded, pins))
+      throw new Error('pins.json is out of date. Run `npm run view-hashes`, and commit the result.');
   });
 
   test('is reached by the frozen logs, in each table and for each event', () => {
@@ -55,6 +55,7 @@ describe('recording hashes', () => {
   }
   const record = (changes: Parameters<typeof project>[0]) => recordPins(file, project(changes).pins);
   const renaming: Handlers = { PartyRenamed: ({ data }, rows) => rows.party.change(data.party, { name: data.name }) };
+  const silent: Handlers = { PartyRegistered: () => {} };
 
   beforeEach(() => writeFileSync(file, JSON.stringify(project().pins)));
   afterAll(() => place.remove());
@@ -62,6 +63,7 @@ describe('recording hashes', () => {
   test.each([
     ['changed rows', { handlers: renaming }, /view names makes different rows.*`version` to 3/],
     ['changed rows beside new logs', { handlers: renaming, sets: { ...logs, more: [] } }, /view names makes different/],
+    ['rows that are no longer made', { handlers: silent }, /view names makes different rows/],
     ['changed obligations', { key: 'welcome' }, /process greetings makes different rows.*`version` to 2/],
     ['logs that replace all recorded ones', { sets: { renamed: [] } }, /Put them back/],
     ['a lower version', { version: 1 }, /view names has gone back.*`version` to 3/],
@@ -76,6 +78,21 @@ describe('recording hashes', () => {
   ])('accepts %s', (_, changes) => {
     record(changes);
     expect(readPins(file)).toEqual(project(changes).pins);
+  });
+
+  test('refuses rows from logs that gave none before', () => {
+    writeFileSync(file, JSON.stringify(project({ handlers: silent }).pins));
+    expect(() => record({})).toThrow(/view names makes different rows/);
+  });
+
+  test('only adds lines for a new set of logs', () => {
+    const first = logs['1.0'] ?? [];
+    record({ sets: { '1.0': first } });
+    const before = readFileSync(file, 'utf8');
+    record({ sets: { '1.0': first, more: first } });
+    const changes = diffLines(before, readFileSync(file, 'utf8'));
+    expect(changes.filter(({ removed }) => removed)).toEqual([]);
+    expect(changes.filter(({ added }) => added)).toHaveLength(1);
   });
 
   test('needs no new version for different code that makes the same rows', () => {
