@@ -1,6 +1,12 @@
 // What the record and My page say about this feature's events.
 
 export const mediaEvents = {
+  acts: {
+    MediumAdded: 'Added a picture or recording',
+    MediumDescribed: 'Said that nobody can be recognised in a picture or recording',
+    MediaPlaced: null,
+    MediumWithdrawn: null, // Whoever withdraws a picture stays unnamed.
+  },
   recordSentences: {
     MediumAdded: '{actor} added a picture or recording for publishing.',
     'MediumDescribed consent=agreed':

@@ -4,6 +4,11 @@ export const neighboursEvents = {
   acts: {
     NeighbourAdded: 'Added a neighbour',
     NeighbourRemoved: 'Removed a neighbour',
+    NeighbourHistoryChanged: null,
+    NeighbourMissed: null,
+    NeighbourNewsRead: null,
+    NeighbourReachedAgain: null,
+    NeighbourWitnessed: null,
   },
   recordSentences: {
     NeighbourAdded: '{actor} added {name} ({address}) as a [neighbour](/neighbours/{neighbour}).',

@@ -4,6 +4,7 @@ export const accessKeysEvents = {
   acts: {
     AccessKeyCreated: 'Created a screen link or a read key',
     AccessKeyRevoked: 'Revoked a screen link or a read key',
+    AccessKeyUsed: null,
   },
   recordSentences: {
     'AccessKeyCreated kind=screen': '{actor} created the screen link “{name}”.',

@@ -1,6 +1,17 @@
 // What the record and My page say about this feature's events.
 
 export const charterEvents = {
+  acts: {
+    CharterTextChanged: null,
+    EnactmentRefused: null,
+    MeasureOrdered: null,
+    ProtocolEnacted: null,
+    ProtocolEnded: null,
+    ProtocolRepealed: null,
+    ResolutionAdopted: null,
+    RulesChanged: null,
+    SunsetAnnounced: null,
+  },
   recordSentences: {
     ProtocolEnacted: 'The protocol {protocol} came into force.',
     'ProtocolEnacted proposal': 'The protocol {protocol} came into force, as decided in {proposal}.',

@@ -5,6 +5,7 @@ export const foundingEvents = {
     CharterAccepted: 'Agreed to the charter',
     CommunityFounded: 'Founded the community',
     FounderInvitationReplaced: 'Replaced an invitation',
+    CommunityInForce: null,
   },
   recordSentences: {
     CommunityFounded: '{actor} founded {name}.',

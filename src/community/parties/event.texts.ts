@@ -9,6 +9,10 @@ export const partiesEvents = {
     PartyRegistered: 'Registered a party',
     PartyRenamed: 'Corrected a party’s name',
     PartyRetired: 'Retired a party',
+    RepresentativeRemoved: 'Removed a party’s representative',
+    PartyAllied: null,
+    PartyExpelled: null,
+    RepresentativeAppointed: null,
   },
   recordSentences: {
     RepresentativeAppointed: '{person} began to act for {party}.',

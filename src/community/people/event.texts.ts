@@ -4,6 +4,7 @@ export const signInEvents = {
   acts: {
     SignedIn: 'Signed in',
     SignedOut: 'Signed out',
+    SignInRenewed: null,
   },
 };
 
@@ -21,6 +22,11 @@ export const joiningEvents = {
     NoticesChosen: 'Changed email settings',
     TokenMinted: 'Created a token',
     TokensEnded: 'Ended all tokens',
+    NoticeFailed: null,
+    NoticeServed: null,
+    NoticesSent: null,
+    PersonLinked: null,
+    PostHeld: null,
   },
   recordSentences: {
     InvitationAccepted: '{person} accepted an invitation.',

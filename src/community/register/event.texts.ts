@@ -1,6 +1,15 @@
 // What the record and My page say about this feature's events.
 
 export const registerEvents = {
+  acts: {
+    ImportConfirmed: 'Confirmed a change to the list of members',
+    ImportProposed: 'Proposed a change to the list of members',
+    ImportRejected: 'Rejected a change to the list of members',
+    ImportSupported: 'Supported a change to the list of members',
+    ImportBegun: null, // An upload ends in `ImportProposed`, which has the label.
+    MembersEntered: null,
+    RowsStaged: null,
+  },
   recordSentences: {
     ImportBegun: '{by} uploaded a register of members.',
     ImportConfirmed: '{by} confirmed a change to the list of members.',

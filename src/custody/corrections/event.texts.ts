@@ -5,6 +5,8 @@ export const correctionsEvents = {
     CorrectionProposed: 'Proposed a correction',
     CorrectionMade: 'Corrected an entry',
     CorrectionDropped: 'Declined or withdrew a correction',
+    CorrectionAcknowledged: 'Acknowledged a correction',
+    YieldsRevised: null,
   },
   recordSentences: {
     CorrectionProposed:

@@ -4,6 +4,7 @@ export const countsEvents = {
   acts: {
     PlaceCounted: 'Counted stock',
     CountedLotReviewed: 'Checked a stock count',
+    LotCounted: null,
   },
   recordSentences: {
     LotCounted: 'Lot {lot} was [counted](/counts/{count}): {counted}, against {book} in the books.',

@@ -4,6 +4,7 @@ export const holdsEvents = {
   acts: {
     HoldOrdered: 'Put lots on hold',
     HoldLifted: 'Lifted a hold',
+    HoldRepeated: null,
   },
   recordSentences: {
     HoldOrdered: '{by} put the lots at {location} [on hold](/incidents/{incident}) until {until}.',

@@ -3,6 +3,16 @@
 export const reportsEvents = {
   acts: {
     ReportFiled: 'Filed a report',
+    AttemptNoted: null,
+    OverdueNoted: null,
+    RationReserved: null,
+    ReportFellDue: null,
+    ReportMissed: null,
+    ReportOwed: null,
+    TakingCorrected: null,
+    TakingReserved: null,
+    TakingSettled: null,
+    YieldEntered: null,
   },
   recordSentences: {
     ReportFiled: '{party} filed the report that {protocol} requires.',

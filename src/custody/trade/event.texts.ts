@@ -4,6 +4,8 @@ export const tradeEvents = {
     SaleRecorded: 'Recorded a sale',
     SaleCorrectionProposed: 'Entered weights or prices of a sale',
     SaleCorrected: 'Corrected a sale',
+    SaleCorrectionDropped: 'Declined or withdrew a sale’s correction',
+    PriceSet: null,
   },
   recordSentences: {
     SaleRecorded: '{actor} recorded a [sale or gift](/sales/{sale}) of {goods} to {to}.',

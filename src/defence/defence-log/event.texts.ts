@@ -8,6 +8,8 @@ export const defenceEvents = {
     SabotageEvidenceAdded: 'Added a file to a report of sabotage',
     SabotageReported: 'Reported sabotage',
     SiphonAttempted: 'Was refused material',
+    OfferDenied: 'Made an offer that was blocked',
+    SabotageConfirmed: null,
   },
   recordSentences: {
     SiphonAttempted: '{party} tried to get {what} and was [refused](/refused-requests/{attempt}).',

@@ -12,6 +12,7 @@ export const responseEvents = {
     IncidentTaskReported: 'Reported on a task',
     IncidentTaskFinished: 'Marked a task as done',
     IncidentTaskGivenBack: 'Gave a task back',
+    IncidentTaskOverdue: null,
   },
   recordSentences: {
     IncidentTaskCorrected: '{by} corrected a [task](/incidents/{incident}) to read “{title}”.',

@@ -14,12 +14,13 @@ interface Mapping {
   readonly withArguments: (entries: readonly Entry[], build: Definition['build']) => unknown;
 }
 
-/** Copies a tree of texts, replacing each text. */
+/** Copies a tree of texts, replacing each text. Null says that a text is left out on purpose. */
 export function mapTexts(texts: unknown, key: string, mapping: Mapping): unknown {
+  if (texts === null) return null;
   if (typeof texts === 'string') return mapping.plain([key, texts]);
   const keyOf = (name: string | number): string => (key === '' ? String(name) : `${key}.${name}`);
   if (Array.isArray(texts)) return texts.map((text, index) => mapTexts(text, keyOf(index), mapping));
-  if (typeof texts === 'object' && texts !== null)
+  if (typeof texts === 'object')
     return Object.fromEntries(
       Object.entries(texts).map(([name, text]) => [name, mapTexts(text, keyOf(name), mapping)]),
     );

@@ -6,6 +6,10 @@ export const moderationEvents = {
     CommentHidden: 'Hid a comment',
     CommentMade: 'Wrote a comment',
     CommentWithdrawn: 'Withdrew a comment',
+    CommentRestored: 'Restored a hidden comment',
+    HidingAppealed: 'Appealed after a comment was hidden',
+    HidingUpheld: 'Kept a comment hidden',
+    ContributionEntered: null,
   },
   recordSentences: {
     CommentMade: '{author} commented on {proposal}.',

@@ -8,6 +8,12 @@ export const disputesEvents = {
     DisputeJoined: 'Joined a dispute',
     DisputeOpened: 'Disputed a vote',
     OpinionGiven: 'Judged a dispute',
+    ArbiterReplaced: 'Stepped aside from a dispute',
+    ArbitersDrawn: null,
+    DisputeLapsed: null,
+    DisputeRuled: null,
+    RulingExtended: null,
+    VoteRecounted: null,
   },
   recordSentences: {
     DisputeOpened: '{by} disputed the vote on {proposal}.',

@@ -1,7 +1,23 @@
 // What the record and My page say about this feature's events.
 
 export const guardiansEvents = {
-  acts: { BarrierRaised: 'Raised a barrier', ClauseSuspended: 'Suspended a clause', VetoCast: 'Cast a veto' },
+  acts: {
+    BarrierRaised: 'Raised a barrier',
+    ClauseSuspended: 'Suspended a clause',
+    VetoCast: 'Cast a veto',
+    BarrierEnded: null,
+    BarrierLifted: null,
+    BarrierRestored: null,
+    EmergencyAnnulled: null,
+    EmergencyRatified: null,
+    MeasureRefused: null,
+    OverrideVotingOpened: null,
+    ProposalVetoed: null,
+    RallyMandated: null,
+    SuspensionEnded: null,
+    SuspensionRatified: null,
+    VetoUpheld: null,
+  },
   recordSentences: {
     VetoCast: '{guardian} cast a veto against {proposal}.',
     'BarrierRaised by': '{by} raised the barrier [“{title}”](/barriers/{proposal}) until {until}.',

@@ -8,6 +8,9 @@ export const casesEvents = {
     CaseJudgeReplaced: 'Stepped aside from a dispute',
     CaseOpinionGiven: 'Judged a dispute',
     CaseWithdrawn: 'Withdrew a complaint',
+    CaseJudgesDrawn: null,
+    CaseLapsed: null,
+    CaseRuled: null,
   },
   recordSentences: {
     CaseOpened: '{party} opened a dispute over {case}.',

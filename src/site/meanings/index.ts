@@ -1,20 +1,24 @@
 // What each type of event means and holds, for the API reference. Most meanings are the English texts of the record.
 import type { EventCatalogue } from '#kernel';
-import { eventTextsOf } from '#web/words/event-texts.ts';
+import { actName, eventTextsOf } from '#web/words/event-texts.ts';
 import { wordsIn } from '../words.ts';
 import { readDataSchemas, withoutProperties } from './data-schemas.ts';
 import { HANDWRITTEN_MEANINGS } from './written.ts';
 
 /** An event type with no text gets no meaning, rather than an invented one. */
 export function describeEventsForApi(catalogue: EventCatalogue) {
-  const { recordSentences, acts } = eventTextsOf(wordsIn('en'));
+  const words = wordsIn('en');
+  const { recordSentences } = eventTextsOf(words);
   const { events, definitions } = readDataSchemas();
   const types = catalogue.types().map((name) => {
     const { wire, withheld = [] } = catalogue.describe(name);
     return {
       name,
       type: wire,
-      meaning: HANDWRITTEN_MEANINGS[name] ?? meaningFromTemplate(recordSentences[name]) ?? meaningFromAct(acts[name]),
+      meaning:
+        HANDWRITTEN_MEANINGS[name] ??
+        meaningFromTemplate(recordSentences[name]) ??
+        meaningFromAct(actName(words, name)),
       // An event that is newer than the generated schemas must not break the reference. A test reports it.
       data: withoutProperties(events[name] ?? {}, withheld),
     };

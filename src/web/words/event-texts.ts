@@ -1,18 +1,19 @@
 // Collects what the features' texts say about their events. Any group of texts can have these two lists.
 import type { Words } from '../visit.ts';
 
-type ByEventType = Readonly<Record<string, string>>;
-
 export interface EventTexts {
-  /** What a person did, as My page lists it. Events that follow automatically from others are left out. */
-  readonly acts: ByEventType;
+  /**
+   * What a person did, as My page lists it. Every event has an entry. It is null if only the service causes the event,
+   * or if another event of the same action has the label.
+   */
+  readonly acts: Readonly<Record<string, string | null>>;
   /** Templates for the record's sentences. */
-  readonly recordSentences: ByEventType;
+  readonly recordSentences: Readonly<Record<string, string>>;
 }
 
 function entriesOf(texts: object, list: keyof EventTexts): [string, string][] {
   return Object.entries(texts).flatMap(([name, group]) => {
-    if (typeof group !== 'object') return [];
+    if (typeof group !== 'object' || group === null) return [];
     return name === list ? Object.entries<string>(group) : entriesOf(group, list);
   });
 }
@@ -29,5 +30,5 @@ export function eventTextsOf(words: Words): EventTexts {
   return texts;
 }
 
-/** Returns undefined for an event that is only one part of an action. */
-export const actName = (words: Words, type: string): string | undefined => eventTextsOf(words).acts[type];
+/** Returns undefined for an event that My page does not list. */
+export const actName = (words: Words, type: string): string | undefined => eventTextsOf(words).acts[type] ?? undefined;

@@ -123,6 +123,14 @@ describe('a sale’s page', () => {
     expect(await textOf(sale)).toContain('no price instead of R$3.00 per kg');
   });
 
+  test('lets the second person decline a correction, which then shows among their acts', async () => {
+    const lot = await town.lot(glass, 10);
+    const sale = await sell(town, dealer, { lot });
+    const correction = await town.makes(town.kim, `POST ${sale}/corrections`, { lines: [{ lot, arrived: kg(9) }] });
+    await lee.send(`${sale}/corrections/${correction}/refusal`);
+    expect(await textOf('/my-page/acts', lee)).toContain('Declined or withdrew a sale’s correction');
+  });
+
   test('is where an invited buyer lands, who can then accept a part of the next sale', async () => {
     const [to, zara, buyer] = [
       await town.party('external', 'Mill'),

@@ -1,0 +1,19 @@
+// My page lists what a person did by each event's label. An event that nobody has labelled would silently be missing.
+import { expect, test } from '@jest/globals';
+import { catalogue } from '#registry.ts';
+import { wordsIn } from '#site/words.ts';
+import { eventTextsOf } from '#web/words/event-texts.ts';
+
+const { acts } = eventTextsOf(wordsIn('en'));
+
+test('every event has a label for My page, or is left off on purpose', () => {
+  const unlabelled = catalogue.types().filter((type) => !(type in acts));
+  if (unlabelled.length > 0)
+    throw new Error(
+      `Add these under \`acts\` in their feature's event.texts.ts: ${unlabelled.join(', ')}.\nSay what the person did, as in \`PollEnded: 'Closed a poll'\`. Write \`null\` instead if only the service causes the event, if another event of the same action has the label, or if a label would give away a secret.`,
+    );
+});
+
+test('no label is written for an event that does not exist', () => {
+  expect(Object.keys(acts).filter((type) => !catalogue.types().includes(type))).toEqual([]);
+});
