@@ -1,5 +1,5 @@
 // The documents against the program: what they name is there, and what is there is named.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
@@ -13,7 +13,7 @@ const filesIn = (directory: string, ending: string): string[] =>
     .filter((file) => file.endsWith(ending))
     .map((file) => join(directory, file));
 
-const documents = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', ...filesIn('docs', '.md')];
+const documents = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'src/README.md', ...filesIn('docs', '.md')];
 const source = filesIn('src', '.ts').map(read).join('\n');
 /** The code spans of a text. */
 const codeIn = (text: string): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map(([, code]) => code ?? '');
@@ -51,6 +51,12 @@ test('the operations manual explains exactly the metrics that the program has', 
     (code) => /^(biolithic_[a-z_]+[a-z])(?:\{.*\})?$/.exec(code)?.[1] ?? [],
   );
   expect([...new Set(explained)].toSorted()).toEqual(own.toSorted());
+});
+
+test('the map in src/README.md has one line for each feature, and for nothing else', () => {
+  const features = globSync('*/*/', { cwd: join(root, 'src'), exclude: ['{app,cli,engine,web}/*'] });
+  const lines = read('src/README.md').matchAll(/^\| \**\[[\w-]+\]\(([^)]+)\)\** \| \S.* \|$/gm);
+  expect([...lines].map(([, folder = '']) => folder).toSorted()).toEqual(features.toSorted());
 });
 
 test.each(['README.md', 'docs/architecture.md', 'CONTRIBUTING.md'])('%s quotes the code as it is', (document) => {
