@@ -10,6 +10,7 @@ import {
   renameSync,
   rmSync,
   statSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -218,6 +219,7 @@ function swapIn(staging) {
 }
 
 console.error('Building …');
+const startedAt = new Date();
 const staging = mkdtempSync(join(root, '.staging-'));
 const cleanUp = () => rmSync(staging, { recursive: true, force: true });
 const interrupt = () => process.exit(130);
@@ -227,6 +229,8 @@ leaveArrowsUnnamed(staging);
 copyLicences(staging);
 copyData(staging);
 await bundleAssets(join(staging, 'web/assets'));
+// Tests take the build as stale if a source has changed since then.
+utimesSync(join(staging, 'cli.js'), startedAt, startedAt);
 swapIn(staging);
 // With `npm run dev`, this process goes on to run the service, which handles signals itself.
 process.off('SIGINT', interrupt).off('SIGTERM', interrupt);

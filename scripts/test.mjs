@@ -2,18 +2,22 @@
 // Without arguments, or with `quick`, it leaves out the slow kinds of suites (test/runner/quick-run.mjs).
 // `thorough` runs every suite, with more kills, random cases and wrong values (test/support/thorough.ts). It also goes with names.
 // Names choose suites (folders or files under test/), and skip the checks: `node scripts/test.mjs contract`. Each must match one.
-// Flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`. Without names, it sees every suite.
+// `--shard=1/3` runs a third of the suites. The checks are part of the first shard.
+// Other flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`. Without names, it sees every suite.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { getPriority, setPriority, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isBuildStale, needsBuild } from '../test/runner/build-state.ts';
 import { isQuickSuite, THOROUGH_ADDS } from '../test/runner/quick-run.mjs';
+import { recordTimes } from '../test/runner/times.ts';
 
 /** About how long each run takes on two cores. */
 const MINUTES = { quick: 10, thorough: 40 };
 
 const given = process.argv.slice(2);
+const shard = takeShard(given);
 const firstFlag = given.findIndex((argument) => argument.startsWith('-'));
 const words = firstFlag < 0 ? given : given.slice(0, firstFlag);
 const flags = given.slice(words.length);
@@ -21,6 +25,19 @@ const names = words.filter((word) => !Object.hasOwn(MINUTES, word)).map((name) =
 const isThorough = words.includes('thorough');
 const isWholeRun = names.length === 0 && flags.length === 0;
 const isQuick = isWholeRun && !isThorough;
+
+/** Removes `--shard=1/3` or `--shard 1/3` from the arguments, and returns its value. */
+function takeShard(args) {
+  const at = args.findIndex((argument) => /^--shard(=|$)/.test(argument));
+  if (at < 0) return undefined;
+  const [flag, value] = args.splice(at, args[at] === '--shard' ? 2 : 1);
+  return value ?? flag.slice('--shard='.length);
+}
+
+function isValidShard(text) {
+  const [, index, count] = /^([1-9]\d*)\/([1-9]\d*)$/.exec(text) ?? [];
+  return Number(index) <= Number(count);
+}
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const bin = join(root, 'node_modules', '.bin');
@@ -54,14 +71,14 @@ const jest = [...HEAP, '--disable-warning=ExperimentalWarning', join(root, 'node
 const suites = readdirSync(join(root, 'test'), { recursive: true }).filter((file) => file.endsWith('.test.ts'));
 
 /** Jest reads a name as a pattern, and says nothing about one that finds no suite as long as another does. */
-function matchesSuite(name) {
+function suitesNamed(name) {
   let pattern;
   try {
     pattern = new RegExp(`test/${name}`, 'i');
   } catch {
-    return false;
+    return [];
   }
-  return suites.some((suite) => pattern.test(`test/${suite}`));
+  return suites.filter((suite) => pattern.test(`test/${suite}`));
 }
 
 /** Suites in a browser are skipped where there is none: then all of them are. */
@@ -108,16 +125,21 @@ function runSuites(args) {
   const outputFile = join(directory, 'results.json');
   // Ctrl-C ends the suites; what they leave is cleared away all the same.
   process.once('SIGINT', () => {});
+  const isWatching = flags.some((flag) => flag.startsWith('--watch'));
+  const suitesEnv = { ...env, TMPDIR: directory, BIOLITHIC_TEST_BUILT: isWatching || isBuildStale(root) ? '' : 'yes' };
+  const command = [...jest, ...args, ...(shard === undefined ? [] : [`--shard=${shard}`])];
   try {
     if (flags.length > 0) {
-      if (!run(join(bin, 'node'), [...jest, ...args, ...flags], { env: { ...env, TMPDIR: directory } })) failed += 1;
+      if (!run(join(bin, 'node'), [...command, ...flags], { env: suitesEnv })) failed += 1;
       return;
     }
-    const ok = run(join(bin, 'node'), [...jest, ...args, '--json', `--outputFile=${outputFile}`], {
-      env: { ...env, TMPDIR: directory, BIOLITHIC_TEST_BUILT: 'yes' },
+    const ok = run(join(bin, 'node'), [...command, '--json', `--outputFile=${outputFile}`], {
+      env: suitesEnv,
       stdio: ['ignore', 'ignore', 'inherit'],
     });
-    count(JSON.parse(readFileSync(outputFile, 'utf8')), ok);
+    const results = JSON.parse(readFileSync(outputFile, 'utf8'));
+    count(results, ok);
+    if (isThorough && process.env.BIOLITHIC_TEST_TIMES) recordTimes(results.testResults);
   } catch (error) {
     console.log(`FAILED: the suites gave no result (${error.message})`);
     failed += 1;
@@ -126,10 +148,12 @@ function runSuites(args) {
   }
 }
 
-const unmatched = names.filter((name) => !matchesSuite(name));
-if (unmatched.length > 0) {
-  for (const name of unmatched) console.log(`FAILED: no suite matches test/${name}`);
-  console.log(`0 passed, ${unmatched.length} failed`);
+const mistakes = names.filter((name) => suitesNamed(name).length === 0).map((name) => `no suite matches test/${name}`);
+if (shard !== undefined && !isValidShard(shard))
+  mistakes.push('--shard takes a part and the number of parts, such as 1/3');
+if (mistakes.length > 0) {
+  for (const mistake of mistakes) console.log(`FAILED: ${mistake}`);
+  console.log(`0 passed, ${mistakes.length} failed`);
   process.exit(1);
 }
 
@@ -137,19 +161,22 @@ if (unmatched.length > 0) {
 setPriority(Math.max(getPriority(), 10));
 
 const quickSuites = suites.filter(isQuickSuite);
-if (isWholeRun) {
+if (isWholeRun && shard === undefined) {
   console.log(
     isQuick
       ? `The checks and ${quickSuites.length} of ${suites.length} suites. This takes about ${MINUTES.quick} minutes on two cores.`
       : `The checks and all ${suites.length} suites. This takes about ${MINUTES.thorough} minutes on two cores.`,
   );
+}
+if (isWholeRun && (shard === undefined || shard.startsWith('1/'))) {
   check('types', 'node', ['node_modules/typescript-native/bin/tsc', '--noEmit']);
   check('format (npm run format fixes it)', 'oxfmt', ['--check']);
   check('lint', 'oxlint', ['--deny-warnings', 'src', 'test', 'scripts']);
   check('unused code and unlisted dependencies', 'knip', ['--no-progress']);
 }
-// Suites use the build for the pages' assets, and to run the product as a process of its own.
-check('build', 'node', ['scripts/build.mjs']);
+const chosen = names.length > 0 ? names.flatMap(suitesNamed) : suites;
+if (isBuildStale(root) && needsBuild(chosen.map((suite) => join(root, 'test', suite))))
+  check('build', 'node', ['scripts/build.mjs']);
 // Given as paths, all the quick suites would be listed again in Jest's summary.
 runSuites(isQuick ? quickSuites.map((suite) => `--testMatch=**/test/${suite}`) : names.map((name) => `test/${name}`));
 if (isQuick) {

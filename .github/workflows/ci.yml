@@ -16,14 +16,18 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: 24
           cache: npm
-      - run: .ci/run
+      - run: .ci/run --shard=${{ matrix.shard }}/${{ strategy.job-total }}
         env:
           # Ubuntu's AppArmor profile lets Chrome use its sandbox, but not the runner's Chromium.
           BIOLITHIC_CHROMIUM: /usr/bin/google-chrome

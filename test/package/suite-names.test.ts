@@ -16,3 +16,8 @@ test.each([[[]], [['-t', 'anything']]])('a name that matches no suite fails the 
     '0 passed, 2 failed',
   ]);
 });
+
+test.each(['--shard=4/3', '--shard=0/3', '--shard half', '--shard'])('%s is refused', (flags) => {
+  const { status, stdout } = spawnSync(process.execPath, [SCRIPT, ...flags.split(' ')], { encoding: 'utf8' });
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/^FAILED: --shard takes .*\n0 passed, 1 failed\n$/)]);
+});
