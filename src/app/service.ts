@@ -99,6 +99,7 @@ export async function startService(
     config,
     {
       committed: (appends) => metrics.recordCommit(appends),
+      checked: () => logger.debug('the log file is intact'),
       viewFailed: (view, reason) => logger.error({ view, reason }, 'a view has failed'),
       skipped: ({ stream, type }) =>
         logger.warn({ stream: `${config.namespace}.${stream}`, type }, 'a foreign event was skipped'),

@@ -7,7 +7,7 @@ import { listBackups } from './backups/backup-files.ts';
 import { areBackupsGone } from './backups/last-backup.ts';
 import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
-import { errorCodeOf, SimulatedClock, systemClock, type Clock } from '#kernel';
+import { errorCodeOf, patience, SimulatedClock, systemClock, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
 import {
   Inquiries,
@@ -36,6 +36,8 @@ export interface Stores {
 export interface StoresObserver {
   /** Called after each commit, with the number of appends in it. */
   readonly committed?: (appends: number) => void;
+  /** Called once the SQLite log has passed its check after the start. */
+  readonly checked?: () => void;
   /** Called when a view fails. It keeps serving the data that it has. */
   readonly viewFailed?: (view: string, reason: string) => void;
   /** Called for each event that somebody else wrote into the log's namespace in the cluster. */
@@ -165,7 +167,7 @@ async function assertUnderstandsCluster(log: EventLog): Promise<void> {
 async function isLogEmpty(log: EventLog): Promise<boolean> {
   const { monotonic } = systemClock;
   for (
-    const until = monotonic() + CATCHING_UP;
+    const until = monotonic() + patience(CATCHING_UP);
     log.head().position <= 1 && log.status().state === 'catching-up' && monotonic() < until;
   )
     await sleep(20);
@@ -175,11 +177,11 @@ async function isLogEmpty(log: EventLog): Promise<boolean> {
 async function openLog(
   { data, eventLog, namespace, maxLag }: Config,
   clock: Clock,
-  { committed, skipped }: StoresObserver,
+  { committed, checked, skipped }: StoresObserver,
 ): Promise<EventLog> {
   const knowsType = (type: string): boolean => registry.catalogue.knows(type);
   const options = { directory: data, namespace, clock, knowsType, ...(committed ? { onCommit: committed } : {}) };
-  if (eventLog === 'sqlite') return openSqliteLog(options);
+  if (eventLog === 'sqlite') return openSqliteLog({ ...options, ...(checked ? { onChecked: checked } : {}) });
   // Loaded on demand, because the client brings its own HTTP/2 stack.
   const { openEventStoreDbLog } = await import('#engine/event-log/eventstoredb');
   return openEventStoreDbLog({

@@ -1,7 +1,7 @@
 // Runs the command of a submitted form, then redirects once the views show its result.
 import { Injectable } from '@nestjs/common';
 import { Commands, LogReader, Obligations, SeeOther, type Acknowledgement, type Acting } from '#http';
-import { derivedId, Rejection } from '#kernel';
+import { derivedId, patience, Rejection } from '#kernel';
 import { priorOutcomeOf, unlessLagging } from '#runtime';
 import { isOutdated } from './kit/editing.tsx';
 import type { Visit } from './visit.ts';
@@ -49,7 +49,7 @@ export class Forms {
   }
 
   private async redirect(done: Acknowledgement, to: Next): Promise<SeeOther> {
-    const followUp = unlessLagging(this.obligations.settled(done.position, FOLLOW_UP_TIMEOUT_MS));
+    const followUp = unlessLagging(this.obligations.settled(done.position, patience(FOLLOW_UP_TIMEOUT_MS)));
     const isShown = await unlessLagging(followUp.then(() => this.visits.waitForViews(done)).then(() => true));
     const path = typeof to === 'string' ? to : to(done);
     return new SeeOther(isShown && this.visits.rebuildProgress() === undefined ? path : withWaitFor(path, done));

@@ -1,8 +1,8 @@
 // A live page on a phone: it asks now and then, and nothing moves until a tap.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { until } from '../support/until.ts';
 
 inBrowser('a live page', (browser) => {
   let town: TownWithYard;
@@ -26,8 +26,6 @@ inBrowser('a live page', (browser) => {
     page.on('request', (request) => asked.push(new URL(request.url()).pathname));
     await page.goto(`${town.service.url}/live/${id}`);
     await page.evaluate('document.fonts.ready.then(() => undefined)');
-    // Visitors share one copy of the page for a second, and a reload within it would show nothing new.
-    const copyExpired = sleep(1_100);
     const first = page.getByText('The first guests are here.');
     const before = await first.boundingBox();
 
@@ -43,7 +41,10 @@ inBrowser('a live page', (browser) => {
     expect(await first.boundingBox()).toEqual(before);
     expect(await barriers(page)).toEqual([]);
 
-    await copyExpired;
+    // Visitors share one copy of the page for a second, and a reload within it would show nothing new.
+    const sharedCopy = () =>
+      page.evaluate<string>(`fetch(location.href, { headers: { accept: 'text/html' } }).then((reply) => reply.text())`);
+    await until(async () => (await sharedCopy()).includes('The band has started.'), 'a new copy of the page');
     await button.click();
     await page.getByText('The band has started.').waitFor();
     expect(asked.filter((path) => path.includes('feed'))).toEqual([]);

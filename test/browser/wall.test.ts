@@ -64,7 +64,10 @@ inBrowser('the wall', (browser) => {
     const town = await openBusyTown();
     const proxy = await openProxy(town.url);
     try {
-      const page = await browser.page({ width: 1280, height: 720 }, { expects: /Failed to load resource/ });
+      const page = await browser.page(
+        { width: 1280, height: 720 },
+        { expects: /Failed to load resource/, shortWaits: true },
+      );
       let unanswered = 0;
       page.on('request', () => (unanswered += 1));
       page.on('requestfinished', () => (unanswered -= 1));
@@ -142,7 +145,6 @@ inBrowser('the wall', (browser) => {
       let asked = 0;
       page.on('request', () => (asked += 1));
       await town.lot(glass, 11_000);
-      await town.shown();
       for (let n = 0; n < 10; n += 1) await page.clock.fastForward(5_000);
       expect(asked).toBe(0);
       await firstDay.blur();

@@ -153,7 +153,7 @@ test('when the cluster loses its quorum, the service reports that it cannot work
   service.interrupt();
   expect(await service.ended).toMatchObject({ code: 0 });
   for (const node of nodes) await node.stop();
-}, 120_000);
+});
 
 test('a user who may not read the whole log is told so', async () => {
   const denying = await TestServer.start({ faults: { deniesAll: true } });
@@ -177,4 +177,4 @@ test('a user who may not read the whole log is told so', async () => {
   expect(stderr).toContain('may not read $all, which is for members of $admins');
   expect(code).toBe(1);
   await denying.stop();
-}, 60_000);
+});

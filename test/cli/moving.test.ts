@@ -65,7 +65,7 @@ beforeAll(async () => {
   complaint = (await done(service.url, 'POST', '/cases', { token, body })).body['id'] as string;
   await town.until(`/cases/${complaint}`, token, ({ judges }) => judges !== null);
   communityKey = await keyShownTo(kimsBrowser());
-}, 180_000);
+});
 
 afterAll(async () => {
   await service?.close();
@@ -127,7 +127,7 @@ test('a replica’s backup becomes a SQLite log', async () => {
   service = await start('local');
   expect(await whatKimSees()).toEqual(before.seen);
   await split();
-}, 180_000);
+});
 
 test('the town moves to a cluster, although the restore is killed midway; no service starts in between', async () => {
   const before = await leave();
@@ -152,7 +152,7 @@ test('the town moves to a cluster, although the restore is killed midway; no ser
   await expectTheSameTown(before);
   const verified = await biolithic('verify', 'log', '--data', service.data, ...on(cluster));
   expect(verified.stdout).toContain('The copy is what the cluster holds');
-}, 180_000);
+});
 
 test('and back to SQLite, although that restore is killed too', async () => {
   const before = await leave();
@@ -171,4 +171,4 @@ test('and back to SQLite, although that restore is killed too', async () => {
   expect((await biolithic(...restore)).stdout).toContain(`Chain ${before.head.chain}`);
   service = await start('back');
   await expectTheSameTown(before);
-}, 180_000);
+});

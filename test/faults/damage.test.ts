@@ -1,7 +1,7 @@
 // Files that are damaged under the running service, as a failing disk or somebody's hand damages them: it says so by name, never passes
 // off what is damaged for what was there, and makes anew what can be made anew.
 import { randomBytes } from 'node:crypto';
-import { closeSync, cpSync, openSync, readdirSync, readFileSync, statSync, writeSync } from 'node:fs';
+import { closeSync, cpSync, existsSync, openSync, readdirSync, readFileSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
@@ -10,9 +10,10 @@ import { biolithic } from '../cli/biolithic.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { spawnTestService, startTestService, type ServiceThere, type TestService } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { call, catchingUp, dataOf, done, positionOf, type Reply } from '../support/requests.ts';
+import { call, dataOf, done, positionOf, type Reply } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { THOROUGH } from '../support/thorough.ts';
+import { until } from '../support/until.ts';
 
 const LOTS = 600;
 const PAGE = 4096;
@@ -91,8 +92,6 @@ afterEach(() => service?.close());
 describe('a view file that is damaged under the running service', () => {
   beforeEach(async () => {
     service = await startTestService({ data: copy() });
-    // Only the test's own requests are to come upon the damage.
-    catchingUp.delete(service.url);
   });
 
   const viewFile = (): string => {
@@ -100,6 +99,11 @@ describe('a view file that is damaged under the running service', () => {
     const [name = ''] = readdirSync(directory).filter((file) => /^material-custody-.*\.sqlite$/.test(file));
     return join(directory, name);
   };
+
+  async function untilReplaced(damaged: string): Promise<void> {
+    await until(() => !existsSync(damaged), 'the damaged file is deleted');
+    await until(async () => (await call(service.url, 'GET', '/health/ready')).status === 200, 'the service is ready');
+  }
 
   /** Everything but the first page, which says what the file is. */
   const middleOf = (file: string): { readonly at: number; readonly size: number } => {
@@ -139,7 +143,7 @@ describe('a view file that is damaged under the running service', () => {
     overwrite(before, { at, bytes: bytes(size) });
     expect(await readAll()).toBeGreaterThan(0);
     while ((await readAll()) > 0) await sleep(50);
-    await untilReady();
+    await untilReplaced(before);
     expect(await differingViews(service.data, COMPARED)).toEqual([]);
   });
 
@@ -148,7 +152,7 @@ describe('a view file that is damaged under the running service', () => {
     const { at } = middleOf(before);
     overwrite(before, { at, bytes: randomBytes(statSync(before).size - at) });
     const end = await takeAll(LOTS, LOTS + 100);
-    await untilReady();
+    await untilReplaced(before);
     expect((await read(`/lots/${lots[LOTS + 99]}?waitFor=${end}`)).body).toMatchObject({
       location: `place ${LOTS + 99}`,
     });
@@ -167,7 +171,7 @@ describe('a view file that is damaged under the running service', () => {
       token: town.zara.token,
       body: { to: town.oren.id, passes: 'custody' },
     });
-    await untilReady();
+    await untilReplaced(file);
     expect((await read(`/lots/${lot}?waitFor=${positionOf(offered)}`)).body).toMatchObject({
       offeredTo: town.oren.id,
     });
@@ -209,18 +213,10 @@ describe('a view file that is damaged under the running service', () => {
   });
 });
 
-/** The service says itself that it is ready, and means it: twice in a row. */
-async function untilReady(): Promise<void> {
-  for (let times = 0; times < 3;) {
-    await sleep(400);
-    times = (await call(service.url, 'GET', '/health/ready')).status === 200 ? times + 1 : 0;
-  }
-}
-
 describe('a log that is damaged under the running service', () => {
   let spawned: ServiceThere;
   beforeEach(async () => {
-    service = spawned = await spawnTestService({ data: copy() });
+    service = spawned = await spawnTestService({ data: copy(), argv: ['--log-level', 'debug'] });
   });
 
   /** Bytes of the event that took in the lot in the middle of the log. */
@@ -242,8 +238,8 @@ describe('a log that is damaged under the running service', () => {
     ['over many pages', () => ({ at: PAGE * Math.floor(eventAt() / PAGE), bytes: randomBytes(10 * PAGE) })],
   ])('%s never shows an altered event, and the damage is reported', async (_, change) => {
     const whole = await events('asOf=20');
-    // The check of the whole file after the start is over.
-    await sleep(1_500);
+    // Only the test's own request is to come upon the damage.
+    await until(() => spawned.output.stderr.includes('the log file is intact'), 'the check after the start');
     overwrite(logFileIn(service.data), change());
     const { status, text, retryAfter } = await events(`asOf=${last}&limit=10000`);
     expect([status, JSON.parse(text), retryAfter]).toMatchObject([

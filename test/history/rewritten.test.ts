@@ -21,7 +21,6 @@ beforeAll(async () => {
 afterAll(() => town.close());
 
 async function textFor(who: Somebody | undefined, path: string): Promise<string> {
-  await town.shown();
   const browser = who ? await browserOf(town.service, who.id) : new Browser(town.url);
   const { status, text } = await browser.open(path);
   expect(status).toBe(200);
@@ -154,7 +153,6 @@ describe('a proposal that passed, was disputed, and was then rewritten', () => {
   test('has each result under its own title when an annual report is verified', async () => {
     const day = (ago: number) => town.ago(ago * 86_400_000).slice(0, 10);
     const report = await town.makes(town.zara, 'POST /documentaries', { title: 'Year', from: day(60), to: day(-1) });
-    await town.shown();
     const zip = join(scratch.path, 'year.zip');
     writeFileSync(zip, await (await fetch(`${town.url}/documentaries/${report}/zip`)).bytes());
     const key = parsePublicKey(await keyShownTo(new Browser(town.url)));

@@ -35,7 +35,6 @@ async function give(lot: string, to: string, taker: Somebody): Promise<void> {
 
 async function page(path: string, who?: Somebody): Promise<string> {
   await passes(0);
-  await town.shown();
   const headers = { accept: 'text/html', ...(who ? { authorization: `Bearer ${who.token}` } : {}) };
   return (await fetch(town.service.url + path, { headers })).text();
 }

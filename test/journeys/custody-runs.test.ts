@@ -86,7 +86,6 @@ describe('a facility', () => {
     const { id } = await town.representative(facility, 'Otto');
     const day = town.in({ days: 1 }).slice(0, 10);
     await town.passes({ days: 3 });
-    await town.shown();
     const otto = await browserOf(town.service, id);
     for (const path of ['/', '/lots'])
       expect((await otto.open(path)).html).toContain(`href="/facilities/${facility}/runs/new"`);

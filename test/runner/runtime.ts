@@ -4,6 +4,7 @@
 import { createRequire, flushCompileCache, registerHooks } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import fc from 'fast-check';
+import { LONG_WAITS } from '../support/patience.ts';
 import { SEED } from '../support/seed.ts';
 import './built-threads.ts';
 
@@ -80,6 +81,7 @@ class NativeRuntime {
 
   unstable_importModule(path: string): Promise<unknown> {
     suites += 1;
+    Object.assign(process.env, LONG_WAITS);
     // Jest asks for a hundred frames, which every refusal and every `expect` would collect.
     Error.stackTraceLimit = 10;
     return import(`${pathToFileURL(path).href}?suite=${suites}`);

@@ -25,7 +25,6 @@ beforeAll(async () => {
   await Promise.all(
     Array.from({ length: PLACES }, (_, n) => kim.posts('/places', { name: `Bay ${n}`, party: community })),
   );
-  await town.shown();
 });
 afterEach(() => mock.restoreAll());
 afterAll(() => town.close());
@@ -101,7 +100,6 @@ describe('when no turn is to be had', () => {
   test('so is a party who asks for a case file with much evidence', async () => {
     const { body } = await town.kim.brings(Buffer.concat([Buffer.from('OggS'), randomBytes(5_000_000)]), 'audio/ogg');
     const dispute = await town.makes(town.kim, 'POST /cases', { lot: oil, statement: 'Wet.', evidence: [body.hash] });
-    await town.shown();
     refuseTurns();
     expect((await get(`/case-files/case/${dispute}?with=names`, AS_PAGE)).status).toBe(429);
     expect((await get(`/case-files/case/${dispute}`, AS_PAGE)).status).toBe(200);

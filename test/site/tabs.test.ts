@@ -3,6 +3,7 @@ import { expect, test } from '@jest/globals';
 import type { Viewer } from '#kernel';
 import { OfferedTabs } from '#site/frame/offered-tabs.ts';
 import { TABS, type ReadView } from '#site/frame/sections.ts';
+import { withShortWaits } from '../support/patience.ts';
 import { VISITOR } from '../support/visitor.ts';
 
 const member: Viewer = { ...VISITOR, person: 'rosa', linked: true, member: true, roles: ['member'] };
@@ -51,5 +52,5 @@ test('a visitor is offered no tab that would refuse them', async () => {
 
 test('a view that does not answer holds up no page, and its tab is offered', async () => {
   const tabs = new OfferedTabs(() => new Promise(() => undefined));
-  expect(await tabsOf(tabs, member, 'materials', '/lots')).toContain('books');
+  expect(await withShortWaits(() => tabsOf(tabs, member, 'materials', '/lots'))).toContain('books');
 });

@@ -19,7 +19,7 @@ describe('scripts', () => {
   test('use nothing that the oldest browsers lack, nor does the code that they bundle', async () => {
     const uses = await tooNewInScripts(globSync('src/**/browser/*.{island,worker}.{ts,tsx}'));
     expect(uses.filter((use) => !GUARDED.some((guarded) => guarded.test(use)))).toEqual([]);
-  }, 300_000);
+  });
 
   test('would be reported if they did', async () => {
     writeFileSync(join(files.path, 'library.js'), 'export const last = (list) => list.findLast(Object.hasOwn);');
@@ -45,7 +45,7 @@ describe('scripts', () => {
       'new.ts: NumberFormatOptions.roundingMode',
       'new.ts: structuredClone',
     ]);
-  }, 300_000);
+  });
 });
 
 describe('styles', () => {

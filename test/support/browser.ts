@@ -23,6 +23,7 @@ import { afterAll, afterEach, beforeAll, describe, expect } from '@jest/globals'
 import type axe from 'axe-core';
 import type { Browser, BrowserContext, Frame, Page } from 'playwright-core';
 import { findChromium, startChromium } from './chromium.ts';
+import { LONG_WAITS, PATIENCE } from './patience.ts';
 import { signInUrl } from './plain-browser.ts';
 
 export interface Viewport {
@@ -38,15 +39,14 @@ interface PageOptions {
   readonly expects?: RegExp;
   /** false: a browser that runs no scripts. */
   readonly scripts?: boolean;
+  /** For tests of the scripts' waits: they last only as long as they do for users. */
+  readonly shortWaits?: boolean;
 }
 
 export interface Pages {
   /** A new page, closed after the test. */
   page(viewport: Viewport, options?: PageOptions): Promise<Page>;
 }
-
-/** How long to wait for something on a page, in ms. It is long, because the machine may be busy. */
-const PATIENCE = 120_000;
 
 /** Tests that share one browser. */
 export function inBrowser(title: string, tests: (browser: Pages) => void): void {
@@ -77,7 +77,8 @@ export function inBrowser(title: string, tests: (browser: Pages) => void): void 
           reducedMotion: 'reduce',
           javaScriptEnabled: options?.scripts ?? true,
         });
-        context.setDefaultTimeout(PATIENCE);
+        context.setDefaultTimeout(2 * PATIENCE);
+        if (!options?.shortWaits) await lengthenWaits(context);
         const page = await context.newPage();
         waitForLoads(page.mainFrame());
         open.push({ context, complaints: complaintsOf(page, options) });
@@ -85,6 +86,14 @@ export function inBrowser(title: string, tests: (browser: Pages) => void): void 
       },
     });
   });
+}
+
+/** In every page and service worker of the profile. */
+async function lengthenWaits(context: BrowserContext): Promise<void> {
+  const script = `void Object.assign(globalThis, ${JSON.stringify(LONG_WAITS)})`;
+  await context.addInitScript(script);
+  // This fails only if the worker has ended already.
+  context.on('serviceworker', (worker) => void worker.evaluate(script).catch(() => undefined));
 }
 
 /** Playwright goes on as soon as the next page begins to arrive, so a test could outrun its scripts. Locators act through the frame. */
@@ -150,7 +159,7 @@ export async function barriers(page: Page): Promise<readonly string[]> {
       if (exceptionDetails) throw new Error(exceptionDetails.exception?.description ?? exceptionDetails.text);
       return result.value;
     };
-    await evaluate(`${AXE}; undefined`);
+    if (!(await evaluate(`'axe' in globalThis`))) await evaluate(`${AXE}; undefined`);
     const { violations } = (await evaluate(`axe.run(document, ${JSON.stringify(STANDARD)})`)) as Pick<
       axe.AxeResults,
       'violations'

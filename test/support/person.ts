@@ -1,7 +1,7 @@
 // A person who reads and acts over HTTP with their own token.
 import { randomUUID } from 'node:crypto';
 import request, { type Response, type Test } from 'supertest';
-import { catchingUp, meant } from './requests.ts';
+import { meant } from './requests.ts';
 
 /** A write that a read must reflect: its log position, or the response that contains it. */
 export type Known = number | Response;
@@ -36,9 +36,8 @@ export class Person {
     this.id = person;
   }
 
-  /** Sends a GET once the views have caught up with `known`. An in-process service catches up with every write. */
+  /** Sends a GET once the views have caught up with `known`. */
   async reads(path: string, ...known: readonly Known[]): Promise<Response> {
-    await catchingUp.get(this.url)?.();
     const position = Math.max(0, ...known.map(positionIn));
     return this.signed(
       request(this.url).get(position === 0 ? path : `${path}${path.includes('?') ? '&' : '?'}waitFor=${position}`),

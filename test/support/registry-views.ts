@@ -1,5 +1,5 @@
 // A registry for testing the view engine: a small yard with lots, a diary of all events, and chores that fall due.
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { describeEvents, EventCatalogue, instantOf, type Event } from '#kernel';
 import { facts, commandToRun, process, temporal, view } from '#runtime';
 
@@ -30,9 +30,13 @@ const yardEvents = describeEvents<YardEvent>({
 
 export const catalogue = new EventCatalogue([yardEvents]);
 
-/** Blocks while the file exists. A test uses this to pause a rebuild, which gets here long after the live view did. */
+/**
+ * Blocks while the file exists, and leaves `GATE.met` as a sign of that. A test uses this to pause a rebuild, which gets
+ * here long after the live view did.
+ */
 function waitAt(gate: string): void {
   const never = new Int32Array(new SharedArrayBuffer(4));
+  if (existsSync(gate)) writeFileSync(`${gate}.met`, '');
   while (existsSync(gate)) Atomics.wait(never, 0, 0, 5);
 }
 

@@ -5,6 +5,7 @@ import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { SteeredClock } from '../engine/runtime/service.ts';
 import { Store, TestServer } from './eventstoredb-server/index.ts';
+import { PATIENCE } from './patience.ts';
 import { startTestService, type ServiceHere } from './service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from './temporary.ts';
 
@@ -75,7 +76,7 @@ export class Replicas {
       const { followed, overdue } = obligations.status();
       return followed >= stores.log.head().position && Object.values(overdue).every((count) => count === 0);
     };
-    for (const end = performance.now() + 60_000; ; await new Promise((resolve) => setTimeout(resolve, 10))) {
+    for (const end = performance.now() + PATIENCE; ; await new Promise((resolve) => setTimeout(resolve, 10))) {
       await Promise.all(this.services.map(({ service }) => service.obligations.clockMoved()));
       const heads = this.services.map(({ service }) => service.stores.log.head().position);
       if (new Set(heads).size === 1 && this.services.every(isDone)) return;

@@ -28,13 +28,7 @@ const JUDGING = /^\/proposals\/[^/]+\/(admission|inadmissibility|sponsorship|fre
 /** Adds a default `textRevision` of 1, for the routes that need one. */
 export const meant = <B>(path: string, body: B): B => (JUDGING.test(path) ? { textRevision: 1, ...body } : body);
 
-/** For each in-process service, by URL: a function that waits for its views to catch up. */
-export const catchingUp = new Map<string, () => Promise<unknown>>();
-
-/**
- * Sends one request, and returns the response whatever its status. Reads of an in-process service see all earlier
- * writes.
- */
+/** Sends one request, and returns the response whatever its status. */
 export async function call(
   url: string,
   method: string,
@@ -42,7 +36,6 @@ export async function call(
   { token, body: said, key, headers }: CallOptions = {},
 ): Promise<Reply> {
   const body = ['POST', 'PUT'].includes(method) ? meant(path, said) : said;
-  if (method === 'GET') await catchingUp.get(url)?.();
   const response = await fetch(url + path, {
     method,
     headers: {

@@ -9,13 +9,10 @@ import { readConfig } from '#app/config.ts';
 import type { Logger } from '#engine/http/opening';
 import { SigningIssuer } from '#engine/http/signing';
 import { instantOf, msOf, type Clock } from '#kernel';
-import * as registry from '#registry.ts';
-import { openSecretsDirectory, viewsOf } from '#runtime';
+import { openSecretsDirectory } from '#runtime';
 import { startService, type Service } from '#app/service.ts';
 import { freezeLog } from '../structure/view-hashes/frozen-logs.ts';
 import { CHILD_ENV } from './child-env.ts';
-import { catchingUp } from './requests.ts';
-import { PATIENCE } from './until.ts';
 
 export interface TestServiceOptions {
   /** The service's flags, apart from host, port and data. */
@@ -68,16 +65,6 @@ const flagsOf = (data: string, argv: readonly string[]): string[] => [
 
 const newDirectory = (): string => mkdtempSync(join(tmpdir(), 'biolithic-service-'));
 
-/** Reads each view that is behind, since only a reader makes the projection hurry. One that is being built or has failed is left out. */
-export async function viewsCaughtUp({ stores: { log, views } }: Service): Promise<void> {
-  const head = log.head().position;
-  const behind = views.status().filter(({ state, position }) => state === 'live' && position < head);
-  if (behind.length === 0) return;
-  const awaited = viewsOf(registry).filter(({ name }) => behind.some((view) => view.name === name));
-  // `waitFor` gives up after five seconds, and a large import can leave the views further behind than that.
-  await Promise.allSettled(awaited.map((view) => views.read(view, { catchUpFor: PATIENCE })));
-}
-
 /**
  * Starts the service as `biolithic start` does, without signal handlers. With `--clock simulated`, only the test moves
  * time.
@@ -106,7 +93,6 @@ function handleOf(started: Service | undefined, data: string, ownsData: boolean)
     return own;
   };
   const { url } = service();
-  catchingUp.set(url, () => viewsCaughtUp(service()));
   const soon = (): string => instantOf(service().stores.clock.now() + 86_400_000);
   return {
     url,
@@ -118,7 +104,6 @@ function handleOf(started: Service | undefined, data: string, ownsData: boolean)
     founderToken: () => issuer().firstFounderToken(soon()),
     passTime: (to) => service().passTime(to),
     async close() {
-      catchingUp.delete(url);
       const frozenSet = process.env['BIOLITHIC_TEST_FREEZE'];
       try {
         if (frozenSet && started) freezeLog(frozenSet, started.stores.log);

@@ -1,7 +1,5 @@
 // Builders of a `TestTown` that has its own service and a simulated clock.
 import { randomUUID } from 'node:crypto';
-import { communityView } from '#community';
-import { viewsCaughtUp } from './service.ts';
 import { SimulatedService, type SimulatedOptions } from './simulated-service.ts';
 import { TestTown } from './town.ts';
 
@@ -33,7 +31,7 @@ export async function openTownWithYard(options: TownOptions = {}) {
   const argv = ['--private-neighbours', '127.0.0.1', ...(options.argv ?? [])];
   const rules = { holds: true, publicity: { totals: true, names: true, pictures: true }, ...options.rules };
   const town = await openTown({ ...options, argv, rules });
-  const { zara, community, service, does, makes } = town;
+  const { zara, community, makes } = town;
   const [kim, lee, mara] = [
     await town.member('Kim', ['keeper']),
     await town.member('Lee', ['keeper']),
@@ -48,15 +46,6 @@ export async function openTownWithYard(options: TownOptions = {}) {
   });
   await kim.accepts(seat.invitation, seat.code, 'Kim');
 
-  /** Waits until pages and downloads show every write so far. */
-  const shown = async () => {
-    await viewsCaughtUp(service.service);
-    const { views, log } = service.service.stores;
-    // Pages are rendered as of this view's position, so fail here if it is still behind.
-    return views.read(communityView, { waitFor: log.head().position });
-  };
-  town.does = (...request) => does(...request).finally(shown);
-
   return Object.assign(town, {
     kim,
     lee,
@@ -64,7 +53,6 @@ export async function openTownWithYard(options: TownOptions = {}) {
     meridian,
     rana,
     loom,
-    shown,
     place: await makes(kim, 'POST /places', { name: 'East yard', party: community }),
 
     /** Adds a material that no other test uses, and returns its code. */

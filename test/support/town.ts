@@ -1,6 +1,7 @@
 // The town that tests act in, over HTTP. `town-builders.ts` opens one on a service of its own.
 import type { Office } from '#community';
 import { after, instantOf, type Duration } from '#kernel';
+import { PATIENCE } from './patience.ts';
 import { Person, told, type Somebody, type Townsperson } from './person.ts';
 import { call, charterNow, dataOf, done, headOf, type CallOptions, type Reply } from './requests.ts';
 import type { ServiceHere, TestService } from './service.ts';
@@ -125,7 +126,7 @@ export class TestTown {
     path: string,
     token: string | undefined,
     holds: (body: Record<string, unknown>) => boolean,
-    patience = 60_000,
+    patience = PATIENCE,
   ): Promise<Reply> {
     for (const end = performance.now() + patience; ;) {
       const reply = await call(this.url, 'GET', path, { token });

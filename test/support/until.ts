@@ -1,8 +1,6 @@
 // Waits for something that another thread, process or later tick will do.
 import { setTimeout as sleep } from 'node:timers/promises';
-
-/** How long a test waits, in ms. It is long because the machine may be busy. */
-export const PATIENCE = 60_000;
+import { PATIENCE } from './patience.ts';
 
 /**
  * Waits until something holds.
@@ -10,12 +8,15 @@ export const PATIENCE = 60_000;
  * @param patience the timeout in ms
  */
 export async function until(
-  holds: () => boolean,
+  holds: () => boolean | Promise<boolean>,
   what = 'what a test needs to go on',
   patience = PATIENCE,
 ): Promise<void> {
-  for (const end = performance.now() + patience; !holds();) {
-    if (performance.now() > end) throw new Error(`waited in vain: ${what}`);
-    await sleep(5);
+  const began = performance.now();
+  while (!(await holds())) {
+    const waited = performance.now() - began;
+    if (waited > patience) throw new Error(`waited in vain: ${what}`);
+    // Looking costs CPU time, so a long wait looks less often.
+    await sleep(Math.max(5, waited / 50));
   }
 }

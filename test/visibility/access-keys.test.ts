@@ -65,7 +65,7 @@ beforeAll(async () => {
     (await town.does(town.zara, 'POST /access-keys', { kind, name: 'Library' })).body['secret'] as string;
   [screen, read] = [await create('screen'), await create('read')];
   routes = listRoutes(town.service.service.edge.app);
-}, 120_000);
+});
 afterAll(() => town.close());
 
 /** The routes that do anything but refuse the key. No answer may repeat its secret. */
@@ -111,7 +111,7 @@ test('a read key opens the figures, the materials and the protocols, and no page
     expect((await get(path, { ...bearing(read), ...PAGE })).text).toBe((await get(path, PAGE)).text);
   for (const path of READS) expect((await get(path, { ...bearing(read), ...PAGE })).status).toBe(403);
   expect((await quickRequest(`${town.url}/balances`, { method: 'HEAD', headers: bearing(read) })).status).toBe(200);
-}, 120_000);
+});
 
 test('a screen link opens only the wall, even in the browser of a steward', async () => {
   const { cookie } = await browserOf(town.service, town.zara.id);
@@ -121,7 +121,7 @@ test('a screen link opens only the wall, even in the browser of a steward', asyn
   const { status, text } = await get(`/?wall&key=${screen}`, { ...PAGE, cookie });
   expect([status, privateWordsIn(text)]).toEqual([200, []]);
   expect(text).toContain('200 kg');
-}, 120_000);
+});
 
 test('neither kind works in the other’s place', async () => {
   const tries = [

@@ -1,6 +1,6 @@
 // Sends a play file's lines to a running service in order, and stops at the first unexpected response.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isUuid, systemClock } from '#kernel';
+import { isUuid, patience, systemClock } from '#kernel';
 import { sealBallot, type Sealing } from '#governance';
 import { EXIT, Failure } from '#app/failure.ts';
 import type { Operator } from '../operator.ts';
@@ -95,7 +95,7 @@ export class Player {
     if (line.founder !== undefined) await this.bindFounder(line.founder);
     if (line.at !== undefined) await this.passTime(line.at);
     if (line.send === undefined) return undefined;
-    const until = systemClock.monotonic() + (line.within ?? 0) * 1000;
+    const until = systemClock.monotonic() + (line.within ? patience(line.within * 1000) : 0);
     for (;;) {
       const reply = await this.send(line, line.send);
       const unexpected = this.checkReply(line, reply);

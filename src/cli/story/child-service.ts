@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readConfig, type Config } from '#app/config.ts';
 import { EXIT, Failure } from '#app/failure.ts';
+import { patience } from '#kernel';
 
 /** How long the service may take to start listening, in ms. */
 const START_WITHIN = 30_000;
@@ -48,7 +49,7 @@ export class ChildService {
       ...(eventLog === undefined ? [] : sharedStorageFlags(data)),
     ];
     // Ignore the shell's BIOLITHIC_ variables, which are meant for the user's own service.
-    const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('BIOLITHIC_')));
+    const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^BIOLITHIC_(?!TEST_)/.test(name)));
     // Pass the connection string in an environment variable, so that its password does not appear in process lists.
     if (eventLog !== undefined) env['BIOLITHIC_EVENT_LOG'] = eventLog;
     // The child gets the same Node flags as this process. It is detached, so that Ctrl-C reaches only the parent, which
@@ -109,7 +110,7 @@ function waitUntilListening(child: ChildProcess): Promise<string> {
           EXIT.unreachable,
         ),
       );
-    const late = setTimeout(() => fail('does not listen'), START_WITHIN);
+    const late = setTimeout(() => fail('does not listen'), patience(START_WITHIN));
     child.stderr?.on('data', (chunk: Buffer) => {
       complained = (complained + chunk.toString()).slice(-2_000);
     });

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable, Logger } from '@nestjs/common';
 import { Secrets, ServiceClock, type AccessKeys, type KnownAccessKey } from '#http';
-import { dayOf, instantOf, Rejection, SIGN_IN_KEY, SYSTEM_ACTOR, type Day, type Instant } from '#kernel';
+import { dayOf, instantOf, patience, Rejection, SIGN_IN_KEY, SYSTEM_ACTOR, type Day, type Instant } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { hashSecretCode } from '../people/invitation.ts';
@@ -45,7 +45,7 @@ export class CommunityKeys implements AccessKeys {
     const day = dayOf(now, community.status === 'absent' ? 'UTC' : community.timeZone);
     if (this.notedOn.get(accessKey) === day) return;
     this.notedOn.set(accessKey, day);
-    await Promise.race([this.record(accessKey, day), sleep(NOTE_TIMEOUT_MS, undefined, { ref: false })]);
+    await Promise.race([this.record(accessKey, day), sleep(patience(NOTE_TIMEOUT_MS), undefined, { ref: false })]);
   }
 
   private async record(accessKey: string, day: Day): Promise<void> {

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable, Logger } from '@nestjs/common';
 import type { Renewals } from '#http';
-import { derivedId, SYSTEM_ACTOR } from '#kernel';
+import { derivedId, patience, SYSTEM_ACTOR } from '#kernel';
 import { CommandExecutor } from '#runtime';
 
 /** How long a request waits for the renewal to be written, in ms. */
@@ -26,6 +26,6 @@ export class SignInRenewals implements Renewals {
     const renewal = this.executor
       .execute({ command, actor: SYSTEM_ACTOR, commandId })
       .catch((error: unknown) => this.logger.warn(`a sign-in was not renewed: ${String(error)}`));
-    await Promise.race([renewal, sleep(RENEWAL_TIMEOUT_MS, undefined, { ref: false })]);
+    await Promise.race([renewal, sleep(patience(RENEWAL_TIMEOUT_MS), undefined, { ref: false })]);
   }
 }

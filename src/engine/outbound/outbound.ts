@@ -2,7 +2,7 @@
 // response size.
 import type { Agent, IncomingMessage } from 'node:http';
 import type { LookupFunction } from 'node:net';
-import { Rejection } from '#kernel';
+import { patience, Rejection } from '#kernel';
 import { httpClientFor } from './http-client.ts';
 import { isPublicHttps, isRefusedAddress, createPublicOnlyAgent } from './public-address.ts';
 import { outboundRejections } from './rejections.ts';
@@ -60,7 +60,10 @@ export class Outbound {
   async get(address: string): Promise<Reply> {
     const url = parseWebAddress(address);
     const agent = await this.agentFor(url);
-    const signal = AbortSignal.any([this.closing.signal, AbortSignal.timeout(this.settings.patience ?? TIMEOUT_MS)]);
+    const signal = AbortSignal.any([
+      this.closing.signal,
+      AbortSignal.timeout(this.settings.patience ?? patience(TIMEOUT_MS)),
+    ]);
     const options = { agent, signal, headers: { accept: 'application/json, text/plain', 'user-agent': 'Biolithic' } };
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {

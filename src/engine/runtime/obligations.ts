@@ -3,6 +3,7 @@ import { followWithRetry, type EventLog, type Following, type StoredEvent } from
 import {
   instantOf,
   msOf,
+  patience,
   Rejection,
   SimulatedClock,
   SYSTEM_ACTOR,
@@ -154,7 +155,7 @@ export class ObligationsRunner {
    * refused ones, and gives up after `within` ms.
    * @returns the obligations that are still open
    */
-  async settled(position: number, within = SETTLE_WITHIN): Promise<readonly OpenObligation[]> {
+  async settled(position: number, within = patience(SETTLE_WITHIN)): Promise<readonly OpenObligation[]> {
     const settlement = new Settlement(position);
     for (const todo of this.list.runnable(this.parts.clock.now())) settlement.noteOpened(todo);
     this.settlements.add(settlement);

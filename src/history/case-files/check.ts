@@ -1,6 +1,6 @@
 // Verifies a case file using only the community's public key.
 import { runInNewContext } from 'node:vm';
-import { Rejection, type EventCatalogue, type Recorded } from '#kernel';
+import { patience, Rejection, type EventCatalogue, type Recorded } from '#kernel';
 import {
   parsePublicKey,
   NotProven,
@@ -96,7 +96,7 @@ export const caseFileCheck: Inquiry<{ readonly file: Uint8Array; readonly key: s
       return summary;
     }
     return rejectIfUnreadable(
-      () => runInNewContext('check()', { check: verifyUpload }, { timeout: MAX_CHECK_MS }) as Summary,
+      () => runInNewContext('check()', { check: verifyUpload }, { timeout: patience(MAX_CHECK_MS) }) as Summary,
     );
   },
 };

@@ -1,6 +1,6 @@
 // Works out which tabs a reader is offered: those that have content, or where they can start something.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Viewer } from '#kernel';
+import { patience, type Viewer } from '#kernel';
 import type { Tab } from '#web/pages.ts';
 import { TAB_NAMES, tabOfPath, TABS, type ReadView } from './sections.ts';
 
@@ -39,6 +39,6 @@ export class OfferedTabs {
       if (found.includes(true)) this.filled.add(tab);
       return this.filled.has(tab);
     };
-    return Promise.race([check().catch(() => true), sleep(PATIENCE_MS, true, { ref: false })]);
+    return Promise.race([check().catch(() => true), sleep(patience(PATIENCE_MS), true, { ref: false })]);
   }
 }

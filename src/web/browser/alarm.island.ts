@@ -1,5 +1,6 @@
 // Makes the alarm buttons work on a bad connection. Shows advice at once, warns that the alarm is not sent yet, and
 // retries. If this script fails, the form is posted without it.
+import { patience } from '#engine/kernel/patience';
 import { cacheAlarmPage } from './alarm/copy.ts';
 import {
   deliverAlarm,
@@ -53,7 +54,7 @@ function showAdvice({ body }: UnsentAlarm): void {
 /** Sends all alarms in parallel, so that one hanging request does not delay the others. */
 async function sendUnsentAlarms(): Promise<void> {
   const sending = unsent;
-  const slow = setTimeout(() => showDeliveryState('waiting'), SLOW_REQUEST_MS);
+  const slow = setTimeout(() => showDeliveryState('waiting'), patience(SLOW_REQUEST_MS));
   const deliveries = await Promise.all(sending.map(deliverAlarm)).finally(() => clearTimeout(slow));
   const settled = sending.filter((_, index) => ['sent', 'refused'].includes(deliveries[index]?.state ?? ''));
   unsent = unsent.filter((alarm) => !settled.includes(alarm));

@@ -1,4 +1,5 @@
 // Fetches a page as a document, so that its content can replace what is shown.
+import { patience } from '#engine/kernel/patience';
 import { REFRESH } from './phone/requests.ts';
 
 /** How long a connection may hang. */
@@ -16,7 +17,7 @@ export function fetchPage(address: string | URL): Promise<XMLHttpRequest> {
   // An answer without a type, such as a 204, would be parsed as XML, and the parser's complaint has inline styles.
   request.overrideMimeType('text/html; charset=utf-8');
   request.send();
-  const timer = setTimeout(() => request.abort(), PATIENCE_MS);
+  const timer = setTimeout(() => request.abort(), patience(PATIENCE_MS));
   return new Promise((resolve) => {
     request.addEventListener('loadend', () => {
       clearTimeout(timer);

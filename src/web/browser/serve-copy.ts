@@ -1,4 +1,5 @@
 // Service worker logic that serves a cached page when offline. It only reads the cache; the page itself fills it.
+import { patience } from '#engine/kernel/patience';
 import type { OfflinePage } from './copy.ts';
 
 interface FetchEvent extends Event {
@@ -24,7 +25,8 @@ async function fetchPageOrCopy(name: OfflinePage, request: Request): Promise<Res
     (answer) => (answer.status >= 500 ? copy : answer),
     () => copy,
   );
-  return Promise.race([fresh, new Promise<Response>((resolve) => setTimeout(() => resolve(copy), NETWORK_TIMEOUT_MS))]);
+  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(copy), patience(NETWORK_TIMEOUT_MS)));
+  return Promise.race([fresh, late]);
 }
 
 export function serveOfflineCopy(name: OfflinePage): void {

@@ -175,7 +175,6 @@ describe('a protocol', () => {
 
   test('counts a sale that it stopped as kept from outsiders', async () => {
     await town.tries(town.kim, `POST /lots/${heap}/handovers`, { ...SALE, to: dealer });
-    await town.shown();
     const kept = { count: 1, siphonAttempts: 0, blockedOffers: 1 };
     expect(await figuresOf('/dashboard')).toMatchObject({
       keptFromOutsiders: { ...kept, parties: [{ name: 'Dealer', ...kept }] },
@@ -213,7 +212,6 @@ describe('a protocol', () => {
 
   test('was in force at the end of a period, although it has been repealed since', async () => {
     await town.decides({ kind: 'repeal-protocol', protocol: 'glass-stays' });
-    await town.shown();
     expect(await textOf('/dashboard')).toContain('Repealed');
     expect(await textOf(MAY)).not.toContain('Repealed');
   });

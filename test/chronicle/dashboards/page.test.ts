@@ -33,7 +33,6 @@ beforeAll(async () => {
   for (const purpose of ['Bottles', 'Jars'])
     await tries(rana, 'POST /requests', { party: meridian, lot: heap, purpose }, { headers });
   await tries(kim, `POST /lots/${heap}/offers`, { ...sale, to: meridian });
-  await town.shown();
 });
 afterAll(() => town.close());
 
@@ -130,7 +129,6 @@ test('the wall’s old address leads to the wall', async () => {
 test('once the charter withholds totals and decisions, a visitor sees only the protocols in force', async () => {
   const rules = { privateDecisions: true, publicity: { totals: false, names: false, pictures: false } };
   await town.decides({ kind: 'change-rules', rules });
-  await town.shown();
   const { text } = await visitor.open('/dashboard');
   expect(text).toMatch(/we had one protocol in force\. Only members can see the figures on material.*glass-stays/);
   expect(text).not.toMatch(/40\.5|Turnout|refused|Download|Discussion and vote/);

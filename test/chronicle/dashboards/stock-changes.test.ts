@@ -43,7 +43,6 @@ beforeAll(async () => {
   await correct(await takeIn(glass, kg(200), '2147-03-31T23:30:00Z'), 180);
   for (let n = 1; n <= 16; n += 1) await takeIn(slate, kg(n));
   await town.passes({ days: 2 });
-  await town.shown();
   [member, outsider] = [await browserOf(town.service, town.mara.id), await browserOf(town.service, town.rana.id)];
   visitor = new Browser(town.service.url);
 });
@@ -125,7 +124,6 @@ test('they get no figure once the charter keeps the totals to members', async ()
   const closed = await openTownWithYard({ rules: { publicity: { totals: false, names: false, pictures: false } } });
   try {
     await closed.lot(await closed.material(), 777);
-    await closed.shown();
     for (const reader of [new Browser(closed.service.url), await browserOf(closed.service, closed.rana.id)]) {
       const { text } = await reader.open('/stock/changes');
       expect(text).toContain('Only members can see the figures on material.');

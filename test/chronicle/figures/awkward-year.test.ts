@@ -224,12 +224,10 @@ test('a sold bicycle counts, and the share says that it goes by weight', async (
   const today = `/dashboard?from=${town.in({}).slice(0, 10)}`;
   const bicycles = await takeIn(await town.material('Bicycles'), pieces('4'));
   await town.does(town.kim, `POST /lots/${bicycles}/handovers`, { ...SALE, to: dealer, quantity: pieces('1') });
-  await town.shown();
   expect(await textOf(today)).toMatch(
     /we reclaimed 4 pieces , and 1 piece went to outsiders\..*Where it went Went to outsiders 1 piece/,
   );
   await takeIn(timber, kg(50));
-  await town.shown();
   const text = await textOf(today);
   expect(text).toContain('we reclaimed 50 kg and 4 pieces , and kept 100% of the weight here.');
   expect(text).toMatch(/Kept here 100% by weight .*?Went to outsiders: 1 piece/);
@@ -244,7 +242,6 @@ test('a page of the past names the chosen day, keeps it in its links, and says w
   await town.passes({ days: 10 });
   const day = town.in({ days: -3 }).slice(0, 10);
   await takeIn(timber, kg(3020), on(town.in({ days: -5 }).slice(0, 10)));
-  await town.shown();
   const banner = `${Number(day.slice(8))} March 2147, 23:59`;
   for (const path of ['/lots', `/materials/${timber}`, '/ledger', '/dashboard', '/stock/changes'])
     expect(await textOf(`${path}?asOf=${day}`)).toMatch(

@@ -71,7 +71,6 @@ async function firstRegisters(from: string, ...parties: string[]): Promise<void>
 async function nextDay(): Promise<string> {
   await second.passes({ days: 1 });
   await neighbourhood.visitAll();
-  await second.shown();
   return (await new Browser(second.service.url).open('/neighbours')).text;
 }
 

@@ -34,7 +34,7 @@ beforeAll(async () => {
   here = await TestTown.found(first(), { roleMinimum: { steward: 2 } });
   there = here.at(replicas.urls[1] as string);
   mara = await here.member('Mara');
-}, 120_000);
+});
 afterEach(() => mock.restoreAll());
 afterAll(() => replicas.close());
 
@@ -180,4 +180,4 @@ test('a key’s use is recorded once a day, however many replicas see it, and su
   await here.does(key, 'GET /balances');
   await replicas.settle();
   expect(countOf('AccessKeyUsed')).toBe(before + 2);
-}, 120_000);
+});

@@ -17,6 +17,7 @@ import {
 import { systemClock } from '#kernel';
 import { everything, notes, request, settled } from '../../contract/requests.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../../support/temporary.ts';
+import { until } from '../../support/until.ts';
 
 let place: TemporaryDirectory;
 let directory: string;
@@ -37,7 +38,7 @@ describe('a backup', () => {
     const writers = Array.from({ length: 8 }, async () => {
       while (writing) await log.append(request({ events: notes(3) }));
     });
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await until(() => log.head().position > 300, 'the writers are under way');
     const early = log.head().position;
     const made = await backupLog(log.location.file, join(place.path, 'backup'));
     writing = false;

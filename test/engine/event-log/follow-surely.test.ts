@@ -6,6 +6,7 @@ import { systemClock } from '#kernel';
 import { replaced } from '../../support/faulty-log.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../../support/temporary.ts';
 import { request } from '../../contract/requests.ts';
+import { until } from '../../support/until.ts';
 
 let place: TemporaryDirectory;
 let log: EventLog;
@@ -21,6 +22,7 @@ afterEach(async () => {
 test('a failing handler gets the same events again after a pause, and all later events once', async () => {
   const seen: number[] = [];
   const failures: string[] = [];
+  const failed = Promise.withResolvers<void>();
   let fails = 2;
   const following = followWithRetry(
     log,
@@ -29,16 +31,19 @@ test('a failing handler gets the same events again after a pause, and all later 
       if (fails-- > 0) throw new Error('disk I/O error');
       seen.push(...events.map(({ position }) => position));
     },
-    ({ message }) => failures.push(message),
+    ({ message }) => {
+      failures.push(message);
+      failed.resolve();
+    },
   );
-  await log.append(request());
-  await sleep(200);
   // Not in a hot loop.
-  expect(failures).toHaveLength(1);
+  const failuresSoonAfter = failed.promise.then(() => sleep(200)).then(() => failures.length);
   await log.append(request());
-  while (seen.length < 3) await sleep(20);
+  expect(await failuresSoonAfter).toBe(1);
   await log.append(request());
-  while (seen.length < 4) await sleep(20);
+  await until(() => seen.length >= 3);
+  await log.append(request());
+  await until(() => seen.length >= 4);
   expect(seen).toEqual([1, 2, 3, 4]);
   expect(failures).toEqual(['disk I/O error', 'disk I/O error']);
   following.close();
@@ -50,10 +55,12 @@ test('a failing handler gets the same events again after a pause, and all later 
 test('a subscription closed while waiting to retry is not resumed', async () => {
   let subscribed = 0;
   const counted = replaced(log, { subscribe: (after, handler) => ((subscribed += 1), log.subscribe(after, handler)) });
-  const following = followWithRetry(counted, 0, () => {
+  const failure = Promise.withResolvers<Error>();
+  const fail = () => {
     throw new Error('disk I/O error');
-  });
-  await sleep(100);
+  };
+  const following = followWithRetry(counted, 0, fail, failure.resolve);
+  await failure.promise;
   following.close();
   await sleep(1_200);
   expect(subscribed).toBe(1);

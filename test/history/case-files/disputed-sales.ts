@@ -36,7 +36,6 @@ export async function openDisputingTown(rules: object = {}) {
 
     /** Downloads and verifies a file. `told` is what a verifier says of it. */
     async file(who: Somebody, path: string, language: 'en' | 'de' = 'en') {
-      await town.shown();
       const browser = new Browser(town.url, { 'accept-language': language });
       browser.cookie = (await browserOf(town.service, who.id)).cookie;
       const { html, text } = await browser.open(`/case-files/${path}`);

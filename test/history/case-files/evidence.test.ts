@@ -104,7 +104,7 @@ test('a file takes as many photos as /verify can check, and says which did not f
   expect(Buffer.byteLength(html)).toBeLessThanOrEqual(MAX_FILE_BYTES);
   const { status, text } = await new Browser(town.url).upload('/verify', new File([html], 'file.html'));
   expect([status, text]).toEqual([200, expect.stringMatching(/genuine.*The 2 photos are.*Evidence 1 is left out/)]);
-}, 120_000);
+});
 
 test('the page that offers the file says that the evidence goes with it', async () => {
   const { id } = await disputeWith(await upload(photoOf(), 'image/jpeg'));

@@ -38,7 +38,7 @@ beforeAll(async () => {
   here = await startTestService({ data, clock: new StoryClock(reader.head().time) });
   member = await browserOf(here, cast['member'] as string);
   key = await keyShownTo(member);
-}, 300_000);
+});
 
 afterAll(async () => {
   reader.close();
@@ -95,7 +95,7 @@ describe('a member’s file verifies', () => {
       votes: [expect.objectContaining({ checked: 'ballots' }), expect.objectContaining({ checked: 'ballots' })],
       rulings: [expect.objectContaining({ status: 'upheld', isChecked: true, recount: 'same' })],
     });
-  }, 120_000);
+  });
 
   test('for every meeting, with the votes that it held', async () => {
     const meetings = await findingsOfEvery('meeting');
@@ -110,7 +110,7 @@ describe('a member’s file verifies', () => {
     const lots = await findingsOfEvery('lot');
     expect(lots.length).toBeGreaterThan(300);
     expect(lots.filter(({ lot }) => !lot?.held)).toEqual([]);
-  }, 120_000);
+  });
 
   test('for every refusal, which the verifier reproduces from the rules in the file, and tells in plain words', async () => {
     const refusals = await summariesOfEvery('refusal');
@@ -121,7 +121,7 @@ describe('a member’s file verifies', () => {
     const grounds = refusals.flatMap(({ wording }) => wording?.grounds ?? []);
     expect(grounds).toContainEqual(expect.stringMatching(/^The barrier: .* mycelium board .* 21 September 2147/));
     expect(grounds.filter((ground) => /\dT\d|mycelium-board/.test(ground))).toEqual([]);
-  }, 120_000);
+  });
 
   test('for every handover whose difference was answered', async () => {
     const handovers = await findingsOfEvery('handover', idsIn('transfer', 'DifferenceExplained'));
@@ -203,7 +203,7 @@ test('no file holds an entry that its reader may not see, or that members may no
     }
   }
   expect([...statuses].toSorted()).toEqual(['member 200', 'outsider 200', 'outsider 404']);
-}, 120_000);
+});
 
 test('a lot’s file reads the lot’s own streams, and never scans the log', () => {
   const scan = (): never => {
@@ -310,4 +310,4 @@ test('on the command line, a voter’s receipt shows that nothing up to their ba
   expect(code).toBe(0);
   expect(readdirSync(proofs)).toHaveLength(summary.shown);
   expect(readFileSync(join(proofs, `${position}.tlog-proof`), 'utf8')).toMatch(/^c2sp.org\/tlog-proof@v1\n/);
-}, 60_000);
+});

@@ -3,6 +3,7 @@ import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { materialCustodyView } from '#custody';
+import { patience } from '#kernel';
 import { unlessLagging } from '#runtime';
 import { assertKeeper, TicketUploads, type CheckedUpload, type Upload } from '../ticket-uploads.service.ts';
 import { ticketFilesView } from '../ticket-files.view.ts';
@@ -92,7 +93,7 @@ export class TicketFilePages {
         upload,
         await this.uploads.check(upload, acting),
       );
-    const outcome = await this.uploads.takeIn(upload, acting, RECORDING_WAIT_MS);
+    const outcome = await this.uploads.takeIn(upload, acting, patience(RECORDING_WAIT_MS));
     if (!('file' in outcome)) return this.showNextStep(visit, upload, outcome);
     if (outcome.partsLeft === 0) await unlessLagging(this.visits.waitForViews(outcome));
     return new SeeOther(`/ticket-files/${outcome.file}/tickets`);

@@ -22,6 +22,8 @@ export interface LogFileOptions {
   readonly knowsType?: KnowsType;
   /** Called after each commit, with the number of appends in it. */
   readonly onCommit?: (size: number) => void;
+  /** Called once the background check has read the whole file and found no damage. */
+  readonly onChecked?: () => void;
 }
 
 /** Delay the full check of the file until the service has started. */
@@ -64,7 +66,7 @@ export class LogFile {
       recovered: () => this.notifyChanged([undefined]),
     });
     this.checkLater = setTimeout(() => {
-      this.checker = this.startBackgroundCheck();
+      this.checker = this.startBackgroundCheck(options.onChecked);
     }, CHECK_AFTER_MS).unref();
   }
 
@@ -130,7 +132,7 @@ export class LogFile {
     this.lock.release();
   }
 
-  private startBackgroundCheck(): Worker {
+  private startBackgroundCheck(onChecked?: () => void): Worker {
     const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
     const checker = new Worker(new URL(`./check-worker.${extension}`, import.meta.url), {
       workerData: { file: this.file },
@@ -144,6 +146,7 @@ export class LogFile {
     });
     checker.once('exit', () => {
       this.checker = undefined;
+      if (this.damage === undefined && !this.closing) onChecked?.();
     });
     return checker;
   }

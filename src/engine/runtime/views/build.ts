@@ -40,7 +40,8 @@ type LogOfBuild = Pick<LogReader, 'head' | 'readOf' | 'chainAt'>;
 
 /** How many log positions to read at a time, including those of irrelevant events. */
 const PAGE = 1024;
-const PROGRESS_EVERY = 250;
+/** The least time between reports of progress, in ms. */
+export const PROGRESS_EVERY = 250;
 /**
  * The memory budget for cached rows across all running builds, in kilobytes. It counts only the caches' young
  * generations, so real use is about twice this.

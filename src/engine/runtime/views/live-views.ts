@@ -1,5 +1,5 @@
 // The service's entry point for reading views as of any position, from each view's current file.
-import type { Rejection } from '#kernel';
+import { patience, type Rejection } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
 import type { ReadAt, Snapshot, Tables, View, Views } from '../view.ts';
 import type { BuildProgress } from './build.ts';
@@ -67,7 +67,7 @@ export class LiveViews implements Views {
   async read<T extends Tables>(view: View<T>, { asOf, waitFor, catchUpFor }: ReadAt = {}): Promise<Snapshot<T>> {
     const serving = this.supervisor.getServingView(view.name);
     if (catchUpFor !== undefined)
-      await this.supervisor.waitForView(serving, this.parts.log.head().position, catchUpFor);
+      await this.supervisor.waitForView(serving, this.parts.log.head().position, patience(catchUpFor));
     else if (asOf === undefined) await this.catchUpIfClose(serving);
     const wanted = Math.max(asOf ?? 0, waitFor ?? 0);
     if ((serving.position ?? -1) < wanted) await this.waitForPosition(serving, wanted);
@@ -158,7 +158,9 @@ export class LiveViews implements Views {
   private async catchUpIfClose(serving: ServingView): Promise<void> {
     const head = this.parts.log.head().position;
     const { state, lag } = serving.status(head);
-    if (state === 'live' && lag > 0 && lag <= NEAR) await this.supervisor.waitForView(serving, head, FRESHEN);
+    if (state !== 'live' || lag <= 0) return;
+    const wait = patience(lag <= NEAR ? FRESHEN : 0);
+    if (wait > 0) await this.supervisor.waitForView(serving, head, wait);
   }
 
   /** If a read finds the file damaged, starts a rebuild and returns ViewLagging, so that the caller retries. */
@@ -194,7 +196,7 @@ export class LiveViews implements Views {
   }
 
   private async waitForPosition(serving: ServingView, wanted: number): Promise<void> {
-    const { log, patience = 5_000, patienceBeyondHead = 1_000 } = this.parts;
+    const { log, patience: wait = patience(5_000), patienceBeyondHead = 1_000 } = this.parts;
     const waitForLogToReach = async (): Promise<boolean> => {
       if (wanted <= log.head().position) return true;
       await this.supervisor.waitForView(serving, wanted, patienceBeyondHead);
@@ -202,7 +204,7 @@ export class LiveViews implements Views {
     };
     if (!(await waitForLogToReach()))
       throw runtimeRejections.PositionBeyondHead({ position: wanted, head: log.head().position });
-    if (await this.supervisor.waitForView(serving, wanted, patience)) return;
+    if (await this.supervisor.waitForView(serving, wanted, wait)) return;
     throw this.viewLaggingError(serving, wanted);
   }
 }

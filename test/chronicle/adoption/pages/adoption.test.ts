@@ -77,7 +77,6 @@ describe('a protocol for other towns', () => {
     for (const what of ['custody', 'ownership-and-custody'])
       await town.tries(town.kim, `POST /lots/${request.lot}/offers`, { to: town.meridian, passes: what });
     before = await town.passes({});
-    await town.shown();
   });
 
   test('shows its text and vote, but no names or totals until the community has voted to publish them', async () => {
@@ -234,7 +233,6 @@ describe('another town’s file', () => {
 
   test('finds our party although the file encodes its accents differently', async () => {
     const ours = await town.party('carrier', 'Fundição do Rio');
-    await town.shown();
     const parties = [{ party: depot, kind: 'carrier', name: 'Fundição\u00A0do Rio'.normalize('NFD') }];
     const { html } = await uploads(mara, JSON.stringify({ ...file, parties }));
     expect(fieldsOn(html, '/adoption/matching')['party-0']).toBe(ours);

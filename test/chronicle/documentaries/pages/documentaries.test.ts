@@ -159,7 +159,6 @@ async function restores(sample: string): Promise<string> {
     attempt: 0,
     metadata: { actor: town.zara.id },
   });
-  await town.shown();
   return `/documentaries/${event.data.documentary}`;
 }
 

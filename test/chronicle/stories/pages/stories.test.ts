@@ -40,7 +40,6 @@ async function refusal(): Promise<string> {
   const asked = { party: town.meridian, lot, purpose: 'Urgent order' };
   const headers = { 'biolithic-on-behalf-of': town.meridian };
   const { body } = await town.tries(town.rana, 'POST /requests', asked, { headers });
-  await town.shown();
   return (body['details'] as { attempt: string }).attempt;
 }
 
@@ -131,7 +130,6 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
   const person = town.iva.id;
   const { page } = await town.decides({ kind: 'grant-role', person, role: 'keeper' });
   expect(page).toMatchObject({ state: 'enacted' });
-  await town.shown();
   const iva = await browserOf(town.service, person);
   const before = await town.reads<Totals>(ANYBODY, '/totals');
   const offer = `/lots/${lot}/offers`;

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { journey } from '../../../support/journey.ts';
 import { Browser, fieldsOfLink } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
+import { until } from '../../../support/until.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
 journey();
@@ -33,7 +34,7 @@ beforeAll(async () => {
   here = await startTestService();
   left = here.service.foundingUrl();
   // A link contains its expiry in seconds, so a second later the service prints a different one.
-  await new Promise((done) => setTimeout(done, 1_100));
+  await until(() => here.service.foundingUrl() !== left, 'the next second');
   printed = here.service.foundingUrl();
   zara = new Browser(here.url);
 });

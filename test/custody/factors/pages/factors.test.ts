@@ -29,7 +29,6 @@ async function openForm(material: string, query = '') {
 test('a steward goes from the list to the form and back, and members read the factor', async () => {
   const oil = await town.material('Oil');
   await town.lot(oil, 0, { quantity: { amount: '2', unit: 'MTQ' }, method: 'estimated' });
-  await town.shown();
   const list = await zara.open(LIST);
   expect(list.text).toContain('Oil No factor per litre yet');
   expect(list.html).toContain(`href="${formOf(oil)}?unit=LTR"`);

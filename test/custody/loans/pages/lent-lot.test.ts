@@ -20,7 +20,6 @@ const spelled = (day: string) =>
 
 async function open(who: Townsperson, path: string) {
   await town.passes({});
-  await town.shown();
   return (await browserOf(town.service, who.id)).open(path);
 }
 const page = async (who: Townsperson, path: string) => (await open(who, path)).text;

@@ -275,7 +275,6 @@ test('a yard added with a steward’s first load belongs to the community, not t
 
 test('a keeper takes in a load at a facility that nobody represents, and records a run that makes a new product', async () => {
   const kiln = await town.party('facility', 'Kiln');
-  await town.shown();
   const place = optionIn((await lee.open('/yard/take-in')).html, 'Kiln');
   const typed = { ...load, material: await town.material(), owner: town.community, custodian: '', place };
   const lot = (await lee.send('/intakes', typed)).location ?? '';
@@ -379,7 +378,6 @@ test('a report is filed from its task or its lot, and by a keeper for a buyer wi
   await kim.send(`${sold}/sale`, { to: ':new', newParty: 'Foundry' });
   const held = `/lots/${await town.lot(material, 5, { custodian: town.mara.id })}`;
   await town.passes({});
-  await town.shown();
   const formOn = async (reader: Browser, page: string) =>
     /href="(\/reports\/due\/[^"]+)"/.exec((await reader.open(page)).html)?.[1];
 

@@ -125,7 +125,6 @@ test('sold material does not count as our stock until it comes back', async () =
 test('the stock names each lot’s holder, and lists the lots ten at a time', async () => {
   const material = await town.material('Wool');
   await Promise.all(Array.from({ length: 12 }, () => town.lot(material, 5, { custodian: town.mara.id })));
-  await town.shown();
   const first = await kim.open(`/lots?material=${material}`);
   expect(first.text.match(/5 kg of wool Held by Mara/g)).toHaveLength(10);
   const older = /href="([^"#]+)#lots">Older lots/.exec(first.html)?.[1]?.replaceAll('&amp;', '&') ?? '';
@@ -135,7 +134,6 @@ test('the stock names each lot’s holder, and lists the lots ten at a time', as
 describe('the first run at a facility', () => {
   async function newFacility(name: string) {
     const facility = await town.party('facility', name);
-    await town.shown();
     return `/facilities/${facility}`;
   }
 

@@ -112,7 +112,6 @@ describe('a forbidden sale that is sent anyway', () => {
   test('is on the lot’s page for members, and not for outsiders', async () => {
     const lot = await lotOf(copper);
     expect((await kim.send(`${lot}/sale`, { to: smithy, amount: '30' })).status).toBe(422);
-    await town.shown();
     expect((await mara.open(lot)).text).toMatch(
       /Blocked offers .*30 kg of copper From all of us to Smithy.*Blocked by/,
     );
@@ -125,7 +124,6 @@ describe('a forbidden sale that is sent anyway', () => {
   test('does not make its new buyer a known one, until they buy something that they may have', async () => {
     const [lot, glass] = [await lotOf(copper), await lotOf(await town.material())];
     const formsWithBuyer = async () => {
-      await town.shown();
       const pages = await Promise.all([`${glass}/sale`, `${glass}/handover`, '/yard'].map((path) => kim.open(path)));
       return pages.filter(({ html }) => html.includes('Night Haulage')).length;
     };

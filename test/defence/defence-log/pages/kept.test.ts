@@ -27,7 +27,6 @@ afterAll(() => town.close());
 
 async function offerTo(to: string): Promise<void> {
   await town.refuses('DeniedByProtocol', town.kim, `POST /lots/${lot}/offers`, { to, passes: 'ownership-and-custody' });
-  await town.shown();
 }
 
 const textOf = async (path: string) => (await mara.open(path)).text;
@@ -72,7 +71,6 @@ test('each part opens a list with exactly that many rows', async () => {
   const request = { material: copper, quantity: kg(1), purpose: 'To melt.' };
   await town.refuses('DeniedByProtocol', town.kim, 'POST /requests', { ...request, party: town.loom });
   await town.refuses('DeniedByProtocol', town.rana, 'POST /requests', { ...request, party: town.meridian });
-  await town.shown();
   for (const path of LATELY) {
     expect(await textOf(path)).toContain(
       'kept from outsiders 13 times in the last 30 days: 1 siphon attempt and 12 blocked offers . ' +

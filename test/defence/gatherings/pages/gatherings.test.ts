@@ -300,14 +300,12 @@ test('links to a gathering, a call for help and a protocol have a preview of wha
   };
   const gathering = await plans({ description: 'Bring a kettle.' });
   const { path, link } = await calls('gathering', gathering);
-  await town.shown();
   expect(await previewOf(link)).toMatch(/Ice \(100 kg\), Welders \(1\)/);
   await town.enacts('all-stays', [
     { kind: 'two-person', id: 'two', materials: [await town.material('Tin')], second: 'member' },
   ]);
   const later = await plans();
   await town.does(town.mara, `POST /gatherings/${later}/cancellation`, { reason: 'Rain.' });
-  await town.shown();
   expect(await previewOf(`/gatherings/${gathering}`)).toMatch(/\d:\d\d · The hall · Bring a kettle\.$/);
   expect(await previewOf(`/gatherings/${later}`)).toMatch(/^Cancelled · /);
   expect(await previewOf('/protocols/all-stays')).toBe('As told.');

@@ -97,7 +97,6 @@ test('a corrected closing note is shown and found, and a form that is out of dat
   const fields = fieldsOn((await kim.open(form)).html, form);
   expect(fields).toMatchObject({ cause: 'A blocked gutter.', lost: 'Two sacks' });
   await town.does(town.zara, `PUT ${path}/closure`, { cause: 'A cracked skylight.' });
-  await town.shown();
   const late = await kim.send(form, { ...fields, cause: 'Hail.' });
   expect(late.text).toMatch(/Saved in the meantime.*A cracked skylight.*Hail\./);
 
@@ -112,7 +111,6 @@ test('a corrected closing note is shown and found, and a form that is out of dat
 test('the author can correct the reason for a false alarm, and an unchanged form records no correction', async () => {
   const path = await taps(mara, '/alarm', 'other');
   await town.does(town.mara, `POST ${path}/false-alarm`, { reason: 'It was steam.\nSorry.' });
-  await town.shown();
   const form = `${path}/false-alarm/correction`;
   expect((await mara.open(path)).html).toContain(`href="${form}"`);
   const fields = fieldsOn((await mara.open(form)).html, form);

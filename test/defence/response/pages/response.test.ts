@@ -116,7 +116,6 @@ describe('a task', () => {
 
     await town.does(town.kim, `POST ${path}/closure`, { cause: 'Air in the pipe.' });
     await town.does(town.mara, `PUT ${task}`, { title: 'Open both taps' });
-    await town.shown();
     expect((await kim.open(path)).text).toMatch(
       /Open both taps Done\. Kim.* Corrected by Mara .* by Zara .* the red tap .* by Kim .* the blue tap/,
     );

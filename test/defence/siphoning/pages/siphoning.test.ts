@@ -35,7 +35,6 @@ async function asks(who: Somebody, party: string, material: string, amount: numb
     quantity: kg(amount),
     purpose: 'Trade',
   });
-  await town.shown();
   return status;
 }
 
@@ -232,7 +231,6 @@ test('the front page counts every offer that was blocked in the last 30 days', a
   await offer();
   await town.passes({ days: 31 });
   await Promise.all(Array.from({ length: 101 }, offer));
-  await town.shown();
   const { text } = await (await browserOf(town.service, town.mara.id)).open('/defence');
   expect(text).toContain('kept from outsiders 101 times in the last 30 days: 101 blocked offers');
 });

@@ -1,8 +1,9 @@
 // Rebuilds beside the live version: it serves and follows meanwhile, the swap loses and repeats nothing, and a failed one changes nothing.
-import { rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { PROGRESS_EVERY } from '#engine/runtime/views/build.ts';
 import {
   RebuildFailed,
   rebuildViews,
@@ -31,12 +32,12 @@ const names = viewsOf(registry)
 const isBuilding = () => place.files().some((name) => name.endsWith('.building'));
 
 /** A history with a gate in it that builds have to wait at from now on. */
-async function behindGate(live: LiveViews): Promise<{ open(): void }> {
+async function behindGate(live: LiveViews): Promise<{ isMet(): boolean; open(): void }> {
   const gate = join(place.directory, 'gate');
   const position = await place.happens(stored('before', 'ada'), gateMet(gate), stored('after', 'zoë'));
   for (const view of viewsOf(registry)) await live.read(view, { waitFor: position });
   writeFileSync(gate, 'shut');
-  return { open: () => rmSync(gate, { force: true }) };
+  return { isMet: () => existsSync(`${gate}.met`), open: () => rmSync(gate, { force: true }) };
 }
 
 describe('a rebuild', () => {
@@ -115,9 +116,9 @@ describe('a rebuild', () => {
     const gate = await behindGate(live);
     const told: BuildProgress[] = [];
     const rebuilt = live.rebuild(['yard'], (progress) => told.push(progress));
-    await until(isBuilding, 'the build begins');
-    // Long enough for progress to be due.
-    await sleep(400);
+    await until(gate.isMet, 'the build reaches the gate');
+    const metAt = performance.now();
+    await until(() => performance.now() - metAt >= PROGRESS_EVERY, 'progress is due');
     gate.open();
     await rebuilt;
     expect(told[0]).toMatchObject({

@@ -84,8 +84,6 @@ export class ToyLog {
       log: this.log,
       registry,
       registryUrl: REGISTRY,
-      // A busy machine can take longer than the product waits.
-      patience: 120_000,
       ...parts,
     });
     this.live.add(views);

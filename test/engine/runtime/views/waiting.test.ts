@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { viewsOf, type LiveViews, type ReadAt } from '#runtime';
+import { withShortWaits } from '../../../support/patience.ts';
 import * as registry from '../../../support/registry-views.ts';
 import { yard } from '../../../support/registry-views.ts';
 import { settled } from '../../../contract/requests.ts';
@@ -37,7 +38,7 @@ const kinds: [string, (position: number) => ReadAt][] = [
 
 describe.each(kinds)('a read asked %s a position', (_, at) => {
   test('that its view has not applied yet waits until it has', async () => {
-    live = await place.views({ patience: 20_000 });
+    live = await place.views();
     const { head } = await held();
     const read = live.read(yard, at(head));
     expect(await Promise.race([read, new Promise((resolve) => setTimeout(resolve, 60, 'waiting'))])).toBe('waiting');
@@ -58,7 +59,7 @@ describe.each(kinds)('a read asked %s a position', (_, at) => {
     });
     expect(performance.now() - start).toBeGreaterThan(70);
     // What is there can be read meanwhile.
-    expect((await live.read(yard)).position).toBe(before);
+    expect((await withShortWaits(() => live.read(yard))).position).toBe(before);
     expect((await live.read(yard, { asOf: before })).tables.lots.count()).toBe(1);
   });
 
@@ -107,7 +108,7 @@ test('a read that lets its view catch up gets the head if possible, and otherwis
   live = await place.views();
   const { before, head } = await held();
   const patient = live.read(yard, { catchUpFor: 60_000 });
-  expect((await live.read(yard, { catchUpFor: 20 })).position).toBe(before);
+  expect((await withShortWaits(() => live.read(yard, { catchUpFor: 20 }))).position).toBe(before);
   rmSync(gate);
   expect((await patient).position).toBe(head);
 });

@@ -187,7 +187,6 @@ test('disputes about votes and material share one list, newest first, with no re
     const complaint = { lot: await town.lot(material, 5), statement: 'It is wet.' };
     cases.unshift(`/cases/${await town.makes(town.kim, 'POST /cases', complaint)}`);
   }
-  await town.shown();
   const first = (await mara.open('/cases')).html;
   const [, next = ''] = /rel="next" href="([^"]+)"/.exec(first) ?? [];
   const second = (await mara.open(next.replace('&amp;', '&'))).html;

@@ -1,6 +1,5 @@
 // Sessions by browsers without script: a steward calls one, members come, and everybody reads what came of it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { communityView } from '#community';
 import { FilledSession, toConveneSession } from '#governance/sessions/pages/calling.form.ts';
 import { journey } from '../../../support/journey.ts';
 import type { Person } from '../../../support/person.ts';
@@ -31,8 +30,7 @@ async function proposed(title: string, measure: object): Promise<string> {
   const { id } = (await town.oren.posts('/proposals', { title, prose: 'As told.', measure, writtenAgainst: 1 }))
     .body as { id: string };
   await town.oren.posts(`/proposals/${id}/submission`);
-  const { position } = (await town.zara.posts(`/proposals/${id}/admission`)).body as { position: number };
-  await town.service.service.stores.views.read(communityView, { waitFor: position });
+  await town.zara.posts(`/proposals/${id}/admission`);
   return id;
 }
 /** A time as its field has it; the town's clocks show UTC. */

@@ -87,7 +87,6 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   const entry = Number(correction.split('/').at(-1));
   const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
   await town.does(town.lee, `POST /corrections/${id}/confirmation`);
-  await town.shown();
   const history = (await kim.open(`/record?about=${named.lot}`)).text;
   expect(history).toMatch(
     /Kim corrected .* from 100 kg to 90 kg\. Confirmed by Lee\..* upheld the complaint .* 2 to 0/,
@@ -144,7 +143,6 @@ describe('the case file of a disputed handover', () => {
     const entry = Number(/\/entries\/(\d+)"[^>]*>Correct the amount/.exec((await kim.open(path)).html)?.[1]);
     const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
     await town.does(town.lee, `POST /corrections/${id}/confirmation`);
-    await town.shown();
     file = path.replace('/cases', '/case-files/case');
   });
 
@@ -202,7 +200,6 @@ test('a case file leaves out the name and words of somebody who was erased, even
   const id = await town.makes(edda, 'POST /cases', complaint);
   const { statements } = await town.reads<{ statements: [{ key: string }] }>(edda, `/cases/${id}`);
   await town.does(edda, `PUT /cases/${id}/statements/${statements[0].key}`, { statement: 'The crate was cracked.' });
-  await town.shown();
   const file = `/case-files/case/${id}?with=names&asOf=${logged().at(-1)?.position}`;
   expect((await kim.open(file)).text).toMatch(/Edda, .* The crate was cracked/);
   await town.does(edda, `POST /persons/${edda.id}/erasure-request`);
@@ -388,7 +385,6 @@ test('if every steward is involved, the form says so beforehand, and the case la
   expect((await kim.open(formFor({ lot }))).text).toContain('Nobody can judge this dispute');
   const path = await opens(kim, { lot });
   await town.passes({ days: 8 });
-  await town.shown();
   expect((await kim.open(path)).text).toContain('closed without a ruling');
   const lapsed = logged().findLast(({ type }) => type === 'CaseLapsed');
   expect(lapsed && catalogue.audienceOf(lapsed)).toEqual([
@@ -419,7 +415,6 @@ test('a keeper disputes an offer that the rules denied', async () => {
   const clause = { kind: 'untouchable', id: 'stays', materials: [stuff], parties: 'all-external', exceptions: [] };
   await town.enacts('copper-stays', [clause]);
   await town.tries(town.kim, `POST /lots/${await town.lot(stuff, 5)}/offers`, { to: town.meridian, passes: SOLD });
-  await town.shown();
   const [offer = ''] = /\/denied-offers\/[\w-]{36}/.exec((await kim.open('/denied-offers')).html) ?? [];
   expect((await mara.open(offer)).text).not.toContain('Dispute this refusal');
   const [, refusal = ''] = /cases\/new\?refusal=([\w-]+)/.exec((await kim.open(offer)).html) ?? [];

@@ -47,7 +47,6 @@ beforeAll(async () => {
   );
   await use(busy, 88);
   await town.decides({ kind: 'repeal-protocol', protocol: 'glass-stays' });
-  await town.shown();
   [member, outsider] = [await browserOf(town.service, town.mara.id), await browserOf(town.service, town.rana.id)];
   visitor = new Browser(town.service.url);
 });
@@ -138,7 +137,6 @@ test('each text of a protocol links to the proposal that enacted it', async () =
   const clause = { kind: 'untouchable', id: 'stays', parties: 'all-external', exceptions: [] };
   for (const material of [await town.material('Tin'), await town.material('Lead')])
     await town.enacts('metal-stays', [{ ...clause, materials: [material] }]);
-  await town.shown();
   const { html } = await member.open(compare('protocol:metal-stays', '2100-01-01', '2200-01-01'));
   expect(new Set(html.match(/as decided in <a href="\/proposals\/[\w-]+"/g)).size).toBe(2);
 });

@@ -24,7 +24,6 @@ beforeAll(async () => {
   await does(town.lee, 'PUT /delegations/all', { to: town.mara.id });
   await does(town.lee, 'DELETE /delegations/all');
   proposal = (await town.decides({ kind: 'resolution' }, ['yes', 'no', 'no'])).page.key;
-  await town.shown();
   [mara, rana] = [await browserOf(town.service, town.mara.id), await browserOf(town.service, town.rana.id)];
   visitor = new Browser(town.service.url);
 });
@@ -105,7 +104,6 @@ describe('the record', () => {
 describe('filters', () => {
   test('accept a place, for those who may see it', async () => {
     const place = await town.makes(town.kim, 'POST /places', { name: 'Quayside shed', party: town.community });
-    await town.shown();
     expect((await mara.open('/record?thing=quayside')).location).toBe(`/record?about=${place}`);
     expect((await mara.open(`/record?about=${place}`)).text).toMatch(/History of Quayside shed .* added the place/);
     expect((await rana.open('/record?thing=quayside')).text).toContain('Nothing that you can see');
