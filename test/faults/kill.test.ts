@@ -234,7 +234,10 @@ describe('a service killed while its community is being founded', () => {
   async function killedAt(data: string, events: number): Promise<number | null> {
     service = await spawnTestService({ data });
     const playing = play(data, service.url);
-    await until(() => eventsIn(data).length >= events, `${events} events`);
+    const log = openLogReader(logFileIn(data));
+    // Not `until`, which looks less often as time passes: the kill must come before the founding is over.
+    while (log.head().position < events) await sleep(5);
+    log.close();
     await service.stop('SIGKILL');
     return playing;
   }

@@ -25,6 +25,8 @@ const NAMED: Readonly<Record<string, string>> = {
 };
 
 const AT_ONCE = 8;
+/** In characters. */
+const LONG = 5_000;
 const REFUSED_AS = ['MalformedRequest', 'NotJson', 'ListTooLong', 'NestedTooDeeply'];
 
 let service: ServiceHere;
@@ -76,13 +78,8 @@ async function tokenFor(route: Route, body: Json): Promise<string> {
   return tokens[0] as string;
 }
 
-/** What is wrong with the answer to a mutated body. */
-function fault(how: string, text: string, { status, name }: Answered, isAllowed: boolean): string | undefined {
-  if (status >= 500) return `${how}: ${status} ${name}`;
-  if (isAllowed) return undefined;
-  const refused = (status === 400 && REFUSED_AS.includes(name)) || (status === 413 && text.length > 200_000);
-  return refused ? undefined : `${how}, which the document forbids: ${status} ${name}`;
-}
+const isRefusedAsMalformed = ({ status, name }: Answered, text: string): boolean =>
+  (status === 400 && REFUSED_AS.includes(name)) || (status === 413 && text.length > 200_000);
 
 const kinds = new Set<string>();
 let again = 0;
@@ -119,11 +116,16 @@ describe('a body that is wrong in one place', () => {
       const worker = async (): Promise<void> => {
         for (const one of next) {
           const text = one.text();
-          const isAllowed = validate(JSON.parse(text));
+          const answer = await send(route, token, text);
           tried += 1;
-          if (!isAllowed) forbidden += 1;
-          const wrong = fault(one.how, text, await send(route, token, text), isAllowed);
-          if (wrong !== undefined) faults.push(`${id} ${wrong}`);
+          const isRefused = isRefusedAsMalformed(answer, text);
+          // A refusal is never a fault, so the long bodies, which are slow to parse, need not be judged.
+          if (isRefused && text.length > LONG) continue;
+          const isForbidden = !validate(JSON.parse(text));
+          if (isForbidden) forbidden += 1;
+          const told = `${answer.status} ${answer.name}`;
+          if (answer.status >= 500) faults.push(`${id} ${one.how}: ${told}`);
+          else if (isForbidden && !isRefused) faults.push(`${id} ${one.how}, which the document forbids: ${told}`);
         }
       };
       await Promise.all(Array.from({ length: AT_ONCE }, worker));

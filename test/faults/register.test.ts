@@ -5,8 +5,9 @@ import { journey } from '../support/journey.ts';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import type { Townsperson } from '../support/person.ts';
-import { call, done } from '../support/requests.ts';
+import { call, done, showing } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
+import { until } from '../support/until.ts';
 
 journey();
 
@@ -71,10 +72,10 @@ test('a register is imported in full, no matter when the service is killed', asy
   await done(service.url, 'POST', `${path}/submission`, { token: oren.token });
   await done(service.url, 'POST', `${path}/admission`, { token: zara.token });
   const frozen = await done(service.url, 'POST', `${path}/freeze`, { token: zara.token, body: {} });
-  let sealed: unknown = null;
-  while (sealed === null)
-    sealed = (await done(service.url, 'GET', `${path}?waitFor=${frozen.body['position'] as number}`)).body['rollSize'];
-  expect(sealed).toBe(PERSONS + 3);
+  const rollSize = async (): Promise<unknown> =>
+    (await done(service.url, 'GET', showing(path, [frozen]))).body['rollSize'];
+  await until(async () => (await rollSize()) !== null, 'the roll');
+  expect(await rollSize()).toBe(PERSONS + 3);
 });
 
 test('resuming an interrupted import asks about a namesake who was admitted meanwhile', async () => {

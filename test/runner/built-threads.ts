@@ -22,9 +22,12 @@ function fromBuild(file: string, options: WorkerOptions): [string, WorkerOptions
 }
 
 const BACKUP = `${SOURCES}app/backups/backup-worker.ts`;
-const withBuiltBackup = (arg: string): string => (arg === fileURLToPath(BACKUP) ? fileURLToPath(built(BACKUP)) : arg);
+/** Keeps a backup at the tests' priority. At its own, the lowest, it would starve beside them. */
+const SAME_PRIORITY = `--import=${new URL('./same-priority.mjs', import.meta.url).href}`;
+const withBuiltBackup = (arg: string): string[] =>
+  arg === fileURLToPath(BACKUP) ? [SAME_PRIORITY, fileURLToPath(built(BACKUP))] : [arg];
 
-// Set by scripts/test.mjs when the build is sure to be fresh, so not when Jest is given flags such as `-t` or `--watch`.
+// Set by scripts/test.mjs when the build is sure to be fresh, so not with `--watch`.
 if (process.env['BIOLITHIC_TEST_BUILT']) {
   threads.Worker = new Proxy(threads.Worker, {
     construct(Worker, [source, given = {}]: [string | URL, WorkerOptions?]) {
@@ -36,7 +39,7 @@ if (process.env['BIOLITHIC_TEST_BUILT']) {
   // Each nightly backup is made by a process of its own.
   processes.execFile = new Proxy(processes.execFile, {
     apply: (execFile, _, [file, args, ...rest]) =>
-      Reflect.apply(execFile, processes, [file, Array.isArray(args) ? args.map(withBuiltBackup) : args, ...rest]),
+      Reflect.apply(execFile, processes, [file, Array.isArray(args) ? args.flatMap(withBuiltBackup) : args, ...rest]),
   });
   syncBuiltinESMExports();
 }

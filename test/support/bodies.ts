@@ -117,7 +117,6 @@ function* inPlaceOf(value: Json, schema: Schema): Generator<[string, Json]> {
   );
   yield ['itself in a list', [value]];
   yield ['itself in an object', { value }];
-  yield ['itself 3,000 times', Array.from({ length: 3_000 }, () => value)];
   yield ['itself twice', [value, value]];
   yield ['a very long text', 'x'.repeat(100_000)];
   yield ['half a surrogate', '\ud800'];
@@ -180,6 +179,8 @@ const withProperty = (object: Json, name: string): string => {
   return `{${inside}${inside === '' ? '' : ','}${JSON.stringify(name)}:{"x":1}}`;
 };
 
+const listOf = (times: number, json: string): string => `[${`${json},`.repeat(times - 1)}${json}]`;
+
 const MARK = '~here~';
 
 /** All bodies that differ from a valid one in one place. */
@@ -192,14 +193,13 @@ export function* mutations(body: Json, schema: Schema, schemas: Schemas): Genera
       kind: `${how} ${place}`,
       text,
     });
-    for (const [how, other] of inPlaceOf(value, own))
-      yield changed(how, () => JSON.stringify(replaced(body, path, other)));
+    const around = JSON.stringify(replaced(body, path, MARK));
+    const withHere = (json: string): string => around.replace(JSON.stringify(MARK), () => json);
+    for (const [how, other] of inPlaceOf(value, own)) yield changed(how, () => withHere(JSON.stringify(other)));
+    yield changed('itself 3,000 times', () => withHere(listOf(3_000, JSON.stringify(value))));
     if (path.length > 0) yield changed('left out', () => JSON.stringify(replaced(body, path, undefined)));
     if (typeof value !== 'object' || value === null || Array.isArray(value)) continue;
-    for (const name of ['weather', 'prototype', ...INHERITED]) {
-      yield changed(`with ${name}`, () =>
-        JSON.stringify(replaced(body, path, MARK)).replace(JSON.stringify(MARK), () => withProperty(value, name)),
-      );
-    }
+    for (const name of ['weather', 'prototype', ...INHERITED])
+      yield changed(`with ${name}`, () => withHere(withProperty(value, name)));
   }
 }

@@ -30,8 +30,26 @@ function findFaultsInText() {
 
 function findFaultsInLayout() {
   const SLACK = 2;
-  const ancestors = (element: Element | null): Element[] =>
-    element ? [element, ...ancestors(element.parentElement)] : [];
+  const kinds = new Map<Element, 'exempt' | 'scrolls' | 'plain'>();
+  /** Text that scrolls, ends in an ellipsis, floats above the page or is only for screen readers is meant to be so. */
+  const kindOf = (element: Element | null): 'exempt' | 'scrolls' | 'plain' => {
+    if (!element) return 'plain';
+    const known = kinds.get(element);
+    if (known) return known;
+    const style = getComputedStyle(element);
+    const outer = kindOf(element.parentElement);
+    const isExempt =
+      outer === 'exempt' ||
+      style.display === 'none' ||
+      style.clipPath !== 'none' ||
+      style.textOverflow === 'ellipsis' ||
+      /fixed|sticky/.test(style.position);
+    const kind = isExempt ? 'exempt' : style.overflowX === 'auto' ? 'scrolls' : outer;
+    kinds.set(element, kind);
+    return kind;
+  };
+  // One range for all, because the browser updates every range that exists whenever the page changes.
+  const range = document.createRange();
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const lines = [];
   const faults = [];
@@ -45,24 +63,12 @@ function findFaultsInLayout() {
       parent.closest('.skip, textarea, select')
     )
       continue;
-    const around = ancestors(parent).map((element) => ({ element, style: getComputedStyle(element) }));
-    // Text that scrolls, ends in an ellipsis, floats above the page or is only for screen readers is meant to be so.
-    if (
-      around.some(
-        ({ style }) =>
-          style.display === 'none' ||
-          style.clipPath !== 'none' ||
-          style.textOverflow === 'ellipsis' ||
-          /fixed|sticky/.test(style.position),
-      )
-    )
-      continue;
-    const scrolls = around.some(({ style }) => style.overflowX === 'auto');
+    const kind = kindOf(parent);
+    if (kind === 'exempt') continue;
     const box = (parent.closest('td, th, .btn, section, main') ?? document.body).getBoundingClientRect();
-    const range = document.createRange();
     range.selectNodeContents(node);
     for (const { left, right, top, height } of range.getClientRects()) {
-      if (!scrolls && (right > Math.min(box.right, innerWidth) + SLACK || left < box.left - SLACK))
+      if (kind !== 'scrolls' && (right > Math.min(box.right, innerWidth) + SLACK || left < box.left - SLACK))
         faults.push(`spills over: ${text}`);
       // The letters take up only the middle of a line's box.
       lines.push({ node, text, left, right, top: top + height / 4, bottom: top + (height * 3) / 4 });
@@ -70,8 +76,9 @@ function findFaultsInLayout() {
   }
   lines.sort((a, b) => a.top - b.top);
   for (const [i, one] of lines.entries())
-    for (const other of lines.slice(i + 1)) {
-      if (other.top >= one.bottom) break;
+    for (let next = i + 1; ; next += 1) {
+      const other = lines[next];
+      if (!other || other.top >= one.bottom) break;
       if (other.node !== one.node && Math.min(one.right, other.right) - Math.max(one.left, other.left) > SLACK)
         faults.push(`overlaps: ${one.text} / ${other.text}`);
     }
@@ -81,18 +88,19 @@ function findFaultsInLayout() {
 
 export const faultsInText = (page: Page): Promise<string[]> => page.evaluate(findFaultsInText);
 
-/** Looks inside the page's folds too. */
-export async function faultsInLayout(page: Page): Promise<string[]> {
-  const setFolds = (open: boolean) => {
-    for (const fold of document.querySelectorAll<HTMLDetailsElement & { wasOpen?: boolean }>(
-      'main details:not(.more)',
-    )) {
-      fold.wasOpen ??= fold.open;
-      fold.open = open || fold.wasOpen;
-    }
-  };
-  await page.evaluate(setFolds, true);
-  const faults = await page.evaluate(findFaultsInLayout);
-  await page.evaluate(setFolds, false);
-  return faults;
+function setFolds(open: boolean) {
+  for (const fold of document.querySelectorAll<HTMLDetailsElement & { wasOpen?: boolean }>('main details:not(.more)')) {
+    fold.wasOpen ??= fold.open;
+    fold.open = open || fold.wasOpen;
+  }
 }
+
+/** Looks inside the page's folds too. It is one script, so that the browser draws nothing in between. */
+export const faultsInLayout = (page: Page): Promise<string[]> =>
+  page.evaluate(`(() => {
+    const setFolds = ${String(setFolds)};
+    setFolds(true);
+    const faults = (${String(findFaultsInLayout)})();
+    setFolds(false);
+    return faults;
+  })()`);

@@ -1,5 +1,6 @@
 // A service without an edge, to be killed: log file, executor, runner and live views, with villagers who act without pause.
 import { randomUUID } from 'node:crypto';
+import { flushCompileCache } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openSqliteLog } from '#event-log';
 import { commandIdOfRequest, instantOf, Rejection, systemClock } from '#kernel';
@@ -13,6 +14,9 @@ import {
 } from '#runtime';
 import * as registry from './kill-registry.ts';
 import { catalogue, bindings, make, processes } from './village.ts';
+
+// A process that is killed never saves what it has compiled, so each life would compile it again.
+flushCompileCache();
 
 const { COMMANDS } = registry;
 
