@@ -151,7 +151,8 @@ export function summit(s: Script): void {
 
   s.on('2147-09-12T04:00:00Z');
   s.send('iva', 'POST /sessions/{summit}/opening');
-  const [early, late] = [ELECTORATE.slice(0, 30), ELECTORATE.slice(30, 88)];
+  const early = ELECTORATE.slice(0, 30);
+  const late = ELECTORATE.slice(30, 88);
   for (const person of early) s.send(person, 'PUT /sessions/{summit}/presence', {});
   s.send('iva', 'POST /sessions/{summit}/votes', { proposal: '{blockade}' });
   s.pass(0.25);
@@ -252,7 +253,8 @@ export function carnival(s: Script): void {
 
 /** Tidal Carriers are free of the blockade, but not of Waste Sovereignty. */
 function carried(s: Script): void {
-  const [glass, silk] = [keep(ourLot(s, 'glass-cullet')), keep(ourLot(s, 'biosilk'))];
+  const glass = keep(ourLot(s, 'glass-cullet'));
+  const silk = keep(ourLot(s, 'biosilk'));
   s.passOn(glass, 'tidal-carriers', actsFor, 'custody', 'On the water');
   s.pass(2);
   s.passOn(glass, 'biovivarium', actsFor, 'custody', placeOf('biovivarium'));
@@ -428,7 +430,9 @@ function closeCall(s: Script): void {
     closesAt: '2147-12-12T20:00:00Z',
   });
   s.on('2147-12-11T20:30:00Z');
-  const [against, supporters, late] = [ELECTORATE.slice(0, 26), ELECTORATE.slice(26, 48), ELECTORATE.slice(48, 56)];
+  const against = ELECTORATE.slice(0, 26);
+  const supporters = ELECTORATE.slice(26, 48);
+  const late = ELECTORATE.slice(48, 56);
   for (const voter of against) ballot(s, 'lanterns', voter, 'no');
   for (const voter of supporters) ballot(s, 'lanterns', voter, 'yes');
   s.on('2147-12-12T19:30:00Z');

@@ -2,7 +2,9 @@
 import { actsFor, MEMBERS } from './cast.ts';
 import type { Script } from './script.ts';
 
-const [ICE, WELDERS, CARRIERS] = [1, 2, 3];
+const ICE = 1;
+const WELDERS = 2;
+const CARRIERS = 3;
 const ORGANISER = actsFor('bioreactor-three');
 const LINK = '/help/{ice-call}/{ice-code}';
 

@@ -3,7 +3,8 @@ import { actsFor, ARBITER, KEEPERS } from './cast.ts';
 import type { Script } from './script.ts';
 import { kg } from './stock.ts';
 
-const [KEEPER, SECOND_KEEPER] = [actsFor('community'), KEEPERS[1] as string];
+const KEEPER = actsFor('community');
+const SECOND_KEEPER = KEEPERS[1] as string;
 const SOLD = 'ownership-and-custody';
 
 function takeInSlate(s: Script, name: string, amount: number, provenance: string): void {
@@ -63,7 +64,8 @@ export function settledCase(s: Script): void {
 }
 
 export function openCase(s: Script): void {
-  const [buyer, offer] = [actsFor('meridian'), '/lots/{school-slate}/offers/{school-sale}'];
+  const buyer = actsFor('meridian');
+  const offer = '/lots/{school-slate}/offers/{school-sale}';
   takeInSlate(s, 'school-slate', 800, 'The old school');
   s.send(
     KEEPER,

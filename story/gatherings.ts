@@ -2,7 +2,8 @@
 import { MEMBERS } from './cast.ts';
 import type { Json, Script } from './script.ts';
 
-const [FIRST_DAY, LAST_DAY] = [14, 20];
+const FIRST_DAY = 14;
+const LAST_DAY = 20;
 
 const item = (day: string, from: string, to: string, title: string, where: string) => ({
   title,
@@ -27,7 +28,8 @@ function callForHands(s: Script, name: string, gathering: string, appeal: Readon
 }
 
 export function planCarnival(s: Script): void {
-  const [where, endsAt] = ['The Biovivarium', '2147-09-20T22:00:00Z'];
+  const where = 'The Biovivarium';
+  const endsAt = '2147-09-20T22:00:00Z';
   s.send(
     'zara',
     'POST /gatherings',
@@ -68,8 +70,10 @@ export function carnivalMorning(s: Script, day: number): void {
 }
 
 export function repairFair(s: Script): void {
-  const [day, where] = ['2148-01-29', 'Hall of the Biolooms'];
-  const [startsAt, endsAt] = [`${day}T10:00:00Z`, `${day}T16:00:00Z`];
+  const day = '2148-01-29';
+  const where = 'Hall of the Biolooms';
+  const startsAt = `${day}T10:00:00Z`;
+  const endsAt = `${day}T16:00:00Z`;
   s.send(
     'zara',
     'POST /gatherings',

@@ -10,7 +10,8 @@ import { reportedAttempts } from './siphoning.ts';
 import { adopt, ballot, ELECTORATE, propose, vote } from './voting.ts';
 
 const nameOf = (n: number): string => MEMBERS[n]?.name as string;
-const [BOATMAN, EELWIFE] = [nameOf(20), nameOf(45)];
+const BOATMAN = nameOf(20);
+const EELWIFE = nameOf(45);
 /** Everybody but those who are to vote themselves. The arbiter, the guardian and the chronicler have other things to try. */
 const YET_TO_VOTE = PARTS.filter(({ key }) => !['arbiter', 'guardian', 'chronicler'].includes(key));
 const VOTERS = ELECTORATE.filter((voter) => !YET_TO_VOTE.some(({ name }) => name === voter));
@@ -241,7 +242,8 @@ const LEVELS =
   'time,basin,centimetres\n2148-01-06T01:00:00Z,2,140\n2148-01-06T02:00:00Z,2,96\n2148-01-06T03:00:00Z,2,31\n';
 
 function sluice(s: Script): void {
-  const [reporter, neighbour] = [nameOf(52), nameOf(57)];
+  const reporter = nameOf(52);
+  const neighbour = nameOf(57);
   s.send(reporter, 'POST /evidence', undefined, {
     file: { type: 'text/plain', text: LEVELS },
     save: { levels: 'hash' },

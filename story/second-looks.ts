@@ -5,7 +5,9 @@ import type { Script } from './script.ts';
 import { ballot, ELECTORATE, propose, vote } from './voting.ts';
 
 const nameOf = (n: number): string => MEMBERS[n]?.name as string;
-const [BOATMAN, EELWIFE, LOSER] = [nameOf(20), nameOf(45), nameOf(50)];
+const BOATMAN = nameOf(20);
+const EELWIFE = nameOf(45);
+const LOSER = nameOf(50);
 const GUARDIANS = [nameOf(12), nameOf(13)];
 /** Who had the watch on the night on which the copper stood in the water. */
 const SLEEPER = KEEPERS[9] as string;

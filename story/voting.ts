@@ -69,7 +69,8 @@ export function resolve(
   { voters, ...text }: Pick<Motion, 'name' | 'title' | 'prose' | 'proposer'> & { readonly voters: readonly string[] },
 ): void {
   const inDays = (days: number): string => new Date(Date.parse(s.instant) + days * 86_400_000).toISOString();
-  const [opensAt, closesAt] = [inDays(1), inDays(8)];
+  const opensAt = inDays(1);
+  const closesAt = inDays(8);
   propose(s, { ...text, measure: { kind: 'resolution' }, admittedBy: 'iva', opensAt, closesAt });
   s.on(opensAt);
   vote(s, text.name, voters, { yes: 76, no: 16 }, 20);

@@ -83,7 +83,8 @@ function readPage(
 
 /** Finds a stream's first revision after a log position, by binary search. */
 function findFirstRevisionAfter(reader: LogReader, stream: string, after: number, last: number): number {
-  let [low, high] = [0, last];
+  let low = 0;
+  let high = last;
   while (low < high) {
     const middle = (low + high) >> 1;
     const position = reader.readStream(stream, { from: middle, limit: 1 })[0]?.position ?? Number.MAX_SAFE_INTEGER;

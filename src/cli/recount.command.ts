@@ -106,7 +106,8 @@ async function printRecount(command: Command, proposal: string, options: Recount
       asked,
       config,
     );
-    const [stated, found] = [toTableCells(certificate), toTableCells(recounted)];
+    const stated = toTableCells(certificate);
+    const found = toTableCells(recounted);
     printLine(
       formatTable(
         ['', ...Object.keys(stated)],

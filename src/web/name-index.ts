@@ -51,7 +51,8 @@ function compareByName(a: NamedPerson, b: NamedPerson): number {
 
 /** Counts the entries that sort before or equal to `one`, by binary search. */
 function countEntriesUpTo(entries: readonly Entry[], one: NamedPerson): number {
-  let [low, high] = [0, entries.length];
+  let low = 0;
+  let high = entries.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (compareByName(entries[middle] as Entry, one) <= 0) low = middle + 1;

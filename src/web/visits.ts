@@ -93,10 +93,8 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     };
     const visit = await this.createVisit({ ...facts, refused: undefined });
     if (!refused) return visit;
-    const [typed, overtakenBy] = [
-      new Map(submittedFieldsOf(request)),
-      await unlessLagging(this.overtaken.describe(visit, refused)),
-    ];
+    const typed = new Map(submittedFieldsOf(request));
+    const overtakenBy = await unlessLagging(this.overtaken.describe(visit, refused));
     return this.createVisit({ ...facts, refused: { rejection: refused, typed, overtakenBy } });
   }
 

@@ -3,7 +3,8 @@ import { actsFor } from '../cast.ts';
 import type { Script } from '../script.ts';
 
 export function containers(s: Script): void {
-  const [keeper, weaver] = [actsFor('community'), actsFor('biolooms')];
+  const keeper = actsFor('community');
+  const weaver = actsFor('biolooms');
   const held = {
     owner: '{community}',
     custodian: '{community}',

@@ -4,7 +4,9 @@ import type { Script } from '../script.ts';
 import { kg } from '../stock.ts';
 
 export function handovers(s: Script): void {
-  const [keeper, weaver, material] = [actsFor('community'), actsFor('biolooms'), 'pet-flakes'];
+  const keeper = actsFor('community');
+  const weaver = actsFor('biolooms');
+  const material = 'pet-flakes';
   /** Gives the offer's path. */
   const send = (load: string, amount: number, more: { readonly request?: string } = {}): string => {
     const save = { [load]: 'events.0.data.part', [`${load}-offer`]: 'id' };
@@ -40,7 +42,8 @@ export function handovers(s: Script): void {
       save: { 'flakes-wanted': 'id' },
     },
   );
-  const [first, second] = [send('wet-flakes', 6300, { request: '{flakes-wanted}' }), send('dry-flakes', 2200)];
+  const first = send('wet-flakes', 6300, { request: '{flakes-wanted}' });
+  const second = send('dry-flakes', 2200);
 
   const location = 'Hall of the Biolooms';
   s.send(

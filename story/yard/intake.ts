@@ -4,7 +4,8 @@ import type { Script } from '../script.ts';
 import { kg } from '../stock.ts';
 
 export function intake(s: Script): void {
-  const [keeper, second] = [KEEPERS[4], KEEPERS[5]];
+  const keeper = KEEPERS[4];
+  const second = KEEPERS[5];
   s.send(keeper, 'POST /places', { name: 'Glass bay', party: '{community}' }, { save: { 'intake-bay': 'id' } });
   s.send(keeper, 'POST /tares', { name: 'Cart 4', mass: kg(1840) });
   s.send(keeper, 'POST /tares', { name: 'Harbour lorry', mass: kg(7420) });

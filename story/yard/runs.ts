@@ -48,7 +48,8 @@ function prepare(s: Script, facility: string, feed: Readonly<Record<string, Json
 }
 
 function spinning(s: Script): void {
-  const [by, material] = [actsFor('biolooms'), 'bioplastic-pellets'];
+  const by = actsFor('biolooms');
+  const material = 'bioplastic-pellets';
   const making = (silk: number, water: number) => ({
     outputs: [{ material: 'biosilk', quantity: kg(silk) }],
     losses: [{ name: 'Water', mass: kg(water) }],

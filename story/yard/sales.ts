@@ -34,7 +34,8 @@ function sellTruck(s: Script): void {
 }
 
 export function sales(s: Script): void {
-  const [keeper, passes] = [actsFor('community'), 'ownership-and-custody'];
+  const keeper = actsFor('community');
+  const passes = 'ownership-and-custody';
   const material = 'roof-slate';
   s.send(keeper, 'POST /materials', { material, name: 'Roof slate', productClass: 'building material' });
   s.send(

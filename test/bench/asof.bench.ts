@@ -49,7 +49,8 @@ function timed({ read, rows }: Pair, position: number): number {
 
 /** Medians in µs, batch by batch, of reads of the past and of the present. */
 function inTurns(pairs: readonly Pair[], present: number, batch: number): { ours: number[]; theirs: number[] } {
-  const [ours, theirs]: [number[], number[]] = [[], []];
+  const ours: number[] = [];
+  const theirs: number[] = [];
   for (let at = 0, turn = 0; at < pairs.length; at += batch, turn += 1) {
     const some = pairs.slice(at, at + batch);
     const past = (): number => ours.push(median(some.map((pair) => timed(pair, pair.past))));
@@ -84,7 +85,8 @@ function known(log: LogReader): Record<'lots' | 'transfers' | 'ballots', Known[]
 
 /** How many of them there were at the position. */
 function countAt(all: readonly Known[], position: number): number {
-  let [low, high] = [0, all.length];
+  let low = 0;
+  let high = all.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((all[middle] as Known).since <= position) low = middle + 1;
@@ -183,8 +185,10 @@ export const bench: Bench = {
       return reader;
     };
     const custody = readerOf(materialCustodyView);
-    const [lot, transfer] = [custody.table('lot'), custody.table('transfer')];
-    const [ballot, act] = [readerOf(protocolStatusView).table('ballot'), readerOf(actsView).table('act')];
+    const lot = custody.table('lot');
+    const transfer = custody.table('transfer');
+    const ballot = readerOf(protocolStatusView).table('ballot');
+    const act = readerOf(actsView).table('act');
     const { lots, transfers, ballots } = known(log);
     const asking = new Asking(log.head().position, emit);
 

@@ -10,7 +10,8 @@ import { newDirectory, residentMB } from './product.ts';
 import { prepareStore } from './stores.ts';
 
 async function secondsOf(work: (target: string) => unknown): Promise<number> {
-  const [target, began] = [newDirectory(), performance.now()];
+  const target = newDirectory();
+  const began = performance.now();
   await work(target);
   const seconds = (performance.now() - began) / 1000;
   rmSync(target, { recursive: true });

@@ -38,8 +38,12 @@ export function beyondTheStory(story: readonly Act[]): Act[] {
   const events = story.flatMap((act) => act.events);
   const first = (property: string) =>
     String(events.map(({ data }) => Reflect.get(Object(data), property)).find(Boolean));
-  const [community, by, session] = [first('community'), first('firstFounder'), first('session')];
-  const [poll, agreement, neighbour] = [idOf('poll', 0), idOf('agreement', 0), idOf('neighbour', 0)];
+  const community = first('community');
+  const by = first('firstFounder');
+  const session = first('session');
+  const poll = idOf('poll', 0);
+  const agreement = idOf('agreement', 0);
+  const neighbour = idOf('neighbour', 0);
   const voted = String(
     Reflect.get(Object(events.findLast(({ type }) => type.includes('voting-opened'))?.data), 'proposal'),
   );

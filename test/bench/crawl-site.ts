@@ -12,7 +12,8 @@ import { configOf, startProduct, type Running } from './product.ts';
 /** The service's clock goes on from the story's end, in January 2028. */
 const TOKENS_END = '2029-01-01T00:00:00.000Z';
 const PICTURE = new URL('../../story/pictures/canopy.webp', import.meta.url);
-const [SOON, LATER] = ['2028-01-20T10:00:00Z', '2028-01-20T16:00:00Z'];
+const SOON = '2028-01-20T10:00:00Z';
+const LATER = '2028-01-20T16:00:00Z';
 
 export interface Ask {
   /** A part in the example's cast, or `operator` or `visitor`. */

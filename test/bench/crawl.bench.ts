@@ -104,7 +104,8 @@ async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, ma
 }
 
 async function measure(site: Site, read: Read, address: string) {
-  const [cpuTaken, began] = [startCpuWatch(site.service.pid), performance.now()];
+  const cpuTaken = startCpuWatch(site.service.pid);
+  const began = performance.now();
   const { status, text } = await site.get({ ...read, address });
   const isOverLimit = status === 422 && OVER_LIMIT.test(text);
   return { address, status, isOverLimit, length: text.length, elapsed: performance.now() - began, cpu: cpuTaken() };
@@ -123,7 +124,8 @@ async function confirmGrowth(few: Site, many: Site, read: Read, address: string,
     await site.change();
     return (await measure(site, read, address)).cpu;
   };
-  let [small, large] = [Infinity, Infinity];
+  let small = Infinity;
+  let large = Infinity;
   for (let rounds = 0; rounds < 3; rounds += 1) {
     const costs = await interleaved(2, { few: costOn(few), many: costOn(many) });
     [small, large] = [Math.min(small, ...costs.few), Math.min(large, ...costs.many)];
@@ -147,7 +149,8 @@ const titleOf = ({ kind, format, reader }: Read): string => `${kind} (${format},
 async function measureRead(few: Site, many: Site, read: Read): Promise<[small: Measured, large: Measured][]> {
   const pairs: [Measured, Measured][] = [];
   for (const address of read.addresses) {
-    const [first, second] = [await measure(few, read, address), await measure(few, read, address)];
+    const first = await measure(few, read, address);
+    const second = await measure(few, read, address);
     pairs.push([first.cpu < second.cpu ? first : second, await measure(many, read, address)]);
   }
   return pairs;
@@ -218,7 +221,8 @@ export const bench: Bench = {
       READERS.filter((one) => options.parts.includes(one)),
     );
     for (const path of unreached) {
-      const [figure, reason] = [stated(`crawl/unreached ${path}`, 'route', 1, 1), UNREACHABLE[path]];
+      const figure = stated(`crawl/unreached ${path}`, 'route', 1, 1);
+      const reason = UNREACHABLE[path];
       emit(
         reason ? figure : { ...figure, reached: false },
         reason ? `Exception: ${path} is not reached, as ${reason}` : `${path} is not reached`,

@@ -50,11 +50,13 @@ async function compareWithBaseline(root: string, rounds: number, emit: Emit): Pr
       Sales: await player([COMMUNITY, await representedParty(trial, 'external', 1)], 'ownership-and-custody'),
     };
   };
-  const [ours, theirs] = [await start(), await start({ root })];
+  const ours = await start();
+  const theirs = await start({ root });
   for (const what of ['Handovers', 'Sales'] as const) {
     const contenders = { ours: ours[what], theirs: theirs[what] };
     await interleaved(1, contenders);
-    const [name, rates] = [`custody/${what.toLowerCase()}-against-baseline`, await interleaved(rounds, contenders)];
+    const name = `custody/${what.toLowerCase()}-against-baseline`;
+    const rates = await interleaved(rounds, contenders);
     emit(
       compared({ name, unit: 'handovers/s', ...rates, against: 'the baseline build' }),
       `${what}, against the baseline`,

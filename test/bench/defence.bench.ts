@@ -28,7 +28,8 @@ async function serviceWith(count: number, seconds: number, keep?: string) {
 
 async function pageGrowth({ quick, keep }: BenchOptions, emit: Emit): Promise<void> {
   const [count, rounds, seconds] = quick ? [50_000, 3, 0.5] : [1_000_000, 7, 1];
-  const [few, many] = [await serviceWith(FEW, seconds), await serviceWith(count, seconds, keep)];
+  const few = await serviceWith(FEW, seconds);
+  const many = await serviceWith(count, seconds, keep);
   const contenders = { ours: many.cost, theirs: few.cost };
   // Not counted: compilers warm up.
   await interleaved(2, contenders);

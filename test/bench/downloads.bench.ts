@@ -60,7 +60,8 @@ function listScenarios(keep?: string): Readonly<Record<string, () => Promise<rea
     const data = await prepareStore('year', EVENTS, keep);
     return { data, voters: await Voters.of(data, 4) };
   });
-  const [heavyTown, busyTown] = [once(prepareHeavyTown), once(prepareBusyTown)];
+  const heavyTown = once(prepareHeavyTown);
+  const busyTown = once(prepareBusyTown);
   const download =
     (store: () => Promise<Store>, path: string, more: Partial<Sending> = {}) =>
     async () =>

@@ -92,7 +92,8 @@ export function createHandoverPlayer(
   holders: readonly [string, string],
   passes: Passes,
 ) {
-  let [from, to] = [1, 0];
+  let from = 1;
+  let to = 0;
   return async ({ port }: Running): Promise<number> => {
     [from, to] = [to, from];
     const offers = lots.map((lot) => command(trial, `/lots/${lot}/offers`, { to: holders[to], passes }, from));

@@ -325,7 +325,8 @@ class Stock {
 
 /** An attempt to siphon off a lot, and a sabotage that two others saw. */
 function* attack(n: number, members: number, sealedName: string): Generator<Chapter> {
-  const [party, reporter] = [idOf('party', n % 20), memberOf(n % members)];
+  const party = idOf('party', n % 20);
+  const reporter = memberOf(n % members);
   const attempt = idOf('attempt', n);
   const clauses = [{ protocol: 'water', clause: 'untouchable', words: 'What is ours stays here.' }];
   const refused = {
@@ -342,7 +343,8 @@ function* attack(n: number, members: number, sealedName: string): Generator<Chap
       data: { ...refused, kind: 'automatic', act: 'request', party, actor: idOf('representative', n % 20) },
     },
   ]);
-  const [sabotage, facility] = [idOf('sabotage', n), idOf('facility', n % 10)];
+  const sabotage = idOf('sabotage', n);
+  const facility = idOf('facility', n % 10);
   const seen = (by: number) =>
     ({ type: 'SabotageCorroborated', data: { sabotage, facility, by: memberOf(by % members) } }) as const;
   yield chapter(sabotageStream(sabotage), reporter, [
@@ -366,7 +368,8 @@ function* season(n: number, members: number, stock: Stock, sealedName: string): 
 
 /** Somebody who is not a member, and so sees only the few lots that they own. Their number follows the members'. */
 function* outsider({ members, sealedName }: HistorySize): Generator<Chapter> {
-  const [person, invitation] = [memberOf(members), idOf('invitation', members)];
+  const person = memberOf(members);
+  const invitation = idOf('invitation', members);
   yield chapter(personStream(person), person, [
     { type: 'PersonLinked', data: { person, purpose: 'member', invitation, name: sealedName, again: false } },
   ]);

@@ -8,7 +8,8 @@ import { PAUSE, Viewers } from './viewers.ts';
 import { Line } from './wire.ts';
 
 const VIEWERS = 5_000;
-const [MEMBERS, OPEN] = [2_000, 60];
+const MEMBERS = 2_000;
+const OPEN = 60;
 /** Far more often than anybody writes, so that every stale answer is noticed. In ms. */
 const BETWEEN_LINES = 500;
 const LINES_BEFORE = 30;
@@ -19,7 +20,8 @@ async function chronicler(port: number, token: string) {
   const line = await Line.to(port);
   const post = (path: string, body: object) =>
     line.expect(200, ['POST', path, { authorization: `Bearer ${token}`, 'idempotency-key': randomUUID() }, body]);
-  const [startsAt, endsAt] = [instantOf(Date.now()), instantOf(Date.now() + 3_600_000)];
+  const startsAt = instantOf(Date.now());
+  const endsAt = instantOf(Date.now() + 3_600_000);
   const { body } = await post('/gatherings', { title: 'Carnival', where: 'The hall', startsAt, endsAt });
   const page = (body as { readonly id: string }).id;
   await post('/live', { occasion: 'gathering', page, sentence: 'The carnival goes on.', delayMinutes: 0 });

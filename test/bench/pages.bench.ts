@@ -82,7 +82,8 @@ interface Site {
 async function started(data: string, events: number, root?: string): Promise<Site> {
   const service = await startProduct(data, root === undefined ? {} : { root });
   await load(service.port, (await Voters.of(data, VOTING)).next(VOTING * VILLAGE.open), 200);
-  const [reader, outsider] = [await Reader.of(service, data, READER), await Reader.of(service, data, VILLAGE.members)];
+  const reader = await Reader.of(service, data, READER);
+  const outsider = await Reader.of(service, data, VILLAGE.members);
   return { service, events, reader, outsider };
 }
 

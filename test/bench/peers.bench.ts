@@ -105,7 +105,8 @@ class EmmettService {
   private next(): { readonly ballot: string; readonly request: Request } {
     const n = this.votes;
     this.votes += 1;
-    const [proposal, voter] = [openProposal(Math.floor(n / TOWN.members)), memberOf(n % TOWN.members)];
+    const proposal = openProposal(Math.floor(n / TOWN.members));
+    const voter = memberOf(n % TOWN.members);
     return {
       ballot: `${proposal}-${voter}`,
       request: ['POST', '/ballots', {}, { proposal, voter, choice: n % 3 === 0 ? 'no' : 'yes' }],

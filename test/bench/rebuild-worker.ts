@@ -43,7 +43,8 @@ const all = viewsOf({ views, processes });
 const sumOf = (a: Took, b: Took): Took => ({ clock: a.clock + b.clock, cpu: a.cpu + b.cpu });
 
 function timed(work: () => void): Took {
-  const [began, before] = [performance.now(), process.cpuUsage()];
+  const began = performance.now();
+  const before = process.cpuUsage();
   work();
   const { user, system } = process.cpuUsage(before);
   return { clock: performance.now() - began, cpu: (user + system) / 1000 };

@@ -56,7 +56,8 @@ async function built(logFile: string, requests: readonly NamedFile[]): Promise<T
       return inThread<void>({ kind: 'build', logFile, requests: own, memory });
     }),
   );
-  const [began, before] = [performance.now(), process.cpuUsage()];
+  const began = performance.now();
+  const before = process.cpuUsage();
   await Promise.all(threads.map((go) => go()));
   const { user, system } = process.cpuUsage(before);
   return { clock: performance.now() - began, cpu: (user + system) / 1000 };

@@ -50,7 +50,8 @@ async function readerOf(data: string, rounds: number) {
 }
 
 async function reading(small: string, large: string, events: number, rounds: number, emit: Emit): Promise<void> {
-  const [theirs, ours] = [await readerOf(small, rounds), await readerOf(large, rounds)];
+  const theirs = await readerOf(small, rounds);
+  const ours = await readerOf(large, rounds);
   emit(stated('record/first-checkpoint', 'ms', ours.hashing, 1), 'The first proof without the tree’s cache');
   const against = `the same at ${SMALL} events; here ${events}`;
   for (const what of ['page', 'file'] as const) {
@@ -64,7 +65,8 @@ async function reading(small: string, large: string, events: number, rounds: num
 }
 
 async function starting(large: string, rounds: number, emit: Emit): Promise<void> {
-  const [cache, aside] = [join(large, 'tree.cache'), join(large, 'tree.aside')];
+  const cache = join(large, 'tree.cache');
+  const aside = join(large, 'tree.aside');
   cpSync(cache, aside);
   const start = (prepare: () => void) => async (): Promise<number> => {
     prepare();

@@ -3,7 +3,8 @@ import { partyStream, type PartyEvent } from '#community';
 import { attemptStream, type AttemptEvent } from '#custody';
 import { idOf, memberOf, type Chapter } from './history.ts';
 
-const [PARTIES, MATERIALS] = [20, 10];
+const PARTIES = 20;
+const MATERIALS = 10;
 
 const partyOf = (n: number): string => idOf('party', n % PARTIES);
 

@@ -146,17 +146,16 @@ export async function repeatExample(example: string, times: number): Promise<str
   const originals = new Map(acts.flatMap(({ events }) => events.map(({ position, data }) => [position, data])));
   const clock = new SimulatedClock(0);
   const log = await openSqliteLog({ directory: data, namespace, clock });
-  const [revisions, touchedAt, moved] = [
-    new Map<string, number>(),
-    new Map<string, number>(),
-    new Map<string, number>(),
-  ];
+  const revisions = new Map<string, number>();
+  const touchedAt = new Map<string, number>();
+  const moved = new Map<string, number>();
   const guardOn = (stream: string) => ({
     stream,
     revision: revisions.get(stream) ?? ('none' as const),
     touchedAt: touchedAt.get(stream) ?? 0,
   });
-  let [head, appending] = [1, [] as Promise<unknown>[]];
+  let head = 1;
+  let appending = [] as Promise<unknown>[];
   for (const [copy, { stream, commandId, metadata, time, ...act }] of withCopies(acts, beyondTheStory(acts), times)) {
     const move = (position: string) =>
       String(moved.get(`${copy} ${position}`) ?? moved.get(`0 ${position}`) ?? position);

@@ -223,7 +223,9 @@ async function measure(
     (sum, one) => sum + one,
     0,
   );
-  const [stalls, memory, seconds]: [number[], number[], number[]] = [[], [], []];
+  const stalls: number[] = [];
+  const memory: number[] = [];
+  const seconds: number[] = [];
   const rateOf = async (count: () => Promise<number> | number): Promise<number> => {
     const began = performance.now();
     const found = await count();
@@ -232,8 +234,11 @@ async function measure(
   };
   let round = 0;
   const ours = async (): Promise<number> => {
-    const [began, idle] = [performance.now(), process.memoryUsage.rss()];
-    let [last, worst, most] = [began, 0, idle];
+    const began = performance.now();
+    const idle = process.memoryUsage.rss();
+    let last = began;
+    let worst = 0;
+    let most = idle;
     const watch = setInterval(() => {
       const now = performance.now();
       worst = Math.max(worst, now - last - GLANCE);

@@ -74,7 +74,8 @@ export function* longLotHistory(): Generator<Chapter> {
   const quantity = { amount: '100', unit: 'KGM' } as const;
   yield next(memberOf(0), { type: 'LotRegistered', data: { ...lot, ...intake, quantity, custodian: memberOf(0) } });
   for (let n = 0; n < 9_990; n += 1) {
-    const [from, to] = [memberOf(n % 2), memberOf((n + 1) % 2)];
+    const from = memberOf(n % 2);
+    const to = memberOf((n + 1) % 2);
     const data = { ...lot, transfer: idOf('long transfer', n), from, to, passes: 'custody' } as const;
     yield next(from, { type: 'CustodyOffered', data });
     yield next(to, { type: 'OfferAccepted', data });

@@ -40,7 +40,8 @@ export class Viewers {
 
   /** The viewers take their turns, evenly spread, for as long as something else runs. */
   async during<T>(work: () => Promise<T>): Promise<T> {
-    const [began, first] = [performance.now(), this.turn];
+    const began = performance.now();
+    const first = this.turn;
     const timer = setInterval(() => {
       const due = first + ((performance.now() - began) / PAUSE) * this.sockets.length;
       for (; this.turn < due; this.turn += 1) this.ask(this.turn % this.sockets.length);
@@ -80,7 +81,8 @@ export class Viewers {
 
   private judge(answer: Buffer): void {
     const end = answer.indexOf('\r\n\r\n');
-    const [head, body] = [answer.toString('latin1', 0, end), answer.subarray(end + 4)];
+    const head = answer.toString('latin1', 0, end);
+    const body = answer.subarray(end + 4);
     const text = (head.includes('content-encoding: br') ? brotliDecompressSync(body) : body).toString('latin1');
     const newest = /Line (\d+)\./.exec(text)?.[1];
     if (!head.startsWith('HTTP/1.1 200') || newest === undefined) {

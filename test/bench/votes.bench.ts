@@ -8,7 +8,8 @@ import { prepareStore, TOWN } from './stores.ts';
 async function compareWithBaseline(root: string, rounds: number, votes: number, emit: Emit): Promise<void> {
   const store = await prepareStore('town', 0);
   const start = async (data: string, options = {}) => {
-    const [server, voters] = [await startProduct(data, options), await Voters.of(data, TOWN.members)];
+    const server = await startProduct(data, options);
+    const voters = await Voters.of(data, TOWN.members);
     const play = async () => {
       const { requests, seconds } = await load(server.port, voters.next(votes), 200);
       return requests / seconds;
@@ -16,7 +17,8 @@ async function compareWithBaseline(root: string, rounds: number, votes: number, 
     await play();
     return { server, play };
   };
-  const [theirs, ours] = [await start(copyOf(store), { root }), await start(store)];
+  const theirs = await start(copyOf(store), { root });
+  const ours = await start(store);
   const rates = await interleaved(rounds, { ours: ours.play, theirs: theirs.play });
   emit(
     compared({ name: 'votes/rate-against-baseline', unit: 'requests/s', ...rates, against: 'the baseline build' }),

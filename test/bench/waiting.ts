@@ -28,7 +28,9 @@ export async function watch<T>({ port, pid }: Running, work: () => Promise<T>) {
   const line = await Line.to(port);
   const read = () => line.expect(200, ['GET', '/community', {}]);
   await read();
-  let [peak, wait, isDone] = [0, 0, false];
+  let peak = 0;
+  let wait = 0;
+  let isDone = false;
   const sampling = setInterval(() => (peak = Math.max(peak, residentMB(pid) + childrenMB(pid))), 10);
   const working = work().finally(() => (isDone = true));
   for (let isLast = false; !isLast; await sleep(20)) {

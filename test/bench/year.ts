@@ -9,7 +9,9 @@ import type { Chapter } from './history.ts';
 export const DAYS = 400;
 export const MEMBERS = 60;
 const DAY = 86_400_000;
-const [MATERIALS, PARTIES, PROTOCOLS] = [12, 6, 4];
+const MATERIALS = 12;
+const PARTIES = 6;
+const PROTOCOLS = 4;
 const DAYS_BETWEEN_VOTES = 14;
 const DAYS_BETWEEN_PROTOCOLS = 30;
 const KEEPER = memberOf(0);
@@ -85,7 +87,8 @@ class Yard {
   }
 
   private refuse(act: 'request' | 'offer', lot: string, n: number): Chapter {
-    const [attempt, party] = [idOf('attempt', (this.made += 1)), partyOf(this.below(PARTIES))];
+    const attempt = idOf('attempt', (this.made += 1));
+    const party = partyOf(this.below(PARTIES));
     const refusal = {
       attempt,
       lot,

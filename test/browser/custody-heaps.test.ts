@@ -95,7 +95,8 @@ inBrowser('heaps', (browser) => {
   test('a part comes from several loads only if they were in the heap when it left', async () => {
     await keeperWithHeap({});
     const material = await town.material();
-    const [heap, load] = [await town.lot(material, 900), await town.lot(material, 300)];
+    const heap = await town.lot(material, 900);
+    const load = await town.lot(material, 300);
     async function split(): Promise<string> {
       await open(`/lots/${heap}/change/split`);
       await page.getByLabel('Amount').fill('10');

@@ -145,10 +145,8 @@ inBrowser('the yard', (browser) => {
     await town.does(town.lee, `POST /lots/${lot}/offers/${transfer}/confirmation`);
     await wake(page);
     await entry(page, 'Recorded', 'from Mara').waitFor();
-    const [accepted, refused] = [
-      { amount: '10200', custodian: town.community },
-      { amount: '1200', custodian: town.mara.id },
-    ];
+    const accepted = { amount: '10200', custodian: town.community };
+    const refused = { amount: '1200', custodian: town.mara.id };
     expect(await rows('/lots?material=copper')).toMatchObject([accepted, refused]);
   });
 

@@ -111,7 +111,8 @@ inBrowser('a Bioloom', (browser) => {
     await town.passes({});
     const linesOf = (...names: string[]) =>
       Promise.all(names.map(async (name) => ({ material: await town.material(name), quantity: kg(10) })));
-    const [inputs, outputs] = [await linesOf('Rags', 'Straw', 'Starch'), await linesOf('Paper', 'Card')];
+    const inputs = await linesOf('Rags', 'Straw', 'Starch');
+    const outputs = await linesOf('Paper', 'Card');
     for (const { material } of inputs)
       for (const amount of [50, 40, 10]) await town.lot(material, amount, { custodian: mill });
     const paper = { name: 'Paper', tolerance: 5, inputs, outputs, losses: [{ name: 'Water', mass: kg(10) }] };

@@ -53,10 +53,8 @@ inBrowser('a file of tickets', (browser) => {
     await press('Continue');
     await page.getByLabel('Which material is “Jars”?').selectOption({ label: 'Glass' });
     await page.getByLabel('Which material is “Sand”?').selectOption({ label: 'Add it to the catalogue' });
-    const [name, wasteCode] = [
-      page.getByRole('textbox', { name: 'called' }),
-      page.getByRole('textbox', { name: 'Waste code' }),
-    ];
+    const name = page.getByRole('textbox', { name: 'called' });
+    const wasteCode = page.getByRole('textbox', { name: 'Waste code' });
     expect(await name.inputValue()).toBe('Sand');
     await wasteCode.fill('17 05 03');
     await press('Continue');

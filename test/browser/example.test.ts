@@ -311,7 +311,8 @@ inBrowser('the example', (browser) => {
     });
 
     test('is notified of updates, and the page does not change until they ask', async () => {
-      const [reader, writer] = [await as('Rosa Quispe', DESK), await as('Zara Telos', DESK)];
+      const reader = await as('Rosa Quispe', DESK);
+      const writer = await as('Zara Telos', DESK);
       await openProposal(reader, 'A footbridge over the inlet');
       await openProposal(writer, 'A footbridge over the inlet');
       await writer.getByLabel('Your comment').fill('I will carry the first plank.');
@@ -333,7 +334,8 @@ inBrowser('the example', (browser) => {
   });
 
   test('a steward calls a meeting from a phone; a member finds it, checks in and reads the outcome', async () => {
-    const [steward, member] = [await as('Zara Telos'), await as('Rosa Quispe')];
+    const steward = await as('Zara Telos');
+    const member = await as('Rosa Quispe');
     await steward.goto(`${url}/proposals?asOf=${await entries(steward)}`);
     const now = await steward.getByLabel('Day and time').inputValue();
     await steward.goto(`${url}/proposals`);

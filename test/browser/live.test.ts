@@ -14,7 +14,8 @@ inBrowser('a live page', (browser) => {
 
   test('keeps no connection open, blanks a removed line, and holds back new lines until a tap', async () => {
     const { zara, does, makes } = town;
-    const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
+    const startsAt = town.in({});
+    const endsAt = town.in({ days: 1 });
     const id = await makes(zara, 'POST /gatherings', { title: 'Fair', where: 'The hall', startsAt, endsAt });
     await does(zara, 'POST /live', { occasion: 'gathering', page: id, sentence: 'We are open.', delayMinutes: 0 });
     const post = (text: string) => makes(zara, `POST /live/${id}/lines`, { text });

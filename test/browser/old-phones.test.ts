@@ -208,7 +208,8 @@ inBrowser('an old phone in a sealed vote', (browser) => {
     await page.getByLabel('I have saved the file').check();
     await press(page, 'Offer my key');
     await page.getByText('Keys offered by Iva.').waitFor();
-    const [hers, zaras] = [readFileSync(await download.path(), 'utf8').trim(), newPrivateKey()];
+    const hers = readFileSync(await download.path(), 'utf8').trim();
+    const zaras = newPrivateKey();
     const { vote, sealing } = await openVote(
       proposal,
       [

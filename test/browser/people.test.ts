@@ -67,7 +67,9 @@ inBrowser('people', (browser) => {
 
   test('Mara has lost every device: one steward gives her a link, another recognises her by a number', async () => {
     const mara = await town.member('Mara');
-    const [zara, oren, fresh] = [await signedIn(town.zara), await signedIn(town.oren, DESK), await browser.page(PHONE)];
+    const zara = await signedIn(town.zara);
+    const oren = await signedIn(town.oren, DESK);
+    const fresh = await browser.page(PHONE);
     await zara.goto(`${here.url}/members/${mara.id}`);
     await isSound(zara);
     await zara.locator('main .more summary').click();
@@ -95,7 +97,8 @@ inBrowser('people', (browser) => {
 
   test('the page of a suspension awaiting a second steward is accessible', async () => {
     const nils = await town.member('Nils');
-    const [zara, oren] = [await signedIn(town.zara), await signedIn(town.oren)];
+    const zara = await signedIn(town.zara);
+    const oren = await signedIn(town.oren);
     await zara.goto(`${here.url}/members/${nils.id}/suspension`);
     await isSound(zara);
     await zara.getByLabel('What have they done?').selectOption('Took material');

@@ -48,7 +48,9 @@ inBrowser('trustees', (browser) => {
     // Named and written as the command line does it.
     const file = readFileSync(await download.path(), 'utf8');
     expect(file).toMatch(/^[\w-]{43}\n$/);
-    const [hers, zaras, orens] = [file.trim(), newPrivateKey(), newPrivateKey()];
+    const hers = file.trim();
+    const zaras = newPrivateKey();
+    const orens = newPrivateKey();
     expect(download.suggestedFilename()).toBe(`${publicKeyOf(hers)}.key`);
     expect(sent.join()).not.toContain(hers);
 

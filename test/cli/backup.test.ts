@@ -143,11 +143,13 @@ test('--keep deletes the oldest backups of this history, and nothing else', asyn
   await (await openSqliteLog({ directory: at('neighbour'), namespace: 'biolithic', clock: systemClock })).shutdown();
   const stores = ['--secrets', join(backup, 'secrets'), '--evidence', join(backup, 'evidence')];
   const neighbours = await backUpInto('--data', at('neighbour'), ...stores);
-  const [renamed, unfinished] = ['biolithic-2020-before-the-upgrade', 'biolithic-2020-01-01T03-00-00.000Z.part'];
+  const renamed = 'biolithic-2020-before-the-upgrade';
+  const unfinished = 'biolithic-2020-01-01T03-00-00.000Z.part';
   renameSync(copyOfBackup('to-rename'), join(target, renamed));
   mkdirSync(join(target, unfinished));
   symlinkSync(backup, join(target, basename(backup)));
-  const [oldest, older] = [await backUpInto(), await backUpInto()];
+  const oldest = await backUpInto();
+  const older = await backUpInto();
   const others = [neighbours, renamed, unfinished, basename(backup)];
 
   rmSync(join(copyOfBackup('incomplete'), photo));

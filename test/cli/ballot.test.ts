@@ -40,7 +40,8 @@ test('a sealed vote runs from the trustees’ keys to the count', async () => {
   const proposal = body.id as string;
   await oren.posts(`/proposals/${proposal}/submission`);
   await zara.posts(`/proposals/${proposal}/admission`);
-  const [hers, his] = [join(files.path, 'iva'), join(files.path, 'oren')];
+  const hers = join(files.path, 'iva');
+  const his = join(files.path, 'oren');
   const trusteeKeys: string[] = [];
   for (const [who, keys] of [
     [iva, hers],

@@ -29,7 +29,8 @@ export function begin(
   if (!existsSync(fileURLToPath(new URL('../../dist/cli.js', import.meta.url))))
     throw new Error('dist/cli.js is missing: npm run build');
   const child = spawn(BIN, args, { stdio: ['pipe', 'pipe', 'pipe'], env: { ...CHILD_ENV, ...env } });
-  let [stdout, stderr] = ['', ''];
+  let stdout = '';
+  let stderr = '';
   const waiting = new Set<() => void>();
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     stdout += text;

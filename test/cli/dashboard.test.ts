@@ -72,7 +72,8 @@ async function post(path: string, body: object): Promise<string> {
 }
 
 function takeIn(material: string, amount: string, unit: string): Promise<string> {
-  const [owner, custodian] = [town.community, town.community];
+  const owner = town.community;
+  const custodian = town.community;
   const lot = { material, owner, custodian, location: 'Yard', provenance: 'Old cables', model: 'segregated' };
   return post('/lots', { ...lot, quantity: { amount, unit }, method: 'estimated' });
 }

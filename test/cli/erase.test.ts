@@ -13,7 +13,9 @@ import { until } from '../support/until.ts';
 import { biolithic } from './biolithic.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'biolithic-erase-'));
-const [data, backups, list] = [join(scratch, 'data'), join(scratch, 'backups'), join(scratch, 'erased.txt')];
+const data = join(scratch, 'data');
+const backups = join(scratch, 'backups');
+const list = join(scratch, 'erased.txt');
 
 let mara: Townsperson;
 let zara: Townsperson;

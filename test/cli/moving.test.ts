@@ -102,7 +102,8 @@ async function leave() {
   const backups = at(randomUUID());
   expect(await biolithic('backup', '--all', backups, '--data', data)).toMatchObject({ code: 0 });
   const log = openLogReader(logFileIn(data));
-  const [head, rows] = [log.head(), log.readAll(0)];
+  const head = log.head();
+  const rows = log.readAll(0);
   log.close();
   // Commands that race with obligations can leave more void rows.
   expect(rows.filter((row) => row.void).map(({ type }) => type)).toContain('custody.lot-split.v1');

@@ -64,7 +64,7 @@ describe('play', () => {
   });
 
   test('resumes where an interrupted run stopped', async () => {
-    const [all] = [readFileSync(FIRST_DAY, 'utf8').split('\n')];
+    const all = readFileSync(FIRST_DAY, 'utf8').split('\n');
     const more = { as: 'zara', send: 'POST /parties', body: { kind: 'carrier', name: 'Tidal Carriers' } };
     const path = join(files.path, 'first-day.jsonl');
     writeFileSync(path, [...(all ?? []).slice(0, 40), JSON.stringify(more)].join('\n'));

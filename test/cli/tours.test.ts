@@ -29,7 +29,9 @@ shellTest.each([
 
 const RECORDED = 'src/site/reference/start/recorded.json';
 const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
-const [HASH, REQUEST, ENCRYPTED] = [/[0-9a-f]{64}/, /urn:biolithic:request:[\w-]+/, /sealed\.[\w.-]+/];
+const HASH = /[0-9a-f]{64}/;
+const REQUEST = /urn:biolithic:request:[\w-]+/;
+const ENCRYPTED = /sealed\.[\w.-]+/;
 const RANDOM = new RegExp([UUID, HASH, REQUEST, ENCRYPTED].map(({ source }) => source).join('|'), 'g');
 
 /** Numbers the random values in order of appearance, so that those that were equal stay equal. */

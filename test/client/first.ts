@@ -6,7 +6,9 @@ import type { components, paths } from './biolithic.js';
 
 const { URL: baseUrl = 'http://127.0.0.1:2147', MEMBER, STEWARD, OUTSIDER } = process.env;
 const connect = (token?: string) => createClient<paths>({ baseUrl, headers: { Authorization: `Bearer ${token}` } });
-const [member, steward, outsider] = [connect(MEMBER), connect(STEWARD), connect(OUTSIDER)];
+const member = connect(MEMBER);
+const steward = connect(STEWARD);
+const outsider = connect(OUTSIDER);
 const newKey = () => ({ 'Idempotency-Key': crypto.randomUUID() });
 
 /** Returns the response's data, or throws its refusal. */

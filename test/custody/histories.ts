@@ -238,7 +238,8 @@ export class History {
 
   private async take({ owner, custodian, quantity, silk }: Extract<HistoryAct, { do: 'take' }>): Promise<void> {
     const [amount, unit, method] = STATED[quantity] as (typeof STATED)[number];
-    const [of, by] = [HOLDERS[owner]?.id ?? '', HOLDERS[custodian]?.id ?? ''];
+    const of = HOLDERS[owner]?.id ?? '';
+    const by = HOLDERS[custodian]?.id ?? '';
     const material = silk ? 'biosilk' : 'pet-flakes';
     const id = await this.town.lot({ owner: of, custodian: by, material, quantity: { amount, unit }, method });
     this.lots.push({ id, material, amount, unit, owner: of, custodian: by, location: 'Common store', asked: [] });

@@ -39,12 +39,10 @@ export function randomActs(
     pick(all.filter((one) => !isEmpty(one) && is(one)).slice(-8)) ?? pick(all);
   const lot = lotThat(() => true);
   const twin = lotThat((one) => one !== lot && one.material === lot.material && one.custodian === lot.custodian);
-  const [offered, atLoom, here, sold] = [
-    lotThat((one) => one.offer !== undefined),
-    lotThat((one) => one.custodian === loom),
-    lotThat((one) => one.place === place),
-    lotThat((one) => one.custodian === dealer),
-  ];
+  const offered = lotThat((one) => one.offer !== undefined);
+  const atLoom = lotThat((one) => one.custodian === loom);
+  const here = lotThat((one) => one.place === place);
+  const sold = lotThat((one) => one.custodian === dealer);
   const lent = lotThat((one) => one.loan !== undefined);
   const when = pick([
     {},
@@ -68,8 +66,11 @@ export function randomActs(
   };
   const loan = { until: town.in({ days: 3 }).slice(0, 10) };
   const load = { quantity: kg(pick([40, 800.25])), provenance: 'Quay', confirmed: true, ...when };
-  const [run, box, boxOffer] = [recent('RunRecorded'), recent('ContainerRegistered'), recent('ContainerOffered')];
-  const [counted, proposed] = [recent('LotCounted'), recent('RunCorrectionProposed')];
+  const run = recent('RunRecorded');
+  const box = recent('ContainerRegistered');
+  const boxOffer = recent('ContainerOffered');
+  const counted = recent('LotCounted');
+  const proposed = recent('RunCorrectionProposed');
   const theft = history.findLast(({ data }) => (data as { cause?: string }).cause === 'taken')?.data as
     | Record<string, string>
     | undefined;

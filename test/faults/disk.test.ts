@@ -175,7 +175,8 @@ test('the service refuses writes with a named error, keeps serving reads, and re
 
 test('evidence is refused with a named error while its directory is missing, and accepted once it is back', async () => {
   service = await spawnTestService({ data: place.path });
-  const [incoming, aside] = [join(place.path, 'evidence', 'incoming'), join(place.path, 'evidence', 'aside')];
+  const incoming = join(place.path, 'evidence', 'incoming');
+  const aside = join(place.path, 'evidence', 'aside');
   renameSync(incoming, aside);
   const refused = await file('the valves were open');
   expect([refused.status, await refused.json()]).toMatchObject([503, { name: 'EvidenceStoreUnavailable' }]);

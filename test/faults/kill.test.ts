@@ -248,7 +248,8 @@ describe('a service killed while its community is being founded', () => {
   }
 
   test(`completes the founding normally after ${KILLS_AT.length} kills`, async () => {
-    const [killed, whole] = [join(place.path, 'killed'), join(place.path, 'whole')];
+    const killed = join(place.path, 'killed');
+    const whole = join(place.path, 'whole');
     for (const events of KILLS_AT) expect(await killedAt(killed, events)).not.toBe(0);
     expect(await playedOut(killed)).toBe(0);
     expect(await playedOut(whole)).toBe(0);

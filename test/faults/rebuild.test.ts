@@ -32,7 +32,10 @@ let reconnect: () => void;
 let service: Service;
 let town: TestTown;
 let iva: Browser;
-let [shed, proposal, incidentPage, afterVote] = ['', '', '', ''];
+let shed = '';
+let proposal = '';
+let incidentPage = '';
+let afterVote = '';
 
 async function restartWithout(isChanged: (file: string) => boolean): Promise<void> {
   heldBuilds.shift()?.();

@@ -272,7 +272,8 @@ describe('in a resend storm over two replicas', () => {
         log.close();
       }
     };
-    const [one, two] = [copy('one'), copy('two')];
+    const one = copy('one');
+    const two = copy('two');
     const shared = Math.min(one.length, two.length);
     expect(one.slice(0, shared)).toEqual(two.slice(0, shared));
     for (const name of ['one', 'two']) expect(await differingViews(join(place.path, name))).toEqual([]);

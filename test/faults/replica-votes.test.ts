@@ -131,10 +131,8 @@ describe('over two replicas', () => {
   });
 
   test('a dispute, a veto, the override vote and a rebase each happen once when sent to both at the last moment', async () => {
-    const [one, other] = [
-      await town.proposal('tidal-gate', []),
-      await town.proposal('tidal-gate', [], undefined, 'Another tidal gate'),
-    ] as const;
+    const one = await town.proposal('tidal-gate', []);
+    const other = await town.proposal('tidal-gate', [], undefined, 'Another tidal gate');
     await carried(one, other);
     expect([await stateOf(one), await stateOf(other)]).toEqual(['contestable', 'contestable']);
 

@@ -79,7 +79,9 @@ describe('a proposal that passed, was disputed, and was then rewritten', () => {
 
   beforeAll(async () => {
     const { zara, oren, iva, mara, does } = town;
-    const [wool, tin, lead] = [await town.material('Wool'), await town.material('Tin'), await town.material('Lead')];
+    const wool = await town.material('Wool');
+    const tin = await town.material('Tin');
+    const lead = await town.material('Lead');
     const rival = await admitted(await wording('Wool stays', adopt('stock', wool)));
     id = await admitted(await wording('Tin stays', adopt('stock', tin)));
     await holdVotes('yes', rival, id);

@@ -61,7 +61,8 @@ describe('given a command that somebody wants to try first', () => {
 
   test('when the command would be refused, then the dry run names the rule, as the real command would', async () => {
     const freeze = `/proposals/${meridian}/freeze`;
-    const [tried, done] = [await town.oren.posts(freeze, {}, DRY), await town.oren.posts(freeze)];
+    const tried = await town.oren.posts(freeze, {}, DRY);
+    const done = await town.oren.posts(freeze);
     expect(foretold(tried)).toBe('would not: NoSuchProposal');
     expect(tried.body.refusal).toEqual({
       name: done.body.name,

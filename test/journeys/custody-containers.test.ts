@@ -43,7 +43,8 @@ test('packed lots move with their container, and only with it', async () => {
 
 test('if one lot cannot be packed, none of the lots are', async () => {
   const [{ path, lots }, other] = [await pallet(), await pallet()];
-  const [loose, looms] = [await town.lot(glass, 1), await town.lot(glass, 1, { custodian: town.loom })];
+  const loose = await town.lot(glass, 1);
+  const looms = await town.lot(glass, 1, { custodian: town.loom });
   expect(await refusal(town.kim, `${path}/packings`, { lots: [loose, looms] })).toBe('ContainerHasOneHolder');
   expect(await refusal(town.kim, `${path}/packings`, { lots: [loose, other.lots[0]] })).toBe('LotIsPacked');
   expect(await refusal(town.kim, `${path}/unpackings`, { lots: [lots[0], other.lots[0]] })).toBe('NotInContainer');

@@ -93,7 +93,8 @@ describe('in a town with two keepers', () => {
     const { kim, lee, zara, mara } = town;
     const material = await town.material();
     const lot = await town.lot(material, 12_500_000);
-    const [id, again] = [await corrects(lot, to(12.5)), await corrects(lot, to(12.5))];
+    const id = await corrects(lot, to(12.5));
+    const again = await corrects(lot, to(12.5));
     expect(await amountOf(lot)).toBe('12500000');
     for (const who of [kim, zara, mara])
       expect(await refusal(who, `POST /corrections/${id}/confirmation`)).toBe('MayNotSecondCorrection');
@@ -135,7 +136,9 @@ describe('in a town with two keepers', () => {
   });
 
   test('a load is corrected, struck out and restored in the heap that it ended up in', async () => {
-    const [load, small, heap] = [await town.lot(glass, 90), await town.lot(glass, 100), await town.lot(glass, 1000)];
+    const load = await town.lot(glass, 90);
+    const small = await town.lot(glass, 100);
+    const heap = await town.lot(glass, 1000);
     await books(small, 'merges', { lots: [load] });
     await books(heap, 'merges', { lots: [small] });
     for (const [body, total] of [
@@ -211,7 +214,8 @@ describe('in a town with two keepers', () => {
   });
 
   test('a heap’s page lists its loads, and shows a correction that is waiting for confirmation', async () => {
-    const [heap, load] = [await town.lot(glass, 10), await town.lot(glass, 2150, { provenance: 'Mill', ticket: 'T7' })];
+    const heap = await town.lot(glass, 10);
+    const load = await town.lot(glass, 2150, { provenance: 'Mill', ticket: 'T7' });
     await books(heap, 'merges', { lots: [load] });
     const correction = await corrects(load, to(1250));
     expect(await text(`/lots/${heap}`, 'text/html')).toMatch(/A correction is waiting.*Mill · ticket T7/s);
@@ -221,7 +225,8 @@ describe('in a town with two keepers', () => {
   test('after a change of owner, the giver’s intake is corrected, along with what was given and received', async () => {
     const { kim, mara, community, does, makes } = town;
     const material = await town.material();
-    const [lot, heap] = [await town.lot(material, 125), await town.lot(material, 10)];
+    const lot = await town.lot(material, 125);
+    const heap = await town.lot(material, 10);
     for (const given of [lot, heap]) {
       const transfer = await makes(kim, `POST /lots/${given}/offers`, { to: mara.id, passes: 'ownership-and-custody' });
       await does(mara, `POST /lots/${given}/offers/${transfer}/acceptance`, {});
@@ -346,7 +351,8 @@ describe('in a town with two keepers', () => {
 
   test('shares are recalculated after a correction, whether the lot came before the clause, after it or from a run', async () => {
     const compost = await town.material('Compost');
-    const [older, maras] = [await town.lot(compost, 300), await town.lot(compost, 70, { owner: town.mara.id })];
+    const older = await town.lot(compost, 300);
+    const maras = await town.lot(compost, 70, { owner: town.mara.id });
     const shares = [{ to: 'gardens', share: { n: 1, d: 1 } }];
     await town.enacts('compost', [{ kind: 'allocation', id: 'all', materials: [compost], days: 30, shares }]);
     for (const lot of [older, maras, await town.lot(compost, 200)]) await corrects(lot, to(20));

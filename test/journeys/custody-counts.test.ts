@@ -65,7 +65,8 @@ test('differences are booked as lost or found, and what was not counted stays', 
 
 test('a count is compared with the books at the time of counting, whatever has moved since', async () => {
   const heap = await town.lot(glass, 1000);
-  const [delivered, counted] = [await anHourAgo(), await anHourAgo()];
+  const delivered = await anHourAgo();
+  const counted = await anHourAgo();
   await uses(heap, 300);
   await delivers(heap, 50);
   await delivers(heap, 200, delivered);
@@ -77,7 +78,9 @@ test('a count is compared with the books at the time of counting, whatever has m
 
 test('two counts book one difference once, in whichever order they are entered', async () => {
   const lot = await town.lot(glass, 100);
-  const [first, second, third] = [await anHourAgo(), await anHourAgo(), await anHourAgo()];
+  const first = await anHourAgo();
+  const second = await anHourAgo();
+  const third = await anHourAgo();
   await Promise.all([counts({ [lot]: 90 }, second), counts({ [lot]: 90 }, second)]);
   expect(await outcomes(await counts({ [lot]: 90 }, first))).toEqual(['-10 superseded']);
   expect(await outcomes(await counts({ [lot]: 90 }, third))).toEqual(['0 agrees']);
@@ -85,7 +88,8 @@ test('two counts book one difference once, in whichever order they are entered',
 });
 
 test('only a large difference waits, and only another keeper confirms it', async () => {
-  const [large, small] = [await town.lot(glass, 2000), await town.lot(glass, 2000)];
+  const large = await town.lot(glass, 2000);
+  const small = await town.lot(glass, 2000);
   const count = await counts({ [large]: 1499, [small]: 1500 });
   expect([await amount(large), await amount(small)]).toEqual([2000, 1500]);
   const confirmation = `POST /counts/${count}/lots/${large}/confirmation`;
@@ -109,7 +113,8 @@ test('a large difference keeps waiting while its lot is on offer', async () => {
 
 test('a recount replaces a waiting difference, and the person who counted can dismiss their own', async () => {
   const lot = await town.lot(glass, 2000);
-  const [first, second] = [await counts({ [lot]: 200 }), await counts({ [lot]: 210 })];
+  const first = await counts({ [lot]: 200 });
+  const second = await counts({ [lot]: 210 });
   expect(await read(first)).toMatchObject({ state: 'settled', lots: [{ outcome: 'superseded' }] });
   expect(await refusal(town.lee, `POST /counts/${first}/lots/${lot}/confirmation`)).toContain('NoDifferenceWaiting');
   expect(await refusal(town.mara, `POST /counts/${second}/lots/${lot}/dismissal`)).toContain('MayNotReviewCount');
@@ -127,7 +132,9 @@ test('a delivery that is entered late explains a waiting difference', async () =
 });
 
 test('a difference that can no longer be booked is recorded, and the count’s other lots are still booked', async () => {
-  const [used, offered, left] = [await town.lot(glass, 100), await town.lot(glass, 100), await town.lot(glass, 100)];
+  const used = await town.lot(glass, 100);
+  const offered = await town.lot(glass, 100);
+  const left = await town.lot(glass, 100);
   const counted = await anHourAgo();
   await uses(used, 95);
   await town.does(town.kim, `POST /lots/${offered}/offers`, { to: town.mara.id, passes: 'custody' });
@@ -151,7 +158,8 @@ test('an outside party cannot gain material by counting, or read the counts of o
 
 test('an invalid count is refused as a whole', async () => {
   const before = await anHourAgo();
-  const [lot, elsewhere] = [await town.lot(glass, 100), await town.lot(glass, 100, { location: 'East yard annex' })];
+  const lot = await town.lot(glass, 100);
+  const elsewhere = await town.lot(glass, 100, { location: 'East yard annex' });
   const line = { lot, quantity: kg(90) };
   for (const [body, name] of [
     [sheet({}), 'NothingCounted'],
@@ -174,7 +182,8 @@ test('a typing mistake that is corrected after the counting is not also booked a
 });
 
 test('after a count that was entered late, correcting a load from before the counting leaves the amount unchanged', async () => {
-  const [heap, load] = [await town.lot(glass, 1000), await town.lot(glass, 200)];
+  const heap = await town.lot(glass, 1000);
+  const load = await town.lot(glass, 200);
   const counted = await anHourAgo();
   await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
   await counts({ [heap]: 990 }, counted);
@@ -247,9 +256,11 @@ test('an offer and a write-off that are entered late explain a count’s loss, b
 });
 
 test('correcting a late entry changes how much of a count’s difference it explains', async () => {
-  const [heap, lot] = [await town.lot(glass, 100), await town.lot(glass, 100)];
+  const heap = await town.lot(glass, 100);
+  const lot = await town.lot(glass, 100);
   const occurredAt = await anHourAgo();
-  const [surplus, loss] = [await counts({ [heap]: 300 }), await counts({ [lot]: 0 })];
+  const surplus = await counts({ [heap]: 300 });
+  const loss = await counts({ [lot]: 0 });
   const { body: load } = await delivers(heap, 20, occurredAt);
   for (const [kilograms, held, found] of [
     [2000, 2100, 0],
@@ -298,7 +309,8 @@ test('a late load that was entered twice counts once, whichever entry is struck 
   const heap = await town.lot(glass, 100);
   const occurredAt = await anHourAgo();
   const count = await counts({ [heap]: 300 });
-  const [first, second] = [await delivers(heap, 200, occurredAt), await delivers(heap, 200, occurredAt)];
+  const first = await delivers(heap, 200, occurredAt);
+  const second = await delivers(heap, 200, occurredAt);
   await corrects(first.body['id'], {});
   expect([await amount(heap), await booked(count)]).toEqual([300, 0]);
   await corrects(second.body['id'], { quantity: kg(180) });
@@ -410,7 +422,8 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
   });
 
   test('has more available on earlier days once a forgotten load is entered, or a mistake is corrected', async () => {
-    const [forgotten, mistyped] = [await heapHeldBy(), await heapHeldBy()];
+    const forgotten = await heapHeldBy();
+    const mistyped = await heapHeldBy();
     await takesIn(200, 1, { into: forgotten });
     await town.does(town.kim, `POST /lots/${mistyped}/corrections`, { quantity: kg(300) });
     for (const heap of [forgotten, mistyped]) {
@@ -420,7 +433,9 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
   });
 
   test('cannot be used by a part, another heap or a new holder before the day they got it', async () => {
-    const [heap, other, occurredAt] = [await heapHeldBy(), await heapHeldBy(), day(10)];
+    const heap = await heapHeldBy();
+    const other = await heapHeldBy();
+    const occurredAt = day(10);
     const part = await town.makes(town.kim, `POST /lots/${heap}/splits`, { parts: [kg(50)], occurredAt });
     await town.does(town.kim, `POST /lots/${other}/merges`, { lots: [heap], occurredAt });
     expect((await use(part, 1, day(9))).body['details']).toMatchObject({ arrivedAt: occurredAt });
@@ -431,7 +446,8 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
   });
 
   test('refuses a backdated sale through the form, and says how much it held on that day', async () => {
-    const [lot, kim] = [await heapHeldBy(), await browserOf(town.service, town.kim.id)];
+    const lot = await heapHeldBy();
+    const kim = await browserOf(town.service, town.kim.id);
     await use(lot, 70, day(5));
     const sells = async (n: number) =>
       (await kim.send(`/lots/${lot}/sale`, { to: dealer, amount: '600', when: day(n).slice(0, 16) })).text;
@@ -442,7 +458,8 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
   });
 
   test('can be brought to a facility on an earlier day, for a run that is entered late', async () => {
-    const [lot, kim] = [await heapHeldBy(), await browserOf(town.service, town.kim.id)];
+    const lot = await heapHeldBy();
+    const kim = await browserOf(town.service, town.kim.id);
     await kim.send(`/facilities/${town.loom}/supplies`, { lot, when: day(9).slice(0, 16) });
     const [, run] = await takings['run']!(lot);
     expect((await town.tries(town.kim, 'POST /runs', { ...run, occurredAt: day(9) })).status).toBe(200);

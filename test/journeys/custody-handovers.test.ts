@@ -104,7 +104,8 @@ describe('a load', () => {
 
   test('that arrives slightly heavier needs no response, and records where and when it arrived', async () => {
     const { mara, place } = town;
-    const [load, occurredAt] = [await town.lot(glass, 1000, { location: 'Quay' }), town.in({ hours: 1 })];
+    const load = await town.lot(glass, 1000, { location: 'Quay' });
+    const occurredAt = town.in({ hours: 1 });
     await town.passes({ days: 1 });
     const { lot, transfer, path } = await offer(load, { to: mara.id, occurredAt });
     await town.does(mara, `POST ${path}/acceptance`, { arrived: { amount: '1.01', unit: 'TNE' }, place, occurredAt });
@@ -180,10 +181,12 @@ test('whoever chooses a place for an outsider’s load is told that the outsider
 });
 
 test('a sale without a purpose is refused with advice to name one, if a clause allocates the material by purpose', async () => {
-  const [wool, to] = [await town.material('Wool'), await town.party('external', 'Weavers')];
+  const wool = await town.material('Wool');
+  const to = await town.party('external', 'Weavers');
   const shares = [{ to: 'repairs', share: { n: 1, d: 2 } }];
   await town.enacts(wool, [{ kind: 'allocation', id: 'shares', materials: [wool], days: 30, shares }]);
-  const [path, kim] = [`/lots/${await town.lot(wool, 100)}/sale`, await browserOf(town.service, town.kim.id)];
+  const path = `/lots/${await town.lot(wool, 100)}/sale`;
+  const kim = await browserOf(town.service, town.kim.id);
   await town.passes({});
   const { text } = await kim.send(path, { to, amount: '10' });
   expect(text).toMatch(/What you can do now It can be given for one of the purposes/);
@@ -239,11 +242,9 @@ describe('a request', () => {
   test('for an amount is answered by a keeper, with one offer at a time', async () => {
     const { kim, rana, mara } = town;
     const request = await town.makes(rana, 'POST /requests', wanted(glass));
-    const [heap, other, maras] = [
-      await town.lot(glass, 100),
-      await town.lot(silk, 100),
-      await town.lot(glass, 9, { custodian: mara.id }),
-    ];
+    const heap = await town.lot(glass, 100);
+    const other = await town.lot(silk, 100);
+    const maras = await town.lot(glass, 9, { custodian: mara.id });
     expect(await refusal(kim, `/lots/${other}/offers`, terms({ request }))).toBe('NotTheRequestedMaterial');
     expect(await refusal(mara, `/lots/${maras}/offers`, terms({ request }))).toBe('OnlyKeepersAnswer');
     const first = await offer(heap, { request, quantity: kg(40) });
@@ -259,7 +260,8 @@ describe('a request', () => {
     const request = await town.makes(town.rana, 'POST /requests', wanted(glass));
     const heap = await town.lot(glass, 40);
     const some = { request, quantity: kg(15), moreToCome: true };
-    const [first, second] = [await offer(heap, some), await offer(heap, some)];
+    const first = await offer(heap, some);
+    const second = await offer(heap, some);
     await town.does(town.rana, `POST ${first.path}/acceptance`);
     expect(await read(`/requests/${request}`)).toMatchObject({ state: 'open' });
     const last = await offer(heap, { request });

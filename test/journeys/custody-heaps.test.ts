@@ -41,10 +41,8 @@ async function page(path: string, who?: Somebody): Promise<string> {
 
 describe('splitting, merging and moving', () => {
   test('balances and flows follow every change', async () => {
-    const [heap, load] = [
-      await lotOf(100),
-      await lotOf(0, { quantity: { amount: '0.3', unit: 'TNE' }, provenance: 'Harbour' }),
-    ];
+    const heap = await lotOf(100);
+    const load = await lotOf(0, { quantity: { amount: '0.3', unit: 'TNE' }, provenance: 'Harbour' });
     await post(heap, 'merges', { lots: [load] });
     const part = await post(heap, 'splits', { parts: [kg(40), kg(0.5)] });
     await post(part, 'write-offs', { cause: 'used' });
@@ -64,12 +62,10 @@ describe('splitting, merging and moving', () => {
   });
 
   test('a refused command changes none of its lots', async () => {
-    const [heap, load, hers, offered] = [
-      await lotOf(100),
-      await lotOf(5),
-      await lotOf(5, { owner: town.mara.id }),
-      await lotOf(5),
-    ];
+    const heap = await lotOf(100);
+    const load = await lotOf(5);
+    const hers = await lotOf(5, { owner: town.mara.id });
+    const offered = await lotOf(5);
     await post(offered, 'offers', { to: town.loom, passes: 'custody' });
     expect(await refusal(heap, 'splits', { parts: [kg(60), kg(60)] })).toBe('NotEnoughInLot');
     expect(await refusal(heap, 'splits', { parts: [{ amount: '1', unit: 'LTR' }] })).toBe('UnitsDoNotAgree');
@@ -82,7 +78,8 @@ describe('splitting, merging and moving', () => {
   });
 
   test('when two keepers merge two lots into each other at once, only one succeeds', async () => {
-    const [a, b] = [await lotOf(1), await lotOf(2)];
+    const a = await lotOf(1);
+    const b = await lotOf(2);
     const refused = await Promise.all([
       refusal(a, 'merges', { lots: [b] }),
       refusal(b, 'merges', { lots: [a] }, town.lee),
@@ -92,7 +89,9 @@ describe('splitting, merging and moving', () => {
   });
 
   test('an old label leads to the current lot through any merges, and tells strangers only who owns it now', async () => {
-    const [load, bay, heap] = [await lotOf(1), await lotOf(2), await lotOf(3)];
+    const load = await lotOf(1);
+    const bay = await lotOf(2);
+    const heap = await lotOf(3);
     await post(bay, 'merges', { lots: [load] });
     await post(heap, 'merges', { lots: [bay] });
     await give(heap, town.loom, town.kim);
@@ -105,7 +104,8 @@ describe('splitting, merging and moving', () => {
   });
 
   test('a lot’s past page says what has happened to it since', async () => {
-    const [load, heap] = [await lotOf(1), await lotOf(2)];
+    const load = await lotOf(1);
+    const heap = await lotOf(2);
     const before = await passes(0);
     await post(heap, 'merges', { lots: [load] });
     expect(await page(`/lots/${load}?asOf=${before}`, town.kim)).toContain('It was merged into lot');
@@ -124,7 +124,8 @@ describe('splitting, merging and moving', () => {
   });
 
   test('a merged lot cannot be given up, since that would give nothing', async () => {
-    const [load, heap] = [await lotOf(1, { owner: town.mara.id }), await lotOf(2, { owner: town.mara.id })];
+    const load = await lotOf(1, { owner: town.mara.id });
+    const heap = await lotOf(2, { owner: town.mara.id });
     await post(heap, 'merges', { lots: [load] });
     expect(await refusal(load, 'relinquishment', {}, town.mara)).toBe('LotIsEmpty');
     expect(await town.reads(town.mara, `/lots/${load}`)).toMatchObject({
@@ -150,7 +151,9 @@ describe('splitting, merging and moving', () => {
     const shed = await town.makes(town.kim, 'POST /places', { name: 'Old shed', party: town.community });
     const glass = await town.material();
     const at = (location: string) => town.lot(glass, 21, { location });
-    const [named, moved, nearby] = [await at('Old shed'), await at('Quay'), await at('Behind the Old shed')];
+    const named = await at('Old shed');
+    const moved = await at('Quay');
+    const nearby = await at('Behind the Old shed');
     await post(moved, 'moves', { place: shed });
     for (const path of [`/places/${shed}`, `/counts/new?place=${shed}`]) {
       const html = await page(path, town.kim);
@@ -175,7 +178,8 @@ describe('splitting, merging and moving', () => {
 
 describe('writing off', () => {
   test('a holder can report the loss of someone else’s material, but cannot consume it', async () => {
-    const [lent, hers] = [await lotOf(10, { custodian: town.meridian }), await lotOf(10, { owner: town.mara.id })];
+    const lent = await lotOf(10, { custodian: town.meridian });
+    const hers = await lotOf(10, { owner: town.mara.id });
     expect(await refusal(lent, 'write-offs', { cause: 'used' }, town.rana)).toBe('NotYoursToUse');
     expect(await refusal(hers, 'write-offs', { cause: 'disposed', operation: 'D1' })).toBe('NotYoursToUse');
     expect(await refusal(lent, 'finds', { quantity: kg(1), reason: 'In the van' }, town.rana)).toBe('MayNotTakeIn');
@@ -240,11 +244,9 @@ describe('clauses', () => {
     const atLoom = { custodian: town.loom };
     const old = await lotOf(100, atLoom);
     await passes(6);
-    const [heap, fresh, part] = [
-      await lotOf(50, atLoom),
-      await lotOf(50, atLoom),
-      await post(old, 'splits', { parts: [kg(10)] }),
-    ];
+    const heap = await lotOf(50, atLoom);
+    const fresh = await lotOf(50, atLoom);
+    const part = await post(old, 'splits', { parts: [kg(10)] });
     await post(heap, 'merges', { lots: [old] });
     expect(await overdue()).toEqual(new Set());
     await passes(5);
@@ -263,7 +265,8 @@ describe('clauses', () => {
   });
 
   test('untouchable material stays untouchable in a part and in a heap', async () => {
-    const [heap, load] = [await lotOf(100), await lotOf(5)];
+    const heap = await lotOf(100);
+    const load = await lotOf(5);
     await town.enacts(material, [untouchable()]);
     await post(heap, 'merges', { lots: [load] });
     for (const lot of [heap, await post(heap, 'splits', { parts: [kg(1)] })]) {
@@ -274,11 +277,9 @@ describe('clauses', () => {
   test('a preview judges a part by its own weight, and a heap by its oldest load', async () => {
     const old = await lotOf(100);
     await passes(6);
-    const [heap, small, large] = [
-      await lotOf(50),
-      await post(old, 'splits', { parts: [kg(10)] }),
-      await post(old, 'splits', { parts: [kg(30)] }),
-    ];
+    const heap = await lotOf(50);
+    const small = await post(old, 'splits', { parts: [kg(10)] });
+    const large = await post(old, 'splits', { parts: [kg(30)] });
     await post(heap, 'merges', { lots: [old] });
     for (const part of [small, large]) await give(part, town.meridian, town.rana);
     await passes(5);

@@ -46,7 +46,8 @@ describe('a load', () => {
   });
 
   test('records nothing if it is refused', async () => {
-    const [glass, copper] = [await town.material(), await town.material('Copper')];
+    const glass = await town.material();
+    const copper = await town.material('Copper');
     const into = await takesIn(glass, 100);
     expect(await refusalOf(copper, 5, { into })).toContain('LotsDoNotMix');
     expect(await refusalOf(copper, 5, { tare: kg(5) })).toContain('TareTooHeavy');
@@ -86,7 +87,8 @@ test('a vehicle that is weighed again has one tare, which only the yard can chan
 });
 
 test('without JavaScript, the form asks about an implausible load, keeps what was typed, and adds the place', async () => {
-  const [material, kim] = [await town.material(), await browserOf(town.service, town.kim.id)];
+  const material = await town.material();
+  const kim = await browserOf(town.service, town.kim.id);
   expect((await kim.open(`/lots/new?material=${material}`)).location).toBe(`/yard/take-in?material=${material}`);
   const typed = {
     material,
@@ -112,8 +114,10 @@ test('without JavaScript, the form asks about an implausible load, keeps what wa
 });
 
 test('a forgotten load or loss that is dated before a count explains the countâ€™s difference', async () => {
-  const [material, kim] = [await town.material(), await browserOf(town.service, town.kim.id)];
-  const [over, short] = [await takesIn(material, 500), await takesIn(material, 500)];
+  const material = await town.material();
+  const kim = await browserOf(town.service, town.kim.id);
+  const over = await takesIn(material, 500);
+  const short = await takesIn(material, 500);
   const when = town.in({ days: 1 }).slice(0, 16);
   const forgotten = { material, amount: '400', source: 'Harbour', into: over, when };
   expect((await kim.send('/intakes', forgotten)).html).toContain(`value="${when}"`);
@@ -132,7 +136,8 @@ test('a forgotten load or loss that is dated before a count explains the countâ€
 });
 
 test('outside parties see nothing of the yard, and nobody makes entries in the past', async () => {
-  const [rana, kim] = [await browserOf(town.service, town.rana.id), await browserOf(town.service, town.kim.id)];
+  const rana = await browserOf(town.service, town.rana.id);
+  const kim = await browserOf(town.service, town.kim.id);
   for (const path of ['/yard', '/tares', '/open-matters'])
     expect((await rana.open(path)).text).toContain('The yard is for members');
   expect((await kim.open('/yard/take-in?asOf=20')).text).toContain('only be made in the present');
@@ -153,7 +158,8 @@ describe('an entry from a phone', () => {
 
   test('is refused if somebody else has signed in on the phone since', async () => {
     const material = await town.material();
-    const [key, entry] = [randomUUID(), { kind: 'intake', material, quantity: kg(5), body: load(material, 5) }];
+    const key = randomUUID();
+    const entry = { kind: 'intake', material, quantity: kg(5), body: load(material, 5) };
     const statuses = [];
     for (const sender of [town.kim, town.lee, town.kim]) statuses.push((await sends(sender, key, entry)).status);
     expect([statuses, await stockOf(material)]).toEqual([[200, 401, 200], ['5']]);
@@ -161,7 +167,9 @@ describe('an entry from a phone', () => {
 
   test('is recorded once, although its request was closed while it waited', async () => {
     const material = await town.material();
-    const [key, lot, quantity] = [randomUUID(), await takesIn(material, 100), kg(10)];
+    const key = randomUUID();
+    const lot = await takesIn(material, 100);
+    const quantity = kg(10);
     const request = await town.makes(town.rana, 'POST /requests', {
       party: town.meridian,
       material,
@@ -177,10 +185,8 @@ describe('an entry from a phone', () => {
     };
     await sends(town.kim, randomUUID(), entry);
     await town.does(town.lee, `POST /requests/${request}/refusal`);
-    const [first, again] = [
-      await (await sends(town.kim, key, entry)).json(),
-      await (await sends(town.kim, key, entry)).json(),
-    ];
+    const first = await (await sends(town.kim, key, entry)).json();
+    const again = await (await sends(town.kim, key, entry)).json();
     expect([first, again, await stockOf(material)]).toMatchObject([{ state: 'recorded' }, first, ['80', '10', '10']]);
     const rana = await browserOf(town.service, town.rana.id);
     const today = await rana.open('/');
@@ -190,7 +196,9 @@ describe('an entry from a phone', () => {
 
   test('that is refused after the material has moved becomes one open matter, until a keeper resolves it', async () => {
     const material = await town.material();
-    const [key, lot, quantity] = [randomUUID(), await takesIn(material, 100), kg(150)];
+    const key = randomUUID();
+    const lot = await takesIn(material, 100);
+    const quantity = kg(150);
     const entry = { kind: 'offer', material, quantity, lot, body: { to: town.loom, passes: 'custody', quantity } };
     expect(await (await sends(town.kim, key, entry)).json()).toMatchObject({ state: 'refused' });
     await sends(town.kim, key, { ...entry, hasMoved: true });

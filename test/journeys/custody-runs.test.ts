@@ -40,7 +40,8 @@ async function workshop(ofLot = {}) {
   });
   await kim.accepts(seat.invitation, seat.code, 'Kim');
   await town.passes({});
-  const [pellets, silk] = [await town.material('Pellets'), await town.material('Silk')];
+  const pellets = await town.material('Pellets');
+  const silk = await town.material('Silk');
   const lot = await town.lot(pellets, 1000, { custodian: facility, ...ofLot });
   const making = (made: number, lost: number) => ({
     outputs: [{ material: silk, quantity: kg(made) }],

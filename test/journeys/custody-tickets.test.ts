@@ -53,7 +53,8 @@ test('tickets become lots in the keeper’s name, and a dry run records nothing'
 });
 
 test('last quarter’s tickets count in last quarter, although the town is younger and they are recorded today', async () => {
-  const [basalt, marble] = [await town.material('Basalt'), await town.material('Marble')];
+  const basalt = await town.material('Basalt');
+  const marble = await town.material('Marble');
   await upload([
     '901;2146-09-30 23:50;Quarry Road;Basalt;700',
     '902;2146-10-01 00:10;Quarry Road;Basalt;1200',
@@ -178,7 +179,8 @@ test('the keeper is asked about an unnumbered load that differs from an earlier 
 });
 
 test('loads go into an existing or a new heap, and each can still be corrected', async () => {
-  const [grit, bark] = [await town.material('Grit'), await town.material('Bark')];
+  const grit = await town.material('Grit');
+  const bark = await town.material('Bark');
   await upload([';8.3.24;Ott;Grit;100']);
   const heap = (await lotsOf(grit))[0]?.key;
   const lines = [';8.3.24;Ott;Grit;10', ';8.3.24;Ott;Bark;20', ';8.3.24;Ott;Grit;30', ';8.3.24;Ott;Bark;40'];
@@ -243,7 +245,8 @@ test('one invalid or implausible line blocks the whole file', async () => {
 });
 
 test('one load that a protocol forbids blocks the whole file', async () => {
-  const [reed, silk] = [await town.material('Reed'), await town.material('Silk')];
+  const reed = await town.material('Reed');
+  const silk = await town.material('Silk');
   await town.enacts('silk-stays', [{ id: 'stays', kind: 'untouchable', materials: [silk], parties: 'all-external' }]);
   const refusal = await upload(['70;4.3.24;Ott;Reed;5', '71;4.3.24;Ott;Silk;5'], `&owner=${town.meridian}`);
   expect(refusal).toMatchObject({ name: 'DeniedByProtocol', details: { line: 3 } });

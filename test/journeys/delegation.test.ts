@@ -16,7 +16,8 @@ afterAll(() => town.close());
 
 test('given a delegate who may carry one vote, when two people delegate to them, then they see how the delegate voted, and that one vote is lost', async () => {
   const proposal = await town.proposal('ferry', []);
-  const [carrier, owner] = [nils as Person, mara as Person];
+  const carrier = nils as Person;
+  const owner = mara as Person;
   const carried = async (...known: number[]) => (await owner.reads(`/proposals/${proposal}/delegation`, ...known)).body;
   await town.passes({ days: 3 });
   for (const one of [owner, asta as Person])
@@ -27,10 +28,8 @@ test('given a delegate who may carry one vote, when two people delegate to them,
     chain: [carrier.id],
     choice: 'yes',
   });
-  const [outlook, grown] = [
-    await carrier.reads(`/proposals/${proposal}/outlook`),
-    await carrier.reads(`/proposals/${proposal}/tally-over-time?points=2`),
-  ];
+  const outlook = await carrier.reads(`/proposals/${proposal}/outlook`);
+  const grown = await carrier.reads(`/proposals/${proposal}/tally-over-time?points=2`);
   expect([outlook.body.yes, grown.body.points.at(-1).counts.yes]).toEqual([2, 2]);
   expect(told(await town.anybody.reads(`/proposals/${proposal}/delegates`))).toBe('409 NotCertified');
   const closed = await town.passes({ days: 8 });
@@ -48,7 +47,9 @@ test('given a delegate who may carry one vote, when two people delegate to them,
 });
 
 test('given two people who had delegated, when one votes and the other leaves, then comparing the counts over time does not reveal their delegate', async () => {
-  const [carrier, votes, leaves] = [await town.member('Carl'), await town.member('Vera'), await town.member('Lena')];
+  const carrier = await town.member('Carl');
+  const votes = await town.member('Vera');
+  const leaves = await town.member('Lena');
   const proposal = await town.proposal('bridge', []);
   const direct = async (asOf?: number) => {
     const { rows } = (await town.anybody.reads(`/delegates?scope=all${asOf === undefined ? '' : `&asOf=${asOf}`}`))

@@ -125,7 +125,8 @@ describe('given a proposal in deliberation', () => {
 
 describe('given a text that others want to change', () => {
   const amended = (title: string, against = 1) => ({ ...DRAFT, title, against });
-  let [first, second]: [string, string] = ['', ''];
+  let first = '';
+  let second = '';
 
   test('when Nils and Iva amend it, then everybody sees what would change, and it waits for Mara', async () => {
     const { iva } = town;
@@ -140,10 +141,8 @@ describe('given a text that others want to change', () => {
         }),
       ),
     ).toBe('422 AnotherMatter');
-    const [one, two] = [
-      await nils.posts(`${path}/amendments`, amended('Quiet nights and Sundays')),
-      await iva.posts(`${path}/amendments`, amended('Loud nights')),
-    ];
+    const one = await nils.posts(`${path}/amendments`, amended('Quiet nights and Sundays'));
+    const two = await iva.posts(`${path}/amendments`, amended('Loud nights'));
     [first, second] = [`${path}/amendments/${one.body.id}`, `${path}/amendments/${two.body.id}`];
     const { body } = await town.anybody.reads(first, two);
     expect(body).toMatchObject({ state: 'open', author: nils.id, added: 1, removed: 1 });
@@ -203,11 +202,9 @@ describe('given a text that others want to change', () => {
     const { iva, zara } = town;
     const amend = async (title: string) =>
       `${path}/amendments/${(await iva.posts(`${path}/amendments`, amended(title, 2))).body.id}`;
-    const [rejected, withdrawn, late] = [
-      await amend('Loud nights'),
-      await amend('Louder nights'),
-      await amend('Loudest nights'),
-    ];
+    const rejected = await amend('Loud nights');
+    const withdrawn = await amend('Louder nights');
+    const late = await amend('Loudest nights');
     expect(told(await nils.posts(`${rejected}/rejection`, { reason: 'No.' }))).toBe('403 NotTheProposer');
     await mara.posts(`${rejected}/rejection`, { reason: 'We sleep.' });
     expect(told(await mara.posts(`${rejected}/acceptance`))).toBe('409 AmendmentSettled');
@@ -231,7 +228,8 @@ describe('given a text that others want to change', () => {
 
 describe('given a text that no steward freezes', () => {
   test('when it is 30 days old, then Nils freezes it himself, from the date that his page showed him', async () => {
-    const [{ zara }, title] = [town, 'Lamps'];
+    const { zara } = town;
+    const title = 'Lamps';
     const proposal = (await nils.posts('/proposals', { ...DRAFT, title })).body.id as string;
     await nils.posts(`/proposals/${proposal}/submission`);
     await town.passes({ days: 1 });
@@ -247,7 +245,8 @@ describe('given a text that no steward freezes', () => {
 
 describe('given a proposal whose proposer leaves', () => {
   test('when Ada and Iva both want to take it over, then one succeeds and revises it, and nobody can withdraw it', async () => {
-    const [ben, ada] = [await town.member('Ben'), await town.member('Ada')];
+    const ben = await town.member('Ben');
+    const ada = await town.member('Ada');
     const words = { title: 'Benches', prose: 'Along the quay.', measure: { kind: 'resolution' } };
     const path = `/proposals/${(await ben.posts('/proposals', words)).body.id as string}`;
     await ben.posts(`${path}/submission`);

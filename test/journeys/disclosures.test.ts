@@ -24,7 +24,8 @@ const found = async (who: Person | undefined, query = ''): Promise<unknown> => {
 };
 
 test('given a proposed suspension, when Iva reads the reasons, then only Mara sees that she did, once per day', async () => {
-  const [of, { iva, zara }] = [mara as Person, town];
+  const of = mara as Person;
+  const { iva, zara } = town;
   const path = `/members/${of.id}/suspension`;
   const moved = await zara.posts(path, { ground: 'disruption', reasons: 'She shouted the meeting down.' });
   const reads = async (who: Person) =>
@@ -46,7 +47,8 @@ test('given a proposed suspension, when Iva reads the reasons, then only Mara se
 });
 
 test('given an auditor, when she reads the log and the disclosures, then she can filter by person and matter, and everybody sees that she looked', async () => {
-  const [auditor, { iva }] = [anke as Person, town];
+  const auditor = anke as Person;
+  const { iva } = town;
   expect(told(await auditor.reads('/events'))).toBe('200');
   expect(await found(anke, `?person=${mara?.id}&matter=suspension`)).toMatchObject([
     { reader: iva.id },

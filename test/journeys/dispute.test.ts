@@ -234,7 +234,8 @@ test('given two officers who falsely mark all opponents as paper voters, when th
   const of = await young.proposal('lamps-sold', []);
   await young.passes({ days: 3 });
   await young.opensHall(of, asta, bela);
-  const [officers, against] = [[asta, bela] as Person[], [iva, ...others]];
+  const officers = [asta, bela] as Person[];
+  const against = [iva, ...others];
   for (const voter of [zara, oren, ...officers]) await voter.puts(`/proposals/${of}/ballot`, { choice: 'yes' });
   for (const voter of against) await voter.puts(`/proposals/${of}/ballot`, { choice: 'no' });
   for (const voter of against)

@@ -158,10 +158,8 @@ describe('given a blockade at the gate', () => {
     const before = await town.head();
     expect(told(await (goro as Person).posts(`/sessions/${session}/close`))).toBe('200 SessionClosed');
     const head = await town.head();
-    const [own, others] = [
-      await (mara as Person).reads(`/sessions/${session}/minutes`, head),
-      await town.anybody.reads(`/sessions/${session}/minutes`, head),
-    ];
+    const own = await (mara as Person).reads(`/sessions/${session}/minutes`, head);
+    const others = await town.anybody.reads(`/sessions/${session}/minutes`, head);
     expect(own.text).toContain('5 of 6 members were present: Goro, Mara, Nils, Oren, Zara.');
     expect(others.text).toContain('5 of 6 members were present.');
     expect(others.text).toMatch(

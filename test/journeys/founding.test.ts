@@ -102,7 +102,8 @@ describe('given a community that is forming', () => {
   });
 
   test('when Oren uses the wrong code, then he is refused; his own code works, once', async () => {
-    const [first, second] = [codeOf(0), codeOf(1)];
+    const first = codeOf(0);
+    const second = codeOf(1);
     const accept = (code: string) =>
       place.anybody.posts(`/invitations/${first.invitation}/acceptance`, { code, name: 'Oren' });
     expect(told(await accept(second.code))).toBe('403 InvitationNotValid');

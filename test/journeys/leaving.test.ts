@@ -7,7 +7,9 @@ import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts
 let town: TownWithYard;
 let kim: Browser;
 let nils: Townsperson;
-let [vote, poll, lent] = ['', '', ''];
+let vote = '';
+let poll = '';
+let lent = '';
 
 const textAt = async (path: string) => (await kim.open(path)).text;
 

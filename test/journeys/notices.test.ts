@@ -159,7 +159,8 @@ describe('given a calendar app, which cannot send a token', () => {
     const { url } = given.body as { url: string };
     await town.proposal('lamps-blue', []);
     const head = await town.passes({ days: 3 });
-    const [shown, own] = [await opens(url), await nils.reads('/my-page/calendar', head)];
+    const shown = await opens(url);
+    const own = await nils.reads('/my-page/calendar', head);
     expect(shown.type).toBe('text/calendar');
     expect(shown.text).toContain('Waiting for your vote: lamps-blue');
     expect(shown.text).toBe(own.text);
@@ -172,10 +173,8 @@ describe('given a calendar app, which cannot send a token', () => {
   });
 
   test('when he revokes it, then it stops working at once, and his other links still work', async () => {
-    const [first, second] = [
-      await nils.posts('/my-page/calendar/addresses'),
-      await nils.posts('/my-page/calendar/addresses'),
-    ];
+    const first = await nils.posts('/my-page/calendar/addresses');
+    const second = await nils.posts('/my-page/calendar/addresses');
     const path = `/my-page/calendar/addresses/${first.body.id}`;
     expect(told(await mara.deletes(path))).toBe('404 NoSuchCalendarAddress');
     expect(told(await nils.deletes(path))).toBe('200 CalendarAddressRevoked');
@@ -187,7 +186,8 @@ describe('given a calendar app, which cannot send a token', () => {
 
 describe('given a delegated vote', () => {
   test('when the delegate leaves, then the delegator is told by letter and on their page, and nobody else learns whose vote it was', async () => {
-    const [carrier, other] = [await town.member('Carrier'), await town.member('Another')];
+    const carrier = await town.member('Carrier');
+    const other = await town.member('Another');
     expect(told(await nils.puts('/delegations/all', { to: carrier.id, named: false }))).toBe('200 DelegationGiven');
     await carrier.posts('/membership/resignation', {});
     const known = await town.passes({ seconds: 1 });

@@ -81,7 +81,9 @@ describe('given a two-day vote, under a charter that counts outages of more than
 test('given a vote on paper, when the service is down for the whole canvass, then the papers are counted once it is back', async () => {
   const place = temporaryDirectory();
   const town = await openTown({ data: place.path, rules: { canvass: { days: 2 } } });
-  const [asta, bela, mara] = [await town.member('Asta'), await town.member('Bela'), await town.member('Mara')];
+  const asta = await town.member('Asta');
+  const bela = await town.member('Bela');
+  const mara = await town.member('Mara');
   const proposal = await town.proposal('ferry', []);
   const on = `/proposals/${proposal}`;
   await town.passes({ days: 3 });

@@ -116,7 +116,8 @@ describe('given the log', () => {
     const head = await town.head();
     const typesFor = async (who: Person): Promise<Set<string>> =>
       new Set(lines(await who.reads(`/events?limit=10000&asOf=${head}`)).map(({ type }) => type));
-    const [all, open] = [await typesFor(mara), await typesFor(town.anybody)];
+    const all = await typesFor(mara);
+    const open = await typesFor(town.anybody);
     expect(open).toContain('community.in-force.v1');
     expect(open).toContain('custody.material-registered.v1');
     for (const type of ['custody.lot-registered.v1', 'custody.offer-accepted.v1', 'community.member-admitted.v1']) {

@@ -270,7 +270,8 @@ test('a vote on a person is secret, including paper and provisional ballots', as
     .id as string;
   await town.oren.posts(on('submission'));
   for (const step of ['admission', 'freeze']) await town.zara.posts(on(step));
-  const [late, other] = [await town.member('Late'), await town.member('Other')];
+  const late = await town.member('Late');
+  const other = await town.member('Other');
   await town.passes({ days: 3 });
   await town.opensHall(proposal, asta, bela);
   await marked(mara);

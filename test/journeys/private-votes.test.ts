@@ -228,7 +228,10 @@ describe('given a vote that is sealed for trustees', () => {
 
   test('when too few release their keys, then the vote is reported as unopened, not as having no ballots', async () => {
     proposal = await deliberated({ measure: { kind: 'resolution' }, privacy: 'sealed' });
-    const [one, other, third, gone] = [newPrivateKey(), newPrivateKey(), newPrivateKey(), newPrivateKey()];
+    const one = newPrivateKey();
+    const other = newPrivateKey();
+    const third = newPrivateKey();
+    const gone = newPrivateKey();
     const late = await town.member('Late');
     for (const [who, key] of [
       [town.oren, one],

@@ -88,10 +88,8 @@ describe('given a draft', () => {
   });
 
   test('when Oren revises it, then every text stays readable, and everybody can see what changed since it became public', async () => {
-    const [clearer, wider] = [
-      { ...DRAFT, prose: 'What we reclaim stays with us.' },
-      { ...DRAFT, measure: adopt('sovereignty', untouchable('silk', { materials: 'all' })) },
-    ];
+    const clearer = { ...DRAFT, prose: 'What we reclaim stays with us.' };
+    const wider = { ...DRAFT, measure: adopt('sovereignty', untouchable('silk', { materials: 'all' })) };
     expect(told(await mara.posts(`/proposals/${proposal}/revisions`, clearer))).toBe('403 NotTheProposer');
     expect(told(await town.oren.posts(`/proposals/${proposal}/revisions`, clearer))).toBe('200 ProposalRevised');
     expect(told(await town.oren.posts(`/proposals/${proposal}/revisions`, clearer))).toBe('409 TextUnchanged');
@@ -204,11 +202,9 @@ describe('given a protocol in force', () => {
   });
 
   test('when two people rewrite it at once and one text is enacted, then the other needs a rebase, so nothing is silently overwritten', async () => {
-    const [first, second, third] = [
-      await drafts(town.oren, 'First'),
-      await drafts(mara, 'Second'),
-      await drafts(mara, 'Third'),
-    ];
+    const first = await drafts(town.oren, 'First');
+    const second = await drafts(mara, 'Second');
+    const third = await drafts(mara, 'Third');
     for (const one of [first, second])
       expect(told(await town.zara.posts(`/proposals/${one}/freeze`))).toBe('200 ProposalFrozen');
     await town.passes({ days: 3 });

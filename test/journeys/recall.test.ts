@@ -127,7 +127,8 @@ describe('given a keeper whom people want to recall', () => {
     const elected = await decides(await proposes(nils, { kind: 'grant-role', person: mara.id, role: 'guardian' }));
     expect(elected.page.state).toBe('enacted');
     const recall = { kind: 'recall-role', person: mara.id, role: 'guardian' };
-    const [first, second] = [await proposes(nils, recall), await proposes(town.oren, recall)];
+    const first = await proposes(nils, recall);
+    const second = await proposes(town.oren, recall);
     await town.passes({ days: 3 });
     for (const voter of [town.zara, town.oren, town.iva])
       for (const one of [first, second]) await voter.puts(`/proposals/${one}/ballot`, { choice: 'yes' });

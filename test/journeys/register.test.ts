@@ -183,7 +183,8 @@ describe('a valid register', () => {
   });
 
   test('links people who were invited earlier or had another number, so they are found by their card number', async () => {
-    const [ash, nils] = [asta as Person, (await numbered('4712')).body.person as string];
+    const ash = asta as Person;
+    const nils = (await numbered('4712')).body.person as string;
     expect(told(await numbered('0100'))).toBe('404 NotFound');
     const known = await brings(
       town.zara,
@@ -315,10 +316,8 @@ describe('a valid register', () => {
 });
 
 describe('the next year’s register', () => {
-  const [before, next] = [
-    'Nr.;Nachname;Vorname\n1-01;Lind;Pia\n1-02;Berg;Nils\n1-03;Ode;Kim\n',
-    'Nr.;Nachname;Vorname\n101;Berg;Pia\n102;Berg;Nils\n104;Ito;Mara\n',
-  ];
+  const before = 'Nr.;Nachname;Vorname\n1-01;Lind;Pia\n1-02;Berg;Nils\n1-03;Ode;Kim\n';
+  const next = 'Nr.;Nachname;Vorname\n101;Berg;Pia\n102;Berg;Nils\n104;Ito;Mara\n';
   let town: TestTown;
   const bring = (csv: string, headers: Record<string, string> = {}) =>
     request(town.zara.url)

@@ -82,10 +82,8 @@ describe('given a bridge that needs a toll house', () => {
 
 describe('given two proposals of the same text', () => {
   test('when both pass, then one is enacted and supersedes the other', async () => {
-    const [first, second] = [
-      await drafts('Quiet nights', { measure: measure('quiet') }),
-      await drafts('Quiet nights', { measure: measure('quiet') }),
-    ];
+    const first = await drafts('Quiet nights', { measure: measure('quiet') });
+    const second = await drafts('Quiet nights', { measure: measure('quiet') });
     for (const one of [first, second]) await freezes(one);
     const closed = await carries(first, second);
     expect([await shown(first, closed), await shown(second, closed)]).toMatchObject([

@@ -87,7 +87,8 @@ describe('a workbook', () => {
   });
 
   test('has Brazilian words for a reader in Brazil, whose CSV files stay as they are in Portuguese', async () => {
-    const [brazil, portugal] = [{ 'accept-language': 'pt-BR,pt;q=0.9' }, { 'accept-language': 'pt-PT' }];
+    const brazil = { 'accept-language': 'pt-BR,pt;q=0.9' };
+    const portugal = { 'accept-language': 'pt-PT' };
     expect((await workbook('/movements.xlsx', town.mara, brazil))[0]).toHaveProperty('Registrado por');
     const csvFor = async (path: string, reader: object) => (await get(path, town.mara, reader)).text();
     expect(await csvFor('/protocols.csv', brazil)).toContain('guardar');

@@ -42,7 +42,8 @@ async function repeat(times: number, act: () => Promise<unknown>): Promise<void>
 
 test('a party’s page reads neither other parties’ handovers nor its own lots', async () => {
   const { kim, rana, zara, meridian, makes, does } = town;
-  const [material, unused] = [await town.material(), await town.party('external', 'Unused')];
+  const material = await town.material();
+  const unused = await town.party('external', 'Unused');
   await repeat(8, async () => {
     const offer = { to: meridian, passes: 'ownership-and-custody' };
     const offers = `POST /lots/${await town.lot(material, 10)}/offers`;

@@ -55,8 +55,10 @@ test('a page of raw data says that it shows only the first rows', async () => {
 
 test('a case file with a long history is made in its turn', async () => {
   const { app } = town.service.service.edge;
-  const [inquiries, downloads] = [app.get(Inquiries), app.get(Downloads)];
-  const [answer, make] = [inquiries.answer.bind(inquiries), downloads.make.bind(downloads)];
+  const inquiries = app.get(Inquiries);
+  const downloads = app.get(Downloads);
+  const answer = inquiries.answer.bind(inquiries);
+  const make = downloads.make.bind(downloads);
   const steps: string[] = [];
   mock.method(inquiries, 'answer', (...asked: Parameters<typeof answer>) =>
     steps.push(asked[0].name) === 1 ? 'large' : answer(...asked),

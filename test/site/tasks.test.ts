@@ -86,7 +86,8 @@ test('sabotage and its incident are one thing, and a member can say from Today t
 });
 
 test('a meeting is coming up until the day before, then waits, and then its minutes are news', async () => {
-  const [beginsAt, endsAt] = [town.in({ days: 10 }), town.in({ days: 10, hours: 3 })];
+  const beginsAt = town.in({ days: 10 });
+  const endsAt = town.in({ days: 10, hours: 3 });
   const meeting = { kind: 'ordinary', title: 'Spring council', place: 'Hall', beginsAt, endsAt };
   const session = await town.makes(town.zara, 'POST /sessions', { ...meeting, items: [{ words: 'Roof' }] });
   expect(await todayOf(town.lee)).toMatch(/Coming up .*Spring council/);

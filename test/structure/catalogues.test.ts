@@ -59,7 +59,8 @@ const isDeclared = (placeholder: string, names: readonly string[]): boolean =>
   names.some((name) => [name, `has${name.charAt(0).toUpperCase()}${name.slice(1)}`].includes(placeholder));
 
 function faultsOf(text: string, inEnglish: string): string[] {
-  const [used, usedInEnglish] = [placeholdersOf(text), placeholdersOf(inEnglish)];
+  const used = placeholdersOf(text);
+  const usedInEnglish = placeholdersOf(inEnglish);
   const declared = declarationsByPattern.get(inEnglish);
   // A plain string has no arguments. A template of the record is one too, and names the same things in every language.
   const isKnown = (placeholder: string) =>

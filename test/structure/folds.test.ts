@@ -20,7 +20,8 @@ function truthOf(node: ts.Expression): boolean | undefined {
   if (kind === EqualsEqualsEqualsToken || kind === ExclamationEqualsEqualsToken)
     return isEventType(node.left) ? kind === ExclamationEqualsEqualsToken : undefined;
   if (kind !== AmpersandAmpersandToken && kind !== BarBarToken) return undefined;
-  const [decisive, sides] = [kind === BarBarToken, [node.left, node.right].map(truthOf)];
+  const decisive = kind === BarBarToken;
+  const sides = [node.left, node.right].map(truthOf);
   if (sides.includes(decisive)) return decisive;
   return sides.includes(undefined) ? undefined : !decisive;
 }
@@ -64,7 +65,8 @@ function foldsIn(file: string, text: string) {
       note([`${node.initializer.getText()}(…), which is not checked until its name starts with evolve`]);
     if (!ts.isFunctionLike(node) || !('body' in node) || !node.body) return;
     const name = ts.getNameOfDeclaration(node)?.getText() ?? '';
-    const [state, event] = [node.parameters[0]?.name.getText() ?? 'null', node.parameters[1]?.type?.getText() ?? ''];
+    const state = node.parameters[0]?.name.getText() ?? 'null';
+    const event = node.parameters[1]?.type?.getText() ?? '';
     const isPart = name.startsWith('apply') && /^Recorded<(Exclude<)?\w+Event\b/.test(event);
     if (!isPart && !name.startsWith('evolve')) return;
     note(resultsOf([node.body]).filter((one) => one !== state && !one.startsWith(`ignoreUnknown(${state},`)));

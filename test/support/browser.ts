@@ -98,7 +98,8 @@ async function lengthenWaits(context: BrowserContext): Promise<void> {
 
 /** Playwright goes on as soon as the next page begins to arrive, so a test could outrun its scripts. Locators act through the frame. */
 function waitForLoads(frame: Frame): void {
-  const [click, press] = [frame.click.bind(frame), frame.press.bind(frame)];
+  const click = frame.click.bind(frame);
+  const press = frame.press.bind(frame);
   frame.click = (...how) => click(...how).then(() => frame.waitForLoadState());
   frame.press = (...how) => press(...how).then(() => frame.waitForLoadState());
 }

@@ -67,7 +67,9 @@ interface Seen {
 
 async function open(url: URL, cookie: string): Promise<Seen> {
   const response = await fetch(url, { headers: { cookie, accept: 'text/html', 'accept-language': 'en' } });
-  const [html, type, kind] = [await response.text(), response.headers.get('content-type') ?? '', kindOf(url.href)];
+  const html = await response.text();
+  const type = response.headers.get('content-type') ?? '';
+  const kind = kindOf(url.href);
   const isDownload = response.headers.has('content-disposition') || FILE.test(url.pathname);
   const isSentAway = new URL(response.url).pathname === '/sign-in' && url.pathname !== '/sign-in';
   const isRaw = html.includes(readable.api) || (type.includes('json') && !isDownload);
@@ -95,7 +97,9 @@ export class Crawler {
     const { origin } = new URL(page.url());
     const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
     const queue = [{ address: '/', from: '', taps: 0 }];
-    const [followed, opened, shapes] = [new Set<string>(), new Set<string>(), new Set<string>()];
+    const followed = new Set<string>();
+    const opened = new Set<string>();
+    const shapes = new Set<string>();
     const found: Crawl = { faults: [], taps: new Map() };
     for (let link; (link = queue.sort((a, b) => a.taps - b.taps).shift());) {
       const { address, from, taps } = link;

@@ -53,7 +53,8 @@ const signInPage = (asked: URLSearchParams): string =>
   <label>Account <input name="account"></label> <button name="says" value="yes">Agree</button> <button name="says" value="no">Decline</button></form></html>`;
 
 export async function testIssuer(): Promise<TestIssuer> {
-  const [own, forged] = [await generateKeyPair('ES256'), await generateKeyPair('ES256')];
+  const own = await generateKeyPair('ES256');
+  const forged = await generateKeyPair('ES256');
   const key = { ...(await exportJWK(own.publicKey)), kid: 'one', alg: 'ES256', use: 'sig' };
   const faults: Faults = {};
   const codes = new Map<string, Given>();
@@ -66,7 +67,8 @@ export async function testIssuer(): Promise<TestIssuer> {
   const soon = (): number => Math.floor(Date.now() / 1000) + 300;
 
   const agreement = (asked: URLSearchParams, response: ServerResponse): void => {
-    const [back, code] = [new URL(asked.get('redirect_uri') ?? ''), randomUUID()];
+    const back = new URL(asked.get('redirect_uri') ?? '');
+    const code = randomUUID();
     back.searchParams.set('state', asked.get('state') ?? '');
     if (asked.get('says') === 'yes') {
       codes.set(code, {

@@ -17,7 +17,8 @@ export async function exportedTo(
   reader: Pick<Somebody, 'token'>,
   query = '',
 ): Promise<{ events: Published[]; text: string }> {
-  let [text, path] = ['', `/events?limit=37${query}` as string | undefined];
+  let text = '';
+  let path = `/events?limit=37${query}` as string | undefined;
   while (path !== undefined) {
     const response = await fetch(url + path, { headers: bearer(reader) });
     expect(response.status).toBe(200);

@@ -8,7 +8,9 @@ export type SmallGroup = Awaited<ReturnType<typeof openSmallGroup>>;
 export async function openSmallGroup(rules: object = {}) {
   const town = await openTown({ rules: { ...PRESETS[0].rules, ...rules } });
   const of = ({ id }: { id: string }) => browserOf(town.service, id);
-  const [zara, oren, iva] = [await of(town.zara), await of(town.oren), await of(town.iva)];
+  const zara = await of(town.zara);
+  const oren = await of(town.oren);
+  const iva = await of(town.iva);
   return {
     town,
     zara,

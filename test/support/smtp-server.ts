@@ -38,7 +38,9 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
     socket.on('close', () => sockets.delete(socket)).on('error', () => {});
     const say = (line: string): void => void socket.write(`${line}\r\n`);
     if (state.busy) return void socket.end('421 4.3.2 come again later\r\n');
-    let [buffer, to, inData] = ['', '', false];
+    let buffer = '';
+    let to = '';
+    let inData = false;
     const line = (text: string): void => {
       const [verb = ''] = text.toUpperCase().split(/[ :]/, 1);
       if (verb === 'RCPT') {

@@ -32,12 +32,11 @@ export async function openTownWithYard(options: TownOptions = {}) {
   const rules = { holds: true, publicity: { totals: true, names: true, pictures: true }, ...options.rules };
   const town = await openTown({ ...options, argv, rules });
   const { zara, community, makes } = town;
-  const [kim, lee, mara] = [
-    await town.member('Kim', ['keeper']),
-    await town.member('Lee', ['keeper']),
-    await town.member('Mara'),
-  ];
-  const [meridian, loom] = [await town.party('external', 'Meridian'), await town.party('facility', 'Loom')];
+  const kim = await town.member('Kim', ['keeper']);
+  const lee = await town.member('Lee', ['keeper']);
+  const mara = await town.member('Mara');
+  const meridian = await town.party('external', 'Meridian');
+  const loom = await town.party('facility', 'Loom');
   const rana = await town.representative(meridian, 'Rana');
   // Kim acts for the facility, too.
   const { body: seat } = await zara.posts(`/parties/${loom}/invitations`, {

@@ -68,29 +68,24 @@ type Cast = Awaited<ReturnType<typeof inviteCast>>;
 
 async function inviteCast(town: TestTown) {
   const { zara, oren, iva, community, does } = town;
-  const [mira, kaito] = [await town.member(FULL_NAMES.mira), await town.member(FULL_NAMES.kaito, ['keeper'])];
-  const [goro, chio, arno, anke] = [
-    await town.member(FULL_NAMES.goro),
-    await town.member(FULL_NAMES.chio),
-    await town.member(FULL_NAMES.arno),
-    await town.member(FULL_NAMES.anke),
-  ];
+  const mira = await town.member(FULL_NAMES.mira);
+  const kaito = await town.member(FULL_NAMES.kaito, ['keeper']);
+  const goro = await town.member(FULL_NAMES.goro);
+  const chio = await town.member(FULL_NAMES.chio);
+  const arno = await town.member(FULL_NAMES.arno);
+  const anke = await town.member(FULL_NAMES.anke);
   const offices = { guardian: [goro.id], chronicler: [chio.id], arbiter: [arno.id], auditor: [anke.id] };
   await town.elects(offices);
   const apollo = await town.applicant(FULL_NAMES.apollo);
-  const [works, carts, meridian, aurelia] = [
-    await town.party('facility', 'works'),
-    await town.party('carrier', 'carts'),
-    await town.party('external', 'meridian'),
-    await town.party('external', 'aurelia'),
-  ];
-  const [wilma, carla, merle, aurel, formerly] = [
-    await town.representative(works, FULL_NAMES.wilma),
-    await town.representative(carts, FULL_NAMES.carla),
-    await town.representative(meridian, FULL_NAMES.merle),
-    await town.representative(aurelia, FULL_NAMES.aurel),
-    await town.representative(meridian, FULL_NAMES.formerly),
-  ];
+  const works = await town.party('facility', 'works');
+  const carts = await town.party('carrier', 'carts');
+  const meridian = await town.party('external', 'meridian');
+  const aurelia = await town.party('external', 'aurelia');
+  const wilma = await town.representative(works, FULL_NAMES.wilma);
+  const carla = await town.representative(carts, FULL_NAMES.carla);
+  const merle = await town.representative(meridian, FULL_NAMES.merle);
+  const aurel = await town.representative(aurelia, FULL_NAMES.aurel);
+  const formerly = await town.representative(meridian, FULL_NAMES.formerly);
   await does(zara, `DELETE /parties/${meridian}/representatives/${formerly.id}`);
   await does(await town.operator(), 'POST /tokens', { person: mira.id });
 

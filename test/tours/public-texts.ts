@@ -55,7 +55,8 @@ export class PublicTexts {
 
   /** Reads the log as a visitor, and everything that anybody has read since the last call. */
   async undeclaredIn(town: TestTown): Promise<string[]> {
-    const [typed, read] = [this.typed, [...this.read]];
+    const typed = this.typed;
+    const read = [...this.read];
     this.typed = [];
     this.read.clear();
     // A single lower-case word could be a code or a state.

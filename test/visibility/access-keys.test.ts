@@ -15,7 +15,8 @@ const READS = ['/balances', '/dashboard', '/materials', '/protocols', '/series',
 /** These ignore whatever credentials are sent, and answer as to a visitor. */
 const EMBEDS = ['/embed/custody', '/embed/protocols'];
 const PAGE = { accept: 'text/html' };
-const [PLACE, LOCATION] = ['Quibbleshed', 'Quibblecorner'];
+const PLACE = 'Quibbleshed';
+const LOCATION = 'Quibblecorner';
 
 let town: TownWithCast;
 let routes: readonly ApiRoute[];
@@ -96,7 +97,8 @@ function privateWordsIn(text: string): string[] {
 
 /** The text of a read in each of its formats. */
 async function readInEveryFormat(path: string, query: string): Promise<string> {
-  const [json, csv] = [await get(path + query, bearing(read)), await get(`${path}.csv${query}`, bearing(read))];
+  const json = await get(path + query, bearing(read));
+  const csv = await get(`${path}.csv${query}`, bearing(read));
   const workbook = await fetch(`${town.url}${path}.xlsx${query}`, { headers: bearing(read) });
   expect([path + query, json.status, csv.status, workbook.status]).toEqual([path + query, 200, 200, 200]);
   const sheets = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer())));

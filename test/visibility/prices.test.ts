@@ -14,14 +14,16 @@ import { verifyCaseFile } from '#history/case-files';
 const MARKS = { first: '731.17', changed: '842.28', proposed: '953.39', private: '664.46' };
 
 let town: TownWithYard;
-let [paths, file] = [[''], ''];
+let paths = [''];
+let file = '';
 const tokens: Record<string, string> = {};
 
 beforeAll(async () => {
   town = await openTownWithYard();
   const { kim, rana, zara, does, makes } = town;
   const material = await town.material();
-  const [lot, other] = [await town.lot(material, 10), await town.lot(material, 10)];
+  const lot = await town.lot(material, 10);
+  const other = await town.lot(material, 10);
   const sale = await sell(town, town.meridian, { lot, price: brl(MARKS.first, 'line') });
   await does(rana, `POST ${sale}/acceptance`);
   let holder = rana;
@@ -39,7 +41,8 @@ beforeAll(async () => {
   await does(kim, `POST ${sale}/corrections`, { lines: [{ lot, price: brl(MARKS.proposed, 'line') }] });
 
   // This carrier is a party to the sale itself: it holds the lot when a private buyer gets it.
-  const [haulier, to] = [await town.party('carrier', 'Haulier'), privateBuyersOf(town.community)];
+  const haulier = await town.party('carrier', 'Haulier');
+  const to = privateBuyersOf(town.community);
   await does(kim, `POST /lots/${other}/handovers`, { to: haulier, passes: 'custody' });
   const fields = { to, currency: 'BRL', ...lineFields(other, { price: MARKS.private, per: 'line' }) };
   const { location } = await (await browserOf(town.service, kim.id)).send('/sales', fields);

@@ -59,7 +59,8 @@ beforeAll(async () => {
   const meeting = { title: marked('Meeting'), place: MARK, items, proposals: [discussed] };
   const convene = (days: number) =>
     makes(zara, 'POST /sessions', { ...meeting, beginsAt: town.in({ days }), endsAt: town.in({ days, hours: 2 }) });
-  const [held, ahead] = [await convene(1), await convene(40)];
+  const held = await convene(1);
+  const ahead = await convene(40);
   await town.passes({ days: 1 });
   await does(zara, `POST /sessions/${held}/opening`);
   await does(zara, `POST /sessions/${held}/notes`, { item: 1, note: marked('Oren brings it.') });

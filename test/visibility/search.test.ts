@@ -114,12 +114,10 @@ async function addDefence(): Promise<void> {
 beforeAll(async () => {
   town = await openTownWithCast();
   const { zara, oren, chio, makes, does } = town;
-  const [resigned, expelled, suspended, erased] = [
-    await town.member('Rudo Gone'),
-    await town.member('Leander Gone'),
-    await town.member('Quibbleperson Müller'),
-    await town.member('Quibbleerased'),
-  ];
+  const resigned = await town.member('Rudo Gone');
+  const expelled = await town.member('Leander Gone');
+  const suspended = await town.member('Quibbleperson Müller');
+  const erased = await town.member('Quibbleerased');
   await addDecisions();
   await addMaterials();
   await addDefence();

@@ -122,10 +122,8 @@ async function look(phase: Phase, name: string): Promise<void> {
   const exported = await fetch(`${town.url}/events?after=${began}&limit=10000`, {
     headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
   });
-  const [board, own] = [
-    await call(town.url, 'GET', `/proposals?waitFor=${position}`, { token }),
-    await call(town.url, 'GET', `/my-page?waitFor=${position}`, { token }),
-  ];
+  const board = await call(town.url, 'GET', `/proposals?waitFor=${position}`, { token });
+  const own = await call(town.url, 'GET', `/my-page?waitFor=${position}`, { token });
   const lines = (await exported.text())
     .split('\n')
     .filter(Boolean)

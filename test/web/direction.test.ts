@@ -12,8 +12,14 @@ import { UserText } from '#web/kit/written.tsx';
 import { SEED } from '../support/seed.ts';
 import { reader } from './reader.ts';
 
-const [LRE, PDF, RLO, RLI, FSI, PDI] = ['\u202a', '\u202c', '\u202e', '\u2067', '\u2068', '\u2069'];
-const [HEBREW, ARABIC] = ['נחושת', 'النحاس لنا'];
+const LRE = '\u202a';
+const PDF = '\u202c';
+const RLO = '\u202e';
+const RLI = '\u2067';
+const FSI = '\u2068';
+const PDI = '\u2069';
+const HEBREW = 'נחושת';
+const ARABIC = 'النحاس لنا';
 
 describe('isolating', () => {
   test.each([

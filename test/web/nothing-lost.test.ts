@@ -77,7 +77,8 @@ const EDITS: Readonly<Record<string, () => Promise<Edited>>> = {
 
 test.each(Object.entries(EDITS))('%s that was changed meanwhile is shown beside the typed version', async (_, made) => {
   const { by, page, action = page, field } = await made();
-  const [first, second] = [await tab(by, page, action), await tab(by, page, action)];
+  const first = await tab(by, page, action);
+  const second = await tab(by, page, action);
   expect((await first({ [field]: 'From the first tab' })).status).toBe(303);
   // A double tap is no conflict with itself.
   expect((await first({ [field]: 'From the first tab' })).status).toBe(303);
@@ -98,7 +99,8 @@ test('a facility’s details and a tare are not overwritten unseen either', asyn
     [facility, 'capacity', {}],
     ['/tares', 'mass', { name: 'Blue skip' }],
   ] as const) {
-    const [first, second] = [await tab(zara, page), await tab(oren, page)];
+    const first = await tab(zara, page);
+    const second = await tab(oren, page);
     expect((await first({ ...other, [field]: '410' })).status).toBe(303);
     const { text, html } = await second({ ...other, [field]: '420' });
     expect(text).toMatch(/Saved in the meantime.* 410 kg/);

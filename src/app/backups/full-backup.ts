@@ -71,7 +71,8 @@ export async function backUpAll(
     for (const store of STORES) {
       for await (const file of walkFiles(config[store])) {
         const path = join(store, relative(config[store], file));
-        const [copy, isNamedByHash] = [join(draft, path), NAMED_BY_HASH.test(path)];
+        const copy = join(draft, path);
+        const isNamedByHash = NAMED_BY_HASH.test(path);
         if (isNamedByHash && previous && (await linkIfUnchanged(file, join(previous, path), copy))) {
           hashes.set(path, basename(path));
           continue;
@@ -186,7 +187,8 @@ const ENCRYPTED_TEXT = /"((sealed\.[12]\.([\w-]+)(?:\.[\w-]+)?)\.[\w-]+)"/g;
 /** Finds missing keys by decrypting one text for each key that the log uses. */
 function findPeopleWithoutKeys(file: string, keys: string): string[] {
   const secrets = openSecretsDirectory(keys, { create: false });
-  const [tried, keyless] = [new Set<string>(), new Set<string>()];
+  const tried = new Set<string>();
+  const keyless = new Set<string>();
   const log = openLogReader(file);
   try {
     for (let batch = log.readAll(0); batch.length > 0; batch = log.readAll(batch.at(-1)?.position ?? 0)) {

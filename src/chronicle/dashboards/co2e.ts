@@ -43,7 +43,8 @@ export const inKilograms = (amount: string) => quantityInUnit('KGM', amount);
 
 function joinSpans(parts: readonly Co2eEstimate[]): Co2eEstimate {
   const estimated = parts.filter(({ factor }) => factor !== null);
-  const [avoided, weight] = [sumAvoided(parts), total(estimated.map(({ counted }) => counted))];
+  const avoided = sumAvoided(parts);
+  const weight = total(estimated.map(({ counted }) => counted));
   const mean =
     avoided !== null &&
     weight !== '0' &&

@@ -27,7 +27,8 @@ export function readRefusals(
   { material }: Pick<Scope, 'material'>,
   periods: readonly Period[],
 ): Refusals[] {
-  const [attempts, offers] = [countSiphonAttempts(defence, periods), countBlockedOffers(defence, periods)];
+  const attempts = countSiphonAttempts(defence, periods);
+  const offers = countBlockedOffers(defence, periods);
   const steps = periods.map(({ from, to }, n) => ({ from, to, attempts: attempts[n] ?? [], offers: offers[n] ?? [] }));
   return material === undefined ? steps : select(steps, (one) => one.material === material);
 }

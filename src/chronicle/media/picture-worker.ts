@@ -25,7 +25,9 @@ function shrink({ width, height, bytes }: Pixels, bytesPerSample: number, factor
   const bytesPerPixel = bytes.length / (width * height);
   const channels = bytesPerPixel / bytesPerSample;
   // Grey pictures have one sample for all three colours. Of two bytes, the second is the higher.
-  const [step, high, hasAlpha] = [channels < 3 ? 0 : bytesPerSample, bytesPerSample - 1, channels % 2 === 0];
+  const step = channels < 3 ? 0 : bytesPerSample;
+  const high = bytesPerSample - 1;
+  const hasAlpha = channels % 2 === 0;
   const small = { width: Math.ceil(width / factor), height: Math.ceil(height / factor) };
   const averages = new Uint8ClampedArray(small.width * small.height * 4);
   for (let top = 0, to = 0; top < height; top += factor) {

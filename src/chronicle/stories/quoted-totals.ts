@@ -40,7 +40,8 @@ export function pickTotal(figures: FiguresSoFar, { subject, material, unit = 'KG
 }
 
 function pickOlderTotal(totals: Totals, { subject, material }: Asked): QuotedTotal | undefined {
-  const [total, mass] = [TOTALS.find((one) => one === subject), MASSES.find((one) => one === subject)];
+  const total = TOTALS.find((one) => one === subject);
+  const mass = MASSES.find((one) => one === subject);
   const own = totals.materials.find((one) => one.material === material);
   const figure = material === undefined ? total && totals[total] : mass && own?.[mass];
   if (!total || figure === undefined) return undefined;
@@ -57,7 +58,8 @@ function cacheByPosition<T>(compute: (read: ReadView) => Promise<T>): (read: Rea
   };
 }
 
-const [readFigures, readOlderTotals] = [cacheByPosition(readFiguresSoFar), cacheByPosition(computeTotals)];
+const readFigures = cacheByPosition(readFiguresSoFar);
+const readOlderTotals = cacheByPosition(computeTotals);
 
 export const quoteTotal = async (reference: Reference, read: ReadView): Promise<QuotedTotal | undefined> =>
   reference.countsByDay

@@ -21,7 +21,8 @@ const mayReadDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS)
 /** If a published story has no draft, its published version is returned as the starting point for a correction. */
 export function findStoryDraft(tables: StoryTables, viewer: Viewer, id: string): StoryDraft | undefined {
   if (!mayReadDrafts(viewer)) return undefined;
-  const [draft, published] = [tables.draft.get(id), findPublishedStory(tables, id)];
+  const draft = tables.draft.get(id);
+  const published = findPublishedStory(tables, id);
   if (draft || !published) return draft;
   const { key, since, title, text, claim, quotes, media, publishedAt, corrections } = published;
   return { key, since, title, text, claim, quotes, media, savedAt: corrections.at(-1)?.at ?? publishedAt };

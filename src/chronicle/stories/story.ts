@@ -118,7 +118,8 @@ export const quoteDecider = decider<Events, Story>()({
   decide: {
     DraftStory(command: DraftStory, _, context: QuoteContext & Act): Decision<Events> {
       if (!context.mayWrite) return refuse(mediaRejections.NotAChronicler());
-      const [story, { quote }] = [context.newId(), command];
+      const story = context.newId();
+      const { quote } = command;
       const drafted: StoryEvent = { type: 'StoryDrafted', data: { story, ...toWording(command) } };
       return quote
         ? acceptUnless(whyCannotQuote(quote, context), drafted, buildQuoteAddedEvent(story, 1, quote))

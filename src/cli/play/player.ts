@@ -46,7 +46,8 @@ export class Player {
   /** @throws Failure whose message names the file and line */
   async play(lines: readonly PlacedLine[]): Promise<PlayResult> {
     await this.assertClockCanBeMoved(lines);
-    let [sent, refused] = [0, 0];
+    let sent = 0;
+    let refused = 0;
     for (const [index, line] of lines.entries()) {
       try {
         const reply = await this.playLine(line);
@@ -132,7 +133,8 @@ export class Player {
 
   private async send(line: PlacedLine, target: string): Promise<Reply> {
     const space = target.indexOf(' ');
-    const [method, template] = [target.slice(0, space), target.slice(space + 1)];
+    const method = target.slice(0, space);
+    const template = target.slice(space + 1);
     const reads = method === 'GET';
     const named = this.names.interpolate(template, encodeURIComponent);
     const path = reads ? this.addWaitFor(named) : named;
@@ -235,7 +237,8 @@ export class Player {
       this.names.set(name, part);
     }
     if (binds === undefined) return;
-    const [person, token] = [getAtPath(body, 'person'), getAtPath(body, 'token')];
+    const person = getAtPath(body, 'person');
+    const token = getAtPath(body, 'token');
     if (typeof person !== 'string')
       throw new Failure('UnexpectedAnswer', `${send}: the answer names no person to bind as {${binds}}`);
     this.names.set(binds, person);

@@ -101,7 +101,8 @@ const sharedStorageFlags = (data: string): string[] => [
 
 function waitUntilListening(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
-    let [said, complained] = ['', ''];
+    let said = '';
+    let complained = '';
     const fail = (why: string): void =>
       reject(
         new Failure(

@@ -88,12 +88,12 @@ function findClauseConflicts(
 ): Pick<Conflict, 'how' | 'hits'>[] {
   const material = findSharedMaterial(one.clause, other.clause);
   if (material === undefined) return [];
-  const [here, there] = [
-    findBlockedRecipients(one, other, material, isExternal, at),
-    findBlockedRecipients(other, one, material, isExternal, at),
-  ];
-  const [a, b] = [one.clause, other.clause];
-  const [ours, theirs] = [requiredRolesOf(a), requiredRolesOf(b)];
+  const here = findBlockedRecipients(one, other, material, isExternal, at);
+  const there = findBlockedRecipients(other, one, material, isExternal, at);
+  const a = one.clause;
+  const b = other.clause;
+  const ours = requiredRolesOf(a);
+  const theirs = requiredRolesOf(b);
   const apart = ours !== undefined && theirs !== undefined && !ours.some((role) => theirs.includes(role));
   const sharers =
     a.kind === 'allocation' && b.kind === 'allocation'

@@ -53,7 +53,8 @@ export const isFraction = ({ n, d }: Fraction): boolean =>
   Number.isSafeInteger(n) && Number.isSafeInteger(d) && n >= 0 && d >= 1 && n <= d && d <= MAX_DENOMINATOR;
 
 export function inLowestTerms({ n, d }: Fraction): Fraction {
-  let [a, b] = [n, d];
+  let a = n;
+  let b = d;
   while (b !== 0) [a, b] = [b, a % b];
   return { n: n / a, d: d / a };
 }

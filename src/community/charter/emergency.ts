@@ -37,7 +37,8 @@ const isHigherThreshold = (
   a: Fraction & { readonly strict: boolean },
   b: Fraction & { readonly strict: boolean },
 ): boolean => {
-  const [mine, other] = [a.n * b.d, b.n * a.d];
+  const mine = a.n * b.d;
+  const other = b.n * a.d;
   return mine > other || (mine === other && ((a.strict && !b.strict) || a.n === a.d));
 };
 
@@ -145,7 +146,8 @@ export const RALLY_EFFECT: DecisionEffect = { does: 'rallies', ...EVERYTHING };
 /** Whether two decisions have the same effect on at least one common party and material. */
 export function effectsOverlap(a: DecisionEffect, b: DecisionEffect): boolean {
   if (a.does !== b.does) return false;
-  const [materials, others] = [a.materials, b.materials];
+  const materials = a.materials;
+  const others = b.materials;
   if (materials !== 'all' && others !== 'all' && !materials.some((one) => others.includes(one))) return false;
   const listed = a.parties === 'all' ? b.parties : a.parties;
   // If both cover all parties, there is always some party that neither one exempts.

@@ -30,7 +30,8 @@ export const MAX_TRUSTEES = 15;
  * so that one can be missing.
  */
 export const MAX_REQUIRED_TRUSTEES = MAX_TRUSTEES - 1;
-const [LEAST_RELEASE, MAX_RELEASE] = [3_600_000, 90 * 86_400_000];
+const LEAST_RELEASE = 3_600_000;
+const MAX_RELEASE = 90 * 86_400_000;
 
 /** The default: votes on people are secret (Robert's Rules of Order, § 45), and all others are open. */
 export const USUAL_PRIVACY: PrivacyRule = {

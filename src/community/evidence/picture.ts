@@ -135,7 +135,8 @@ function cleanWebp(file: Buffer): Buffer | undefined {
   const webp = file.subarray(0, 8 + file.readUInt32LE(4));
   const parts: Buffer[] = [Buffer.from('WEBP')];
   for (let n = 0, at = 12; at + 8 <= webp.length; n += 1) {
-    const [name, size] = [readTextAt(webp, at, 4), webp.readUInt32LE(at + 4)];
+    const name = readTextAt(webp, at, 4);
+    const size = webp.readUInt32LE(at + 4);
     const stored = webp.subarray(at + 8, at + 8 + size);
     const content = name === 'VP8X' ? Buffer.from(stored) : stored;
     if (content.length < size || n === MAX_PARTS) return undefined;

@@ -132,7 +132,8 @@ export function readStrikingOff(
   person: string,
 ): StrikingShown | undefined {
   if (!maySee(viewer, ['community', { person }])) return undefined;
-  const [moved, row] = [striking.get(person), member.get(person)];
+  const moved = striking.get(person);
+  const row = member.get(person);
   if (moved) return { because: moved.because, by: moved.movedBy, endsAt: null };
   return row?.gone && row.endsAt ? { because: row.gone, by: null, endsAt: row.endsAt } : undefined;
 }

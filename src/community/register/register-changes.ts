@@ -41,7 +41,8 @@ const referencedMemberOf = ({ member }: RegisterRow): string | undefined =>
 
 function changeForRow(row: RegisterRow, tables: CommunityTables, open: DecryptText): Change | undefined {
   const { person, name, plain } = row;
-  const [said, known] = [referencedMemberOf(row), findMemberForLine(tables, row)];
+  const said = referencedMemberOf(row);
+  const known = findMemberForLine(tables, row);
   if (known === undefined || (known !== person && said !== undefined && said !== known)) {
     return {
       kind: said === undefined ? 'new' : 'number',

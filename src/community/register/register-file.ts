@@ -150,11 +150,9 @@ class RegisterReader {
     if (this.rows.length + this.total === MAX_PERSONS)
       throw registerRejections.RegisterTooLarge({ persons: MAX_PERSONS });
     const readCell = (column: Column): string => cleanCellText(record[step.meanings.indexOf(column)] ?? '');
-    const [number, name, member] = [
-      readCell('number'),
-      readFullName(readCell),
-      this.answers.get(line) ?? readCell('member'),
-    ];
+    const number = readCell('number');
+    const name = readFullName(readCell);
+    const member = this.answers.get(line) ?? readCell('member');
     if (isTotalLine(record, number, name)) return;
     // Extra fields usually mean an unquoted comma in a name, and only half of the name would be read.
     if (record.slice(width).some((more) => more !== '')) return this.addFault({ line, fault: 'malformed' });

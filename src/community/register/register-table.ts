@@ -58,7 +58,8 @@ const isHeaderRow = (record: readonly string[], headings: readonly string[]): bo
 
 /** Counts the lines before any is parsed, which takes far longer. @throws Rejection RegisterTooLarge */
 async function checkLength(csv: Buffer): Promise<void> {
-  let [feeds, returns] = [0, 0];
+  let feeds = 0;
+  let returns = 0;
   for (const piece of readSheetText(csv, columnForHeading).text) {
     feeds += piece.split('\n').length - 1;
     returns += piece.split('\r').length - 1;
@@ -69,7 +70,8 @@ async function checkLength(csv: Buffer): Promise<void> {
 
 /** Hands the text to the parser piece by piece, and watches over stretches that give no record, such as empty lines. */
 async function* feedInTurns(text: Iterable<string>, parser: Parser): AsyncGenerator<string> {
-  let [ended, sinceRecord] = [0, 0];
+  let ended = 0;
+  let sinceRecord = 0;
   for (const piece of text) {
     const { records, empty_lines: empty } = parser.info;
     sinceRecord = records + empty > ended ? 0 : sinceRecord + piece.length;
@@ -102,7 +104,8 @@ export async function forEachRecord(
   const source = Readable.from(feedInTurns(text, parser)).on('error', (error) => parser.destroy(error));
   source.pipe(parser);
   let headings: readonly string[] | undefined;
-  let [records, last] = [0, above];
+  let records = 0;
+  let last = above;
   try {
     for await (const { record, info } of parser as AsyncIterable<{
       readonly record: readonly string[];

@@ -59,7 +59,8 @@ export function* listLoads(
 ): Generator<void, Page<LoadRow>> {
   const first = after === undefined ? undefined : tables.load.get(after);
   if (after !== undefined && !first?.day) throw cursorRejections.InvalidCursor();
-  const [group, matches] = [groupOf(filter), matchesLoadFilter(filter)];
+  const group = groupOf(filter);
+  const matches = matchesLoadFilter(filter);
   const days = listMonths(tables)
     .flatMap((month) => month.days)
     .filter((day) => isInPeriod(day, period) && day <= (first?.day ?? day));

@@ -194,7 +194,8 @@ export function buildCorrectionTerms(
   { trail, newId, actor }: CorrectionContext,
 ): CorrectionTerms {
   const { position: entry, material, partOf, corrects } = trail.entry;
-  const [arrival, custodian] = [findArrivalDetails(trail), entryPartyOf(trail)];
+  const arrival = findArrivalDetails(trail);
+  const custodian = entryPartyOf(trail);
   const cause = arrival ? 'arrival' : entryCauseOf(trail.entry);
   if (cause === 'made' || (partOf && !arrival) || corrects !== undefined) throw rejections.NoEntryToCorrect();
   const was = currentEntryAmount(trail);

@@ -144,10 +144,8 @@ function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lo
 function updateLateEntryExcess(before: History['excess'], { type, data }: AnyLotEvent): History['excess'] {
   if ((type !== 'LotMerged' && type !== 'QuantityBooked') || !data.explains) return before;
   const { position, change: explained } = data.explains;
-  const [earlier, beyond] = [
-    before?.[position],
-    subtract(type === 'LotMerged' ? data.quantity : data.change, explained),
-  ];
+  const earlier = before?.[position];
+  const beyond = subtract(type === 'LotMerged' ? data.quantity : data.change, explained);
   return { ...before, [position]: earlier ? add(earlier, beyond) : beyond };
 }
 
@@ -265,7 +263,8 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   }
   const since = legs.flatMap(({ steps }) => steps);
   const corrections = since.filter((step) => 'cause' in step).filter(({ corrects }) => corrects !== undefined);
-  const [entry, end] = [toCorrectableEntry(first, corrections), history.lot];
+  const entry = toCorrectableEntry(first, corrections);
+  const end = history.lot;
   if (!entry || end.status === 'absent') return undefined;
   const [measurement] = legs.flatMap((leg) => findMeasurement(leg, corrections) ?? []);
   return { entry, since, measurement, explained: findExplainedCount(entry, legs, end), end: end.lot };

@@ -40,7 +40,8 @@ function projectTheft({ theft, recovery }: Rows, event: Recorded<QuantityBooked>
       theft.open(key, { ...toTheftColumns(event), material, taken: negated(change), missing: negated(change) });
     return;
   }
-  const [taken, missing] = [subtract(before.taken, change), subtract(before.missing, change)];
+  const taken = subtract(before.taken, change);
+  const missing = subtract(before.missing, change);
   const isNew = corrects === undefined;
   if (isNew && isPositive(change)) recovery.open(String(event.position), { lot });
   if (recovery.current(String(corrects ?? event.position))) theft.change(key, { missing });

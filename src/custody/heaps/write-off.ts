@@ -13,7 +13,8 @@ import { heapRejections as rejections } from './rejections.ts';
 
 /** Holding a lot gives no right to consume it. Facilities are the exception: they exist to process the community's material. */
 function mayConsume(lot: HeldLot, context: HeapContext): boolean {
-  const [owner, custodian] = [context.holders.get(lot.owner), context.holders.get(lot.custodian)];
+  const owner = context.holders.get(lot.owner);
+  const custodian = context.holders.get(lot.custodian);
   if (owner?.kind === 'community' && custodian?.kind === 'facility') return true;
   return owner !== undefined && actsFor(owner, { act: context, membership: context.membership }, 'transfers');
 }

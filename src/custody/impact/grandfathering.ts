@@ -198,7 +198,8 @@ function createClauseCheck(
   protocol: string,
   at: Instant,
 ) {
-  const [bindings, reviewed] = [untouchableBindings(state, protocol), reviewedClausesOf(state, protocol)];
+  const bindings = untouchableBindings(state, protocol);
+  const reviewed = reviewedClausesOf(state, protocol);
   return (
     act: 'request' | 'offer' | 'acceptance',
     { material, madeOf, amount, unit }: Goods,

@@ -70,11 +70,9 @@ export type ReplayedEvent =
 
 const eventTypesOf = <T extends string>(described: Readonly<Record<T, unknown>>): readonly T[] =>
   Object.keys(described) as T[];
-const [CHARTER_EVENT_TYPES, MEMBERSHIP_EVENT_TYPES, PARTY_EVENT_TYPES] = [
-  eventTypesOf(charterEvents),
-  eventTypesOf(membershipEvents),
-  eventTypesOf(partyEvents),
-];
+const CHARTER_EVENT_TYPES = eventTypesOf(charterEvents);
+const MEMBERSHIP_EVENT_TYPES = eventTypesOf(membershipEvents);
+const PARTY_EVENT_TYPES = eventTypesOf(partyEvents);
 const LOT_EVENT_TYPES = [
   'LotRegistered',
   'CustodyOffered',

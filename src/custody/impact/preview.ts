@@ -75,7 +75,8 @@ function checkAgainstProposal(
   checks: readonly TransferCheck[],
   at: Instant,
 ): { clauses: string[]; parties: string[] } {
-  const [found, parties] = [new Set<string>(), new Set<string>()];
+  const found = new Set<string>();
+  const parties = new Set<string>();
   for (const one of checks) {
     const verdict = evaluateClauses(bindings, toClauseInput(one, at));
     if (verdict.allowed) continue;
@@ -127,7 +128,9 @@ function createStayCheck(proposed: Binding, since: Instant, tally: Tally) {
 /** Replays the log, and checks each movement and stay of the period against the proposed protocol. */
 function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: PreviewQuery) {
   const from = msOf(since);
-  const [replay, shares, tally] = [new ReplayState(), new PreviewedShares(proposed, since), new Tally()];
+  const replay = new ReplayState();
+  const shares = new PreviewedShares(proposed, since);
+  const tally = new Tally();
   const checkStay = createStayCheck(proposed, since, tally);
   let last = { position: 0, time: from };
   for (const event of log.events<ReplayedEvent>(REPLAYED_EVENT_TYPES, 0, Infinity)) {

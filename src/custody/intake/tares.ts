@@ -21,7 +21,8 @@ export const tareDecider = decider<TareEvent, Tares>()({
   },
   decide: {
     RecordTare(command: RecordTare, listed: Tares, act: Act) {
-      const [name, mass] = [command.name.trim(), massOf(requireValidQuantity(command.mass))];
+      const name = command.name.trim();
+      const mass = massOf(requireValidQuantity(command.mass));
       if (!mass) return refuse(rejections.TareNeedsMass());
       const outdated = listed.filter((one) => one.name.toLowerCase() === name.toLowerCase());
       return accept<TareEvent>(

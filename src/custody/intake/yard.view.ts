@@ -47,7 +47,8 @@ export const yardView = view<LotEvent | IntakeEvent>()({
   project: {
     LotRegistered({ data: { material, quantity, cause, provenance, place = null }, actor }, { loads, habit }) {
       if (cause !== undefined) return;
-      const [key, { amount }] = [loadsKey(material, quantity.unit), inBaseUnit(quantity)];
+      const key = loadsKey(material, quantity.unit);
+      const { amount } = inBaseUnit(quantity);
       const earlier = loads.current(key)?.amounts;
       if (earlier) loads.change(key, { amounts: [amount, ...earlier].slice(0, MAX_RECENT) });
       else loads.open(key, { amounts: [amount] });

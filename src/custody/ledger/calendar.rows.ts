@@ -46,7 +46,8 @@ function addDayToYear({ year }: Rows, day: Day): void {
 
 /** The day of the entry at an earlier log position, by binary search. */
 export function findDayOfEntry({ calendar, stretch }: Rows, position: number): Day {
-  let [low, high] = [0, (calendar.cell(CALENDAR, 'stretches') ?? 0) - 1];
+  let low = 0;
+  let high = (calendar.cell(CALENDAR, 'stretches') ?? 0) - 1;
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
     if ((stretch.cell(String(middle), 'firstPosition') ?? Infinity) <= position) low = middle;

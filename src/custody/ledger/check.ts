@@ -91,7 +91,8 @@ function applyAndVerify({ lots, lineages, accounts }: Books, event: Recorded<Led
  */
 export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) => Lot): CustodyCheck {
   const books: Books = { lots: new Map(), lineages: new Map(), accounts: new Map() };
-  let [count, position] = [0, 0];
+  let count = 0;
+  let position = 0;
   const toCheckResult = (problem?: string): CustodyCheck => ({
     events: count,
     lots: books.lots.size,
@@ -106,7 +107,8 @@ export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) 
   }
   if (!foldOf) return toCheckResult();
   for (const [id, lot] of books.lots) {
-    const [inLog, inStream] = [describeLot(lot), describeLot(foldOf(id))];
+    const inLog = describeLot(lot);
+    const inStream = describeLot(foldOf(id));
     if (inLog !== inStream) return toCheckResult(`lot ${id} has ${inLog}, but its own stream says ${inStream}`);
   }
   return toCheckResult();

@@ -49,7 +49,8 @@ function postingsExplainingChange(
   const passed = givers.flatMap((giver, n) =>
     ownershipTransferPostings({ ...changed, passedOnAt: giver.until }, giver.owner, givers[n + 1]?.owner ?? owner),
   );
-  const [gain, loss] = [INCOMING.find((term) => term === kind), ACCOUNTED.find((term) => term === kind)];
+  const gain = INCOMING.find((term) => term === kind);
+  const loss = ACCOUNTED.find((term) => term === kind);
   if (gain) return [{ ...changed, term: gain }, ...passed];
   return loss ? [{ ...changed, term: loss, quantity: negated(change) }, ...passed] : [];
 }

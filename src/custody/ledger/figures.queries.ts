@@ -22,7 +22,8 @@ function coverWithSpans(days: readonly Day[], start: number, end: number, [spanO
   const overhanging = [days[start - 1], days[end]].map((day) => day && spanOf(day));
   const spans = days.slice(start, end).map(spanOf);
   const fits = (span: string) => !overhanging.includes(span);
-  const [first, after] = [spans.findIndex(fits), spans.findLastIndex(fits) + 1];
+  const first = spans.findIndex(fits);
+  const after = spans.findLastIndex(fits) + 1;
   if (first === -1) return coverWithSpans(days, start, end, shorter);
   return [
     ...coverWithSpans(days, start, start + first, shorter),
@@ -86,10 +87,8 @@ export function createDayCheck(ledger: LedgerTables, filter: FigureFilter): (day
 }
 
 function sumStep(sums: ReturnType<typeof readSums>, before: readonly MaterialFigures[]): MaterialFigures[] {
-  const [stocks, changes] = [
-    new Map(before.map((one) => [materialKey(one), one.inStock])),
-    Map.groupBy(sums, materialKey),
-  ];
+  const stocks = new Map(before.map((one) => [materialKey(one), one.inStock]));
+  const changes = Map.groupBy(sums, materialKey);
   return [...new Map([...before, ...sums].map((one) => [materialKey(one), one]))]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, { material, unit }]) => ({
@@ -115,7 +114,8 @@ export function sumMaterials(
   const figures: MaterialFigures[][] = [];
   let wasEmpty = false;
   for (const spans of findSpans(ledger, [earlier, ...steps])) {
-    const [sums, before] = [spans.flatMap((span) => readSums(ledger, span, filter)), figures.at(-1) ?? []];
+    const sums = spans.flatMap((span) => readSums(ledger, span, filter));
+    const before = figures.at(-1) ?? [];
     figures.push(wasEmpty && sums.length === 0 ? before : sumStep(sums, before));
     wasEmpty = sums.length === 0;
   }

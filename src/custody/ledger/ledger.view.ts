@@ -235,7 +235,8 @@ function projectAmendments(
   rows: Rows,
 ): void {
   if (corrects === undefined) return;
-  const [amount, opposite] = [inBaseUnit(change).amount, inBaseUnit(negated(change)).amount];
+  const amount = inBaseUnit(change).amount;
+  const opposite = inBaseUnit(negated(change)).amount;
   const amendments = [{ lot: load, entry: corrects, amount }];
   for (let from = load; from !== lot;) {
     const { mergedInto, mergedAt } = rows.lot.current(from)?.lineage ?? {};

@@ -138,7 +138,8 @@ class TraceWalk {
         if (otherLot !== null) arrivals.push({ lot: otherLot, rank: this.walkOrderOf(flow) });
         if (run !== null && lines.length > 0 && !runs.has(run)) {
           runs.add(run);
-          const [whole, beyond] = [totalMass(lines, this.way), lines.filter(({ way }) => way !== this.way)];
+          const whole = totalMass(lines, this.way);
+          const beyond = lines.filter(({ way }) => way !== this.way);
           exits.push(...beyond.map((line) => ({ flow: line, run, whole })));
           arrivals.push(...beyond.map((line) => ({ lot: line.entry.lot, rank: this.walkOrderOf(line) })));
         }
@@ -182,7 +183,8 @@ class TraceWalk {
 
   private *addHeldEnds(): Generator<void> {
     for (const id of new Set([this.root, ...this.traced.keys()])) {
-      const [lot, traced] = [yield* this.flows.flowsOfLot(id), id === this.root ? undefined : this.traced.get(id)];
+      const lot = yield* this.flows.flowsOfLot(id);
+      const traced = id === this.root ? undefined : this.traced.get(id);
       if (lot) this.addEnd('held', lot.last, traced && compare(traced, lot.balance) < 0 ? traced : lot.balance);
     }
   }
@@ -221,6 +223,7 @@ export function* traceLot(tables: LedgerTables, viewer: Viewer, lot: string): Ge
   const flows = new Flows(tables, viewer);
   const own = yield* flows.flowsOfLot(lot);
   if (!own) return undefined;
-  const [up, down] = [yield* new TraceWalk(flows, lot, 'in').walk(), yield* new TraceWalk(flows, lot, 'out').walk()];
+  const up = yield* new TraceWalk(flows, lot, 'in').walk();
+  const down = yield* new TraceWalk(flows, lot, 'out').walk();
   return { lot, material: own.last.material, up, down };
 }

@@ -24,7 +24,8 @@ export function checkArrivalAmounts(
 ): Pick<Arrival, 'arrived' | 'refused' | 'difference'> {
   const toOfferUnit = (amount?: Quantity) =>
     amount && isPositive(amount) ? convert(requireValidQuantity(amount), offered.unit) : undefined;
-  const [arrived, refused] = [stated.arrived ? toOfferUnit(stated.arrived) : offered, toOfferUnit(stated.refused)];
+  const arrived = stated.arrived ? toOfferUnit(stated.arrived) : offered;
+  const refused = toOfferUnit(stated.refused);
   if (!arrived || (refused && compare(refused, arrived) >= 0)) throw custodyRejections.NothingAccepted();
   if (compare(arrived, multiplyQuantity(offered, 2)) > 0) throw custodyRejections.FarMoreThanOffered({ offered });
   if (refused && compare(refused, offered) > 0) throw custodyRejections.RefusedMoreThanOffered({ offered });

@@ -41,7 +41,8 @@ export function loadRequestContext(
   const lot = requested.lot === undefined ? lotFold.initial : load(lotFold, lotStream(requested.lot));
   const community = charter.status === 'absent' ? undefined : charter.community;
   const source = lot.status === 'held' ? lot : { custodian: community, owner: community, material: requested.material };
-  const [party, code] = [loadParty(requested.party), source.material];
+  const party = loadParty(requested.party);
+  const code = source.material;
   return {
     charter,
     membership,

@@ -94,7 +94,8 @@ const readStockFields = (rows: Rows, id: string): StockFields => ({
 });
 
 function updateOurLots({ ours, outsider }: Rows, id: string, { material, amount, owner }: StockFields): void {
-  const [was, is] = [ours.current(id) !== undefined, amount !== '0' && !outsider.current(owner)];
+  const was = ours.current(id) !== undefined;
+  const is = amount !== '0' && !outsider.current(owner);
   if (is && !was) ours.open(id, { material });
   if (was && !is) ours.close(id);
 }

@@ -49,7 +49,8 @@ function scaleSourcesToStock(stock: readonly StockRow[], sources: readonly Flow[
   );
   const held = new Map(stock.map((row) => [row.material, quantityOf(row)]));
   return came.flatMap((flow) => {
-    const [left, total] = [held.get(flow.material), totals.get(flow.material)];
+    const left = held.get(flow.material);
+    const total = totals.get(flow.material);
     if (!left || !total) return [];
     if (compare(left, total) >= 0) return flow;
     // The last source gets the rounding remainder.

@@ -86,10 +86,8 @@ export function updateTotalsForHandover(rows: Rows, before: StockFields, after: 
 /** Updates the totals when a lot's amount changes. For a new lot, pass zero as the previous amount. */
 export function updateTotalsForAmount(rows: Rows, before: Quantity, after: StockFields): void {
   if (before.amount === '0' && after.amount === '0') return;
-  const [change, lots] = [
-    subtract(toBaseQuantity(after), toBaseQuantity(before)),
-    countIfNotEmpty(after) - countIfNotEmpty(before),
-  ];
+  const change = subtract(toBaseQuantity(after), toBaseQuantity(before));
+  const lots = countIfNotEmpty(after) - countIfNotEmpty(before);
   adjustHolderTotal(rows, after, change, lots);
   adjustOutsideTotal(rows, after, change, lots);
   const key = `${after.material} ${change.unit}`;

@@ -257,10 +257,8 @@ export function projectCorrectedArrival(
     arrived: arrived.amount,
     accepted: subtract(arrived, { amount: before.refused ?? '0', unit }).amount,
   });
-  const [difference, waits] = [
-    classifyDifference({ amount: before.amount, unit }, arrived),
-    before.difference === 'open',
-  ];
+  const difference = classifyDifference({ amount: before.amount, unit }, arrived);
+  const waits = before.difference === 'open';
   if (before.explainedAt !== null || (waits && difference === 'open')) return;
   rows.transfer.change(transfer, { difference: difference === 'tolerated' ? difference : null });
   if (waits) rows.unexplained.close(transfer);

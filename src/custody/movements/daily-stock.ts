@@ -82,7 +82,8 @@ function addChange(days: DailyStock['days'], day: Day, change: Quantity): DailyS
 
 export function evolveDailyStock(stock: DailyStock, event: Recorded<AnyLotEvent>): DailyStock {
   const book = lotBookFold.evolve(stock.book, event);
-  const [before, after] = [stock.book.lot, book.lot];
+  const before = stock.book.lot;
+  const after = book.lot;
   if (after.status === 'absent') return stock;
   if (event.type === 'OfferAccepted' && before.status === 'held' && before.custodian !== after.custodian)
     return { ...stock, book, handedOverAt: occurredOrRecordedAt(event) };

@@ -69,7 +69,8 @@ function applyLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   const { owner, custodian, location, place, quantity } = book.lot;
   const hasMoved =
     owner !== lot.owner || custodian !== lot.custodian || location !== lot.location || place !== lot.place;
-  const [at, by] = [effectiveTimeOf(event, book.changes), subtract(lot.quantity, quantity)];
+  const at = effectiveTimeOf(event, book.changes);
+  const by = subtract(lot.quantity, quantity);
   if (at === undefined || (by.amount === '0' && !hasMoved)) return { ...book, lot };
   const from = hasMoved ? { owner, custodian, location, place } : undefined;
   return appendChange(

@@ -118,7 +118,8 @@ export class Movement {
 
   /** Checks that a backdated movement can take this much from a lot. Steps check themselves; a handover calls this. */
   assertInLotThen(id: LotId, amount = this.lot(id).quantity): void {
-    const [stock, { occurredAt }] = [this.dailyStocks.get(id), this.when];
+    const stock = this.dailyStocks.get(id);
+    const { occurredAt } = this.when;
     const rejection = stock && occurredAt && whyNotInLotThen(stock, occurredAt, amount, this.act.dailyStocks?.get(id));
     if (rejection) throw rejection;
   }
@@ -130,7 +131,8 @@ export class Movement {
 
   /** Whether anything would stay in the lot if this amount were taken out. */
   hasMoreThan(id: LotId, amount: Quantity): boolean {
-    const [held, reversal] = [this.lot(id).quantity, this.findLossReversalForSplit(id, amount)];
+    const held = this.lot(id).quantity;
+    const reversal = this.findLossReversalForSplit(id, amount);
     return compare(reversal ? add(held, reversal.change) : held, amount) > 0;
   }
 
@@ -161,7 +163,8 @@ export class Movement {
 
   /** Merges a lot into the heap `into`, which keeps its id. The heap may be empty, so that its label can be reused. */
   merge(id: LotId, into: LotId, inCount?: InCount): void {
-    const [lot, heap] = [this.requireNonEmptyLot(id), this.requireUnmergedLot(into)];
+    const lot = this.requireNonEmptyLot(id);
+    const heap = this.requireUnmergedLot(into);
     if (lot.loan ?? heap.loan) throw custodyRejections.LotIsOnLoan({ lot: lot.loan ? id : into });
     if (!lotsMix(lot, heap)) throw rejections.LotsDoNotMix({ lot: id, into });
     const carried = isEmpty(heap) ? this.inheritedRestrictions(lot) : this.inheritedRestrictions(lot, heap);
@@ -245,7 +248,8 @@ export class Movement {
         actor,
         commandId,
       };
-      const [recorded, stock] = [{ ...event, ...place }, this.dailyStocks.get(id)];
+      const recorded = { ...event, ...place };
+      const stock = this.dailyStocks.get(id);
       this.lots.set(id, evolveLot(this.lots.get(id) ?? lotFold.initial, recorded));
       if (stock) this.dailyStocks.set(id, evolveDailyStock(stock, recorded));
     }

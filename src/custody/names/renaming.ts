@@ -46,7 +46,8 @@ export const materialRenameDecider = decider<MaterialEvent, Material>()({
       state: Material,
       context: RenameContext & RenamingContext,
     ): Decision<MaterialEvent> {
-      const [code, name] = [command.material, command.name.trim()];
+      const code = command.material;
+      const name = command.name.trim();
       if (!isOfficer(context.membership)) return refuse(rejections.MayNotRename());
       if (state.status === 'absent') return refuse(communityRejections.NotInTheCatalogue({ materials: [code] }));
       const step = decideRenamingStep(name, state, { ...context, isSteward: holdsRole(context.membership, 'steward') });
@@ -122,7 +123,8 @@ export const sourceCorrectionDecider = decider<SourceCorrected, string | null>()
         return refuse(rejections.MayNotCorrectSource());
       if (!load) return refuse(rejections.NotALoad());
       const { intake, quantity, parts } = load;
-      const [provenance, former] = [command.provenance.trim(), corrected ?? intake.provenance ?? ''];
+      const provenance = command.provenance.trim();
+      const former = corrected ?? intake.provenance ?? '';
       if (provenance === former) return refuse(communityRejections.NameUnchanged());
       const { lot, owner, custodian } = intake;
       const data = { lot, material: intake.material, owner, custodian, provenance, former, quantity, parts };

@@ -70,7 +70,8 @@ export const normaliseLosses = (losses: readonly Loss[] = []): Loss[] =>
 
 /** @throws Rejection RunIsIncomplete, MoreOutThanIn */
 export function assertMassBalance({ inputs, outputs, losses }: Batch): void {
-  const [massIn, massOut] = [totalMass(inputs), totalMass([...outputs, ...losses])];
+  const massIn = totalMass(inputs);
+  const massOut = totalMass([...outputs, ...losses]);
   if (!isPositive(massIn) || !isPositive(massOut)) throw runRejections.RunIsIncomplete();
   if (compare(massOut, massIn) > 0) throw runRejections.MoreOutThanIn({ massIn, massOut });
 }

@@ -29,7 +29,8 @@ type TicketRow = NonNullable<ReturnType<TicketTables['ticket']['get']>>;
 const TYPED_WITHIN_MS = 31 * 86_400_000;
 
 export function isSameAmount(one: Quantity, other: Quantity): boolean {
-  const [a, b] = [inBaseUnit(one), inBaseUnit(other)];
+  const a = inBaseUnit(one);
+  const b = inBaseUnit(other);
   return a.amount === b.amount && a.unit === b.unit;
 }
 

@@ -74,7 +74,8 @@ export function* readSoldLines(
 ): Generator<void, SaleLine[]> {
   const span = { from: period.from.slice(0, 7), to: period.to.slice(0, 7) };
   const months = maySee(viewer, ['community']) ? [...tables.month.scan()].map(({ key }) => key) : [];
-  let [lines, read]: [SaleLine[], number] = [[], 0];
+  let lines: SaleLine[] = [];
+  let read = 0;
   for (const month of months
     .filter((one) => isInPeriod(one, span))
     .toSorted()

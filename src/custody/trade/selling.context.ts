@@ -40,7 +40,8 @@ class PlannedTakings {
     const { lot, material } = whole;
     const amount = part ?? whole.quantity;
     const check = { ...buildRecipientCheck({ ...whole, quantity: amount }, passes, context), act: 'offer' } as const;
-    const [buyer, share] = [context.recipient.id, check.allotted?.to];
+    const buyer = context.recipient.id;
+    const share = check.allotted?.to;
     const accounts = new Set([drawsOnAllowance(check, context) ? buyer : [], share ?? []].flat());
     for (const account of accounts) {
       const quantity = check.rationed && account !== share ? inBaseUnit(amount) : massOf(amount);
@@ -82,7 +83,8 @@ export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: 
   return chosen.map(({ lot: id, arrived }) => {
     const { transfer } = sale.lines.find(({ lot }) => lot === id) ?? {};
     if (transfer === undefined) throw tradeRejections.NoSuchSaleLine({ lot: id });
-    const [lot, terms] = [requireLot(id, load), { lot: id, transfer, ...defined({ arrived }) }];
+    const lot = requireLot(id, load);
+    const terms = { lot: id, transfer, ...defined({ arrived }) };
     const context = { ...loadRecordedHandoverContext(lot, terms, planned.addTo(load), act), ...act };
     return { lot, terms, context, isLimited: planned.plan(lot, arrived, transfer, context) };
   });

@@ -11,7 +11,8 @@ import type { MaterialTotal, Proceeds, SalesTotals } from './totals.ts';
 
 export const NAMED = ['owner', 'to'] as const;
 
-const [sale, to] = [uuid('The sale’s id.'), uuid('The buyer’s id.')];
+const sale = uuid('The sale’s id.');
+const to = uuid('The buyer’s id.');
 const currency = text('The ISO 4217 code.');
 const money = { amount: text('An exact decimal, rounded half up to the currency’s smallest unit.'), currency };
 const price = (description: string) => ({

@@ -78,6 +78,7 @@ export function tallyNeed(need: Need, pledges: readonly Pledge[], now: Instant):
     pledges
       .filter((pledge) => pledge.need === need.need && pledgeStateAt(pledge, now) === state)
       .reduce((sum, { amount }) => sum + amount, 0);
-  const [here, onItsWay] = [sumPledgesInState('here'), sumPledgesInState('on-its-way')];
+  const here = sumPledgesInState('here');
+  const onItsWay = sumPledgesInState('on-its-way');
   return { ...need, here, onItsWay, missing: Math.max(0, need.amount - here - onItsWay) };
 }

@@ -23,7 +23,8 @@ export const pledgeDecider = decider<CallEvent, Call>()({
       if (state.status === 'absent' || !hasLink) return refuse(rejections.NoSuchCall());
       if (state.status === 'ended' || isCalledOff || now >= state.until) return refuse(rejections.CallEnded());
       const { call, need, amount, name } = command;
-      const [needed, pledges] = [state.needs.find((one) => one.need === need), Object.values(state.pledges)];
+      const needed = state.needs.find((one) => one.need === need);
+      const pledges = Object.values(state.pledges);
       if (!needed) return refuse(rejections.NoSuchNeed());
       if (tallyNeed(needed, pledges, now).missing === 0) return refuse(rejections.EnoughPledged());
       if (amount > needed.amount) return refuse(rejections.PledgeTooLarge());

@@ -78,7 +78,8 @@ function findSpans(kind: Kind, period: Period): string[] {
 /** Each step's counts, by group. */
 export function countGroups(tables: Tables, kind: Kind, steps: readonly Period[]): GroupCount[][] {
   const months = listCountedMonths(tables, kind);
-  const [first, last] = [months[0], months.at(-1)];
+  const first = months[0];
+  const last = months.at(-1);
   if (first === undefined || last === undefined) return steps.map(() => []);
   const counted = { from: first, to: stepAround(last, 'month').to };
   const groupOf = createGroupLookup(tables, kind);

@@ -79,10 +79,12 @@ function changeCounts(rows: Rows, kind: Kind, group: number, day: Day, by: numbe
 
 export function addEntry(rows: Rows, entry: Entry): void {
   const { kind, id } = entry;
-  const [day, group] = [dayOfEntry(rows, entry), numberOfGroup(rows, entry)];
+  const day = dayOfEntry(rows, entry);
+  const group = numberOfGroup(rows, entry);
   changeCounts(rows, kind, group, day, 1);
   rows.countedEntry.add({ under: `${spanKey(kind, 'day', day)}/${group}`, id });
-  const [month, months] = [stepAround(day, 'month').from, rows.counted.require(kind).months];
+  const month = stepAround(day, 'month').from;
+  const months = rows.counted.require(kind).months;
   if (!months.includes(month)) rows.counted.change(kind, { months: [...months, month].toSorted() });
 }
 

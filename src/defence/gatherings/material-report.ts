@@ -98,7 +98,8 @@ class SiteFlows {
     const wasThere = this.isAtSite(lot);
     this.moved.set(lot, entry);
     const isThere = this.isAtSite(lot);
-    const [change, balance] = [quantityOf(entry), quantityOf({ amount: entry.balance, unit })];
+    const change = quantityOf(entry);
+    const balance = quantityOf({ amount: entry.balance, unit });
     if (kind === 'moved' || entry.formerCustodian !== null) this.countMovement(wasThere, isThere, material, balance);
     // A split or merge has two entries. Count only the second, which belongs to the lot that receives the material.
     else if (otherLot !== null && isPositive(change))
@@ -123,7 +124,8 @@ export function* buildMaterialReport(site: string | null, sources: MaterialSourc
     ...(yield* rowsAddedAfter(defence.attempt, start)),
     ...(yield* rowsAddedAfter(defence.deniedOffer, start)),
   ].toSorted((a, b) => a.since - b.since);
-  const [passages, refused] = [new SiteFlows(site, sources), new Totals()];
+  const passages = new SiteFlows(site, sources);
+  const refused = new Totals();
   let refusals = 0;
   for (const [index, one] of happenings.entries()) {
     if (index % 100 === 99) yield;

@@ -17,7 +17,8 @@ export class MaterialReports {
   /** Reports on the material recorded during the gathering, reading the log no further than `position`. */
   async reportFor({ site, startsAt, endsAt }: GatheringDetails, position: number): Promise<MaterialReport> {
     const lastPositionBefore = (at: string): number => Math.min(position, this.log.positionAt(msOf(at) - 1));
-    const [start, end] = [lastPositionBefore(startsAt), lastPositionBefore(endsAt)];
+    const start = lastPositionBefore(startsAt);
+    const end = lastPositionBefore(endsAt);
     const atEnd = { asOf: end, waitFor: end };
     const [atStart, custody, ledger, defence] = await Promise.all([
       this.views.read(materialCustodyView, { asOf: start, waitFor: start }),

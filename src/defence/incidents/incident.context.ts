@@ -76,7 +76,9 @@ export function loadChosenScene(
   const loadSceneAt = (found: Site | undefined) => loadScene(found, 'other', newId('incident'), load);
   if (newPlace === undefined)
     return { ...loadSceneAt(site === undefined ? undefined : loadSite(site, load)), registration: [] };
-  const [place, name, founded] = [newId('place'), newPlace.trim(), load(charter, CHARTER_STREAM)];
+  const place = newId('place');
+  const name = newPlace.trim();
+  const founded = load(charter, CHARTER_STREAM);
   load(placeFold, placeStream(place));
   return {
     ...loadSceneAt({ place, location: name }),

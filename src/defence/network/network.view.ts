@@ -74,7 +74,8 @@ function countLoad(rows: Rows, place: string, other: string): void {
 function moveLot(rows: Rows, id: string, spot: string | undefined): void {
   const lot = rows.lot.current(id);
   if (!lot || spot === undefined) return;
-  const [from, to] = [findPlaceIdForLocation(rows, lot.spot) ?? lot.last, findPlaceIdForLocation(rows, spot)];
+  const from = findPlaceIdForLocation(rows, lot.spot) ?? lot.last;
+  const to = findPlaceIdForLocation(rows, spot);
   if (from && to && from !== to && !lot.isEmpty) {
     countLoad(rows, from, to);
     countLoad(rows, to, from);

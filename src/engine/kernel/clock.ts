@@ -98,8 +98,11 @@ const LAST_INSTANT = 8_640_000_000_000_000;
 /** Parses a timestamp to ms. Returns NaN if the text is not one. */
 export function readInstant(text: string): number {
   if (text.length === 24 && text.startsWith(ofMinute)) {
-    const [tens, ones] = [text.charCodeAt(17) - 48, text.charCodeAt(18) - 48];
-    const [hundreds, tenths, last] = [text.charCodeAt(20) - 48, text.charCodeAt(21) - 48, text.charCodeAt(22) - 48];
+    const tens = text.charCodeAt(17) - 48;
+    const ones = text.charCodeAt(18) - 48;
+    const hundreds = text.charCodeAt(20) - 48;
+    const tenths = text.charCodeAt(21) - 48;
+    const last = text.charCodeAt(22) - 48;
     const isDigits = tens >= 0 && tens < 6 && isDigit(ones) && isDigit(hundreds) && isDigit(tenths) && isDigit(last);
     if (isDigits && text[19] === '.' && text[23] === 'Z') {
       return minute * MINUTE + (tens * 10 + ones) * 1_000 + hundreds * 100 + tenths * 10 + last;

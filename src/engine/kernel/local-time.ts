@@ -32,7 +32,8 @@ export function boundsOfDay(day: string, timeZone: string): { readonly start: nu
   // twice or not at all.
   const findStartOfDay = (utcMidnight: number): number => {
     const dayOfMonth = new Date(utcMidnight).getUTCDate();
-    let [before, within] = [utcMidnight - DAY, utcMidnight + DAY];
+    let before = utcMidnight - DAY;
+    let within = utcMidnight + DAY;
     while (within - before > 1) {
       const middle = Math.floor((before + within) / 2);
       if (Number(format.format(middle)) === dayOfMonth) within = middle;

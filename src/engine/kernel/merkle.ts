@@ -22,7 +22,8 @@ export const nodeHash = (left: Uint8Array, right: Uint8Array): Buffer => sha256(
 export function levelAbove(level: readonly Buffer[]): Buffer[] {
   const next: Buffer[] = [];
   for (let i = 0; i < level.length; i += 2) {
-    const [left, right] = [level[i] as Buffer, level[i + 1]];
+    const left = level[i] as Buffer;
+    const right = level[i + 1];
     next.push(right ? nodeHash(left, right) : left);
   }
   return next;
@@ -41,7 +42,9 @@ export function merkleRoot(leaves: readonly Buffer[]): Buffer {
  */
 export function rootOfPath(leaf: Buffer, index: number, size: number, path: readonly Buffer[]): Buffer | undefined {
   if (index >= size) return undefined;
-  let [root, at, last] = [leaf, index, size - 1];
+  let root = leaf;
+  let at = index;
+  let last = size - 1;
   const moveUpOneLevel = () => ([at, last] = [Math.floor(at / 2), Math.floor(last / 2)]);
   for (const sibling of path) {
     if (last === 0) return undefined;

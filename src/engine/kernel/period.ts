@@ -58,7 +58,8 @@ export const stepAround = (day: Day, step: Step, later = 0): Period => ({
 
 /** How many steps `divideIntoSteps` would return, without making them. */
 export function countSteps({ from, to }: Period, step: Step): number {
-  const [first, last] = [new Date(stepStart(from, step, 0)), new Date(stepStart(to, step, 0))];
+  const first = new Date(stepStart(from, step, 0));
+  const last = new Date(stepStart(to, step, 0));
   if (step === 'day' || step === 'week') return (last.getTime() - first.getTime()) / DAY / (step === 'day' ? 1 : 7) + 1;
   const months = (last.getUTCFullYear() - first.getUTCFullYear()) * 12 + last.getUTCMonth() - first.getUTCMonth();
   return months / MONTHS[step] + 1;

@@ -61,7 +61,8 @@ export const dimensionOf = (unit: Unit): Dimension => MEASURES[unit].dimension;
 /** Exact conversion within a dimension. @throws UnitsDoNotAgree */
 export function convert(from: Quantity, unit: Unit): Quantity {
   if (from.unit === unit && !PADDED.test(from.amount)) return { amount: from.amount, unit };
-  const [a, b] = [MEASURES[from.unit], MEASURES[unit]];
+  const a = MEASURES[from.unit];
+  const b = MEASURES[unit];
   if (a.dimension !== b.dimension) throw quantityRejections.UnitsDoNotAgree({ from: from.unit, to: unit });
   return { amount: new Exact(from.amount).times(a.factor).div(b.factor).toFixed(), unit };
 }

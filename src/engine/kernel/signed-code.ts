@@ -9,6 +9,7 @@ export const computeSignedCode = (key: Uint8Array, ...parts: readonly string[]):
 
 /** Compares two secrets in constant time. */
 export function isSameCode(given: string, right: string): boolean {
-  const [a, b] = [Buffer.from(given), Buffer.from(right)];
+  const a = Buffer.from(given);
+  const b = Buffer.from(right);
   return a.length === b.length && timingSafeEqual(a, b);
 }

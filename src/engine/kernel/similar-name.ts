@@ -14,7 +14,8 @@ function editDistance(a: string, b: string): number {
   if (Math.abs(a.length - b.length) > 2) return 3;
   let row = Array.from({ length: b.length }, (_, j) => j + 1);
   for (let i = 0; i < a.length; i++) {
-    let [diagonal, left] = [i, i + 1];
+    let diagonal = i;
+    let left = i + 1;
     row = row.map((above, j) => {
       left = Math.min(diagonal + (a[i] === b[j] ? 0 : 1), above + 1, left + 1);
       diagonal = above;

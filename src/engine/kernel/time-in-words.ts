@@ -23,7 +23,8 @@ function offsetAt(ms: number, timeZone: string): { readonly text: string; readon
 export function msOfLocalTime(local: string, timeZone: string): number {
   const wallClock = Date.parse(`${local}Z`);
   if (Number.isNaN(wallClock)) return wallClock;
-  const [before, after] = [offsetAt(wallClock - DAY, timeZone).ms, offsetAt(wallClock + DAY, timeZone).ms];
+  const before = offsetAt(wallClock - DAY, timeZone).ms;
+  const after = offsetAt(wallClock + DAY, timeZone).ms;
   const offset = [before, after].find((one) => offsetAt(wallClock - one, timeZone).ms === one);
   return wallClock - (offset ?? before);
 }

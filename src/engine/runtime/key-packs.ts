@@ -96,7 +96,8 @@ export function destroyKeysInPacks(directory: string, person: string): void {
 /** Whether a file is a pack that differs from an earlier copy only in keys that were destroyed since. */
 export function isPackAfterErasures(file: string, earlier: string): boolean {
   if (!file.endsWith(ENDING)) return false;
-  const [now, then] = [readFileSync(file), readFileSync(earlier)];
+  const now = readFileSync(file);
+  const then = readFileSync(earlier);
   for (let key = HEADER.length + WHOSE_BYTES; key < then.length; key += RECORD_BYTES)
     if (now.subarray(key, key + KEY_BYTES).equals(DESTROYED)) DESTROYED.copy(then, key);
   return now.equals(then);

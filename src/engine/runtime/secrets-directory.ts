@@ -135,7 +135,8 @@ class SecretsDirectory implements Secrets {
 
   open(sealed: Encrypted): string | undefined {
     const end = sealed.lastIndexOf('.');
-    const [header, bytes] = [sealed.slice(0, end), Buffer.from(sealed.slice(end + 1), 'base64url')];
+    const header = sealed.slice(0, end);
+    const bytes = Buffer.from(sealed.slice(end + 1), 'base64url');
     const [kind, version, person = '', place, rest] = header.split('.');
     const isForm = kind === 'sealed' && rest === undefined && (place === undefined ? version === '1' : version === '2');
     if (!isForm || !ID.test(person) || bytes.length < NONCE_BYTES + TAG_BYTES)

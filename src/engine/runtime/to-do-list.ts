@@ -147,8 +147,10 @@ export class ToDoList {
     if (!last || heap.length === 0) return;
     let at = 0;
     for (;;) {
-      const [left, right] = [2 * at + 1, 2 * at + 2];
-      const [a, b] = [heap[left], heap[right]];
+      const left = 2 * at + 1;
+      const right = 2 * at + 2;
+      const a = heap[left];
+      const b = heap[right];
       if (!a) break;
       const [child, below] = b && isDueEarlier(b, a) ? [b, right] : [a, left];
       if (!isDueEarlier(child, last)) break;

@@ -29,10 +29,8 @@ export function enactmentDelaysFor(measure: Measure, rules: Rules): EnactmentDel
     const time = applicableSettings(measure, rules, said).reduce<Duration>(longerDuration, least);
     return msOfDuration(time) > msOfDuration(least) ? time : undefined;
   };
-  const [contest, timelock] = [
-    longestApplicablePeriod((one, of) => one.contest?.[of]),
-    longestApplicablePeriod((one, of) => one.timelock?.[of]),
-  ];
+  const contest = longestApplicablePeriod((one, of) => one.contest?.[of]);
+  const timelock = longestApplicablePeriod((one, of) => one.timelock?.[of]);
   // The extra wait after a close result gives people time to dispute it. Without arbiters there can be no dispute, so
   // there is no extra wait.
   const hasArbiters = rules.disputes !== undefined && rules.disputes.arbiters > 0;

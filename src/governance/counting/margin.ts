@@ -135,7 +135,8 @@ export const isCloseResult = (
 
 /** The fewest affected ballots that could change the outcome; undefined if not even all of them could. */
 export function fewestBallotsToChangeOutcome(counted: Judgement): number | undefined {
-  let [low, high] = [1, counted.roll];
+  let low = 1;
+  let high = counted.roll;
   if (!couldChangeOutcome(counted, high)) return undefined;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);

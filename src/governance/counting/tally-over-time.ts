@@ -64,7 +64,8 @@ export async function sampleTallyOverTime(
   const vote = currentVoteKey(row);
   if (row.opensAt === null || row.closesAt === null || !tables.tally.get(vote)) return undefined;
   const end = row.pollsClosedAt ?? upTo;
-  const [from, to] = [Math.min(msOf(row.opensAt), moments.timeOf(end)), moments.timeOf(end)];
+  const from = Math.min(msOf(row.opensAt), moments.timeOf(end));
+  const to = moments.timeOf(end);
   const points: TallyPoint[] = [];
   for (let n = 0; n < most; n += 1) {
     const time = n === most - 1 ? to : Math.floor(from + ((to - from) * n) / (most - 1));

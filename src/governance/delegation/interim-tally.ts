@@ -37,7 +37,8 @@ export interface DelegationSnapshot {
 
 /** Reads all delegations, or returns undefined if there are too many. */
 export function snapshotDelegations({ delegation, kept }: DelegationTables): DelegationSnapshot | undefined {
-  const [present, ended] = [delegation.list({ limit: MAX_DELEGATIONS }), kept.list({ limit: MAX_DELEGATIONS })];
+  const present = delegation.list({ limit: MAX_DELEGATIONS });
+  const ended = kept.list({ limit: MAX_DELEGATIONS });
   if (present.next !== undefined || ended.next !== undefined) return undefined;
   const given = [...present.rows, ...ended.rows];
   return { given, mark: `${given.length} ${Math.max(0, ...given.map(({ since }) => since))}` };

@@ -83,7 +83,8 @@ export const cappedVotesByDelegate = (
 
 export function summariseDelegatedVotes(carried: ReadonlyMap<string, number>): DelegatedVotes {
   const hash = createHash('sha256');
-  let [all, largest] = [0, 0];
+  let all = 0;
+  let largest = 0;
   for (const [delegate, number] of [...carried].toSorted(([a], [b]) => (a < b ? -1 : 1))) {
     hash.update(`${delegate} ${number}\n`);
     all += number;

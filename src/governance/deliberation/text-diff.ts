@@ -56,8 +56,10 @@ function wholeTextPatch(
 }
 
 export function diffTexts(from: Comparable, to: Comparable, names: readonly [string, string]): Difference {
-  const [before, after] = [toDiffLines(from), toDiffLines(to)];
-  const [a, b] = [`${before.join('\n')}\n`, `${after.join('\n')}\n`];
+  const before = toDiffLines(from);
+  const after = toDiffLines(to);
+  const a = `${before.join('\n')}\n`;
+  const b = `${after.join('\n')}\n`;
   const patch =
     structuredPatch(names[0], names[1], a, b, undefined, undefined, { context: 3, maxEditLength: MAX_LINE_EDITS }) ??
     wholeTextPatch(before, after, names);
@@ -94,7 +96,8 @@ const MAX_WORD_EDITS = 400;
 /** Compares two texts word by word. Adjacent changes are merged into one removal followed by one addition. */
 export function diffPassages(from: string, to: string): readonly Passage[] {
   const found: Passage[] = [];
-  let [lost, gained] = ['', ''];
+  let lost = '';
+  let gained = '';
   const flushChanges = (): void => {
     if (lost.trim() !== '') found.push({ text: lost, how: 'lost' });
     if (gained !== '') found.push({ text: gained, how: gained.trim() === '' ? 'kept' : 'gained' });

@@ -94,7 +94,8 @@ function tallyOpinions({ arbiters = [], opinions }: Dispute): {
   readonly against: number;
 } {
   const upheld = opinions.filter(({ finding }) => finding === 'upheld').length;
-  const [needed, counts] = [Math.floor(arbiters.length / 2) + 1, { for: upheld, against: opinions.length - upheld }];
+  const needed = Math.floor(arbiters.length / 2) + 1;
+  const counts = { for: upheld, against: opinions.length - upheld };
   if (upheld >= needed) return { finding: 'upheld', ...counts };
   return counts.against > arbiters.length - needed ? { finding: 'rejected', ...counts } : counts;
 }

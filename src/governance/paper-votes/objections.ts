@@ -205,7 +205,8 @@ export const timeSinceRollOpened = ({ laid }: Objections, now: Instant): Duratio
 export function rollCorrectionsOf({ made }: Objections): RollCorrections | undefined {
   const subjectsOfUpheldObjections = (kind: ObjectionKind) =>
     made.flatMap(({ person, says, settled }) => (settled === 'upheld' && says === kind ? [person] : []));
-  const [added, struck] = [subjectsOfUpheldObjections('missing'), subjectsOfUpheldObjections('not-entitled')];
+  const added = subjectsOfUpheldObjections('missing');
+  const struck = subjectsOfUpheldObjections('not-entitled');
   return added.length + struck.length > 0 ? { added, struck } : undefined;
 }
 

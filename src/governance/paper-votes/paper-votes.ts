@@ -317,7 +317,8 @@ export function nominateOfficers(
   of: OfVote & StationStaff,
   { stewards, actor }: StaffingContext & Act,
 ): Decision<PollingEvent> {
-  const [before, named] = [stationAt(state, of.round, of.station), hashNomination(of)];
+  const before = stationAt(state, of.round, of.station);
+  const named = hashNomination(of);
   if (before && hashNomination(before) === named) return accept();
   const proposed = state.round === of.round ? (getOwn(state.proposed, of.station) ?? {}) : {};
   // If the community has only one steward, no second nomination is needed. Otherwise members who vote only on paper

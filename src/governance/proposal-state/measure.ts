@@ -252,7 +252,8 @@ export function partiesAndMaterialsIn(measure: Measure): {
   readonly parties: readonly string[];
   readonly materials: readonly string[];
 } {
-  const [parties, materials] = [new Set<string>(), new Set<string>()];
+  const parties = new Set<string>();
+  const materials = new Set<string>();
   for (const way of singleMeasuresOf(measure)) {
     const clauses = way.kind === 'adopt-protocol' ? way.clauses : [];
     const scope = way.kind === 'raise-barrier' ? way.scope : undefined;

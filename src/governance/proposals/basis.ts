@@ -45,7 +45,8 @@ function existingPartChangedBy(
   for (const way of singleMeasuresOf(measure)) {
     if (way.kind === 'change-rules') return { touched: 'rules', read: '/community' };
     if (!('protocol' in way)) continue;
-    const [touched, read] = [`protocol ${way.protocol}`, `/protocols/${way.protocol}`] as const;
+    const touched = `protocol ${way.protocol}` as const;
+    const read = `/protocols/${way.protocol}` as const;
     if (findProtocolInForce(charter, way.protocol)) return { touched, read };
     if (lastChangedRevision(charter, touched) > 0) return { touched, read: `${read}/history` };
   }

@@ -60,7 +60,8 @@ export function toProposedText({ title, prose, measure, topic, requires = [], pr
 
 function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'option'>): ProposedText<SingleMeasure> {
   if (measure.kind === 'change-charter-text') {
-    const [text, replaces] = [canonicalCharterText(measure.text), canonicalCharterText(measure.replaces)];
+    const text = canonicalCharterText(measure.text);
+    const replaces = canonicalCharterText(measure.replaces);
     return { title, prose, measure: { kind: measure.kind, text, replaces } };
   }
   // The JSON round trip drops undefined fields.

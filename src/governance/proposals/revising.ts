@@ -57,7 +57,8 @@ export function checkRevision(
   const admitted = present.status === 'deliberation';
   const outdated = checkUpToDate(present, charter);
   if (outdated) return outdated;
-  const [before, after] = [measureSubjectOf(present.text.measure), measureSubjectOf(text.measure)];
+  const before = measureSubjectOf(present.text.measure);
+  const after = measureSubjectOf(text.measure);
   if (admitted && before !== after) return proposalRejections.AnotherMatter({ proposed: before });
   if (contentHash(withAttachments(text, present.text.attachments)) === contentHash(present.text))
     return proposalRejections.TextUnchanged();

@@ -74,7 +74,8 @@ export function startInForce(
   isAmendment = false,
 ): void {
   const { proposal, materials } = text;
-  const [key, now] = [courseKey(ref), instantOf(time)];
+  const key = courseKey(ref);
+  const now = instantOf(time);
   // A guardian's order has no admission.
   const admittedAt = rows.admission.cell(proposal, 'admittedAt');
   const phases: Phase[] = [

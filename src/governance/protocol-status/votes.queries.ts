@@ -17,7 +17,8 @@ const dayDecided = ({ decidedAt }: VoteRow, timeZone: string): Day => dayOf(msOf
 function findLastVoteBefore({ vote }: GovernanceTables, day: Day, timeZone: string): VoteRow | undefined {
   const seek = vote.seeker({}, 'oldest');
   let found: VoteRow | undefined;
-  let [low, high] = [0, vote.list({ order: 'newest', limit: 1 }).rows[0]?.since ?? -1];
+  let low = 0;
+  let high = vote.list({ order: 'newest', limit: 1 }).rows[0]?.since ?? -1;
   while (low <= high) {
     const middle = Math.floor((low + high) / 2);
     const next = vote.get(`${seek(middle)}.0`);
@@ -57,7 +58,8 @@ export const addUpVotes = (votes: readonly Omit<VoteCount, 'votes'>[]): VoteCoun
 
 /** @param steps periods that follow each other without a gap */
 export function countVotes(governance: GovernanceTables, steps: readonly Period[], timeZone: string): VoteCount[] {
-  const [first, last] = [steps[0], steps.at(-1)];
+  const first = steps[0];
+  const last = steps.at(-1);
   if (!first || !last) return [];
   const votes = findVotesDecidedIn(governance, { from: first.from, to: last.to }, timeZone);
   const days = votes.map((vote) => dayDecided(vote, timeZone));

@@ -62,7 +62,8 @@ const HANDS_NOTICE = { days: 3 };
 
 /** The earliest start of a session that could decide a proposal by a show of hands, if the proposal were frozen now. */
 export function earliestShowOfHandsTime({ reading }: Rules, now: Instant): Instant {
-  const [announced, read] = [after(now, HANDS_NOTICE), after(now, reading)];
+  const announced = after(now, HANDS_NOTICE);
+  const read = after(now, reading);
   return announced > read ? announced : read;
 }
 

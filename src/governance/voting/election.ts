@@ -62,7 +62,8 @@ export function countElection(
   const above = new Float64Array(size * size);
   const ranking: Ranking = { ranks: new Int32Array(size), order: new Int32Array(size), worse: new Int32Array(size) };
   const { ranks } = ranking;
-  let [ballots, abstain] = [0, 0];
+  let ballots = 0;
+  let abstain = 0;
   for (const [choice, times] of choices) {
     if (choice === ABSTAIN) {
       abstain += times;

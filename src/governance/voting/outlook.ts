@@ -20,7 +20,8 @@ export function outlookOf(rule: DecisionRule, counts: Counts): Outlook {
   const outcome = decideVoteOutcome(rule, counts);
   if (!passesWith(outstanding)) return { outcome, outstanding, yesNeeded: null };
   // An extra yes can never make a passing vote fail, so a binary search finds the minimum.
-  let [low, high] = [0, outstanding];
+  let low = 0;
+  let high = outstanding;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if (passesWith(middle)) high = middle;

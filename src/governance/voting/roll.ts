@@ -105,7 +105,8 @@ export function buildRollTree(key: Uint8Array, vote: string, persons: readonly s
 
 /** Binary search for a person in a sorted list; undefined if they are not in it. */
 function indexOfPerson(person: string, size: number, at: (index: number) => string): number | undefined {
-  let [from, to] = [0, size];
+  let from = 0;
+  let to = size;
   while (from < to) {
     const middle = (from + to) >> 1;
     if (at(middle) < person) from = middle + 1;

@@ -45,7 +45,9 @@ export interface OpenedBallot {
 
 const PREFIX = 'sealed.';
 const DOMAIN_LABEL = 'biolithic sealed ballot 1';
-const [KEY_BYTES, TAG_BYTES, COMMITMENT_BYTES] = [32, 16, 32];
+const KEY_BYTES = 32;
+const TAG_BYTES = 16;
+const COMMITMENT_BYTES = 32;
 const NONCE = Buffer.alloc(12);
 
 const suite = new CipherSuite({ kem: new DhkemX25519HkdfSha256(), kdf: new HkdfSha256(), aead: new Aes256Gcm() });
@@ -129,7 +131,8 @@ export function decryptSealedBallot(
 ): string | undefined {
   const bytes = fromBase64Url(text.slice(PREFIX.length));
   const key = fromBase64Url(contentKey);
-  const [end, tagged] = [COMMITMENT_BYTES + length, COMMITMENT_BYTES + length + TAG_BYTES];
+  const end = COMMITMENT_BYTES + length;
+  const tagged = COMMITMENT_BYTES + length + TAG_BYTES;
   if (key.length !== KEY_BYTES || !commitmentTo(key).equals(bytes.subarray(0, COMMITMENT_BYTES))) return undefined;
   try {
     const decipher = createDecipheriv('aes-256-gcm', key, NONCE)

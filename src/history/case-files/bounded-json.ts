@@ -11,7 +11,8 @@ const DEEPEST = 48;
 export function assertBoundedJson(texts: readonly string[], mostValues: number): void {
   let values = 0;
   for (const text of texts) {
-    let [depth, isInString] = [0, false];
+    let depth = 0;
+    let isInString = false;
     for (let at = 0; at < text.length; at += 1) {
       const sign = text[at];
       if (sign === '"') isInString = !isInString;

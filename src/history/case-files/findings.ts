@@ -56,14 +56,16 @@ export function deriveFindings(
       case 'meeting':
         return defined({ meeting: buildMinutes(createSourceReader(log)(id), id) });
       case 'case': {
-        const [matter, ruling] = [subjectOfCase(log, id), deriveCaseRulingFindings(log, id)];
+        const matter = subjectOfCase(log, id);
+        const ruling = deriveCaseRulingFindings(log, id);
         return matter && ruling ? { ...deriveFindingsAbout(matter), rulings: [ruling] } : {};
       }
     }
   }
   const found = deriveFindingsAbout(subject);
   const rulings = listCaseOpenings(log, subject).flatMap(({ data }) => {
-    const [ruling, offered] = [deriveCaseRulingFindings(log, data.case), stated.offers?.[data.subject]];
+    const ruling = deriveCaseRulingFindings(log, data.case);
+    const offered = stated.offers?.[data.subject];
     const handover = offered && deriveHandoverFindings(log, entries, data.subject, { view: stated.view, offered });
     return ruling ? [{ ...ruling, ...defined({ handover }) }] : [];
   });

@@ -78,7 +78,8 @@ const FORMAT = 'biolithic-case-file-1';
 const START = `<!doctype html><!-- ${FORMAT} -->\n`;
 const BLOCK_START = '\n<script type="application/json" id="case-file">';
 const BLOCK_END = '</script>\n';
-const [NOTE_START, NOTE_END] = ['<!--\n', '-->\n'];
+const NOTE_START = '<!--\n';
+const NOTE_END = '-->\n';
 /**
  * The shape of the signature block, with exactly one signature line. The signed-note format allows several, but here an
  * extra line could close the surrounding HTML comment and inject content.

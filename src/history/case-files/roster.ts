@@ -22,7 +22,8 @@ function findSourceOfPart(log: WholeLog, part: string): string | undefined {
 function readFamilyHistory(log: WholeLog, lot: string): Recorded[] {
   let root = lot;
   for (let source = findSourceOfPart(log, root); source; source = findSourceOfPart(log, root)) root = source;
-  const [family, transfers] = [new Set([root]), new Set<string>()];
+  const family = new Set([root]);
+  const transfers = new Set<string>();
   const histories: Recorded[][] = [];
   for (const id of family) {
     const events = lotEventsOf(log, id);

@@ -38,7 +38,8 @@ import { loadCaseMatter } from './matter.ts';
 export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
   stream: (_, act) => caseStream(act.newId()),
   async context(command, load, act) {
-    const [matter, ours] = [loadCaseMatter(command, load), load(charter, CHARTER_STREAM)];
+    const matter = loadCaseMatter(command, load);
+    const ours = load(charter, CHARTER_STREAM);
     return {
       ...loadStatementContext(matter?.entitled ?? [], command.evidence ?? [], load, act),
       ...(await loadCandidatesForNames(command.named, load, act.now)),

@@ -89,7 +89,8 @@ function loadSubjectFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNo
 }
 
 export function loadCaseMatter(named: NamedSubject, load: LoadNow): Matter | undefined {
-  const [facts, ours] = [loadSubjectFacts(named, load), load(charter, CHARTER_STREAM)];
+  const facts = loadSubjectFacts(named, load);
+  const ours = load(charter, CHARTER_STREAM);
   if (!facts || ours.status === 'absent') return undefined;
   const { entitled } = facts;
   return { ...facts, parties: entitled.length > 1 ? entitled : appendUnique(entitled, ours.community) };

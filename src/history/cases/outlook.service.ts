@@ -26,7 +26,8 @@ export class CaseOutlooks {
   /** Returns undefined if the subject does not exist. */
   preview(named: NamedSubject, opener: string, people: CommunityTables, now: Instant): CaseOutlook | undefined {
     const load: LoadNow = (fold, stream) => this.executor.folds.load(fold, stream).state;
-    const [matter, ours] = [loadCaseMatter(named, load), load(charter, CHARTER_STREAM)];
+    const matter = loadCaseMatter(named, load);
+    const ours = load(charter, CHARTER_STREAM);
     if (!matter || ours.status === 'absent') return undefined;
     const barred = [opener, ...matter.acted, ...listPeopleWithConflictOfInterest(matter.parties, load, now)];
     const { arbiters, ruling } = ruleForCases(ours.rules.disputes);

@@ -22,7 +22,8 @@ type IsOurs = (party: PartyId) => boolean;
 export const isOurPartyInLog =
   (load: LoadNow): IsOurs =>
   (id) => {
-    const [self, known] = [load(charter, CHARTER_STREAM), load(party, partyStream(id))];
+    const self = load(charter, CHARTER_STREAM);
+    const known = load(party, partyStream(id));
     return isKnownParty(known) ? known.kind === 'facility' : self.status !== 'absent' && self.community === id;
   };
 

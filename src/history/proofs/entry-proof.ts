@@ -56,7 +56,8 @@ export function verifyProof(proof: string, key: VerifierKey): ProvenEntry {
   const chain = leaf.subarray(0, HASH_BYTES);
   const proven = { ...head, position: index + 1, chain: chain.toString('hex') };
   if (extra.length === LEAF_BYTES) return proven;
-  const [salt, text] = [extra.subarray(LEAF_BYTES, LEAF_BYTES + HASH_BYTES), extra.subarray(LEAF_BYTES + HASH_BYTES)];
+  const salt = extra.subarray(LEAF_BYTES, LEAF_BYTES + HASH_BYTES);
+  const text = extra.subarray(LEAF_BYTES + HASH_BYTES);
   const entry: Entry = [encodeBase64(chain), encodeBase64(salt), text.toString()];
   const event = parseEntryEvent(entry);
   if (!leafOfEntry(entry).equals(leaf) || event.position !== proven.position) throw notInHistoryError();

@@ -90,7 +90,8 @@ export class LogTree {
       this.above.set(span.join(), root);
       return root;
     }
-    const [number, offset] = [Math.floor(from / ROWS_PER_BLOCK), from % ROWS_PER_BLOCK];
+    const number = Math.floor(from / ROWS_PER_BLOCK);
+    const offset = from % ROWS_PER_BLOCK;
     const { levels } = this.loadBlock(log, number, number < this.roots.length ? ROWS_PER_BLOCK : offset + width);
     return hashAt(levels[Math.log2(width)] as Buffer, offset / width);
   }

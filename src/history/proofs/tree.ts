@@ -29,7 +29,8 @@ export function inclusionSpans(index: number, size: number): Span[] {
 /** The subtrees that prove that a tree of `size` leaves begins with the tree of `earlier` leaves, where 0 < earlier ≤ size. */
 export function consistencySpans(earlier: number, size: number): Span[] {
   const spans: Span[] = [];
-  let [from, to] = [0, size];
+  let from = 0;
+  let to = size;
   while (to !== earlier) {
     const middle = splitPointOf([from, to]);
     spans.unshift(earlier <= middle ? [middle, to] : [from, middle]);

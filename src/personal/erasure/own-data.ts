@@ -93,7 +93,8 @@ const toIndentedJson = (value: object, indent: string): string =>
 /** Yields the `OwnData` as JSON, piece by piece. Only the last piece closes its brackets, so a part is never valid. */
 export async function* writeOwnData(viewer: Somebody, name: OwnData['name'], sources: Sources): AsyncGenerator<string> {
   let piece = `{\n  "person": ${JSON.stringify(viewer.person)},\n  "name": ${JSON.stringify(name)},\n  "entries": [`;
-  let [read, isEmpty] = [0, true];
+  let read = 0;
+  let isEmpty = true;
   for (const stored of readEventsOfPerson(viewer.person, sources)) {
     const entry = toOwnEntry(stored, viewer, sources);
     if (entry) piece += `${isEmpty ? '' : ','}\n    ${toIndentedJson(entry, '    ')}`;

@@ -253,10 +253,8 @@ export const noticesProcess = process<
     CaseLapsed: scheduleCaseClosedNotice,
     RoleGranted(event) {
       const { person, role, until } = event.data;
-      const [subject, rest] = [
-        `${person}.${role}`,
-        { persons: [person], facts: { role, ...(until === undefined ? {} : { until }) } },
-      ];
+      const subject = `${person}.${role}`;
+      const rest = { persons: [person], facts: { role, ...(until === undefined ? {} : { until }) } };
       return [
         scheduleNotice(event, 'appointment', subject, rest),
         ...(until === undefined

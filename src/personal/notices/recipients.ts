@@ -37,7 +37,8 @@ export async function countUnreachable(
   { concerns = () => true }: AddressedNotice,
   { community, notices }: Tables,
 ): Promise<number> {
-  let [read, number] = [0, 0];
+  let read = 0;
+  let number = 0;
   for (const { key } of community.member.scan()) {
     if (++read % 1_000 === 0) await turn();
     if (concerns(key) && notices.contact.get(key)?.state !== 'in-use') number += 1;

@@ -83,7 +83,8 @@ function Drill({
         {strata.spans
           .flatMap(({ layers }) => layers)
           .map(({ kind, from, to }) => {
-            const [top, bottom] = [round(depthOf(to)), round(depthOf(from + 0.001))];
+            const top = round(depthOf(to));
+            const bottom = round(depthOf(from + 0.001));
             const box = { x: 0, y: top, width: WIDTH, height: Math.max(0.5, round(bottom - top)) };
             return (
               <g class={isPast && from >= position ? 'later' : ''}>

@@ -42,7 +42,8 @@ function Steps({ visit, replay }: { readonly visit: Visit; readonly replay: Repl
 function Marks({ visit, marks }: { readonly visit: Visit; readonly marks: readonly Mark[] }) {
   const { words, position } = visit;
   const inOrder = marks.toSorted((a, b) => a.at - b.at);
-  const [before, after] = [inOrder.findLast(({ at }) => at < position), inOrder.find(({ at }) => at > position)];
+  const before = inOrder.findLast(({ at }) => at < position);
+  const after = inOrder.find(({ at }) => at > position);
   return (
     <>
       {before && <a href={pathAt(visit, before.at)}>{words.frame.before({ title: before.title })}</a>}

@@ -42,7 +42,9 @@ const byOf = (length: number): Strata['by'] =>
 
 function beginningOf(ms: number, by: Strata['by']): number {
   const date = new Date(ms);
-  const [year, month, day] = [date.getUTCFullYear(), date.getUTCMonth(), date.getUTCDate()];
+  const year = date.getUTCFullYear();
+  const month = date.getUTCMonth();
+  const day = date.getUTCDate();
   if (by === 'year') return Date.UTC(year, 0);
   if (by === 'month') return Date.UTC(year, month);
   return Date.UTC(year, month, by === 'week' ? day - ((date.getUTCDay() + 6) % 7) : day);
@@ -66,7 +68,8 @@ export class Core {
     if (this.last?.head === head) return this.last;
     if (head < FOUNDING) return { by: 'day', spans: [], head };
     const timeOf = createPositionTimeLookup(this.log);
-    const [first, last] = [timeOf(FOUNDING), timeOf(head)];
+    const first = timeOf(FOUNDING);
+    const last = timeOf(head);
     const by = byOf(last - first);
     const spans: Span[] = [];
     let from = FOUNDING - 1;
@@ -87,10 +90,8 @@ export class Core {
     const layers: Layer[] = [];
     const samples = Math.min(SAMPLES, to - from);
     for (let i = 0; i < samples; i += 1) {
-      const [start, end] = [
-        from + Math.floor(((to - from) * i) / samples),
-        from + Math.floor(((to - from) * (i + 1)) / samples),
-      ];
+      const start = from + Math.floor(((to - from) * i) / samples);
+      const end = from + Math.floor(((to - from) * (i + 1)) / samples);
       const kind = kindOf(this.log.readAll(Math.floor((start + end) / 2), 1)[0]?.type ?? '');
       const before = layers.at(-1);
       if (before?.kind === kind) layers[layers.length - 1] = { ...before, to: end };

@@ -45,7 +45,9 @@ export function readReference({ paths, components }: OpenApi): Reference {
   // The feed's routes show what all events have, not a union of hundreds of types.
   const schemas: Types = { ...components.schemas, FeedEvent: components.schemas['EventEnvelope'] ?? {} };
   const named = (name: string): Schema => unfold({ $ref: name }, schemas);
-  const [dryRun, problem, envelope] = [named('DryRun'), named('Problem'), named('EventEnvelope')];
+  const dryRun = named('DryRun');
+  const problem = named('Problem');
+  const envelope = named('EventEnvelope');
   const routes = listRoutes(paths, schemas);
   const events = listEvents(schemas);
   const refusals = listRefusals(routes, schemas);

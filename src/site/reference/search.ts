@@ -125,7 +125,8 @@ export function createSearch(reference: Reference): (query: string) => Hit[] {
     };
   });
   return (query) => {
-    const [words, typed] = [toStems(query), spelling(query)];
+    const words = toStems(query);
+    const typed = spelling(query);
     const counts = index.map(({ all }) => countFound(words, all));
     const most = Math.max(1, ...counts);
     const hits = index

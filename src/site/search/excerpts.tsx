@@ -24,7 +24,8 @@ export function excerptOf({ title, texts = [] }: Candidate, words: readonly Word
   const text = texts.find((one) => one !== null && matchesAny(one, missing))?.replaceAll(/\s+/g, ' ');
   if (text === undefined) return undefined;
   const at = [...text.matchAll(WORD)].find(([word]) => matchesAny(word, missing))?.index ?? 0;
-  const [before, after] = [text.slice(0, at), text.slice(at)];
+  const before = text.slice(0, at);
+  const after = text.slice(at);
   return [
     before.length > BEFORE ? `… ${before.slice(-BEFORE).replace(/^\S* /, '')}` : before,
     after.length > AFTER ? `${after.slice(0, AFTER).replace(/ \S*$/, '')} …` : after,

@@ -10,7 +10,8 @@ import type { Candidate, Group, Word } from '#web/finder.ts';
 import type { Results } from './ranking.ts';
 
 export const MAX_QUERY_LENGTH = 200;
-const [HITS_PER_GROUP, HITS_PER_PAGE] = [3, 20];
+const HITS_PER_GROUP = 3;
+const HITS_PER_PAGE = 20;
 
 export interface Found {
   readonly words: readonly Word[];

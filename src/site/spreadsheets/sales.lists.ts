@@ -17,7 +17,8 @@ const columnsFor =
   });
 
 function lineColumns(make: Columns): Column[] {
-  const [column, { visit }] = [columnsFor<SaleLine>(make), make];
+  const column = columnsFor<SaleLine>(make);
+  const { visit } = make;
   const { columns } = make.words.custody.trade;
   return [
     column('day', 'day', ({ day }) => day),

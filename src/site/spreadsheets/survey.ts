@@ -24,7 +24,9 @@ function kindOf(visit: Visit, row: Row, property: string): string {
  * @param reshape applied to each row first
  */
 export async function sampleRows(visit: Visit, pages: PagedRows, reshape = (row: Row) => row): Promise<Row[]> {
-  const [samples, shapes, kinds] = [new Set<Row>(), new Set<string>(), new Map<string, Set<string>>()];
+  const samples = new Set<Row>();
+  const shapes = new Set<string>();
+  const kinds = new Map<string, Set<string>>();
   for await (const page of pages) {
     for (const row of page.map(reshape)) {
       const names = Object.keys(row);

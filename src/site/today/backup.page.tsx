@@ -33,7 +33,8 @@ function describeCopy({ visit, lastCopy }: Props): string {
 export function renderBackupWarnings(props: Props) {
   const { visit, overdueErasure } = props;
   const { backup } = visit.words.today;
-  const [problem, copyProblem] = [findProblem(props), findCopyProblem(props)];
+  const problem = findProblem(props);
+  const copyProblem = findCopyProblem(props);
   return [
     problem !== undefined && (
       <section class="tip">

@@ -8,7 +8,8 @@ interface Props {
 
 /** Two columns on a desk. If the main one is empty, the first card of the other takes its place. */
 export function Columns({ main, side }: Props) {
-  const [left, right] = [main.filter(Boolean), side.filter(Boolean)];
+  const left = main.filter(Boolean);
+  const right = side.filter(Boolean);
   return (
     <div class="two today">
       <div>{left.length > 0 ? left : right[0]}</div>

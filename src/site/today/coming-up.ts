@@ -44,7 +44,8 @@ export async function listComingUp(
     .filter((deadline) => !subjects.has(deadlinePathOf(deadline)))
     .slice(0, MAX_OF_EACH)
     .map((deadline): DatedEntry => {
-      const [href, { what, when }] = [deadlinePathOf(deadline), describeDeadline(visit, deadline)];
+      const href = deadlinePathOf(deadline);
+      const { what, when } = describeDeadline(visit, deadline);
       return { subject: href, href, at: deadline.at, title: what, detail: when };
     });
   const all = [

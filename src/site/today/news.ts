@@ -132,7 +132,8 @@ function listChangedMeetings({ words, say, now }: Visit, { sessions }: MyPageTab
   return (['convened', 'called-off'] as const)
     .flatMap((state) => sessions.session.list({ where: { state }, ...LATEST }).rows)
     .flatMap(({ key, state, title, beginsAt, endsAt, place, movedAt }) => {
-      const [href, when] = [`/sessions/${key}`, () => say.moment(beginsAt)];
+      const href = `/sessions/${key}`;
+      const when = () => say.moment(beginsAt);
       if (state === 'called-off') return endsAt > now ? entryAt(href, now, title, callOff.news({ when: when() })) : [];
       return movedAt !== null && movedAt > since
         ? entryAt(href, movedAt, title, move.news({ when: when(), place }))

@@ -12,7 +12,8 @@ export const findLivePart = (page: Document): Element | null => page.querySelect
 /** Replaces only what differs, so that focus, selections and scroll positions survive. */
 function patch(shown: ChildNode, fresh: ChildNode): void {
   if (shown.isEqualNode(fresh)) return;
-  const [before, after] = [[...shown.childNodes], [...fresh.childNodes]];
+  const before = [...shown.childNodes];
+  const after = [...fresh.childNodes];
   if (before.length !== after.length || !shown.cloneNode().isEqualNode(fresh.cloneNode())) shown.replaceWith(fresh);
   else for (const [index, child] of before.entries()) patch(child, after[index] as ChildNode);
 }
@@ -30,7 +31,8 @@ const mustWait = (): boolean => document.hidden || document.activeElement instan
 async function update(): Promise<boolean> {
   if (mustWait()) return false;
   const { status, responseXML: page } = await fetchPage(location.href);
-  const [shown, fresh] = [findLivePart(document), status === 200 && page && findLivePart(page)];
+  const shown = findLivePart(document);
+  const fresh = status === 200 && page && findLivePart(page);
   if (!page || !shown || !fresh || mustWait()) return false;
   // If the sign-in has ended, the frame is out of date too.
   if (isUpgraded(page) || page.body.dataset['reader'] !== document.body.dataset['reader']) location.reload();

@@ -5,7 +5,8 @@ import { gunzip, gzip } from 'node:zlib';
 import type { FileContent } from '#http';
 import { readUploadBytes, type UploadLimit } from '#runtime';
 
-const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
+const pack = promisify(gzip);
+const unpack = promisify(gunzip);
 
 export const encodeCarriedFile = async (bytes: Buffer): Promise<string> => (await pack(bytes)).toString('base64');
 

@@ -10,14 +10,12 @@ interface PatternStyle {
   readonly scale?: number;
 }
 
-const [KELP, VERDIGRIS, TEAL, SILT, MARL, WHITE] = [
-  '#17302b',
-  '#1b6f63',
-  '#4d9c8c',
-  '#dfe8e4',
-  '#c9bda5',
-  '#fff',
-] as const;
+const KELP = '#17302b';
+const VERDIGRIS = '#1b6f63';
+const TEAL = '#4d9c8c';
+const SILT = '#dfe8e4';
+const MARL = '#c9bda5';
+const WHITE = '#fff';
 
 /** The repeating tiles. A path is filled, unless `line` gives a stroke width. */
 const MOTIFS = {

@@ -50,7 +50,8 @@ function readDay({ query, say }: Visit, name: 'from' | 'to'): Day | null | undef
  * on it, so it is compared with the day before.
  */
 export function parseSpan(visit: Visit, usualStart: (later: Day) => Day): Span {
-  const [from, to] = [readDay(visit, 'from'), readDay(visit, 'to')];
+  const from = readDay(visit, 'from');
+  const to = readDay(visit, 'to');
   const today = dayOf(visit.say.now, visit.say.timeZone);
   const atMost = (day: Day, last: Day): Day => (day < last ? day : last);
   const second = atMost(to ?? today, today);

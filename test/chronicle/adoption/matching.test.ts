@@ -4,7 +4,10 @@ import { expect, test } from '@jest/globals';
 import { applyMatches, listModelProtocols, type Match, type ProtocolFile } from '#chronicle/adoption';
 import type { Clause, Untouchable } from '#community';
 
-const [smelter, barge, depot, ourSmelter] = [randomUUID(), randomUUID(), randomUUID(), randomUUID()];
+const smelter = randomUUID();
+const barge = randomUUID();
+const depot = randomUUID();
+const ourSmelter = randomUUID();
 const [model] = listModelProtocols('en') as [ProtocolFile];
 
 const keeping: Untouchable = {

@@ -298,7 +298,8 @@ test('landfilling older stock takes back its CO₂e, so that periods add up', as
   await writeOff(100, { cause: 'disposed', operation: 'D1' });
   const avoidedIn = async (from: string, to: string) =>
     Number((await figuresOf(`/dashboard?from=${from}&to=${to}`)).custody?.co2e?.avoided);
-  const [earlier, july] = [await avoidedIn('2147-01-01', '2148-06-30'), await avoidedIn('2148-07-01', '2148-07-31')];
+  const earlier = await avoidedIn('2147-01-01', '2148-06-30');
+  const july = await avoidedIn('2148-07-01', '2148-07-31');
   expect([july, earlier + july]).toEqual([-50, await avoidedIn('2147-01-01', '2148-07-31')]);
   expect(await textOf('/dashboard?from=2148-07-01')).toMatch(/CO₂e avoided −50 kg.*counts against it/);
 });

@@ -101,7 +101,8 @@ describe('the files', () => {
 
 describe('a folder', () => {
   test('is genuine, even when checked from its parent folder, until a file is replaced by a link', async () => {
-    const [outer, inner] = [join(scratch.path, 'stick'), join(scratch.path, 'stick', 'our-year')];
+    const outer = join(scratch.path, 'stick');
+    const inner = join(scratch.path, 'stick', 'our-year');
     mkdirSync(outer);
     unpack(ZIP, inner);
     expect([await verdict(filesInFolder(inner)), await verdict(filesInFolder(outer))]).toEqual(['genuine', 'genuine']);

@@ -103,7 +103,8 @@ describe('a new CO₂e factor', () => {
       ...more,
     });
   const estimateIn = async (path: string) => (await custodyOf(`${path}&material=${timber}`)).materials[0]?.co2e;
-  const [BEFORE, BOTH] = ['/dashboard?from=2145-01-01&to=2145-12-31', '/dashboard?from=2145-01-01&to=2146-12-31'];
+  const BEFORE = '/dashboard?from=2145-01-01&to=2145-12-31';
+  const BOTH = '/dashboard?from=2145-01-01&to=2146-12-31';
 
   test('counts nothing before its first day, and says so', async () => {
     await enter('0.2', { from: DAYS.from });

@@ -32,7 +32,9 @@ interface Moment {
 let town: TownWithYard & { readonly dealer: string };
 let readKey: string, screenLink: string;
 const codes: Record<string, string> = {};
-const [history, lots, moments] = [[] as Recorded[], new Map<string, HeldLot>(), [] as Moment[]];
+const history = [] as Recorded[];
+const lots = new Map<string, HeldLot>();
+const moments = [] as Moment[];
 
 function follow(): void {
   const stored = town.service.service.stores.log.readAll(history.at(-1)?.position ?? 0);
@@ -65,7 +67,8 @@ async function playRareActs([a = 0, b = 0]: readonly number[], amount: number): 
 /** Publishes a story that quotes every total, and reports on two periods that are over. */
 async function publish(since: string, [a = 0, b = 0]: readonly number[]): Promise<Moment> {
   const { zara, makes, does } = town;
-  const [position, day] = [await town.passes({}), dayOf(msOf(town.in({})), ZONE)];
+  const position = await town.passes({});
+  const day = dayOf(msOf(town.in({})), ZONE);
   const story = await makes(zara, 'POST /stories', { title: 'Figures', text: 'So far.' });
   const totals = [
     { subject: 'keptFromOutsiders' },
@@ -105,7 +108,8 @@ beforeAll(async () => {
   });
   // Each theft is smaller than the one before, so that more comes back in a period than is stolen in it.
   const stolenAmount = (turn: number) => 9000 - turn * 25;
-  let [stolen, since] = ['', '2147-03-01'];
+  let stolen = '';
+  let since = '2147-03-01';
   for (const [turn, [first = 0, ...dice]] of throws.entries()) {
     if (turn % 120 === 0 && stolen)
       await town.does(kim, `POST /lots/${stolen}/recoveries`, { quantity: kg(stolenAmount(turn - 30)) });
@@ -234,7 +238,8 @@ async function* readMoment({ position, story, reports }: Moment): AsyncGenerator
 
 /** Compares all that is shown with the model, and gives the measures that each place showed with a value. */
 async function compareEverywhere(): Promise<Record<string, string[]>> {
-  const [wrong, shown] = [[] as string[], {} as Record<string, string[]>];
+  const wrong = [] as string[];
+  const shown = {} as Record<string, string[]>;
   for (const moment of moments) {
     const model = createModel(moment.position);
     for await (const [place, period, sightings] of readMoment(moment)) {

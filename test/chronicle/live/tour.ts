@@ -6,7 +6,8 @@ export const live: YardTour = {
   checkedElsewhere: ['LivePageOpened', 'LivePageChanged', 'LivePageEnded', 'LiveLinePosted', 'LiveLineTakenDown'],
   async walk(town) {
     const { zara, mara, does, makes, reads } = town;
-    const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
+    const startsAt = town.in({});
+    const endsAt = town.in({ days: 1 });
     const page = await makes(mara, 'POST /gatherings', { title: 'Open day', where: 'The hall', startsAt, endsAt });
     const path = `/live/${page}`;
     await does(zara, 'POST /live', { occasion: 'gathering', page, sentence: 'The doors are open.', delayMinutes: 5 });

@@ -27,7 +27,8 @@ export async function openOtherTown(news: object = {}) {
   };
   const server = createServer(({ url = '' }, response) => {
     const path = url.replace(/\?.*/, '');
-    const [manner, answer] = [town.manners.get(path), answers[path]];
+    const manner = town.manners.get(path);
+    const answer = answers[path];
     town.asked.push(path);
     if (manner) manner(response);
     else response.writeHead(answer ? 200 : 404).end(answer?.());

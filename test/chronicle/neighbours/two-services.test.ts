@@ -19,7 +19,8 @@ import { kg, openTown, openTownWithYard, type TownWithYard } from '../../support
 journey();
 
 const directory = temporaryDirectory();
-const [data, backup] = [join(directory.path, 'data'), join(directory.path, 'backup')];
+const data = join(directory.path, 'data');
+const backup = join(directory.path, 'backup');
 
 let first: TestTown;
 /** The first community's service, while it runs. */

@@ -10,10 +10,8 @@ import { given, NOON } from '../../support/given.ts';
 const neighbour = 'quay';
 const named = { neighbour, name: 'North Quay', address: 'https://quay.example' };
 const bulletin = { name: 'North Quay', rules: [], stories: [], rallies: [] };
-const [kept, later] = [
-  { note: 'seven', size: 7 },
-  { note: 'nine', size: 9 },
-];
+const kept = { note: 'seven', size: 7 };
+const later = { note: 'nine', size: 9 };
 const known: NeighbourEvent[] = [
   { type: 'NeighbourAdded', data: { ...named, publicKey: 'key' } },
   { type: 'NeighbourWitnessed', data: { neighbour, checkpoint: kept } },

@@ -41,7 +41,8 @@ afterAll(() => replicas.close());
 describe('a read key', () => {
   test('a dry run gives no secret, and a resent command gives the same one on any replica', async () => {
     const request = [here.zara, 'POST /access-keys', { kind: 'read', name: 'Resent' }] as const;
-    const [key, before] = [randomUUID(), countOf('AccessKeyCreated')];
+    const key = randomUUID();
+    const before = countOf('AccessKeyCreated');
     const tried = await here.does(...request, { key, headers: { 'biolithic-dry-run': 'true' } });
     expect(tried.body['accepted']).toBe(true);
     expect(JSON.stringify(tried.body)).not.toContain('key_');

@@ -152,7 +152,8 @@ describe('over HTTP', () => {
   });
 
   test('a resend gets the same answer, and a different file under the same key is not mistaken for it', async () => {
-    const [bytes, key] = [content(), randomUUID()];
+    const bytes = content();
+    const key = randomUUID();
     const first = await file(bytes, { key });
     expect(await file(bytes, { key })).toEqual(first);
     const other = content();

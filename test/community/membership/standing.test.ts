@@ -35,7 +35,10 @@ import { living } from '../../governance/village.ts';
 import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 
-const [MARA, ZARA, OREN, IVA] = ['mara', 'zara', 'oren', 'iva'] as const;
+const MARA = 'mara';
+const ZARA = 'zara';
+const OREN = 'oren';
+const IVA = 'iva';
 const DAY = 86_400_000;
 const MONTH = after(NOON, { days: 30 });
 const WEEK = after(NOON, { days: 7 });

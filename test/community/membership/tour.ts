@@ -92,7 +92,8 @@ async function briefSuspension(town: WatchedTown): Promise<void> {
 
 async function suspensionAndExpulsion(town: WatchedTown, rudo: Townsperson): Promise<void> {
   const { zara, oren, iva, mira, arno, does, refuses, readsAll, personal } = town;
-  const [path, striking] = [`/members/${rudo.id}/suspension`, `/members/${rudo.id}/striking`];
+  const path = `/members/${rudo.id}/suspension`;
+  const striking = `/members/${rudo.id}/striking`;
   await refuses('StewardRequired', mira, `POST ${path}`, charge(town));
   await refuses('RecalledByVoteOnly', zara, `POST /members/${oren.id}/suspension`, charge(town));
   await refuses('SuspensionLimit', zara, `POST ${path}`, { ...charge(town), until: town.in({ days: 31 }) });

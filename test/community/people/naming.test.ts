@@ -12,9 +12,12 @@ import {
 import { after, type Role } from '#kernel';
 import { given, NOON } from '../../support/given.ts';
 
-const [ZARA, OREN] = ['zara', 'oren'];
+const ZARA = 'zara';
+const OREN = 'oren';
 const holding = (role: Role): Membership => ({ ...membership.initial, status: 'member', roles: ['member', role] });
-const [steward, keeper, member] = [holding('steward'), holding('keeper'), holding('member')];
+const steward = holding('steward');
+const keeper = holding('keeper');
+const member = holding('member');
 const buyer: PartyEvent = { type: 'PartyRegistered', data: { party: 'p', kind: 'external', name: 'Acne' } };
 const kiln: PartyEvent = { type: 'PartyRegistered', data: { party: 'p', kind: 'facility', name: 'Klin' } };
 

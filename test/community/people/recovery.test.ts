@@ -14,7 +14,11 @@ import {
 import { after, SYSTEM_ACTOR, type Duration } from '#kernel';
 import { folded, given, NOON } from '../../support/given.ts';
 
-const [MARA, ZARA, OREN, NILS, NEW] = ['mara', 'zara', 'oren', 'nils', 'new'];
+const MARA = 'mara';
+const ZARA = 'zara';
+const OREN = 'oren';
+const NILS = 'nils';
+const NEW = 'new';
 const TOMORROW = after(NOON, { days: 1 });
 
 const linked: PersonEvent = {

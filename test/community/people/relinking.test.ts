@@ -115,7 +115,8 @@ describe('a relinking', () => {
   });
 
   test('cannot be claimed by an identity that two stewards have confirmed as somebody else, unless that is stopped', () => {
-    const [nils, another] = [OTHER, 'another relinking'];
+    const nils = OTHER;
+    const another = 'another relinking';
     const nilsMoved: PersonEvent = {
       type: 'RelinkingMoved',
       data: { person: nils, relinking: another, by: ZARA, codeHash: hashSecretCode(CODE), expiresAt: WEEK },

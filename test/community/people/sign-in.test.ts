@@ -81,7 +81,8 @@ describe('renewing a sign-in', () => {
   const command = { person: ZARA, signIn: 'a' };
 
   test('gives it the full term again', () => {
-    const [now, expiresAt] = [after(NOON, { days: 10 }), after(NOON, { days: 100 })];
+    const now = after(NOON, { days: 10 });
+    const expiresAt = after(NOON, { days: 100 });
     const { state } = given(signInDecider, [signedIn('a'), signedIn('b')], { ...context, ...inTown })
       .when('RenewSignIn', command, { now })
       .then({ type: 'SignInRenewed', data: { ...command, expiresAt } });

@@ -17,7 +17,8 @@ export const phones: CastTour = {
   },
 
   async walk({ service, mira, oren, personal }) {
-    const [first, second] = [personal('80417263'), personal('59130478')];
+    const first = personal('80417263');
+    const second = personal('59130478');
     const phone = await SharedBrowser.of(service, { [mira.id]: first, [oren.id]: '2222' });
     await phone.unlock(mira.id, '0000');
     await phone.unlock(mira.id, first);

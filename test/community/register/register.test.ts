@@ -351,7 +351,8 @@ describe('the file', () => {
 
   test('does not block other work, however large or faulty it is', async () => {
     for (const line of [(n: number) => `${n},Ada`, () => '1,Ada', () => ',']) {
-      let [turns, isRead] = [0, false];
+      let turns = 0;
+      let isRead = false;
       const next = (): void => {
         turns += 1;
         if (!isRead) setImmediate(next);

@@ -53,7 +53,8 @@ const steps = fc.sample(
 );
 
 let town: TownWithYard;
-let [dealer, materials] = ['', ['']];
+let dealer = '';
+let materials = [''];
 const loads: Load[] = [];
 const done = new Set<string>();
 const moments: { position: number; known: Load[] }[] = [];
@@ -61,7 +62,9 @@ const moments: { position: number; known: Load[] }[] = [];
 /** Returns false if the rules refuse the step. */
 async function play({ kind, pick, who, quarters, source, arrival: [occurredAt, day] }: (typeof steps)[number]) {
   const { kim, lee, mara, community, place } = town;
-  const [member, load, kilograms] = [[mara.id, lee.id][who], loads[pick % loads.length], quarters / 4];
+  const member = [mara.id, lee.id][who];
+  const load = loads[pick % loads.length];
+  const kilograms = quarters / 4;
   async function send(route: string, body: object) {
     const reply = await town.tries(kim, route, body);
     expect(reply.status).toBeLessThan(500);

@@ -40,7 +40,8 @@ test('a count is compared as far back as the lot’s book goes, and refused if i
 test('a lot’s daily stock stays small, and counts days in the community’s time zone', () => {
   const fold = dailyStockFold('Pacific/Auckland');
   const recorded = { revision: 0, stream: 'lot-heap', actor: 'kim', commandId: 'entry' };
-  const [first, days] = [msOf('2030-06-01T11:00:00Z'), MAX_DAYS + 10];
+  const first = msOf('2030-06-01T11:00:00Z');
+  const days = MAX_DAYS + 10;
   const load = { ...on, quantity: kg(1), method: 'weighed', location: 'Yard', provenance: 'Quay' } as const;
   let stock = fold.evolve(fold.initial, {
     ...recorded,

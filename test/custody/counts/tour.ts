@@ -10,7 +10,8 @@ export const counts: YardTour = {
     CountedLotReviewed: { ...MEMBERS, parties: ['owner', 'custodian'] },
   },
   async walk({ kim, lee, community, material, lot, makes, does, reads }) {
-    const [glass, location] = [await material(), 'Counted shed'];
+    const glass = await material();
+    const location = 'Counted shed';
     const place = await makes(kim, 'POST /places', { name: location, party: community });
     const lots = [await lot(glass, 2000, { location }), await lot(glass, 3000, { location })];
     const count = await makes(kim, 'POST /counts', {

@@ -114,7 +114,8 @@ test('attempts that no clause counts are not added to any account', async () => 
 
 test('while a barrier covers a material, only people the clause names can accept it, even inside the community', async () => {
   await town.enact('defence', { kind: 'barrier-response', id: 'hands', materials: ['biosilk'], hands: ['keeper'] });
-  const [lot, other] = [await town.lot(), await town.lot()];
+  const lot = await town.lot();
+  const other = await town.lot();
   const offers = (one: string) => town.makes('kaito', OfferCustody, { lot: one, to: idOf('mo'), passes: 'custody' });
   await town.does('mo', AcceptOffer, { lot: other, transfer: await offers(other) });
   await town.tell<CharterEvent>(CHARTER_STREAM, {

@@ -43,7 +43,8 @@ const accept = (lot: string, transfer: string, by: string) => town.does(by, Acce
 
 describe('while a barrier is in force', () => {
   test('outside parties cannot receive, be offered or request material, and each refusal is named and recorded', async () => {
-    const [lot, other] = [await town.lot(), await town.lot()];
+    const lot = await town.lot();
+    const other = await town.lot();
     const transfer = await offer(other, MERIDIAN);
     await raise();
     const asked = await refusal(ask(lot));
@@ -99,7 +100,8 @@ describe('while a barrier is in force', () => {
     ['finish', undefined],
     ['return', 'DeniedByBarrier'],
   ] as const)('goods with a carrier are handled as the order says: %s', async (transit, name) => {
-    const [before, since] = [await town.lot(), await town.lot()];
+    const before = await town.lot();
+    const since = await town.lot();
     await accept(before, await offer(before, BARGES), 'barges-agent');
     await raise({ exceptions: [BARGES] }, transit);
     const onward = offer(before, MERIDIAN, 'barges-agent');

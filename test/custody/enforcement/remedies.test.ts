@@ -85,7 +85,8 @@ class Trial {
     const { town } = this;
     const attempt = { ...this.attempt, ...change };
     const { act, from = 'the community', amount = 20, passes = 'ownership-and-custody', purpose } = attempt;
-    const [to, receiver] = [idOf(attempt.to), attempt.by ?? AGENTS[attempt.to]];
+    const to = idOf(attempt.to);
+    const receiver = attempt.by ?? AGENTS[attempt.to];
     const wanted = { material: 'biosilk', quantity: kg(amount) };
     if (act === 'intake') return town.lot({ ...wanted, owner: to, custodian: to }, attempt.by);
     if (act === 'request') return town.makes(receiver, RequestMaterial, { party: to, ...wanted, purpose: 'Trade' });
@@ -176,12 +177,10 @@ interface Situation {
 }
 
 const on = { id: 'it', materials: ['biosilk'] };
-const [intake, request, handover, sale] = [
-  { act: 'intake', to: 'meridian', by: 'kaito' },
-  { act: 'request', to: 'meridian' },
-  { act: 'handover', to: 'meridian' },
-  { act: 'sale', to: 'dealer' },
-] as const;
+const intake = { act: 'intake', to: 'meridian', by: 'kaito' } as const;
+const request = { act: 'request', to: 'meridian' } as const;
+const handover = { act: 'handover', to: 'meridian' } as const;
+const sale = { act: 'sale', to: 'dealer' } as const;
 const each = (attempts: readonly Attempt[], ...remedies: Remedy[]) =>
   attempts.map((one) => [one, ...remedies] as const);
 const quota = (amount: number) => (party: string) =>

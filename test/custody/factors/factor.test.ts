@@ -56,7 +56,8 @@ test('a factor is removed once, however often it was entered, and those for othe
 });
 
 test('a factor with a first day leaves the others alone, and a command without one is about them all', () => {
-  const [first, second] = [{ from: '2147-01-01' }, { from: '2148-01-01' }];
+  const first = { from: '2147-01-01' };
+  const second = { from: '2148-01-01' };
   const town = given(factorDecider, set('KGM', '5'), set('KGM', '6', first), set('H87', '9', first), by('steward'));
   town.when('SetCo2eFactor', { ...perKilogram, ...second }).then(set('KGM', '7', second));
   town.when('SetCo2eFactor', perKilogram).then(removed('KGM', first), set('KGM', '7'));

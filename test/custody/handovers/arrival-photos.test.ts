@@ -14,7 +14,8 @@ let offer: { lot: string; transfer: string };
 
 beforeEach(async () => {
   town = await InMemoryTown.found();
-  const [zara, mo] = [await town.member('zara'), await town.member('mo')];
+  const zara = await town.member('zara');
+  const mo = await town.member('mo');
   const lot = await town.lot({ owner: zara, custodian: zara });
   offer = { lot, transfer: await town.makes('zara', OfferCustody, { lot, to: mo, passes: 'custody' }) };
   for (const hash of PHOTOS) await town.does('mo', FileEvidence, { hash, size: 1, mediaType: 'image/jpeg' });

@@ -12,7 +12,9 @@ import { kg, openTownWithYard, type TownWithYard } from '../../support/town-buil
 import { foldInto, lotsNamedBy, randomActs } from '../random-acts.ts';
 import { SEED } from '../../support/seed.ts';
 
-const [ROUNDS, STEPS, WRITERS] = [8, 70, 4];
+const ROUNDS = 8;
+const STEPS = 70;
+const WRITERS = 4;
 
 let town: TownWithYard & { readonly dealer: string };
 let conflicts = 0;

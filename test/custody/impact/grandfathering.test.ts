@@ -94,7 +94,9 @@ describe('an enactment', () => {
   });
 
   test('makes only the offers and requests that conflict with it lapse, and records why', async () => {
-    const [lot, other, asked] = [await town.lot(), await town.lot(), await town.lot()];
+    const lot = await town.lot();
+    const other = await town.lot();
+    const asked = await town.lot();
     const forbidden = await town.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody' });
     const allowed = await town.makes('kaito', OfferCustody, { lot: other, to: zara, passes: 'custody' });
     const request = await town.makes('museum-agent', RequestMaterial, {

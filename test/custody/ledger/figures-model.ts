@@ -59,7 +59,9 @@ interface Step {
 export function listStockEffects(history: readonly Recorded[], outsiders: readonly string[], timeZone: string) {
   const { format } = new Intl.DateTimeFormat('sv', { timeZone });
   const isOurs = (party: string) => !outsiders.includes(party);
-  const [lots, steps, effects] = [new Map<string, HeldLot>(), [] as Step[], [] as StockEffect[]];
+  const lots = new Map<string, HeldLot>();
+  const steps = [] as Step[];
+  const effects = [] as StockEffect[];
   for (const event of history.filter((one) => lotsNamedBy(one).length > 0)) {
     const { lot, into, load = lot, cause = 'intake', corrects, occurredAt } = event.data as Fields;
     const before = lots.get(lot);

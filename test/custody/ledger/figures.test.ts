@@ -171,7 +171,8 @@ describe('in a random history', () => {
   });
 
   test('every period has the figures that the lots give, and they add up', async () => {
-    const [ledger, effects] = [await readLedger(), effectsUpTo()];
+    const ledger = await readLedger();
+    const effects = effectsUpTo();
     for (const period of [ALL_TIME, ...periods]) {
       const rows = sumMaterials(ledger, [period]).flat();
       expect(nameFigures(rows)).toEqual(expectedFigures(effects, period));
@@ -232,7 +233,8 @@ describe('in a random history', () => {
       const figures = expectedFigures(effectsUpTo(), period);
       const countedIn = (row: string) => {
         const sum = (...names: string[]) => total(names.map((name) => figures[`${row} ${name}`] ?? 0n));
-        const [incoming, wasted] = [sum('takenIn', 'received'), sum('destroyed', 'lost', 'stolen')];
+        const incoming = sum('takenIn', 'received');
+        const wasted = sum('destroyed', 'lost', 'stolen');
         return incoming - (wasted > 0n ? wasted : 0n);
       };
       const rows = new Set(Object.keys(figures).map((name) => name.replace(/ \w+$/, '')));
@@ -267,7 +269,8 @@ describe('in a random history', () => {
   });
 
   test.each(STEPS)('each %s has its own figures, and together they add up to the period', async (step) => {
-    const [ledger, effects] = [await readLedger(), effectsUpTo()];
+    const ledger = await readLedger();
+    const effects = effectsUpTo();
     const withoutStock = (figures: ReturnType<typeof sumMaterials>) => without(/stock/i, nameFigures(figures.flat()));
     for (const period of periods.slice(0, 4)) {
       const steps = divideIntoSteps(period, step);
@@ -343,7 +346,8 @@ describe('in a random history', () => {
   });
 
   test('between any two days, the stock before and the entries of "What changed?" make the stock after', async () => {
-    const [reader, effects] = [await browserOf(town.service, town.mara.id), effectsUpTo()];
+    const reader = await browserOf(town.service, town.mara.id);
+    const effects = effectsUpTo();
     const materials = [undefined, ...new Set([...lots.values()].map((lot) => lot.material))];
     const lengths = [];
     for (const [turn, { from, to }] of periods.slice(0, 18).entries()) {

@@ -106,7 +106,8 @@ describe('the trace', () => {
     });
     await fc.assert(
       fc.asyncProperty(acts, async (steps) => {
-        const [history, lots] = [halved(), ['heap', 'part']];
+        const history = halved();
+        const lots = ['heap', 'part'];
         for (const [n, [act, a, b]] of steps.entries()) {
           const open = lots.filter((id) => history.lot(id).mergedInto === undefined);
           const [lot = '', other = ''] = [open[a % open.length], open[b % open.length]];

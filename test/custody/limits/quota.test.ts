@@ -115,7 +115,8 @@ describe('a quota', () => {
 
   test('records an attempt when a party requests or accepts more than is left', async () => {
     await town.enact('silk-stays', quota());
-    const [waiting, another] = [await offered(await lotOf('7')), await lotOf('7')];
+    const waiting = await offered(await lotOf('7'));
+    const another = await lotOf('7');
     await takes('7');
     expect((await refusal(town.does('museum-agent', AcceptOffer, waiting))).name).toBe('DeniedByProtocol');
     expect(

@@ -130,7 +130,8 @@ describe('given a ration of 5 kg within 30 days', () => {
   });
 
   test('a loan does not count until it becomes a gift', async () => {
-    const [small, large] = [await lotOf(kg(4)), await lotOf(kg(40))];
+    const small = await lotOf(kg(4));
+    const large = await lotOf(kg(40));
     for (const lot of [small, large])
       await town.does('mo', AcceptOffer, await offers(lot, 'mo', { passes: 'custody', loan: {} }));
     expect(balanceOf().left).toEqual(kg(5));
@@ -169,7 +170,8 @@ describe('given a ration of 5 kg within 30 days', () => {
   });
 
   test('what was sent and not refused counts, however little is said to have arrived', async () => {
-    const [first, second] = [await offers(await lotOf(kg(4))), await offers(await lotOf(kg(4)))];
+    const first = await offers(await lotOf(kg(4)));
+    const second = await offers(await lotOf(kg(4)));
     await town.does('mo', AcceptOffer, { ...first, arrived: kg('1.1'), refused: kg(1), reason: 'Wet.' });
     expect(balanceOf().left).toEqual(kg(2));
     await isRefused(town.does('mo', AcceptOffer, { ...second, arrived: kg('0.1') }));

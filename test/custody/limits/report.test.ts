@@ -88,7 +88,8 @@ describe('a party that receives a material under a reporting clause', () => {
 
   test('is recorded as overdue if it misses a report, and gets no more until it reports if the clause says so', async () => {
     await enacts(weekly({ closes: true }));
-    const [lot, next] = [await town.lot(), await town.lot()];
+    const lot = await town.lot();
+    const next = await town.lot();
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 7 });
     expect(town.events('ReportMissed')).toMatchObject([
@@ -154,7 +155,8 @@ test('anybody holding the material when the clause comes into force must report,
 test('a new text with the identical clause does not forgive a missed report, but a different clause starts afresh', async () => {
   const closing = weekly({ closes: true });
   await enacts(closing);
-  const [lot, next] = [await town.lot(), await town.lot()];
+  const lot = await town.lot();
+  const next = await town.lot();
   await hands(lot, carts, 'carts-agent');
   await passes({ days: 7 });
   await enacts(closing, { kind: 'two-person', id: 'two', materials: ['pet-flakes'], second: 'keeper' });

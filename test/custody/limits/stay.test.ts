@@ -84,7 +84,8 @@ describe('a lot held until a clause’s time limit', () => {
 
   test('blocks its holder from getting more of the material until it is handed over, without affecting others', async () => {
     await enacts(moving());
-    const [lot, next] = [await town.lot(), await town.lot()];
+    const lot = await town.lot();
+    const next = await town.lot();
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 10 });
     const denied = await refusal(town.makes('kaito', OfferCustody, { lot: next, to: carts, passes: 'custody' }));
@@ -105,7 +106,9 @@ describe('a lot held until a clause’s time limit', () => {
 
   test('blocks its holder from getting more of the material until the last overdue lot is handed over', async () => {
     await enacts(moving());
-    const [lot, other, next] = [await town.lot(), await town.lot(), await town.lot()];
+    const lot = await town.lot();
+    const other = await town.lot();
+    const next = await town.lot();
     for (const one of [lot, other]) await hands(one, carts, 'carts-agent');
     await passes({ days: 10 });
     for (const one of [lot, other]) {
@@ -188,7 +191,8 @@ describe('a new text', () => {
 
   test('reassesses lots that were already overdue', async () => {
     await enacts(moving());
-    const [lot, next] = [await town.lot(), await town.lot()];
+    const lot = await town.lot();
+    const next = await town.lot();
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 10 });
     expect(overdue()).toEqual([lot, next]);
@@ -233,7 +237,9 @@ test('no lot becomes overdue while a guardian has suspended the clause, only aft
 });
 
 test('a preview shows which lots would have stayed too long, whether or not they have since left', async () => {
-  const [kept, passed, quick] = [await town.lot(), await town.lot(), await town.lot()];
+  const kept = await town.lot();
+  const passed = await town.lot();
+  const quick = await town.lot();
   await hands(quick, mo, 'mo');
   await passes({ days: 11 });
   await hands(passed, mo, 'mo');

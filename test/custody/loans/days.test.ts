@@ -10,9 +10,13 @@ import { KeepTrust } from '#custody/trust/trust.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal } from '../in-memory-town.ts';
 
-const [kaito, mara, oren] = [idOf('kaito'), idOf('mara'), idOf('oren')];
-const [FRIDAY, END_OF_FRIDAY] = ['2147-06-23', '2147-06-23T23:00:00.000Z'];
-const [JULY, END_OF_JULY] = ['2147-07-31', '2147-07-31T23:00:00.000Z'];
+const kaito = idOf('kaito');
+const mara = idOf('mara');
+const oren = idOf('oren');
+const FRIDAY = '2147-06-23';
+const END_OF_FRIDAY = '2147-06-23T23:00:00.000Z';
+const JULY = '2147-07-31';
+const END_OF_JULY = '2147-07-31T23:00:00.000Z';
 const day = (days: number) => after(MIDSUMMER, { days });
 
 let town: InMemoryTown;

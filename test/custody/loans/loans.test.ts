@@ -26,7 +26,10 @@ import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
 const kg = (amount: number) => quantity(String(amount), 'KGM');
-const [kaito, mara, oren, dealer] = [idOf('kaito'), idOf('mara'), idOf('oren'), idOf('dealer')];
+const kaito = idOf('kaito');
+const mara = idOf('mara');
+const oren = idOf('oren');
+const dealer = idOf('dealer');
 const FRIDAY = { until: '2147-06-23' };
 
 let town: InMemoryTown;

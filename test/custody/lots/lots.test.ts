@@ -34,7 +34,8 @@ describe('lots are found', () => {
   test('by label number, by full id, and by words from the material, source or place', async () => {
     const silk = await town.lot({ provenance: 'Storm wrack', location: 'East yard' });
     const flakes = await town.lot({ material: 'pet-flakes', provenance: 'The repair cafés' });
-    const [first, second] = [silk.slice(0, 4), silk.slice(4, 8)];
+    const first = silk.slice(0, 4);
+    const second = silk.slice(4, 8);
     for (const search of [
       `${first} ${second}`,
       `${first}${second}`,

@@ -58,7 +58,8 @@ async function registering({ zara, kaito, merle, community, lot, refuses, refuse
 async function offers(town: WatchedTown): Promise<void> {
   const { zara, mira, goro, carla, merle, works, carts, meridian, offer, does, refuses, refusesEach, readsAll } = town;
   const lot = await town.lot('flakes', works, carts);
-  const [path, passes] = [`/lots/${lot}/offers`, 'custody'];
+  const path = `/lots/${lot}/offers`;
+  const passes = 'custody';
   await refusesEach(carla, `POST ${path}`, {
     CannotHold: { to: randomUUID(), passes },
     OfferedToItsHolder: { to: carts, passes },
@@ -96,7 +97,8 @@ async function offers(town: WatchedTown): Promise<void> {
 
 async function requests(town: WatchedTown): Promise<void> {
   const { zara, oren, wilma, merle, works, meridian, does, makes, refuses, refusesEach, readsAll } = town;
-  const [first, second] = [await town.lot('flakes', works), await town.lot('flakes', works)];
+  const first = await town.lot('flakes', works);
+  const second = await town.lot('flakes', works);
   const ask = (lot: string) => makes(merle, 'POST /requests', { party: meridian, lot, purpose: 'Samples' });
   const answer = (request: string) => ({ to: meridian, passes: 'ownership-and-custody', request });
 

@@ -226,10 +226,8 @@ describe('lists of a full store', () => {
   beforeAll(async () => {
     town = await people();
     for (let n = 0; n < 60; n += 1) {
-      const [owner, custodian] = [
-        [idOf('zara'), COMMUNITY][n % 2] as string,
-        [COMMUNITY, idOf('works'), idOf('mo')][n % 3] as string,
-      ];
+      const owner = [idOf('zara'), COMMUNITY][n % 2] as string;
+      const custodian = [COMMUNITY, idOf('works'), idOf('mo')][n % 3] as string;
       const material = ['biosilk', 'pet-flakes'][Math.trunc(n / 6) % 2] as string;
       stored.push({ key: await town.lot({ owner, custodian, material }), owner, custodian, material });
     }

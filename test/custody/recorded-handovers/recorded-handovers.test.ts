@@ -14,7 +14,9 @@ import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
 const kg = (amount: number) => quantity(String(amount), 'KGM');
-const [dealer, museum, kaito] = [idOf('dealer'), idOf('museum'), idOf('kaito')];
+const dealer = idOf('dealer');
+const museum = idOf('museum');
+const kaito = idOf('kaito');
 const inPairs: Clause = { kind: 'two-person', id: 'pair', materials: ['biosilk'], second: 'keeper' };
 
 let town: InMemoryTown;

@@ -16,7 +16,8 @@ export const runs: YardTour = {
   },
   async walk(town) {
     const { does, makes, reads, kim, lee, mara, loom } = town;
-    const [pellets, silk] = [await town.material('Pellets'), await town.material('Silk')];
+    const pellets = await town.material('Pellets');
+    const silk = await town.material('Silk');
     const lot = await town.lot(pellets, 100, { custodian: loom });
     await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
     const made = { outputs: [{ material: silk, quantity: kg(8) }], losses: [{ name: 'Water', mass: kg(2) }] };

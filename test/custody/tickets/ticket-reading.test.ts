@@ -154,7 +154,8 @@ test('a ticket number is the same however a spreadsheet formats it, and a placeh
 });
 
 test('two weighings make one load, and a lone one is never taken for a load', async () => {
-  const [head, full] = ['Ticket,Time,Truck,Weight (kg),Material', '5,2024-03-04 23:50,T1,9000,Sand'];
+  const head = 'Ticket,Time,Truck,Weight (kg),Material';
+  const full = '5,2024-03-04 23:50,T1,9000,Sand';
   expect(await read([head, '5,2024-03-05 00:10,T1,6500,', full, '6,2024-03-05 08:00,T1,9100,Sand'])).toMatchObject({
     tickets: [{ day: '2024-03-04', material: 'Sand', quantity: { amount: '2500' } }],
     skipped: { open: [4] },

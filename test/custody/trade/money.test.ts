@@ -17,10 +17,8 @@ test.each([
 });
 
 test('different currencies are never added', () => {
-  const [real, euro] = [
-    { amount: '1.10', currency: 'BRL' },
-    { amount: '2.00', currency: 'EUR' },
-  ];
+  const real = { amount: '1.10', currency: 'BRL' };
+  const euro = { amount: '2.00', currency: 'EUR' };
   expect(sumMoney([real, euro, null, real])).toEqual([{ ...real, amount: '2.20' }, euro]);
 });
 

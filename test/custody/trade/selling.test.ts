@@ -6,7 +6,8 @@ import { kg, openTownWithYard, type TownWithYard } from '../../support/town-buil
 import { brl, correct, OWN, sell } from './selling.ts';
 
 let town: TownWithYard;
-let [dealer, glass] = ['', ''];
+let dealer = '';
+let glass = '';
 
 /** Each vote takes days, so one town's tokens would not last for all tests. */
 function inNewTown() {
@@ -58,10 +59,8 @@ describe('a sale', () => {
   });
 
   test('with one forbidden line moves nothing, names that line, and is on record', async () => {
-    const [free, kept] = [
-      await line(),
-      await line(10, await materialUnder({ kind: 'untouchable', parties: 'all-external' })),
-    ];
+    const free = await line();
+    const kept = await line(10, await materialUnder({ kind: 'untouchable', parties: 'all-external' }));
     expect(await refusal('DeniedByProtocol', dealer, free, kept)).toMatchObject({ details: { lot: kept.lot } });
     expect(await town.reads(town.kim, `/lots/${free.lot}`)).toMatchObject({ owner: town.community, transfer: null });
     expect((await town.reads(town.kim, '/denied-offers'))['rows']).toContainEqual(
@@ -89,7 +88,8 @@ describe('a sale', () => {
   });
 
   test('to a buyer with an account has no value until it is accepted, line by line', async () => {
-    const [first, second] = [await line(), await line()];
+    const first = await line();
+    const second = await line();
     const sale = await sell(town, town.meridian, first, second);
     expect([await statesOf(sale), await totalOf(sale)]).toEqual(['offered,offered', '']);
     await town.refuses('LineNotSold', town.kim, `POST ${sale}/corrections`, { lines: [{ ...first, price: brl('3') }] });
@@ -180,7 +180,8 @@ describe('the buyer’s weights and later prices', () => {
 
   test('wait for one second person, and keep their history', async () => {
     const { kim, lee, mara, refuses } = town;
-    const [first, second] = [await line(), { ...(await line()), price: brl('50', 'line') }];
+    const first = await line();
+    const second = { ...(await line()), price: brl('50', 'line') };
     const sale = await sell(town, dealer, first, second);
     const asked = [
       `POST ${sale}/corrections`,
@@ -218,7 +219,8 @@ describe('the buyer’s weights and later prices', () => {
   });
 
   test('are entered one at a time for lots that the buyer has merged', async () => {
-    const [first, second] = [await line(), await line()];
+    const first = await line();
+    const second = await line();
     const sale = await sell(town, town.meridian, first, second);
     await town.does(town.rana, `POST ${sale}/acceptance`);
     await town.does(town.rana, `POST /lots/${first.lot}/merges`, { lots: [second.lot] });
@@ -242,7 +244,8 @@ describe('the buyer’s weights and later prices', () => {
     const one = await line();
     const hand = async (to: string) =>
       `/sales/${await town.makes(town.kim, `POST /lots/${one.lot}/handovers`, { to, passes: OWN })}`;
-    const [sale, back] = [await hand(dealer), await hand(town.community)];
+    const sale = await hand(dealer);
+    const back = await hand(town.community);
     await correct(town, sale, one);
     expect(await read(sale)).toMatchObject({ lines: [{ returned: '10', value: { amount: '20.00' } }] });
     await town.refuses('NoSuchSaleLine', town.kim, `POST ${back}/corrections`, { lines: [one] });

@@ -54,7 +54,8 @@ const steps = fc.sample(
 type Step = (typeof steps)[number];
 
 let town: TownWithYard;
-let [dealers, materials] = [[''], ['']];
+let dealers = [''];
+let materials = [''];
 const lines: Line[] = [];
 const done = new Set<string>();
 const moments: { position: number; known: Line[] }[] = [];

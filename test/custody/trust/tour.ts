@@ -18,7 +18,8 @@ export const trust: CastTour = {
     const tilda = await town.member('Tilda');
     await lot('reeds', works, tilda.id);
     await town.offer(carla, await lot('reeds', works, carts), tilda.id);
-    const [kept, lent] = [await town.ownLot('reeds', tilda), await lot('reeds', tilda.id, carts)];
+    const kept = await town.ownLot('reeds', tilda);
+    const lent = await lot('reeds', tilda.id, carts);
 
     await does(tilda, 'POST /membership/resignation');
     expect(await town.reads(zara, `/lots/${kept}`)).toMatchObject({ inTrustFor: tilda.id });

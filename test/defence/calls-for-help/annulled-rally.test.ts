@@ -7,7 +7,9 @@ import { CAST_RULES, LASTING_EMERGENCY } from '../../support/town-with-cast.ts';
 let receivers: Receivers;
 let chat: ReturnType<Receivers['webhook']>;
 let town: TownWithYard;
-let [rally, call, dispute] = ['', '', ''];
+let rally = '';
+let call = '';
+let dispute = '';
 
 beforeEach(async () => {
   receivers = await openReceivers();

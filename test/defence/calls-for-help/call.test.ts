@@ -6,7 +6,8 @@ import { pledgeDecider, withdrawPledgeDecider } from '#defence/calls-for-help/pl
 import { after, derivedId, type Role } from '#kernel';
 import { COMMAND, given, NOON } from '../../support/given.ts';
 
-const [SOON, UNTIL] = [after(NOON, { hours: 1 }), after(NOON, { hours: 6 })];
+const SOON = after(NOON, { hours: 1 });
+const UNTIL = after(NOON, { hours: 6 });
 const LATER = after(SOON, { seconds: 1 });
 const call = 'call';
 const ice: Need = { need: 1, kind: 'things', what: 'Ice', amount: 100, unit: 'kg' };

@@ -15,7 +15,8 @@ export const callsForHelp: YardTour = {
   async walk(town) {
     const { mara, does, makes, reads } = town;
     const stranger = { id: '', token: undefined };
-    const [dueAt, until] = [town.in({ hours: 1 }), town.in({ hours: 6 })];
+    const dueAt = town.in({ hours: 1 });
+    const until = town.in({ hours: 6 });
     const fair = { title: 'Open day', where: 'The yard', startsAt: dueAt, endsAt: until };
     const subject = await makes(mara, 'POST /gatherings', fair);
     const ice = { kind: 'things', what: 'Ice', amount: 100, unit: 'kg' };

@@ -174,10 +174,8 @@ describe('in any period, as of any moment', () => {
       fc.property(anyPeriod, fc.constantFrom(...STEPS), anyShare, (period, step, share) => {
         const asOf = positionAt(share);
         for (const steps of [[period], divideIntoSteps(period, step)]) {
-          const [tables, each] = [
-            defence.tables(asOf),
-            (kind: Act['kind']) => steps.map((one) => expected(kind, one, asOf)),
-          ];
+          const tables = defence.tables(asOf);
+          const each = (kind: Act['kind']) => steps.map((one) => expected(kind, one, asOf));
           expect(countSiphonAttempts(tables, steps).map(spellOut)).toEqual(
             each('attempt').map((all) => spellOut(all.filter(isOutside))),
           );
@@ -232,7 +230,8 @@ describe('in any period, as of any moment', () => {
     fc.assert(
       fc.property(anyOpenPeriod, anyShare, fc.integer({ min: 1, max: 30 }), (period, share, limit) => {
         const asOf = positionAt(share);
-        const [tables, reported] = [defence.tables(asOf), siphoning.tables(asOf)];
+        const tables = defence.tables(asOf);
+        const reported = siphoning.tables(asOf);
         const all = expected('sabotage', period, asOf);
         for (const [viewer, sabotage, reports] of [
           [member, all, expected('report', period, asOf)],

@@ -12,7 +12,8 @@ export const gatherings: YardTour = {
   },
   async walk(town) {
     const { mara, does, makes, reads } = town;
-    const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
+    const startsAt = town.in({});
+    const endsAt = town.in({ days: 1 });
     const plan = { title: 'Repair fair', where: 'The hall', startsAt, endsAt };
     const path = `/gatherings/${await makes(mara, 'POST /gatherings', plan)}`;
     await does(mara, `PUT ${path}`, { ...plan, programme: [{ title: 'Kettles', startsAt, endsAt, where: 'Bench' }] });

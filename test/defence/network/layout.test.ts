@@ -19,7 +19,8 @@ const town = (size: number): NetworkPlace[] =>
 test.each([1, 2, 6, 14, 24])('the names of %i places stay on the map and clear of each other', (size) => {
   for (const frame of buildMapFrames(size)) {
     const labels = layOutPlaces(town(size), frame).map(({ label }) => label);
-    const [width, height] = [frame.room.x * 0.8, frame.room.y * 0.65];
+    const width = frame.room.x * 0.8;
+    const height = frame.room.y * 0.65;
     const off = labels.filter(
       ({ x, y }) => !(Math.abs(x) + width / 2 < frame.size.x / 2 && Math.abs(y) < frame.wall.y),
     );

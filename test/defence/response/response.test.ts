@@ -55,7 +55,8 @@ describe('with several tasks', () => {
     type: 'IncidentTaskTaken' as const,
     data: { incident, task, title: task, by: 'mara', reportBy: after(NOON, { minutes }) },
   });
-  const [ice, door] = [taken('ice', 10), taken('door', 60)];
+  const ice = taken('ice', 10);
+  const door = taken('door', 60);
   const overdue: TaskEvent = { type: 'IncidentTaskOverdue', data: { ...ice.data, nextDue: door.data.reportBy } };
   const reopen = ['ReopenOverdueTasks', { incident }, { actor: SYSTEM_ACTOR, now: ice.data.reportBy }] as const;
 

@@ -28,7 +28,8 @@ export const sabotage: CastTour = {
       personal,
     } = town;
     const file = async (text: string) => [(await town.uploads(mira, '/evidence', 'text/plain', text)).body['hash']];
-    const [statement, evidence] = [personal('At dusk the valve was sawn clean through.'), await file('the valve')];
+    const statement = personal('At dusk the valve was sawn clean through.');
+    const evidence = await file('the valve');
     const report = { facility, statement, evidence, occurredAt: town.in({}) };
     const path = `/sabotage/${await makes(mira, 'POST /sabotage', report)}`;
     await refusesEach(mira, 'POST /sabotage', {

@@ -58,7 +58,8 @@ describe('a server killed under load', () => {
   it('after repeated SIGKILL and SIGSTOP, every acknowledged append takes effect once, at its position, on both replicas', async () => {
     const running = await SpawnedServer.start({ file: join(place.path, 'records') });
     server = running;
-    const [ada, ben] = [await open('ada', running.connectionString), await open('ben', running.connectionString)];
+    const ada = await open('ada', running.connectionString);
+    const ben = await open('ben', running.connectionString);
     let going = true;
     const acknowledged = new Map<AppendRequest, Appended>();
     const writers = Array.from({ length: 16 }, async (_, n) => {

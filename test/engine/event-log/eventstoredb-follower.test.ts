@@ -31,7 +31,9 @@ describe('a cluster that other applications use', () => {
   it('their tools can trace an event to its command, and through processes to the command that began it', async () => {
     place = await Place.make();
     const log = await place.open();
-    const [vote, close, enact] = [request(), request({ causedAt: 2 }), request({ causedAt: 3 })];
+    const vote = request();
+    const close = request({ causedAt: 2 });
+    const enact = request({ causedAt: 3 });
     for (const one of [vote, close, enact]) await log.append(one);
     const traces = [vote, close, enact].map(({ stream }) => {
       const { metadata } = place.server.store.eventAt(`grove.${stream}`, 0)!;
@@ -60,7 +62,8 @@ describe('a cluster that other applications use', () => {
 
   it('another server’s death neither settles nor hangs an append to this log', async () => {
     place = await Place.make();
-    const [log, dying] = [await place.open(), await Place.make()];
+    const log = await place.open();
+    const dying = await Place.make();
     const neighbour = await dying.open('ada', { patience: IMPATIENT });
     let going = true;
     const own = Array.from({ length: 8 }, async () => {
@@ -91,7 +94,8 @@ describe('a cluster that other applications use', () => {
 describe('a cluster that drops, hangs and stalls', () => {
   it('23.10 drops the subscription at every burst: nothing is skipped or repeated', async () => {
     place = await Place.make({ version: '23.10' });
-    const [ada, ben] = [await place.open('ada'), await place.open('ben')];
+    const ada = await place.open('ada');
+    const ben = await place.open('ben');
     const seen: number[] = [];
     const subscription = ben.subscribe(0, (events) => void seen.push(...events.map((event) => event.position)));
     for (let n = 0; n < 10; n++) await ada.append(request({ events: notes(100) }));
@@ -151,7 +155,8 @@ describe('a cluster that drops, hangs and stalls', () => {
 
   it('a subscription that is never confirmed is given up, and the next one follows the cluster', async () => {
     place = await Place.make();
-    const [ada, ben] = [await place.open('ada'), await place.open('ben')];
+    const ada = await place.open('ada');
+    const ben = await place.open('ben');
     place.server.fault({ ignoreSubscriptions: 1 });
     place.server.dropSubscriptions();
     await settled(ada.append(request({ stream: 'lot-1' })));
@@ -160,7 +165,8 @@ describe('a cluster that drops, hangs and stalls', () => {
 
   it('an append whose events arrive one by one is never seen in part, and a resend elsewhere gets all of it', async () => {
     place = await Place.make();
-    const [ada, ben] = [await place.open('ada'), await place.open('ben')];
+    const ada = await place.open('ada');
+    const ben = await place.open('ben');
     const heads = new Set<number>();
     ben.onChange(() => void heads.add(ben.head().position));
     place.server.fault({ trickle: 10, dropSubscriptionAfter: 8 });
@@ -176,7 +182,8 @@ describe('a cluster that drops, hangs and stalls', () => {
 
   it('a conflict is reported only once this replica has seen the other event', async () => {
     place = await Place.make();
-    const [ada, ben] = [await place.open('ada'), await place.open('ben')];
+    const ada = await place.open('ada');
+    const ben = await place.open('ben');
     await ada.append(request({ stream: 'lot-1', events: notes(3) }));
     const outcome = await settled(ben.append(request({ stream: 'lot-1' })));
     expect(outcome).toBeInstanceOf(RevisionConflict);
@@ -199,7 +206,8 @@ describe('a cluster that drops, hangs and stalls', () => {
 
   it('a subscription that delivers nothing is restarted', async () => {
     place = await Place.make();
-    const [ada, ben] = [await place.open('ada', { patience: IMPATIENT }), await place.open('ben')];
+    const ada = await place.open('ada', { patience: IMPATIENT });
+    const ben = await place.open('ben');
     const before = place.server.counts.subscribe;
     place.server.fault({ muteSubscriptions: true });
     await settled(ada.append(request()));

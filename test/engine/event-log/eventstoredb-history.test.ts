@@ -154,7 +154,8 @@ describe('events that somebody else writes into the namespace', () => {
     await other.appendToStream('grove.lot-1', foreignEvent());
     await before.catchUp();
     await before.shutdown();
-    const [ada, ben] = [await place.open(), await place.open('ben')];
+    const ada = await place.open();
+    const ben = await place.open('ben');
     expect(await settled(ada.append(request({ stream: 'lot-1', expected: 0 })))).toMatchObject({ actual: 1 });
     expect(await ada.append(request({ stream: 'lot-1', expected: 1 }))).toMatchObject({ revision: 2 });
     await ben.catchUp();

@@ -66,7 +66,9 @@ describe('an upload', () => {
   }
 
   test('is not read until there is room for it', async () => {
-    const [first, second, third] = [await begin('ada', 30), await begin('kim', 30), await begin('zoe', 30)];
+    const first = await begin('ada', 30);
+    const second = await begin('kim', 30);
+    const third = await begin('zoe', 30);
     expect([first.read, second.read, third.read]).toEqual([1, 1, 0]);
     first.gate.discardRest();
     await nextTurn();
@@ -84,14 +86,17 @@ describe('an upload', () => {
   test('that is small, or goes straight to disk, needs no room', async () => {
     await begin('ada', 32);
     await begin('kim', 32);
-    const [small, evidence] = [await begin('zoe', 0.25), await begin('zoe', 30)];
+    const small = await begin('zoe', 0.25);
+    const evidence = await begin('zoe', 30);
     evidence.gate.release();
     await nextTurn();
     expect([small.read, evidence.read]).toEqual([0.25, 1]);
   });
 
   test('ends only when the one before it of its kind has been processed', async () => {
-    const [first, second, other] = [await begin('ada', 1), await begin('kim', 1), await begin('zoe', 1, 'tickets')];
+    const first = await begin('ada', 1);
+    const second = await begin('kim', 1);
+    const other = await begin('zoe', 1, 'tickets');
     expect([first.read, second.read, other.read]).toEqual([1, 0, 1]);
     first.gate.discardRest();
     await nextTurn();
@@ -126,7 +131,8 @@ describe('an upload', () => {
   });
 
   test('that stalls is ended only if another is waiting, and one that keeps going is not', async () => {
-    const [stalled, steady] = [await begin('ada', 30), await begin('kim', 30)];
+    const stalled = await begin('ada', 30);
+    const steady = await begin('kim', 30);
     mock.timers.tick(15_000);
     expect(stalled.gate.errored).toBeNull();
     await begin('zoe', 30);

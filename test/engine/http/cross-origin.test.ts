@@ -4,7 +4,9 @@ import { browserOf } from '../../support/plain-browser.ts';
 import { openTown } from '../../support/town-builders.ts';
 import type { TestTown } from '../../support/town.ts';
 
-const [LISTED, ALSO_LISTED, UNLISTED] = ['https://town.example', 'http://localhost:3000', 'https://evil.example'];
+const LISTED = 'https://town.example';
+const ALSO_LISTED = 'http://localhost:3000';
+const UNLISTED = 'https://evil.example';
 
 let town: TestTown;
 

@@ -64,7 +64,9 @@ async function leaveUnread(reader: string) {
 const statesOf = (...downloads: readonly { state: string }[]) => downloads.map(({ state }) => state);
 
 test('large downloads are made one at a time, and go on after a failure', async () => {
-  const [first, second, third] = [await begin('ada'), await begin('ben'), await begin('cy')];
+  const first = await begin('ada');
+  const second = await begin('ben');
+  const third = await begin('cy');
   expect(statesOf(first, second, third)).toEqual(['making', 'waiting', 'waiting']);
   await first.fail();
   expect(statesOf(first, second, third)).toEqual(['Error', 'making', 'waiting']);
@@ -78,7 +80,9 @@ test('a small one does not queue', async () => {
 });
 
 test('one person’s many do not hold up another’s first', async () => {
-  const [first, second, other] = [await begin('ada'), await begin('ada'), await begin('ben')];
+  const first = await begin('ada');
+  const second = await begin('ada');
+  const other = await begin('ben');
   await first.finish();
   expect(statesOf(second, other)).toEqual(['waiting', 'making']);
 });
@@ -94,7 +98,8 @@ test('one person’s many take no more steps than another’s one', async () => 
 });
 
 test('one that has waited for 30 seconds is refused, and takes no turn afterwards', async () => {
-  const [first, late] = [await begin('ada'), await begin('ben')];
+  const first = await begin('ada');
+  const late = await begin('ben');
   mock.timers.tick(29_999);
   const next = await begin('cy');
   expect(late.state).toBe('waiting');
@@ -109,14 +114,17 @@ test('nobody may have more than sixteen waiting', async () => {
 });
 
 test('one whose reader leaves while it waits is never made', async () => {
-  const [first, impatient, third] = [await begin('ada'), await begin('ben'), await begin('cy')];
+  const first = await begin('ada');
+  const impatient = await begin('ben');
+  const third = await begin('cy');
   impatient.response.destroy();
   await first.finish();
   expect(statesOf(impatient, third)).toEqual(['DownloadAbandoned', 'making']);
 });
 
 test('one whose reader leaves while it is made keeps the turn until its work has stopped', async () => {
-  const [first, second] = [await begin('ada'), await begin('ben')];
+  const first = await begin('ada');
+  const second = await begin('ben');
   first.response.destroy();
   await turn();
   expect(second.state).toBe('waiting');
@@ -127,7 +135,8 @@ test('one whose reader leaves while it is made keeps the turn until its work has
 test('one reader may hold a quarter of the places, until one of their downloads stalls', async () => {
   const slow = await leaveUnread('ada');
   await leaveUnread('ada');
-  const [third, other] = [await leaveUnread('ada'), await leaveUnread('ben')];
+  const third = await leaveUnread('ada');
+  const other = await leaveUnread('ben');
   expect(statesOf(third, other)).toEqual(['waiting', 'made']);
   slow.response.stall();
   await turn();

@@ -370,7 +370,8 @@ describe('the HTTP endpoints', () => {
       while ((await knocks(token)) !== 429);
     };
     try {
-      const [known, newcomer] = [await busy.person('known'), await busy.person('newcomer')];
+      const known = await busy.person('known');
+      const newcomer = await busy.person('newcomer');
       expect(await knocks(known.token)).toBe(200);
       await untilTooOften();
       expect([await knocks(known.token), await knocks(newcomer.token)]).toEqual([200, 200]);

@@ -12,7 +12,8 @@ import { temporaryDirectory } from '../../support/temporary.ts';
 describe('serving HTTPS itself', () => {
   let files: ReturnType<typeof temporaryDirectory>;
   let here: ServiceHere;
-  let [cert, key] = ['', ''];
+  let cert = '';
+  let key = '';
 
   /** Writes a certificate's files, as an ACME client does: one after the other. */
   const renew = (name: string): void => {

@@ -14,7 +14,11 @@ let service: ServiceHere;
 let town: TestTown;
 let mira: Townsperson;
 let vern: Townsperson;
-let [party, offered, wanted, vote, draft] = ['', '', '', '', ''];
+let party = '';
+let offered = '';
+let wanted = '';
+let vote = '';
+let draft = '';
 
 const now = (): number => service.service.stores.clock.now();
 const head = (): number => service.service.stores.log.head().position;

@@ -22,7 +22,8 @@ function read(of: new () => object, property: string, typed: unknown): unknown {
 const refused = (why: string) => ({ refused: expect.stringContaining(why) });
 
 test('spaces, line ends and invisible characters are stripped from a code', () => {
-  const [first, second] = ['a'.repeat(20), 'B'.repeat(23)];
+  const first = 'a'.repeat(20);
+  const second = 'B'.repeat(23);
   for (const command of [AcceptInvitation, ClaimPerson, SignInByLink, ComeBack]) {
     expect(read(command, 'code', `\u00A0${first}\r\n${second}\u200B `)).toBe(first + second);
   }

@@ -163,7 +163,8 @@ function expectNothingHalfDone(log: EventLog, secrets: Secrets): void {
   const times = new Map<string, number>();
   const votes = new Map<string, number>();
   const polls = new Set<string>();
-  let [forbidden, revision] = [false, 0];
+  let forbidden = false;
+  let revision = 0;
   for (const stored of allOf(log)) {
     const event = toRecordedEvent(catalogue, stored);
     if (!event) continue;

@@ -63,7 +63,8 @@ describe('an encrypted text', () => {
 });
 
 test('a mark identifies equal texts of one person, on every replica, but cannot be compared across people', () => {
-  const [here, there] = [open(), open()];
+  const here = open();
+  const there = open();
   expect(here.mark('zara', 'Zara Okonkwo')).toBe(there.mark('zara', 'Zara Okonkwo'));
   expect(here.mark('zara', 'Zara Okonkwo')).toMatch(/^[\w-]{43}$/);
   expect(here.mark('zara', 'Zara Okonkw0')).not.toBe(here.mark('zara', 'Zara Okonkwo'));
@@ -87,7 +88,8 @@ describe('a destroyed key', () => {
 
   test('is noticed by a replica that holds it in memory', () => {
     const clock = new SimulatedClock(0);
-    const [here, there] = [openSecretsDirectory(directory, { create: true, clock }), open()];
+    const here = openSecretsDirectory(directory, { create: true, clock });
+    const there = open();
     const sealed = here.seal('zara', 'Zara');
     there.destroy('zara');
     clock.advanceTo(2_000);
@@ -171,7 +173,8 @@ describe('key files', () => {
   });
 
   test('of the service are created once and kept, one per purpose', () => {
-    const [first, second] = [open(), open()];
+    const first = open();
+    const second = open();
     expect(second.key('roll')).toEqual(first.key('roll'));
     expect(first.key('invitation')).not.toEqual(first.key('roll'));
     expect(first.key('roll')).toHaveLength(32);

@@ -124,7 +124,8 @@ describe('the vote', () => {
   });
 
   test('to override a veto is extended like any other if it flipped at the last moment', () => {
-    const [vetoedAt, closesAt] = [after(CLOSES, { days: 1 }), after(CLOSES, { days: 8 })];
+    const vetoedAt = after(CLOSES, { days: 1 });
+    const closesAt = after(CLOSES, { days: 8 });
     const vetoed: readonly ProposalEvent[] = [
       { type: 'ProposalTimelocked', data: { proposal: P, reason: 'Certified', until: vetoedAt, vetoUntil: vetoedAt } },
       { type: 'ProposalVetoed', data: { proposal: P, guardians: [ZARA] } },
@@ -311,7 +312,8 @@ describe('enactment', () => {
       type: 'EnactmentRefused',
       data: { proposal: P, touched: 'rules', reason: 'NeedsRebase', frozenAt: 1, movedTo: 2, ...more },
     });
-    const [reading, token] = [{ reading: { days: 9 } }, { token: { days: 1 } }];
+    const reading = { reading: { days: 9 } };
+    const token = { token: { days: 1 } };
 
     test('keeps both if they change different settings', () => {
       enactAfter(reading, changed('c', 2, token)).then(changed(P, 3, { ...token, ...reading }));

@@ -238,13 +238,11 @@ describe('carrying delegated votes', () => {
   test('ballots, carried votes and absentees add up to the roll, in any order', () => {
     fc.assert(
       fc.property(world, ({ order, ...drawn }) => {
-        const [forwards, mixed] = [
-          made(
-            drawn,
-            order.toSorted((a, b) => a - b),
-          ),
-          made(drawn, order),
-        ];
+        const forwards = made(
+          drawn,
+          order.toSorted((a, b) => a - b),
+        );
+        const mixed = made(drawn, order);
         const result = countCarriedVotes(forwards);
         expect([...countCarriedVotes(mixed)].toSorted()).toEqual([...result].toSorted());
         const ends = [...forwards.roll].map((person) =>

@@ -183,11 +183,9 @@ describe('accepting an amendment', () => {
 describe('an amendment’s record', () => {
   const secrets = { open: (sealed: string) => `(${sealed})` };
   const shown = (...past: readonly Past<Event>[]) => {
-    const [amendments, proposals, texts] = [
-      tablesAfter(amendmentsView, recorded(past)),
-      tablesAfter(protocolStatusView, recorded(past)),
-      tablesAfter(textsView, recorded(past)),
-    ];
+    const amendments = tablesAfter(amendmentsView, recorded(past));
+    const proposals = tablesAfter(protocolStatusView, recorded(past));
+    const texts = tablesAfter(textsView, recorded(past));
     const [row] = listAmendments(amendments, proposals, secrets, P, {}).rows;
     return {
       row,

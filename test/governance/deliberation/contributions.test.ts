@@ -23,10 +23,8 @@ const enter = (past: readonly ContributionEvent[], one: Contribution, actor: str
   given(contributionDecider, past).when('EnterContribution', { proposal: P, person: NOOR, ...one }, { actor });
 
 test('a member can make a hundred comments on a proposal, and ten amendments to each of its texts', () => {
-  const [said, amended] = [
-    { kind: 'comment', id: 'x' },
-    { kind: 'amendment', id: 'x', against: 1 },
-  ] as const;
+  const said = { kind: 'comment', id: 'x' } as const;
+  const amended = { kind: 'amendment', id: 'x', against: 1 } as const;
   enter([...comments(99), ...amendments(10)], said).then(enters(said));
   enter(comments(100), said).thenRefused('TooManyComments');
   enter([...comments(100), ...amendments(9)], amended).then(enters(amended));

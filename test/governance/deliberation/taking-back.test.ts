@@ -221,8 +221,10 @@ describe('in a town', () => {
   });
 
   test('the pages offer it only to the proposer and only until somebody votes, and link both proposals', async () => {
-    const [his, hers] = [await browserOf(town.service, oren.id), await browserOf(town.service, iva.id)];
-    const [voted, old] = [await opened(), await opened()];
+    const his = await browserOf(town.service, oren.id);
+    const hers = await browserOf(town.service, iva.id);
+    const voted = await opened();
+    const old = await opened();
     await votes(voted);
     const offers = async (who: typeof his, id: string) =>
       (await who.open(`/proposals/${id}`)).text.includes('Take the vote back');
@@ -232,7 +234,8 @@ describe('in a town', () => {
     const { correctedBy: copy } = await read(old);
     expect(location).toContain(`/proposals/${copy}/`);
     expect((await his.open(location ?? '')).html).toContain('value="Pain the shed"');
-    const [before, after] = [await hers.open(`/proposals/${old}`), await hers.open(`/proposals/${copy}`)];
+    const before = await hers.open(`/proposals/${old}`);
+    const after = await hers.open(`/proposals/${copy}`);
     expect(before.text).toContain('The vote was taken back to correct the text');
     expect(before.text).toContain('It was withdrawn.');
     expect(before.html).toContain(`href="/proposals/${copy}"`);

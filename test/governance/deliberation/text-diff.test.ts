@@ -20,7 +20,8 @@ describe('a reader sees', () => {
   });
 
   test('both texts whole, whatever has changed', () => {
-    const [from, to] = ['One two  three.\nFour, five: six!\n\n7 eight', 'Two one three.\n\nFour; fünf, six? eight 7'];
+    const from = 'One two  three.\nFour, five: six!\n\n7 eight';
+    const to = 'Two one three.\n\nFour; fünf, six? eight 7';
     const kept = (how: string): string =>
       diffPassages(from, to)
         .filter((one) => one.how !== how)

@@ -64,7 +64,8 @@ async function sponsoring(
 
 async function comments(town: WatchedTown, path: string): Promise<void> {
   const { zara, oren, iva, mira, merle, anybody, does, makes, refuses, readsAll, personal } = town;
-  const [text, statement] = [personal('Half of this is nonsense.'), personal('It was said with love.')];
+  const text = personal('Half of this is nonsense.');
+  const statement = personal('It was said with love.');
   await refuses('MembersOnly', merle, `POST ${path}/comments`, { text: 'Ours.' });
   const id = await makes(mira, `POST ${path}/comments`, { text });
   const comment = `${path}/comments/${id}`;
@@ -103,7 +104,8 @@ async function amendments(town: WatchedTown, path: string): Promise<void> {
   });
   await does(iva, `DELETE ${await amend()}`);
 
-  const [better, worse] = [await amend(), await amend()];
+  const better = await amend();
+  const worse = await amend();
   await refuses('NotTheAmender', mira, `DELETE ${worse}`);
   await refuses('NotTheProposer', iva, `POST ${better}/acceptance`);
   await does(oren, `POST ${worse}/rejection`, { reason: town.personal('Ferns are for another year.') });

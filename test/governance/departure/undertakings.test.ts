@@ -215,7 +215,9 @@ describe('when an arbiter’s office ends', () => {
 
 test('a delegation changed or revoked between the end of a membership and its clean-up stays that way, and no obligation is left open', async () => {
   const town = await InMemoryTown.found();
-  const [mo, nils, pia] = [await town.member('mo'), await town.member('nils'), await town.member('pia')];
+  const mo = await town.member('mo');
+  const nils = await town.member('nils');
+  const pia = await town.member('pia');
   const delegates = (person: string, to: string) =>
     town.tell<DelegationEvent>(delegationStream(person), gives(person, to));
   for (const person of [nils, pia]) await delegates(person, mo);

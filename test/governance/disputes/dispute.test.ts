@@ -221,10 +221,8 @@ describe('a dispute', () => {
       type: 'DisputeJoined',
       data: { proposal: P, dispute, claim: D, by, affected: 1, reasons: 'sealed', until },
     });
-    const [first, over] = [
-      opened(ZARA, OTHER),
-      { ...lapsed('NoRuling'), data: { ...lapsed('NoRuling').data, dispute: OTHER } } as DisputeEvent,
-    ];
+    const first = opened(ZARA, OTHER);
+    const over = { ...lapsed('NoRuling'), data: { ...lapsed('NoRuling').data, dispute: OTHER } } as DisputeEvent;
     open([first]).then(joined());
     // The arbiters' time starts again.
     open([first], {}, {}, { now: after(CLOSES, { days: 1 }) }).then(joined(NOOR, OTHER, LATER));

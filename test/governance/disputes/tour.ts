@@ -69,7 +69,8 @@ async function disputed(town: WatchedTown, by: Townsperson, claim: object = {}):
 
 async function recounted(town: WatchedTown): Promise<void> {
   const { zara, mira, kaito, arno, merle, does, makes, refuses, readsAll } = town;
-  const [proposal, claim] = [await contestable(town), claimIn(town)];
+  const proposal = await contestable(town);
+  const claim = claimIn(town);
   await refuses('NoStanding', merle, `POST ${proposal}/disputes`, claim);
   const path = `${proposal}/disputes/${await makes(mira, `POST ${proposal}/disputes`, claim)}`;
   await refuses('DisputedAlready', mira, `POST ${proposal}/disputes`, claim);

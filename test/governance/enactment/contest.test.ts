@@ -244,7 +244,8 @@ describe('a proposal that passed', () => {
   });
 
   test('gets its full contest and veto periods again if the service was down when they ended', () => {
-    const [ends, back] = [after(CLOSES, { days: 2 }), after(CLOSES, { days: 2, hours: 13 })];
+    const ends = after(CLOSES, { days: 2 });
+    const back = after(CLOSES, { days: 2, hours: 13 });
     const past = [...held(WITH), contestable()];
     const again: ProposalEvent = {
       type: 'ProposalContestable',
@@ -370,7 +371,8 @@ test('a proposal that failed can be disputed, and has no waiting period', () => 
 });
 
 test('a proposal that failed gets one more contest period if the service was down when it ended', () => {
-  const [ends, back] = [after(CLOSES, { days: 2 }), after(CLOSES, { days: 2, hours: 13 })];
+  const ends = after(CLOSES, { days: 2 });
+  const back = after(CLOSES, { days: 2, hours: 13 });
   const of: EnactmentDelays = { ...WITH, disputes: { arbiters: 3, ruling: { days: 5 } } };
   const failed: ProposalEvent = {
     type: 'ProposalContestable',
@@ -402,7 +404,8 @@ test('a proposal that failed gets one more contest period if the service was dow
 describe('a veto', () => {
   const guardian = { representatives: [], membership: folded(membership, admitted(ZARA, ['member', 'guardian'])) };
   const body = { proposal: P, ground: 'unlawful', reasons: 'The harbour law forbids it.' } as const;
-  const [VETO_ENDS, ENDS] = [after(CLOSES, { days: 3 }), after(CLOSES, { days: 5 })];
+  const VETO_ENDS = after(CLOSES, { days: 3 });
+  const ENDS = after(CLOSES, { days: 5 });
   const waits = [...held(WITH), contestable(), timelocked('ContestOver', ENDS, VETO_ENDS)];
   const vetoed = (by: string): ProposalEvent => ({ type: 'VetoCast', data: { guardian: by, ...body } });
   const stopped: ProposalEvent = { type: 'ProposalVetoed', data: { proposal: P, guardians: [ZARA, NOOR] } };

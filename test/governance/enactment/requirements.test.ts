@@ -314,7 +314,8 @@ describe('an abandoned proposal', () => {
   });
 
   test('is not ended by an outdated deadline after somebody has moved it forward', () => {
-    const [later, due] = [after(NOON, { days: 364 }), after(NOON, { days: 729 })];
+    const later = after(NOON, { days: 364 });
+    const due = after(NOON, { days: 729 });
     ending(after(NOON, { days: 365 }), drafted(), at(submitted, { time: msOf(later) })).thenRefused('NotYetDue', {
       due,
     });

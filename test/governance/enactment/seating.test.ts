@@ -18,7 +18,9 @@ async function openVillage(rules: object = {}, guardians: readonly Name[] = []) 
   const town = await openTown({ rules: { token: { days: 365 }, reading: {}, voting: { days: 1 }, ...rules } });
   opened.push(town);
   const { zara, oren, iva, does, makes, reads } = town;
-  const [mara, nils, pia] = [await town.member('Mara'), await town.member('Nils'), await town.member('Pia')];
+  const mara = await town.member('Mara');
+  const nils = await town.member('Nils');
+  const pia = await town.member('Pia');
   const people: Record<Name, Townsperson> = { zara, oren, iva, mara, nils, pia };
   await town.elects({ guardian: guardians.map((name) => people[name].id) });
 
@@ -240,7 +242,8 @@ test('seats need one role, enough candidates, and as many successors as the char
 
 test('the end of a board’s term is announced a month ahead, and so is whoever stays on after it', async () => {
   const { town, zara, textOf, votes, closes, holders, textAt } = await openVillage();
-  const [until, text] = [town.in({ days: 60 }), textOf(['mara', 'nils'], { ...BOARD, seats: 2 })];
+  const until = town.in({ days: 60 });
+  const text = textOf(['mara', 'nils'], { ...BOARD, seats: 2 });
   for (const { measure } of text.measure.options) Object.assign(measure, { until });
   await closes(await votes(text, 'mara,nils'));
   expect(await town.reads(zara, '/deadlines')).toMatchObject({

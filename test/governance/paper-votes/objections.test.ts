@@ -158,10 +158,8 @@ describe('a roll', () => {
       membershipBeforeFreeze: { days: 9 },
       corrections: { added: [NOOR], struck: [] },
     };
-    const [late, later] = [
-      at(admitted(NOOR), { position: 4, time: Date.parse(NOON) - 1 }),
-      { position: 12, time: Date.parse(NOON) + 1 },
-    ];
+    const late = at(admitted(NOOR), { position: 4, time: Date.parse(NOON) - 1 });
+    const later = { position: 12, time: Date.parse(NOON) + 1 };
     const left = (because?: 'moved-away') =>
       at(
         { type: 'MemberLeft', data: { person: NOOR, roles: ['member'], ...(because ? { because } : {}) } },

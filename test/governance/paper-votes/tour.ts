@@ -39,7 +39,9 @@ export const paperVotes: CastTour = {
 async function onPaper(town: WatchedTown): Promise<void> {
   const { zara, oren, goro, kaito, apollo, does, readsAll } = town;
   const path = `/proposals/${await town.frozen('On paper')}`;
-  const [station, officers, stewards] = [`${path}/stations/hall`, [goro, kaito], [zara, oren]];
+  const station = `${path}/stations/hall`;
+  const officers = [goro, kaito];
+  const stewards = [zara, oren];
   for (const steward of stewards)
     await does(steward, `PUT ${station}`, { name: 'Town hall', officers: [goro.id, kaito.id] });
   for (const method of ['PUT', 'DELETE', 'PUT'])
@@ -89,7 +91,8 @@ async function objections(town: WatchedTown): Promise<void> {
   const path = `/proposals/${await town.admitted('Whoever is missing')}`;
   const late = await town.applicant('Late');
   await does(zara, `POST ${path}/provisional-roll`);
-  const [grounds, reason] = [personal('They came before the frost.'), personal('We looked in the frost book.')];
+  const grounds = personal('They came before the frost.');
+  const reason = personal('We looked in the frost book.');
   for (const [{ id }, finding] of [
     [apollo, 'upheld'],
     [late, 'rejected'],

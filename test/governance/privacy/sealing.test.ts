@@ -110,10 +110,8 @@ describe('a sealed ballot', () => {
                 .slice(0, many)
                 .map((n) => [n, keyOf(n)]),
             );
-          const [one, other] = [
-            await openSealedBallot(sealing, HERS, text, some(threshold)),
-            await openSealedBallot(sealing, HERS, text, some(threshold)),
-          ];
+          const one = await openSealedBallot(sealing, HERS, text, some(threshold));
+          const other = await openSealedBallot(sealing, HERS, text, some(threshold));
           expect(one).toMatchObject({ choice });
           expect(other).toEqual(one);
           expect(decryptSealedBallot(sealing, HERS, text, one?.contentKey ?? '')).toBe(choice);
@@ -132,11 +130,10 @@ describe('a sealed ballot', () => {
       [1, 2],
     ].map((pair) => new Map(pair.map((n) => [n, keyOf(n)])));
     const bytesOf = (text: string): Buffer => Buffer.from(text.slice('sealed.'.length), 'base64url');
-    const [honest, another] = [
-      bytesOf(await sealBallot(sealing, HERS, 'yes')),
-      bytesOf(await sealBallot(sealing, HERS, 'no')),
-    ];
-    const [begin, size] = [32 + 12 + 16, 32 + 33 + 16];
+    const honest = bytesOf(await sealBallot(sealing, HERS, 'yes'));
+    const another = bytesOf(await sealBallot(sealing, HERS, 'no'));
+    const begin = 32 + 12 + 16;
+    const size = 32 + 33 + 16;
     await fc.assert(
       fc.asyncProperty(
         fc.integer({ min: 0, max: 2 }),
@@ -284,12 +281,10 @@ describe('a trustee’s key', () => {
   });
 
   test('is chosen at the freeze: for this round, one per person, and as many as the charter requires', () => {
-    const [one, other, third, again] = [
-      publicKeyOf(keyOf(0)),
-      publicKeyOf(keyOf(1)),
-      publicKeyOf(keyOf(2)),
-      publicKeyOf(keyOf(3)),
-    ];
+    const one = publicKeyOf(keyOf(0));
+    const other = publicKeyOf(keyOf(1));
+    const third = publicKeyOf(keyOf(2));
+    const again = publicKeyOf(keyOf(3));
     const held = (...events: TrusteeEvent[]): TrusteeKey => folded(trusteeKeyDecider, ...events);
     const sealers = {
       brought: {
@@ -532,10 +527,8 @@ describe('a vote on overriding a veto', () => {
       voting: { days: 7 },
       override: ORDINARY,
     } as const;
-    const [until, again] = [
-      after(CLOSES, { days: 3 }),
-      { ...sealing, threshold: 1, trustees: [{ trustee: 'service', key: 'another' }] },
-    ];
+    const until = after(CLOSES, { days: 3 });
+    const again = { ...sealing, threshold: 1, trustees: [{ trustee: 'service', key: 'another' }] };
     const past: Past<ProposalEvent>[] = [
       ...inDeliberation,
       { ...frozen(), data: { ...frozen().data, privacy: 'sealed', sealing, aftermath: { veto } } } as ProposalEvent,

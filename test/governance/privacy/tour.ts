@@ -17,7 +17,8 @@ export const privacy: CastTour = {
     const draft = { title: 'Quietly', prose: 'So.', measure: { kind: 'resolution' }, privacy: 'sealed' };
     const proposal = await makes(mira, 'POST /proposals', draft);
     const path = `/proposals/${proposal}`;
-    const [bring, release] = [`POST ${path}/trustee-keys`, `POST ${path}/trustee-keys/release`];
+    const bring = `POST ${path}/trustee-keys`;
+    const release = `POST ${path}/trustee-keys/release`;
     const keys = [newPrivateKey(), newPrivateKey(), newPrivateKey()] as const;
     await refuses('WrongPhase', iva, bring, { key: publicKeyOf(keys[0]) });
     await does(mira, `POST ${path}/submission`);

@@ -166,7 +166,8 @@ const MEMBERS = new Map(
 
 /** The rest of a command's context, varied by `chance`. */
 function foundBy(chance: number, state: Proposal, actor: string, now: string) {
-  const [yes, no] = [chance % 4, chance % 3];
+  const yes = chance % 4;
+  const no = chance % 3;
   const tally = { yes: yes * 2, no, abstain: 0, stampedLater: [] };
   const textRevision = state.status === 'absent' ? 1 : state.textRevision;
   const other = { ...text, prose: `Told for the ${chance}th time.` };
@@ -309,7 +310,8 @@ function movesMade(): Set<string> {
   for (let from = open.pop(); from; from = open.pop()) {
     for (const [, decide] of COMMANDS) {
       for (let turn = 0; turn < 24; turn += 1) {
-        const [chance, days] = [turn >> 1, (turn & 1) * 8];
+        const chance = turn >> 1;
+        const days = (turn & 1) * 8;
         const now = after(from.now, { days });
         const added = eventsOf(
           decide,

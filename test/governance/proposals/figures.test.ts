@@ -170,7 +170,9 @@ describe('the votes of a period', () => {
       fc.constantFrom('UTC', 'Europe/Berlin', 'America/Santiago', 'Pacific/Kiritimati'),
       fc.record({ start: fc.nat(80), length: fc.nat(200), step: fc.constantFrom(...STEPS), cut: fc.nat(100) }),
       (votes, timeZone, { start, length, step, cut }) => {
-        let [time, proposal, round] = [msOf(NOON), '', 0];
+        let time = msOf(NOON);
+        let proposal = '';
+        let round = 0;
         const history = votes.flatMap(({ hoursLater, yes, away, isOverride }, index): Past[] => {
           const isNew = index === 0 || !isOverride;
           [time, proposal, round] = [time + hoursLater * HOUR, isNew ? `p${index}` : proposal, isNew ? 1 : round + 1];

@@ -198,7 +198,8 @@ test('a proposer may freeze a text 30 days after its admission or revision; a st
 });
 
 test('a temporary emergency decision does not make other texts on the same protocol outdated', () => {
-  const [water, until] = ['water', after(NOON, { days: 2 })];
+  const water = 'water';
+  const until = after(NOON, { days: 2 });
   const adopted: CharterEvent = {
     type: 'ProtocolEnacted',
     data: {

@@ -112,10 +112,8 @@ async function revising(town: WatchedTown): Promise<void> {
 /** Three rivals pass together. The first is enacted, the second has nothing left to do, and the third needs a new text. */
 async function rivals(town: WatchedTown): Promise<void> {
   const { zara, oren, mira, anybody, does, refuses, refusesEach, readsAll, frozen } = town;
-  const [keep, twoPeople] = [
-    adopt(KEEP_WOOL),
-    adopt({ kind: 'two-person', id: 'wool', materials: ['wool'], second: 'keeper' }),
-  ];
+  const keep = adopt(KEEP_WOOL);
+  const twoPeople = adopt({ kind: 'two-person', id: 'wool', materials: ['wool'], second: 'keeper' });
   const passing = [
     await frozen('Wool stays', keep),
     await frozen('Wool stays', keep),

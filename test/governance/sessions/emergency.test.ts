@@ -64,7 +64,8 @@ const LIMITS: EmergencyRule = {
   every: { days: 30 },
 };
 const [OTHER, PARTY] = ['bb', 'cc'].map((end) => `00000000-0000-5000-8000-0000000000${end}`) as [string, string];
-const [EFFECT_ENDS, LATER] = [after(NOON, { days: 14 }), after(NOON, { days: 90 })];
+const EFFECT_ENDS = after(NOON, { days: 14 });
+const LATER = after(NOON, { days: 90 });
 
 const scope: BarrierScope = { materials: ['moss'], parties: 'all-external', exceptions: [] };
 const raise = {
@@ -177,10 +178,8 @@ describe('an emergency', () => {
 });
 
 describe('the same matter', () => {
-  const [MATERIALS, PARTIES] = [
-    ['moss', 'silk', 'flax'],
-    ['a', 'b', 'c'],
-  ];
+  const MATERIALS = ['moss', 'silk', 'flax'];
+  const PARTIES = ['a', 'b', 'c'];
   const some = (of: readonly string[], all: string) =>
     fc.oneof(fc.constant(all), fc.subarray([...of], { minLength: 1 }));
   const scopes = fc.record({
@@ -552,7 +551,8 @@ describe('an emergency whose vote is annulled', () => {
 
   test('leaves a clause suspended for the time that the guardian originally set', () => {
     const until = after(NOON, { hours: 72 });
-    const [of, key] = [{ protocol: 'moss-stays', clause: 'c1', charterRevision: 2 }, 'moss-stays c1 2'];
+    const of = { protocol: 'moss-stays', clause: 'c1', charterRevision: 2 };
+    const key = 'moss-stays c1 2';
     const suspended: CharterEvent = {
       type: 'ClauseSuspended',
       data: { ...of, ground: 'endangers-people', by: ILMARI, until },

@@ -126,7 +126,8 @@ const STEPS: Record<string, (meeting: Meeting, item: Item, n: number) => Promise
     );
   },
   async correct(meeting, item, n) {
-    const [deal, text] = [pick(item.deals, n), fresh('Deal')];
+    const deal = pick(item.deals, n);
+    const text = fresh('Deal');
     if (deal)
       await meeting.write(`PUT ${meeting.path}/agreements/${deal.id}`, text, { text }, () => (deal.text = text));
   },

@@ -98,11 +98,9 @@ describe('a note', () => {
       type: 'ItemNoted',
       data: { ...BY_NOOR, item, note },
     });
-    const [typo, first, second] = [
-      { words: 'Cash reprot' },
-      { proposal: 'p', textRevision: 1 },
-      { proposal: 'p', textRevision: 2 },
-    ];
+    const typo = { words: 'Cash reprot' };
+    const first = { proposal: 'p', textRevision: 1 };
+    const second = { proposal: 'p', textRevision: 2 };
     const history = [
       convened('s', NOON, { agenda: [first, typo] }),
       opened('s'),
@@ -205,7 +203,8 @@ describe('an agreement', () => {
       const history = [convened('s', NOON, { endsAt }), opened('s'), agreed('a'), change];
       return textOf(tablesOf(history), 's').changes[0]?.isLate;
     };
-    const [unannounced, announced] = [after(NOON, { hours: 12 }), after(NOON, { hours: 8 })];
+    const unannounced = after(NOON, { hours: 12 });
+    const announced = after(NOON, { hours: 8 });
     expect([isLateIn(unannounced, 3), isLateIn(unannounced, 7), isLateIn(announced, 7)]).toEqual([false, true, false]);
   });
 

@@ -193,11 +193,9 @@ describe('calling a session', () => {
 });
 
 test('upcoming sessions are listed by start time, and past ones by when they were called', () => {
-  const [late, soon, over] = [
-    called('late', 'ordinary', ILMARI, after(NOON, { days: 9 })),
-    called('soon'),
-    called('over'),
-  ];
+  const late = called('late', 'ordinary', ILMARI, after(NOON, { days: 9 }));
+  const soon = called('soon');
+  const over = called('over');
   const tables = tablesOf([over, late, soon, opened('over'), closed('over')]);
   expect(upcomingSessions(tables).map(({ key }) => key)).toEqual(['soon', 'late']);
   expect(pastSessions(tables).rows.map(({ key }) => key)).toEqual(['over']);

@@ -192,10 +192,8 @@ describe('a session', () => {
   });
 
   test('in an emergency does not block other people’s until it is opened, and the first one opened is held', () => {
-    const [zaras, openedOther] = [
-      convened('emergency', { by: ZARA }, 'other'),
-      { type: 'SessionOpened', data: { session: 'other', by: ZARA } },
-    ] as const;
+    const zaras = convened('emergency', { by: ZARA }, 'other');
+    const openedOther = { type: 'SessionOpened', data: { session: 'other', by: ZARA } } as const;
     call('emergency', {}, [zaras]).then(convened('emergency'));
     call('emergency', {}, [zaras, openedOther]).thenRefused('EmergencyTooSoon', { session: 'other' });
     const open = (...past: readonly SessionEvent[]) =>

@@ -289,10 +289,8 @@ describe('for any ballots', () => {
         fc.shuffledSubarray(codes, { minLength: 4 }),
         fc.constantFrom('lot' as const, 'status-quo' as const),
         ([method, all], mixed, tie) => {
-          const [one, other] = [
-            result(between(method, codes, tie), all),
-            result(between(method, mixed, tie), all.toReversed()),
-          ];
+          const one = result(between(method, codes, tie), all);
+          const other = result(between(method, mixed, tie), all.toReversed());
           expect([other.outcome, other.election.elected, [...other.election.eligible].toSorted()]).toEqual([
             one.outcome,
             one.election.elected,
@@ -317,7 +315,8 @@ describe('for any ballots', () => {
   test('with one option, ranking, approval and a yes-or-no vote give the same result', () => {
     fc.assert(
       fc.property(fc.nat(20), fc.nat(20), fc.nat(5), (yes, no, abstain) => {
-        const [ranked, approval] = [between('ranked', ['a']), between('approval', ['a'])];
+        const ranked = between('ranked', ['a']);
+        const approval = between('approval', ['a']);
         const counted = result(ranked, [
           [yes, 'a>status-quo'],
           [no, 'status-quo>a'],

@@ -232,7 +232,8 @@ describe('the count', () => {
       ...ofProposal(inVoting),
       ...ofBallots([...fourBallots, cast('a', 'garden', 0), withdrawn]),
     );
-    const [opening, end] = [inVoting.length, whole.head().position];
+    const opening = inVoting.length;
+    const end = whole.head().position;
     const positions = Array.from({ length: end - opening + 1 }, (_, n) => opening + n);
     const each = positions.map((position) =>
       ballotCountInquiry.answer(readLogAsOf(whole, catalogue, position), { proposal: P }),

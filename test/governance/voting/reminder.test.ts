@@ -54,7 +54,8 @@ test('nobody is reminded before the vote opens, or once its deadline has passed'
 });
 
 test('the next reminder waits for a day, whoever sent the last, and the refusal says until when', () => {
-  const [past, from] = [[at(reminded(ILMARI), { time: msOf(OPENS) })], after(OPENS, { days: 1 })];
+  const past = [at(reminded(ILMARI), { time: msOf(OPENS) })];
+  const from = after(OPENS, { days: 1 });
   given(reminderDecider, past, { proposal, membership: steward })
     .when(...reminds(ZARA, after(OPENS, { hours: 23, minutes: 59 })))
     .thenRefused('RemindedRecently', { from });
@@ -64,7 +65,8 @@ test('the next reminder waits for a day, whoever sent the last, and the refusal 
 });
 
 test('a reminder is scheduled in addition to the automatic notice, and is dropped once it is sent or the polls close', () => {
-  const [notice, automatic] = [`reminder.${P}`, `vote-closes.${P}`];
+  const notice = `reminder.${P}`;
+  const automatic = `vote-closes.${P}`;
   const emailed = { type: 'NoticesSent', data: { notice, rest: [] } };
   const alerted = [
     { type: 'AlertRoundTaken', data: { owed: { notice, alert: 'a', round: 1 }, until: CLOSES } },

@@ -125,7 +125,8 @@ function strongestByTrying(
   let best = 0;
   for (let next = 0; next < size; next += 1) {
     if (next === from || seen.includes(next)) continue;
-    const [support, opposition] = [pairwise[from]?.[next] ?? 0, pairwise[next]?.[from] ?? 0];
+    const support = pairwise[from]?.[next] ?? 0;
+    const opposition = pairwise[next]?.[from] ?? 0;
     if (support <= opposition) continue;
     const link = isOpposed ? support + (9 - opposition) / 10 : support;
     best = Math.max(

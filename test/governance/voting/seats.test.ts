@@ -135,7 +135,8 @@ describe('in any election', () => {
   test('the winners do not depend on the order of the ballots or of the candidates', () => {
     fc.assert(
       fc.property(elections, fc.shuffledSubarray(CODES, { minLength: 5 }), ({ terms, ballots }, codes) => {
-        const [one, other] = [result(terms, ballots), result(terms, ballots.toReversed(), codes)];
+        const one = result(terms, ballots);
+        const other = result(terms, ballots.toReversed(), codes);
         expect([other.outcome, winnersOf(other.election)]).toEqual([one.outcome, winnersOf(one.election)]);
       }),
       RUNS,

@@ -51,7 +51,8 @@ async function casting(town: WatchedTown, path: string): Promise<void> {
 
 async function following(town: WatchedTown, path: string): Promise<void> {
   const { oren, iva, merle, refuses, readsAll } = town;
-  const [unfrozen, unknown] = [`/proposals/${await town.admitted('Not yet')}`, `/proposals/${randomUUID()}`];
+  const unfrozen = `/proposals/${await town.admitted('Not yet')}`;
+  const unknown = `/proposals/${randomUUID()}`;
   await readsAll(oren, `${path}/ballot`, `${path}/outlook`, `${path}/outlook?threshold=2/3&quorum=1/2&floor=1/4`);
   await readsAll(oren, `${path}/roll-entry`, `${path}/tally-over-time?points=3`);
   await readsAll(iva, path, `${path}/ballots?limit=1`, '/my-page');

@@ -53,7 +53,8 @@ test('a photo goes without its position, and the file signs its hash beside the 
 });
 
 test('a document goes unchanged, and a web page cannot run when it is opened', async () => {
-  const [ticket, page] = ['%PDF Ticket 4411', '<script>alert(1)</script>'];
+  const ticket = '%PDF Ticket 4411';
+  const page = '<script>alert(1)</script>';
   const { named } = await disputeWith(await upload(ticket, 'application/pdf'), await upload(page, 'text/html'));
   const { html, report } = await named();
   expect(enclosedIn(html)).toEqual([
@@ -86,7 +87,8 @@ test('a photo of the load is enclosed for a member, and an outside party is told
 });
 
 test('a file that may hold a position is left out unless it can be cleaned, and so is a file that is damaged on the disk', async () => {
-  const [heic, damaged] = [await upload(`ftypheic${POSITION}`, 'image/heic'), await upload('Tally', 'text/plain')];
+  const heic = await upload(`ftypheic${POSITION}`, 'image/heic');
+  const damaged = await upload('Tally', 'text/plain');
   writeFileSync(join(town.service.data, 'evidence', damaged.slice(0, 2), damaged), 'Talky');
   const untyped = await upload(`II*${POSITION}`, 'application/octet-stream');
   const { html, text } = await (await disputeWith(heic, damaged, untyped)).named();
@@ -128,7 +130,8 @@ test('a disputed vote has its attachments and its scanned papers, but no attachm
     measure: { kind: 'resolution' },
   });
   const at = `/proposals/${id}`;
-  const [quote, slip] = [await upload('The quote', 'text/plain'), await upload('My payslip', 'text/plain')];
+  const quote = await upload('The quote', 'text/plain');
+  const slip = await upload('My payslip', 'text/plain');
   for (const hash of [quote, slip]) await does(oren, `POST ${at}/attachments`, { hash, name: 'Quote.txt' });
   await does(oren, `DELETE ${at}/attachments/${attachmentIdOf(id, slip)}`);
   await does(oren, `POST ${at}/submission`);

@@ -17,7 +17,8 @@ test('a replica that is behind catches up to prove that it has the same history'
   const town = await TestTown.found(first);
   await replicas.settle();
   const key = parsePublicKey((await done(second.url, 'GET', '/record/key')).body['key'] as string);
-  const [ahead, behind] = [connectToRemoteLog(first.url), connectToRemoteLog(second.url)];
+  const ahead = connectToRemoteLog(first.url);
+  const behind = connectToRemoteLog(second.url);
   const path = `/record/checkpoint?asOf=${replicas.head}`;
   expect((await done(second.url, 'GET', path)).body).toEqual((await done(first.url, 'GET', path)).body);
 

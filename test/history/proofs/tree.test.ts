@@ -59,7 +59,8 @@ test('an inclusion proof leads to the root from its own leaf, and from no other 
   fc.assert(
     fc.property(within, ({ size, position }) => {
       const index = position - 1;
-      const [leaf, path] = [log.rootOf([index, position]), inclusionSpans(index, size).map(log.rootOf)];
+      const leaf = log.rootOf([index, position]);
+      const path = inclusionSpans(index, size).map(log.rootOf);
       const { root } = log.head(size);
       expect(rootOfPath(leaf, index, size, path)).toEqual(root);
       expect(rootOfPath(leaf, index + 1, size, path)).not.toEqual(root);
@@ -73,7 +74,8 @@ test('a consistency proof holds between any two sizes, but not with a hash chang
   const other = Buffer.alloc(32);
   for (let size = 1; size <= 20; size += 1) {
     for (let from = 1; from <= size; from += 1) {
-      const [earlier, later] = [log.head(from), log.head(size)];
+      const earlier = log.head(from);
+      const later = log.head(size);
       const proof = consistencySpans(from, size).map(log.rootOf);
       const altered = [[...proof, other], ...proof.flatMap((_, at) => [proof.with(at, other), proof.toSpliced(at, 1)])];
       expect(isConsistent(earlier, later, proof)).toBe(true);

@@ -21,7 +21,9 @@ import { SEED } from '../../support/seed.ts';
 import { VISITOR } from '../../support/visitor.ts';
 
 const ids = (...names: string[]) => names.map((name) => derivedId('6a7e73b0-f1af-5f62-92bd-0fa25ffdaf2f', name));
-const [PERSONS, PARTIES, THINGS] = [ids('ana', 'bo', 'cy'), ids('loom', 'buyer'), ids('first', 'second')];
+const PERSONS = ids('ana', 'bo', 'cy');
+const PARTIES = ids('loom', 'buyer');
+const THINGS = ids('first', 'second');
 
 interface Happening {
   readonly type: 'Happened' | 'BallotCast';
@@ -36,7 +38,8 @@ const catalogue = new EventCatalogue([
   },
 ]);
 
-const [person, thing] = [fc.constantFrom(...PERSONS), fc.constantFrom(...THINGS)];
+const person = fc.constantFrom(...PERSONS);
+const thing = fc.constantFrom(...THINGS);
 const audience = fc.oneof(
   fc.constantFrom<Audience>('public', 'community', { role: 'steward' }, { role: 'guardian' }, { decision: 'any' }),
   fc.record({ party: fc.constantFrom(...PARTIES, ...PERSONS) }),

@@ -146,7 +146,8 @@ describe('an alarm', () => {
   test('lists the people it could not reach, for members only', async () => {
     const incident = await alarmAt('Cellar', [town.kim, town.lee]);
     expect(await missed(incident)).toMatchObject([{ kind: 'alarm', person: town.lee.id, cause: 'NoDevice' }]);
-    const [mara, rana] = [await browserOf(town.service, town.mara.id), await browserOf(town.service, town.rana.id)];
+    const mara = await browserOf(town.service, town.mara.id);
+    const rana = await browserOf(town.service, town.rana.id);
     expect((await mara.open(`/alerts?subject=${incident}`)).text).toContain(
       'Alarm: Cellar Lee Alerts are not switched on',
     );
@@ -185,7 +186,8 @@ describe('an alarm that gets its place afterwards', () => {
 
   test('and joins another incident ends once for a webhook, which learns the ids of the parts', async () => {
     const site = await newPlace('Smithy');
-    const [whole, part] = [await raise(site), await town.makes(town.mara, 'POST /incidents', { kind: 'heat' })];
+    const whole = await raise(site);
+    const part = await town.makes(town.mara, 'POST /incidents', { kind: 'heat' });
     for (const subject of [whole, part]) await callForIce(subject);
     await does(town.mara, `POST /incidents/${part}/location`, { site });
     await later();
@@ -196,7 +198,8 @@ describe('an alarm that gets its place afterwards', () => {
   test('and joins another incident sends no all-clear until both are closed, and then only one', async () => {
     const site = await newPlace('Forge');
     await town.does(town.kim, `POST /incidents/plans/${site}`, { contacts: [town.kim.id] });
-    const [whole, part] = [await raise(site), await town.makes(town.mara, 'POST /incidents', { kind: 'heat' })];
+    const whole = await raise(site);
+    const part = await town.makes(town.mara, 'POST /incidents', { kind: 'heat' });
     await later();
     await does(town.mara, `POST /incidents/${part}/location`, { site });
     await does(town.mara, `POST /incidents/${whole}/responders`);
@@ -533,7 +536,9 @@ describe('on My page', () => {
   }
 
   test('alerts are switched on and off for each device, and signing out switches them off', async () => {
-    const [one, two, three] = [await switchOn('one'), await switchOn('two'), await switchOn('three')];
+    const one = await switchOn('one');
+    const two = await switchOn('two');
+    const three = await switchOn('three');
     const { text, html } = await one.browser.open('/my-page');
     expect(text).toContain('Alerts are on for this device.');
     await one.browser.send(/action="(\/my-page\/push\/[^"]+)"/.exec(html)?.[1] ?? '');
@@ -558,9 +563,12 @@ describe('on My page', () => {
   });
 
   test('the phone with which somebody was let back in gets alerts instead of the lost one, until it signs out', async () => {
-    const [noor, lost, found] = [await town.member('Noor'), receivers.phone('lost'), receivers.phone('found')];
+    const noor = await town.member('Noor');
+    const lost = receivers.phone('lost');
+    const found = receivers.phone('found');
     await town.does(noor, 'POST /my-page/push', lost.subscription);
-    const [path, browser] = [`/persons/${noor.id}/relinking`, new Browser(town.service.url)];
+    const path = `/persons/${noor.id}/relinking`;
+    const browser = new Browser(town.service.url);
     await browser.send(`/return/${noor.id}`, {
       code: (await town.does(town.zara, `POST ${path}`)).body.code as string,
     });

@@ -40,7 +40,8 @@ const itIs = (day: string, days: number, time: string) =>
 
 /** Gives somebody a confirmed address and a phone. */
 async function reachable(person: Somebody) {
-  const [name, directory] = [randomUUID(), join(town.service.data, 'mail')];
+  const name = randomUUID();
+  const directory = join(town.service.data, 'mail');
   const subjects = () =>
     readdirSync(directory)
       .toSorted()
@@ -137,7 +138,9 @@ test('the reminders follow a changed day, and other loans keep theirs', async ()
 });
 
 test('the reminders follow a lot that the borrower passes on', async () => {
-  const [first, second, day] = [await newBorrower(), await newBorrower(), inDays(7)];
+  const first = await newBorrower();
+  const second = await newBorrower();
+  const day = inDays(7);
   const lot = await lend('Pump', first.person, day);
   const transfer = await town.makes(first.person, `POST /lots/${lot}/offers`, {
     to: second.person.id,

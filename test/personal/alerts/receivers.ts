@@ -50,7 +50,8 @@ export async function openReceivers() {
 
     /** Its endpoint has a public name, so a test must lead the connection to `port`. */
     phone(name: string) {
-      const [privateKey, auth] = [createPushKeyPair(), randomBytes(16).toString('base64url')];
+      const privateKey = createPushKeyPair();
+      const auth = randomBytes(16).toString('base64url');
       const opened = ({ body }: Received) => ece.decrypt(body, { version: 'aes128gcm', privateKey, authSecret: auth });
       return {
         subscription: {

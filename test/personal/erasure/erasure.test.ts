@@ -6,7 +6,9 @@ import { OPERATOR, SYSTEM_ACTOR, type Recorded } from '#kernel';
 
 type Happened = ErasureEvent | MembershipEvent;
 
-const [MARA, ZARA, OREN] = ['mara', 'zara', 'oren'];
+const MARA = 'mara';
+const ZARA = 'zara';
+const OREN = 'oren';
 const steward: Membership = { status: 'member', roles: ['member', 'steward'] };
 const applied: Happened = { type: 'MembershipApplied', data: { person: MARA } };
 const admitted: Happened = { type: 'MemberAdmitted', data: { person: MARA, roles: ['member'], as: 'admitted' } };

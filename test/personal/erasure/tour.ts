@@ -7,7 +7,8 @@ export const erasure: YardTour = {
   checkedElsewhere: ['ErasureRequested', 'ErasureRequestDropped'],
   async walk(town) {
     const { zara, does, reads } = town;
-    const [edda, finn] = [await town.member('Edda'), await town.member('Finn')];
+    const edda = await town.member('Edda');
+    const finn = await town.member('Finn');
     const request = `/persons/${edda.id}/erasure-request`;
     await reads(edda, '/my-page/data');
     await does(edda, `POST ${request}`);

@@ -115,7 +115,8 @@ describe('given a mail server', () => {
   test('when a steward sends a reminder, then she gets it unless she has turned it off, and the page knows which', async () => {
     const reminders = `/proposals/${await town.proposal('benches', [])}/reminders`;
     await town.passes({ days: 3 });
-    const [zara, before] = [await browserOf(town.service, town.zara.id), got(address).length];
+    const zara = await browserOf(town.service, town.zara.id);
+    const before = got(address).length;
     const { text, html } = await zara.open(reminders);
     expect(text).toMatch(/reaches 1 person\..* Mara Gets reminders/);
     expect(html).not.toContain(address);

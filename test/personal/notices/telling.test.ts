@@ -169,7 +169,8 @@ describe('scheduled notices', () => {
       command: 'Tell',
       body: { notice: 'offer-lapses.t', owed: { kind: 'offer-lapses', subject: 't', since } },
     });
-    const [weeks, hours] = [after(NOON, { days: 13 }), after(NOON, { hours: 6 })];
+    const weeks = after(NOON, { days: 13 });
+    const hours = after(NOON, { hours: 6 });
     owed(offer(after(NOON, { days: 14 }))).thenRuns('offer-lapses.t', body(weeks), weeks);
     owed(offer(after(NOON, { hours: 8 }))).thenRuns('offer-lapses.t', body(hours), hours);
     owed(offer(weeks), { type: 'OfferWithdrawn', data: { transfer: 't' } }).thenOwed();

@@ -43,7 +43,8 @@ export const notices: CastTour = {
     await drawsArno();
     const address = town.personal('arnoldus.peat@fen.example');
     const { contact } = dataOf(await does(arno, 'PUT /my-page/contact', { address })) as { contact: string };
-    const [confirm, code] = ['POST /my-page/contact/confirmation', deriveContactCode(key, contact)];
+    const confirm = 'POST /my-page/contact/confirmation';
+    const code = deriveContactCode(key, contact);
     await refuses('WrongCode', arno, confirm, { code: '000000000000' });
     await does(arno, confirm, { code });
     await refuses('NothingToConfirm', arno, confirm, { code });
@@ -57,7 +58,8 @@ export const notices: CastTour = {
     const unsubscribe = `/unsubscriptions/${unsubscribeTokenOf(key, letter)}`;
     await does(anybody, `GET ${unsubscribe}`);
     expect((await fetch(town.url + unsubscribe, { method: 'POST' })).status).toBe(200);
-    const [operator, returned] = [await town.operator(), { letter, status: '5.1.1' }];
+    const operator = await town.operator();
+    const returned = { letter, status: '5.1.1' };
     await does(operator, 'POST /notices/returns', returned);
     await refuses('ReturnedBefore', operator, 'POST /notices/returns', returned);
     await does(arno, 'DELETE /my-page/contact');

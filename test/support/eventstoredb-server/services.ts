@@ -152,7 +152,8 @@ function supportedMethods(host: Host): Features.SupportedMethods {
 
 /** ms */
 const ELECTION = 500;
-const [LOOKING_FOR_LEADER, LEADER] = [1, 8];
+const LOOKING_FOR_LEADER = 1;
+const LEADER = 8;
 
 function clusterInfo(host: Host): Gossip.ClusterInfo {
   const member = new gossip.MemberInfo()

@@ -34,7 +34,8 @@ export function BeforeAndAfterSentence({ visit, of, isBrief }: Props) {
     const link = linkTo(linkEntries({ visit }, entryLinks.movements(span, measure, filter)));
     return { text: visit.say.list(amounts), link };
   };
-  const [first, second] = [show(before), show(after)];
+  const first = show(before);
+  const second = show(after);
   const both = {
     materials: nameMaterials(visit, materials),
     day: formatDay(visit, addDays(before.to, 1)),

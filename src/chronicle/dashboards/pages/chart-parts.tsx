@@ -79,7 +79,8 @@ interface SparkProps {
 /** Small columns that show a figure's shape over the steps. They hang from the baseline if they are negative. */
 export function Spark({ dashboard, values, paint, isStock }: SparkProps) {
   const numbers = values.map(Number);
-  const [top, bottom] = [Math.max(0, ...numbers), Math.min(0, ...numbers)];
+  const top = Math.max(0, ...numbers);
+  const bottom = Math.min(0, ...numbers);
   if (top === bottom || numbers.length < 2) return null;
   const scale = (value: number): number => Math.round((value / (top - bottom)) * 30);
   const { whole = [], partial } = Object.groupBy(
@@ -113,7 +114,8 @@ export function StackedBar({ parts, title }: BarProps) {
     <svg class="stacked" {...(title ? { role: 'img' } : { 'aria-hidden': true })}>
       {title && <title>{title}</title>}
       {parts.map(({ paint }, index) => {
-        const [from, to] = [sumFirst(index) / sumFirst(parts.length), sumFirst(index + 1) / sumFirst(parts.length)];
+        const from = sumFirst(index) / sumFirst(parts.length);
+        const to = sumFirst(index + 1) / sumFirst(parts.length);
         return [
           <rect class={paint} x={percent(from)} width={percent(to - from)} height="100%" />,
           DOTTED.has(paint) && ['30%', '70%'].map((y) => <Dots from={from} to={to} y={y} />),

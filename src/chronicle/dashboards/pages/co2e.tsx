@@ -48,10 +48,8 @@ export function Co2eFigure({ custody: { co2e }, ...props }: Props) {
       </div>
     );
   const earlier = dashboard.comparison?.custody?.co2e;
-  const [missing, missingEarlier] = [
-    describeMissingFactors(visit, co2e),
-    earlier && describeMissingFactors(visit, earlier),
-  ];
+  const missing = describeMissingFactors(visit, co2e);
+  const missingEarlier = earlier && describeMissingFactors(visit, earlier);
   const format = formatAlike(visit, [co2e.avoided, earlier?.avoided ?? '0'].map(inKilograms));
   return (
     <div>

@@ -104,7 +104,8 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
   const { visit, dashboard } = props;
   const stacks = bySteps.map((step) => stackColumns(step, listMeasures(props)));
   const farthest = (side: 'up' | 'down'): number => Math.max(...stacks.map((one) => one[side].reach));
-  const [top, height] = [farthest('up'), farthest('up') + farthest('down')];
+  const top = farthest('up');
+  const height = farthest('up') + farthest('down');
   const yOf = (amount: number): string => percent(height === 0 ? 1 : (top - amount) / height);
   const xOf = (steps: number): string => percent(steps / bySteps.length);
   const label = (amount: number): string =>
@@ -113,7 +114,8 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
     const { parts = [], reach = 0 } = stacks[index]?.[side] ?? {};
     let end = 0;
     const shapes = parts.map(({ measure, amount, size }) => {
-      const [start, drawn] = [end, Math.max(size, height * LOWEST)];
+      const start = end;
+      const drawn = Math.max(size, height * LOWEST);
       end += drawn;
       const href = linkAmount({ ...props, period: step, measure, amount });
       const shape = (

@@ -21,7 +21,8 @@ interface Props {
 }
 
 export function MoreRows({ id, count, label }: Props) {
-  const [wide, narrow] = [countFolded(count, 'wide'), countFolded(count, 'narrow')];
+  const wide = countFolded(count, 'wide');
+  const narrow = countFolded(count, 'narrow');
   if (narrow === 0) return null;
   return (
     <details class={wide > 0 ? 'more-rows' : 'more-rows if-narrow'} id={id}>

@@ -121,7 +121,8 @@ export function Materials(props: Props) {
     materials.flatMap((one) => columns.map((measure) => ({ amount: one[measure], unit: one.unit }))),
   );
   const cell = (one: MaterialShown, measure: (typeof columns)[number]) => {
-    const [amount, { unit, lent }] = [one[measure], one];
+    const amount = one[measure];
+    const { unit, lent } = one;
     return (
       <td class="n" data-label={measures[measure]}>
         <Amount

@@ -74,7 +74,8 @@ function describeCover(visit: Visit, { materials }: Row): string | undefined {
 
 /** The part of the axis that a phase takes. Undefined if it lies outside the period. */
 function spanOf(dashboard: Dashboard, { start, end }: Phase) {
-  const [first, last] = [dayIn(dashboard, start), end === null ? dashboard.today : dayIn(dashboard, end)];
+  const first = dayIn(dashboard, start);
+  const last = end === null ? dashboard.today : dayIn(dashboard, end);
   if (last < dashboard.from || first > dashboard.to) return undefined;
   const from = Math.min(placeOf(dashboard, first), 1 - NARROWEST);
   return { from, to: Math.max(placeOf(dashboard, end === null ? addDays(last, 1) : last), from + NARROWEST) };
@@ -95,7 +96,8 @@ function Track({ dashboard, protocol, most }: ChartProps & { readonly protocol: 
     const left = Math.max(placeOf(dashboard, from), inForce[0]?.from ?? 0);
     const right = Math.min(placeOf(dashboard, addDays(to, 1)), inForce.at(-1)?.to ?? 1);
     const width = Math.max(Math.min(right - left, countDays({ from, to }) / days) * 0.72, NARROWEST);
-    const [x, height] = [(left + right - width) / 2, 0.07 + (0.56 * count) / most];
+    const x = (left + right - width) / 2;
+    const height = 0.07 + (0.56 * count) / most;
     return `M${scale(x)} ${scale(0.63)}v-${scale(height)}h${scale(width)}v${scale(height)}z`;
   };
   return (

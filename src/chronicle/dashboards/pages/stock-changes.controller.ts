@@ -30,14 +30,16 @@ export class StockChangesPages {
     const clearance = clearanceOf(viewer);
     if (!clearance.totals)
       return this.pages.show(visit, { title, main: Headline({ children: words.dashboards.page.forMembers }) });
-    const [custody, ledger] = [await visit.read(materialCustodyView), await visit.read(ledgerView)];
+    const custody = await visit.read(materialCustodyView);
+    const ledger = await visit.read(ledgerView);
     const material = query['material'] || undefined;
     // At an earlier moment, the material may not have been in the catalogue yet.
     if (material !== undefined && !visit.isPast && !custody.material.get(material)) notFound('material', material);
     const span = parseSpan(visit, (later) => addDays(later, -USUAL_DAYS));
     const period = { from: addDays(span.earlier.day, 1), to: span.later.day };
     const asked = { period, material, limit: ENTRIES_PER_PAGE, after: query['cursor'] || undefined };
-    const [heaps, loans] = [await visit.read(heapsView), await visit.read(loansView)];
+    const heaps = await visit.read(heapsView);
+    const loans = await visit.read(loansView);
     const listing = viewer.member
       ? { visit, custody, ledger, heaps, loans, page: listStockChanges(ledger, viewer, asked) }
       : undefined;

@@ -30,7 +30,9 @@ export function isWhole({ from, to }: Period, step: 'month' | 'year'): boolean {
 
 /** `2147`, `March 2147`, `2 March 2147` or `2 March to 9 April 2147`. */
 export function formatPeriod(visit: Visit, period: Period): string {
-  const [calendar, from, to] = [calendarOf(visit), Date.parse(period.from), Date.parse(period.to)];
+  const calendar = calendarOf(visit);
+  const from = Date.parse(period.from);
+  const to = Date.parse(period.to);
   if (isWhole(period, 'year')) return calendar.year(from);
   if (isWhole(period, 'month')) return calendar.monthAndYear(from);
   if (from === to) return calendar.dayAndYear(from);

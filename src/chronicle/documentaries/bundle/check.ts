@@ -62,7 +62,8 @@ function stripWrapperFolder(files: readonly BundledFile[]): readonly BundledFile
  * folder.
  */
 function isSystemFile(path: string, expected: readonly string[]): boolean {
-  const [folder, name] = [path.slice(0, path.lastIndexOf('/') + 1), path.slice(path.lastIndexOf('/') + 1)];
+  const folder = path.slice(0, path.lastIndexOf('/') + 1);
+  const name = path.slice(path.lastIndexOf('/') + 1);
   if (SYSTEM_FILES.includes(name)) return expected.some((one) => one.startsWith(folder));
   return name.startsWith('._') && expected.some((one) => `${one}/`.startsWith(`${folder}${name.slice(2)}/`));
 }
@@ -90,10 +91,12 @@ export async function checkBundle(
   catalogue: EventCatalogue,
 ): Promise<CheckedBundle | { readonly alterations: readonly Alteration[] }> {
   const byPath = Map.groupBy(stripWrapperFolder(found), ({ path }) => path);
-  const [signature, list] = [byPath.get(SIGNATURE)?.[0], byPath.get(SUMS)?.[0]];
+  const signature = byPath.get(SIGNATURE)?.[0];
+  const list = byPath.get(SUMS)?.[0];
   if (!signature || !list)
     throw new NotProven('malformed', `${signature ? SUMS : SIGNATURE} is missing, so nothing can be checked`);
-  const [note, listed] = [String(await readProofFile(signature)), await readProofFile(list)];
+  const note = String(await readProofFile(signature));
+  const listed = await readProofFile(list);
   if (!NOTE.test(note)) return { alterations: [{ path: SIGNATURE, how: 'changed' }] };
   if (verifyNote(note, key) !== signedTextFor(listed)) return { alterations: [{ path: SUMS, how: 'changed' }] };
 

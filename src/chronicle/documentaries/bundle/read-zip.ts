@@ -14,10 +14,12 @@ const END = { mark: 0x06054b50, length: 22 };
 /** The maximum size of the data descriptor that may follow an entry. A gap this small cannot hide another entry. */
 const MAX_DESCRIPTOR_BYTES = 24;
 const MAX_DIRECTORY_BYTES = 16 * 1024 * 1024;
-const [STORED, DEFLATED] = [0, 8];
+const STORED = 0;
+const DEFLATED = 8;
 /** An extra field that gives an entry a second name, which some programs prefer. */
 const UNICODE_PATH = 0x7075;
-const [FILE_TYPE, SYMBOLIC_LINK] = [0o170000, 0o120000];
+const FILE_TYPE = 0o170000;
+const SYMBOLIC_LINK = 0o120000;
 
 interface Entry {
   readonly path: string;
@@ -50,7 +52,9 @@ function* readDirectoryEntries(directory: Buffer): Generator<Entry> {
   for (let rest = directory; rest.length > 0;) {
     assertWellFormed(rest.length >= CENTRAL.length && rest.readUInt32LE(0) === CENTRAL.mark);
     assertWellFormed((rest.readUInt16LE(40) & FILE_TYPE) !== SYMBOLIC_LINK);
-    const [name, extra, comment] = [rest.readUInt16LE(28), rest.readUInt16LE(30), rest.readUInt16LE(32)];
+    const name = rest.readUInt16LE(28);
+    const extra = rest.readUInt16LE(30);
+    const comment = rest.readUInt16LE(32);
     yield {
       path: readEntryName(rest, CENTRAL.length, name, extra),
       method: rest.readUInt16LE(10),
@@ -68,7 +72,8 @@ async function findDataOffset(file: FileHandle, { path, method, offset, packedSi
   const header = await readBytesAt(file, offset, LOCAL.length);
   assertWellFormed(header.readUInt32LE(0) === LOCAL.mark && header.readUInt16LE(8) === method);
   assertWellFormed([STORED, DEFLATED].includes(method) && [0, packedSize].includes(header.readUInt32LE(18)));
-  const [name, extra] = [header.readUInt16LE(26), header.readUInt16LE(28)];
+  const name = header.readUInt16LE(26);
+  const extra = header.readUInt16LE(28);
   assertWellFormed(
     readEntryName(await readBytesAt(file, offset + LOCAL.length, name + extra), 0, name, extra) === path,
   );
@@ -79,7 +84,8 @@ async function* streamEntry(zip: string, entry: Entry, start: number): AsyncGene
   if (entry.packedSize === 0) return;
   const packed = createReadStream(zip, { start, end: start + entry.packedSize - 1 });
   const inflater = entry.method === DEFLATED ? createInflateRaw() : undefined;
-  let [size, checksum] = [0, 0];
+  let size = 0;
+  let checksum = 0;
   try {
     // The callback is empty because the loop rethrows the pipeline's errors.
     for await (const bytes of (inflater ? pipeline(packed, inflater, () => {}) : packed) as AsyncIterable<Buffer>) {
@@ -105,7 +111,8 @@ export async function filesInZip(zip: string): Promise<BundledFile[]> {
   try {
     const last = (await file.stat()).size - END.length;
     const end = await readBytesAt(file, last, END.length);
-    const [length, directory] = [end.readUInt32LE(12), end.readUInt32LE(16)];
+    const length = end.readUInt32LE(12);
+    const directory = end.readUInt32LE(16);
     assertWellFormed(end.readUInt32LE(0) === END.mark && length <= MAX_DIRECTORY_BYTES && directory + length === last);
     const entries = [...readDirectoryEntries(await readBytesAt(file, directory, length))].toSorted(
       (a, b) => a.offset - b.offset,

@@ -19,7 +19,8 @@ export class DocumentaryPages {
 
   @Page('')
   async list(@Visiting() visit: Visit): Promise<Html> {
-    const [tables, present] = [await visit.read(documentariesView), await this.documentaries.currentTables()];
+    const tables = await visit.read(documentariesView);
+    const present = await this.documentaries.currentTables();
     const main = DocumentaryListPage({
       visit,
       page: listDocumentaries(tables, present, { after: visit.query['cursor'] }),

@@ -70,7 +70,8 @@ export class Documentaries {
    * @throws Rejection NoSuchDocumentary
    */
   async loadFromPath(visit: Visit): Promise<OfflineCopy> {
-    const [tables, stories] = [await visit.read(documentariesView), await visit.read(storiesView)];
+    const tables = await visit.read(documentariesView);
+    const stories = await visit.read(storiesView);
     const documentary = documentaryById(tables, await this.currentTables(), visit.params['documentary'] ?? '');
     const chapters = documentary.stories.flatMap((id) => findPublishedStory(stories, id) ?? []);
     return { visit, documentary, chapters, site: this.site.url };

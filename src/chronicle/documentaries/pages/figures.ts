@@ -42,10 +42,8 @@ export async function readFigures(
   published: Publication,
 ): Promise<Figures> {
   const position = Math.max(published.position, end);
-  const [today, lastDay] = [
-    dayOf(visit.say.now, visit.say.timeZone),
-    published.day > period.to ? published.day : period.to,
-  ];
+  const today = dayOf(visit.say.now, visit.say.timeZone);
+  const lastDay = published.day > period.to ? published.day : period.to;
   const then = visit.atPosition(position);
   const dashboard = await readDashboard((view) => then.read(view), {
     period,

@@ -38,7 +38,8 @@ export function summariseBundle({ record, events }: CheckedBundle): {
   readonly heading: readonly string[];
   readonly lists: Lists;
 } {
-  const [words, say] = [wordsIn('en'), new Formats('en', record.timeZone, 0)];
+  const words = wordsIn('en');
+  const say = new Formats('en', record.timeZone, 0);
   const entries = events.map((event) => {
     const { position, time } = event;
     const what =

@@ -10,7 +10,8 @@ export async function neighboursTasks(visit: Visit): Promise<Task[]> {
   return allNeighbours(await visit.read(neighboursView)).flatMap((neighbour) => {
     const conflict = findRecentHistoryConflict(visit, neighbour);
     if (!conflict) return [];
-    const [title, href] = [breaches[conflict.breach].title({ name: neighbour.name }), `/neighbours/${neighbour.key}`];
+    const title = breaches[conflict.breach].title({ name: neighbour.name });
+    const href = `/neighbours/${neighbour.key}`;
     return { kind: 'neighbours-histories', urgency: 'normal', title, action: look, href };
   });
 }

@@ -52,7 +52,8 @@ export function formatByline(
   visit: Visit,
   { byline, publishedAt }: Pick<PublishedStory, 'byline' | 'publishedAt'>,
 ): string {
-  const [name, day] = [byline === null ? undefined : visit.open(byline), visit.say.full(publishedAt)];
+  const name = byline === null ? undefined : visit.open(byline);
+  const day = visit.say.full(publishedAt);
   return name === undefined ? day : visit.words.stories.by({ name, day });
 }
 

@@ -95,10 +95,8 @@ export const periodInput = (least: Duration, most: Duration, { mayBeOff = false 
   read(typed, language) {
     if (mayBeOff && typed()?.trim() === '0') return {};
     const unit = UNITS.find((one) => one === typed('unit')) ?? 'days';
-    const [from, to] = [
-      Math.ceil(msOfDuration(least) / msPerUnit(unit)),
-      Math.floor(msOfDuration(most) / msPerUnit(unit)),
-    ];
+    const from = Math.ceil(msOfDuration(least) / msPerUnit(unit));
+    const to = Math.floor(msOfDuration(most) / msPerUnit(unit));
     const amount = parseWholeNumber(typed(), language, from, to);
     return amount instanceof InputError ? amount : { [unit]: amount };
   },

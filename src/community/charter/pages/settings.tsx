@@ -18,13 +18,11 @@ import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } fro
 import type { Visit, Words } from '#web/visit.ts';
 import * as input from './inputs.tsx';
 
-const [SECOND, MINUTE, HOUR, QUARTER, YEAR] = [
-  { seconds: 1 },
-  { minutes: 1 },
-  { hours: 1 },
-  { days: 90 },
-  { days: 365 },
-];
+const SECOND = { seconds: 1 };
+const MINUTE = { minutes: 1 };
+const HOUR = { hours: 1 };
+const QUARTER = { days: 90 };
+const YEAR = { days: 365 };
 
 const waitingPeriodInput = input.periodInput({}, QUARTER);
 const holderCountInput = input.wholeNumberInput(0, 100);

@@ -13,12 +13,15 @@ const CONTEXT_LINES = 2;
 
 /** Leaves out the unchanged start and end of a long text, so that nobody has to search for the change. */
 export function narrowToChange({ replaces, text }: TextChange): readonly [from: string, to: string] {
-  const [from, to] = [replaces.split('\n'), text.split('\n')];
+  const from = replaces.split('\n');
+  const to = text.split('\n');
   const shortest = Math.min(from.length, to.length);
-  let [same, sameAtEnd] = [0, 0];
+  let same = 0;
+  let sameAtEnd = 0;
   while (same < shortest && from[same] === to[same]) same += 1;
   while (same + sameAtEnd < shortest && from.at(-1 - sameAtEnd) === to.at(-1 - sameAtEnd)) sameAtEnd += 1;
-  const [before, after] = [Math.max(same - CONTEXT_LINES, 0), Math.max(sameAtEnd - CONTEXT_LINES, 0)];
+  const before = Math.max(same - CONTEXT_LINES, 0);
+  const after = Math.max(sameAtEnd - CONTEXT_LINES, 0);
   const narrow = (lines: readonly string[]): string =>
     [before > 0 ? '[…]' : [], lines.slice(before, lines.length - after), after > 0 ? '[…]' : []].flat().join('\n');
   return [narrow(from), narrow(to)];

@@ -19,7 +19,8 @@ export const findPeopleMatching = oncePerSearch(async (visit, { anyOf, limit }):
 /** Somebody who only represents a party has no page of their own, so the party's page stands in. */
 function toCandidates(visit: Visit, person: string): Candidate[] {
   const { people, viewer, now, say, words } = visit;
-  const [title, member] = [visit.name(person), people.member.get(person)];
+  const title = visit.name(person);
+  const member = people.member.get(person);
   if (!member)
     return listAppointments(people, viewer, person, now).map(({ party }) => ({
       id: `${person} ${party}`,

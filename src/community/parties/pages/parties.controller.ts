@@ -126,11 +126,9 @@ export class PartyPages {
   private async loadDealings(visit: Visit, { party, representatives }: PartyShown): Promise<Dealings | undefined> {
     if (!representatives) return undefined;
     const { viewer } = visit;
-    const [custody, governance, defence] = [
-      await visit.read(materialCustodyView),
-      await visit.read(protocolStatusView),
-      await visit.read(defenceLogView),
-    ];
+    const custody = await visit.read(materialCustodyView);
+    const governance = await visit.read(protocolStatusView);
+    const defence = await visit.read(defenceLogView);
     const asked = { custodian: party };
     return {
       custody,

@@ -28,6 +28,7 @@ const firstNameMatching = (
 
 /** Returns undefined if neither the browser nor the operating system is recognised. */
 export function describeDevice(userAgent: string | undefined = ''): string | undefined {
-  const [browser, system] = [firstNameMatching(userAgent, BROWSERS), firstNameMatching(userAgent, SYSTEMS)];
+  const browser = firstNameMatching(userAgent, BROWSERS);
+  const system = firstNameMatching(userAgent, SYSTEMS);
   return browser !== undefined && system !== undefined ? `${browser} · ${system}` : (browser ?? system);
 }

@@ -68,7 +68,9 @@ export class SignInMailer {
       },
       { tables: people },
     ] = await Promise.all([this.views.read(noticesView), this.views.read(communityView)]);
-    const [row, community, known] = [contact.get(person), readCommunity(people), people.person.get(person)];
+    const row = contact.get(person);
+    const community = readCommunity(people);
+    const known = people.person.get(person);
     const to = row?.address ? this.secrets.open(row.address) : undefined;
     if (to === undefined || !community || !known) return undefined;
     const language = pickNoticeLanguage(row?.language ?? null, community.language);

@@ -74,7 +74,8 @@ export class SignInPages {
     if (!visit.community && !this.issuer)
       return this.pages.show(visit, { title, main: NoCommunityPage({ visit, isByAccount: false }) });
     const signedOut = whySignedOut(visit, request && this.browsers.readVerifiedCookie(request), this.standing);
-    const [isAsked, isPosted] = [visit.query['asked'] !== undefined, this.post.means !== 'file'];
+    const isAsked = visit.query['asked'] !== undefined;
+    const isPosted = this.post.means !== 'file';
     const main =
       this.issuer && !isAsked
         ? await this.renderAccountSignIn(visit, this.issuer, isPosted, signedOut)

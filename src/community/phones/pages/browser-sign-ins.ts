@@ -75,14 +75,17 @@ export class BrowserSignIns {
   /** Locks the browser and opens a link for the next person. If it is not shared yet, its person chooses a PIN first. */
   async handOver(request: FastifyRequest, isOwner: boolean, link: () => Promise<string> | string): Promise<SeeOther> {
     if (!this.issuer.enabled) throw edgeRejections.LocalIssuerOff();
-    const [shared, browser] = [phoneOf(request), this.browsers.readVerifiedCookie(request)];
+    const shared = phoneOf(request);
+    const browser = this.browsers.readVerifiedCookie(request);
     if (shared) {
       const to = await link();
       await shared.lock();
       return new SeeOther(to);
     }
     if (!browser) throw edgeRejections.TokenRequired();
-    const [pin, to, phone] = [readNewPin(request), await link(), derivedId(browser.signIn, 'phone')];
+    const pin = readNewPin(request);
+    const to = await link();
+    const phone = derivedId(browser.signIn, 'phone');
     await this.phones.add(phone, browser, pin, isOwner);
     return new SeeOther(to, this.browsers.phoneCookieHeaders(request, { phone }));
   }

@@ -82,7 +82,8 @@ export function describeStoppedFormPage(
   isSaved: boolean,
 ): Shown {
   const { pin: words } = visit.words.phone;
-  const [fields, to] = [submittedFieldsOf(request), formPageOf(request)];
+  const fields = submittedFieldsOf(request);
+  const to = formPageOf(request);
   if (visit.path === '/phone') return describeUnlockPage(visit, user, safeRedirectPath(visit.submittedField('to')));
   const purpose = visit.refused?.rejection.details['purpose'] as PinPurpose | undefined;
   const asking = { action: safeRedirectPath(request.url), fields, to };

@@ -36,7 +36,8 @@ export class PhoneSettingsPages {
   @ForLinkedPersons()
   async changePin(@Acting() acting: Acting, @Req() request: FastifyRequest): Promise<SeeOther> {
     if (!acting.phone?.active) return new SeeOther(PATH);
-    const [phone, { signIn }] = [acting.phone.id, acting.phone.active];
+    const phone = acting.phone.id;
+    const { signIn } = acting.phone.active;
     const pinHash = this.phones.hashPin(signIn, readNewPin(request));
     return this.forms.choose(Object.assign(new ChangePin(), { phone, signIn, pinHash }), acting, `${PATH}?changed`);
   }
@@ -45,7 +46,8 @@ export class PhoneSettingsPages {
   @ForLinkedPersons()
   async changeOwner(@Command(PhoneForm) { isOwner = false }: PhoneForm, @Acting() acting: Acting): Promise<SeeOther> {
     if (!acting.phone?.active) return new SeeOther(PATH);
-    const [phone, { signIn }] = [acting.phone.id, acting.phone.active];
+    const phone = acting.phone.id;
+    const { signIn } = acting.phone.active;
     return this.forms.carryOut(Object.assign(new ChangePhoneOwner(), { phone, signIn, isOwner }), acting, PATH);
   }
 }

@@ -38,8 +38,12 @@ export function* collectLetterStatus(
   now: Instant,
   key: Uint8Array,
 ): Generator<undefined, Letters> {
-  const [without, own]: [string[], LetterMade[]] = [[], []];
-  let [waiting, needed, others, claimed] = [0, 0, 0, 0];
+  const without: string[] = [];
+  const own: LetterMade[] = [];
+  let waiting = 0;
+  let needed = 0;
+  let others = 0;
+  let claimed = 0;
   for (const { key: person, endsAt } of member.scan({ status: 'member', onPaper: true })) {
     // Skip members who are being struck off.
     if (endsAt !== null) continue;

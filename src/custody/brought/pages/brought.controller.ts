@@ -49,7 +49,8 @@ export class BroughtPages {
     draw: (props: BroughtProps, tables: BroughtTables) => VNode | Promise<VNode>,
   ): Promise<Html> {
     assertMembersOnly(visit.viewer);
-    const [tables, custody] = [await visit.read(broughtView), await visit.read(materialCustodyView)];
+    const tables = await visit.read(broughtView);
+    const custody = await visit.read(materialCustodyView);
     const picked = readPickedPeriod(visit);
     const sums = await runInSteps(sumBrought(tables, picked.period));
     const main = await draw({ visit, custody, sums, ...picked }, tables);

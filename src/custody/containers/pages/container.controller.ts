@@ -102,11 +102,9 @@ export class ContainerPages {
   async container(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, people, now, isPast, query } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const [row, tables, governance] = [
-      await requireContainerFromPath(visit),
-      await visit.read(materialCustodyView),
-      await visit.read(protocolStatusView),
-    ];
+    const row = await requireContainerFromPath(visit);
+    const tables = await visit.read(materialCustodyView);
+    const governance = await visit.read(protocolStatusView);
     const lots = lotsInside(await visit.read(containersView), row.key).flatMap(
       (lot) => lotById(tables, viewer, lot) ?? [],
     );

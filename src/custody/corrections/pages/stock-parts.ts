@@ -24,7 +24,8 @@ export const correctionsParts: StockParts = {
       ? findCorrections(tables, viewer, { state: 'waiting' }).rows.filter((row) => mayConfirmCorrection(visit, row))
       : [];
     return [...toConfirm, ...listUnreadCorrections(tables, viewer)].map((row) => {
-      const [summary, href] = [summariseCorrection(visit, custody, row), `/corrections/${row.key}`];
+      const summary = summariseCorrection(visit, custody, row);
+      const href = `/corrections/${row.key}`;
       return row.state === 'waiting'
         ? {
             href,

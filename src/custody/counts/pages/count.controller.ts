@@ -183,7 +183,8 @@ export class StockCountPages {
 
   /** Dry-runs each confirmation that awaits the reader, and returns the amount that it would book, by lot. */
   private async previewBookings(visit: Visit, count: Count): Promise<Map<string, string>> {
-    const [amounts, actor] = [new Map<string, string>(), visit.viewer.person];
+    const amounts = new Map<string, string>();
+    const actor = visit.viewer.person;
     if (actor === undefined || visit.isPast || !mayConfirmCount(visit, count)) return amounts;
     const executor = this.modules.get(CommandExecutor, { strict: false });
     for (const { count: sheet, lot } of count.lots.filter(({ outcome }) => outcome === 'waiting')) {

@@ -33,7 +33,8 @@ const LotLink = ({ visit, tables, line }: CountLineProps) => (
 );
 
 function DifferenceBar({ line }: Pick<CountLineProps, 'line'>) {
-  const [counted, book] = [Number(line.counted), Math.max(0, Number(line.book))];
+  const counted = Number(line.counted);
+  const book = Math.max(0, Number(line.book));
   const shared = Math.floor((100 * Math.min(counted, book)) / (Math.max(counted, book) || 1));
   return (
     <svg class="count-bar" width="100%" height="44" aria-hidden="true">
@@ -118,7 +119,8 @@ export function CountPage(seen: CountPageProps) {
   } = seen;
   const { counts: words } = visit.words.custody;
   const matchesBooks = ({ difference, booked }: CountLine): boolean => difference === '0' && booked === '0';
-  const [matching, differing] = [lots.filter(matchesBooks), lots.filter((line) => !matchesBooks(line))];
+  const matching = lots.filter(matchesBooks);
+  const differing = lots.filter((line) => !matchesBooks(line));
   const isPartial = uncounted > 0 && differing.length === 0;
   const rankWaitingFirst = ({ outcome }: CountLine): number => (outcome === 'waiting' ? 0 : 1);
   return (

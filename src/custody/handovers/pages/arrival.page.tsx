@@ -38,7 +38,8 @@ function previewArrival({ visit, transfer }: ArrivalPageProps): {
   readonly effects?: string;
 } {
   const { load: words, arrival } = visit.words.custody.handovers;
-  const [offered, giver] = [quantityOf(transfer), visit.name(transfer.from)];
+  const offered = quantityOf(transfer);
+  const giver = visit.name(transfer.from);
   try {
     const amounts = parseArrivalAmounts(
       visit,
@@ -129,7 +130,8 @@ function ArrivalPlaceAndTimeFields({ visit, tables, transfer }: ArrivalPageProps
     .list({ where: { party: to }, limit: MAX_PLACES })
     .rows.map(({ key, name }) => [key, name] as const);
   const [last] = tables.lot.list({ where: { custodian: to }, order: 'newest', limit: 1 }).rows;
-  const [hasPlaces, whoSees] = [places.length > 0, describeWhoSeesPlace(visit, transfer)];
+  const hasPlaces = places.length > 0;
+  const whoSees = describeWhoSeesPlace(visit, transfer);
   const hint = [whoSees, answer.placeHint({ place: tables.lot.get(lot)?.location ?? '' })].filter(Boolean).join(' ');
   const isOpen = Boolean(typedValueOf(visit, 'when') || (hasPlaces && typedValueOf(visit, 'location')));
   return (

@@ -48,7 +48,8 @@ import { formatSaleName } from '../../trade/pages/wording.ts';
 /** Loads the data that all handover pages need. Asks anonymous visitors to sign in. */
 async function loadHandoverPageData(visit: Visit) {
   if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
-  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  const tables = await visit.read(materialCustodyView);
+  const governance = await visit.read(protocolStatusView);
   const loans = await visit.read(loansView);
   return {
     visit,

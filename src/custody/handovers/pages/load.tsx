@@ -22,10 +22,8 @@ export function breakDownLoad(
   refusedAmount = transfer.refused,
 ): Load {
   const offered = quantityOf(transfer);
-  const [arrived, refused] = [
-    { ...offered, amount: arrivedAmount ?? offered.amount },
-    { ...offered, amount: refusedAmount ?? '0' },
-  ];
+  const arrived = { ...offered, amount: arrivedAmount ?? offered.amount };
+  const refused = { ...offered, amount: refusedAmount ?? '0' };
   const missing = subtract(offered, arrived);
   const isOver = isNegative(missing);
   return { accepted: subtract(arrived, refused), refused, difference: isOver ? negated(missing) : missing, isOver };
@@ -73,7 +71,8 @@ export function LoadBar({
   readonly differenceName?: string | undefined;
 }) {
   const words = visit.words.custody.handovers.load;
-  const [accepted, refused] = [Number(load.accepted.amount), Number(load.refused.amount)];
+  const accepted = Number(load.accepted.amount);
+  const refused = Number(load.refused.amount);
   const missing = load.isOver ? 0 : Number(load.difference.amount);
   const toPercentWidth = (part: number): string => `${((100 * part) / (accepted + refused + missing)).toFixed(2)}%`;
   const key = [

@@ -116,7 +116,8 @@ export function HandoversPage(seen: HandoversOverview) {
   const { visit, open, settled } = seen;
   const { materials, custody } = visit.words;
   const { overview: words, asking } = custody.handovers;
-  const [handsOver, asks] = [canHandOver(seen), mayRequestMaterial(visit)];
+  const handsOver = canHandOver(seen);
+  const asks = mayRequestMaterial(visit);
   const hasOffers = open.count + settled.rows.length > 0;
   const isOutside = !visit.viewer.member && visit.viewer.person !== undefined;
   const actions = (

@@ -31,7 +31,8 @@ const haveSameDimension = (a: Quantity, b: Quantity): boolean => dimensionOf(a.u
 function outstandingQuantity(seen: RequestedLoadsProps): Quantity | undefined {
   const { amount, unit } = seen.request;
   if (amount === null || unit === null) return undefined;
-  const [wanted, sent] = [{ amount, unit }, amountsSent(seen)];
+  const wanted = { amount, unit };
+  const sent = amountsSent(seen);
   const rest = sent.every((load) => haveSameDimension(load, wanted)) ? sent.reduce(subtract, wanted) : undefined;
   return rest && isPositive(rest) ? rest : undefined;
 }
@@ -44,7 +45,8 @@ export interface NextLoad {
 }
 
 export function suggestNextLoad(seen: RequestedLoadsProps, lot: LotRow): NextLoad {
-  const [held, wanted] = [quantityOf(lot), outstandingQuantity(seen)];
+  const held = quantityOf(lot);
+  const wanted = outstandingQuantity(seen);
   return {
     request: seen.request,
     wanted: wanted && haveSameDimension(held, wanted) ? convert(wanted, held.unit) : undefined,
@@ -87,7 +89,8 @@ export function MoreToComeField({
 export function RequestedLoads(seen: RequestedLoadsProps) {
   const { visit, request } = seen;
   const { loads: words } = visit.words.custody.handovers;
-  const [loads, wanted] = [offeredOrAcceptedLoads(seen), outstandingQuantity(seen)];
+  const loads = offeredOrAcceptedLoads(seen);
+  const wanted = outstandingQuantity(seen);
   if (loads.length === 0) return null;
   return (
     <Section title={words.title}>

@@ -17,7 +17,8 @@ async function offerConfirmationTasks(visit: Visit): Promise<Task[]> {
   const { viewer, people, now } = visit;
   const { waits } = visit.words.materials;
   if (!viewer.member) return [];
-  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  const tables = await visit.read(materialCustodyView);
+  const governance = await visit.read(protocolStatusView);
   const offers = offersAwaitingConfirmation(tables, { viewer, people, now, governance }, MAX_TASKS);
   return (await joinOffersOfSales(visit, offers)).map((offer) => ({
     kind: 'confirmations',

@@ -102,7 +102,8 @@ function listOpenOffers(
     (end) => tables.transfer.list({ where: { ...end, state: 'offered' }, order: 'newest', limit: MAX_OFFERS }).rows,
   );
   return uniqueByKey(open).flatMap((offer) => {
-    const [row, permissions] = [tables.lot.get(offer.lot), lotPermissionsFor(tables, asking, offer.lot)];
+    const row = tables.lot.get(offer.lot);
+    const permissions = lotPermissionsFor(tables, asking, offer.lot);
     if (!row || !permissions) return [];
     return {
       ...toYardLot(row),
@@ -190,7 +191,8 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     visit.read(holdsView),
   ]);
   const addHoldReason = <Lot extends YardLot>(lot: Lot): Lot => withHoldReason(visit, tables, holds, lot);
-  const [actsFor, tended] = [[...partiesReaderActsFor(visit), person], partiesForReaderTasks(visit)];
+  const actsFor = [...partiesReaderActsFor(visit), person];
+  const tended = partiesForReaderTasks(visit);
   const { us, me } = words.materials.intake;
   const owners = [
     { id: community.community, name: us },

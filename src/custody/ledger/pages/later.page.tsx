@@ -46,7 +46,8 @@ export async function withLaterEntries(
   const { tables: custody } = await views.read(materialCustodyView);
   const { kinds, steps, heldBy, movements } = words.custody.ledger;
   const describeLaterEntry = (row: LedgerEntryRow): string => {
-    const [what, side] = [row.kind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
+    const what = row.kind;
+    const side = row.amount.startsWith('-') ? 'down' : 'up';
     const kind =
       what === 'split' || what === 'merged'
         ? steps[side][what]({ lot: formatNonBreakingLotNumber(row.otherLot ?? '') })

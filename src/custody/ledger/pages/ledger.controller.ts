@@ -52,7 +52,8 @@ export class LedgerPages {
   @Page('ledger')
   books(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     return this.showToSignedInReader(visit, visit.words.custody.ledger.books.title, async (reader) => {
-      const [tables, filter] = [await visit.read(ledgerView), parseLotFilters(visit)];
+      const tables = await visit.read(ledgerView);
+      const filter = parseLotFilters(visit);
       const accounts = await runInSteps(
         collectAllPages((page) => listLedgerAccounts(tables, visit.viewer, { ...filter, ...page })),
       );
@@ -77,7 +78,8 @@ export class LedgerPages {
         measure: parseChoice(visit, 'measure', MATERIAL_MEASURES),
         unit: parseChoice(visit, 'unit', FIGURE_UNITS),
       };
-      const [ledger, heaps] = [await visit.read(ledgerView), await visit.read(heapsView)];
+      const ledger = await visit.read(ledgerView);
+      const heaps = await visit.read(heapsView);
       const page = listMovements(ledger, visit.viewer, {
         ...filter,
         limit: ENTRIES_PER_PAGE,

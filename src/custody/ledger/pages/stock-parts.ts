@@ -12,7 +12,8 @@ export const ledgerParts: StockParts = {
   async onLot(visit, { key: lot }, custody) {
     const ledger = await visit.read(ledgerView);
     const page = listMovements(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
-    const [heaps, loans] = [await visit.read(heapsView), await visit.read(loansView)];
+    const heaps = await visit.read(heapsView);
+    const loans = await visit.read(loansView);
     if (page.rows.length === 0) return {};
     return {
       section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps, loans }),

@@ -174,7 +174,8 @@ function TraceStepTree({
 function TraceOverview({ side }: WithSide) {
   const { visit, trace, direction } = side;
   const words = visit.words.custody.ledger.trace;
-  const [ends, { steps }] = [sumTraceEnds(trace[direction].ends), trace[direction]];
+  const ends = sumTraceEnds(trace[direction].ends);
+  const { steps } = trace[direction];
   const fork = buildOutline(trace.lot, steps, direction);
   return (
     <Section title={words[direction]}>

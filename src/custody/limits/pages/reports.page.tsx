@@ -94,7 +94,8 @@ export function ReportsPage({
  */
 export async function renderPartyReports(visit: Visit, party: string) {
   if (!maySee(visit.viewer, ['community', { party }])) return undefined;
-  const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
+  const tables = await visit.read(accountsView);
+  const governance = await visit.read(protocolStatusView);
   const duties = outstandingReportsOf(tables, party, MAX_DUTIES);
   const hasFiled = listFiledReports(tables, visit.viewer, { party, limit: 1 }).rows.length > 0;
   const { reports: words } = visit.words.custody;

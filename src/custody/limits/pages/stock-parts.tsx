@@ -20,7 +20,8 @@ export const reportForm = commandForm(FileReport, {
   async subject(visit) {
     const { party = '', protocol = '', clause = '' } = visit.params;
     if (!isUuid(party) || !maySee(visit.viewer, ['community', { party }])) return notFound('party', party);
-    const [duty, governance] = [{ party, protocol, clause }, await visit.read(protocolStatusView)];
+    const duty = { party, protocol, clause };
+    const governance = await visit.read(protocolStatusView);
     const asks = clauseOfDuty(governance, duty);
     return {
       title: `${isolate(visit.name(party))}: ${protocolTitleOfDuty(governance, duty)}`,
@@ -56,7 +57,8 @@ export const reportsParts: StockParts = {
 
   async onLot(visit, { custodian, material, amount }) {
     if (amount === '0' || !maySee(visit.viewer, ['community', { party: custodian }])) return {};
-    const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
+    const tables = await visit.read(accountsView);
+    const governance = await visit.read(protocolStatusView);
     const duties = outstandingReportsOf(tables, custodian, MAX_DUTIES).filter((duty) => {
       const clause = clauseOfDuty(governance, duty);
       return clause !== undefined && coversMaterial(clause, material);

@@ -12,7 +12,8 @@ export const lenderNameOf = (visit: Visit, { lender }: LoanRow): string | undefi
 
 export function describeLoan(visit: Visit, loan: LoanRow): string {
   const { terms, offered } = visit.words.custody.loans;
-  const [borrower, day] = [partyAsObject(visit, loan.borrower), returnDayOf(visit, loan)];
+  const borrower = partyAsObject(visit, loan.borrower);
+  const day = returnDayOf(visit, loan);
   return loan.accepted ? terms({ lender: lenderNameOf(visit, loan), borrower, day }) : offered({ borrower, day });
 }
 

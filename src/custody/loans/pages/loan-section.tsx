@@ -57,10 +57,12 @@ export function LoanSection({ visit, custody, title, rows, note }: Props) {
 /** What a person or party has borrowed and lent, as far as the reader may see it. `note` is shown once, if there is any. */
 export async function renderLoansOf(visit: Visit, party: string, note?: string): Promise<VNode> {
   const { list: words } = visit.words.custody.loans;
-  const [loans, custody] = [await visit.read(loansView), await visit.read(materialCustodyView)];
+  const loans = await visit.read(loansView);
+  const custody = await visit.read(materialCustodyView);
   const listSide = (side: 'borrower' | 'lender') =>
     listLoansOf(loans, side, [party], MAX_OF_ONE_PARTY).filter(({ key }) => loanOfLot(loans, visit.viewer, key));
-  const [borrowed, lent] = [listSide('borrower'), listSide('lender')];
+  const borrowed = listSide('borrower');
+  const lent = listSide('lender');
   const title = isReader(visit, party) ? words.yours : words.theirs;
   return (
     <>

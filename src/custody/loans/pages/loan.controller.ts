@@ -49,7 +49,8 @@ export class LoanPages {
   @Page('loans')
   async list(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const [loans, custody] = [await visit.read(loansView), await visit.read(materialCustodyView)];
+    const loans = await visit.read(loansView);
+    const custody = await visit.read(materialCustodyView);
     return this.pages.show(visit, { title: visit.words.frame.tabs.loans, main: LoansPage({ visit, loans, custody }) });
   }
 

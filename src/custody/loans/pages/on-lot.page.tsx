@@ -99,7 +99,8 @@ function OfferAnswers({
   act,
   values = {},
 }: LoanOnLot & { readonly act: string; readonly values?: Record<string, string> }) {
-  const [offer, party] = [offersPathOf(row, row.transfer ?? ''), onBehalfOf(visit, row.offeredTo ?? '')];
+  const offer = offersPathOf(row, row.transfer ?? '');
+  const party = onBehalfOf(visit, row.offeredTo ?? '');
   return (
     <div class="acts">
       <ActionButton action={`${offer}/acceptance`} values={values} onBehalfOf={party}>

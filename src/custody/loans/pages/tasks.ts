@@ -23,7 +23,8 @@ const DUE_SOON = { days: 2 };
 export async function loanTasks(visit: Visit): Promise<Task[]> {
   const { viewer, now } = visit;
   const { tasks: words } = visit.words.custody.loans;
-  const [loans, custody] = [await visit.read(loansView), await visit.read(materialCustodyView)];
+  const loans = await visit.read(loansView);
+  const custody = await visit.read(materialCustodyView);
   const parties = partiesForReaderTasks(visit);
   const toGiveBack = listLoansOf(loans, 'borrower', parties, MAX_LOANS).filter(
     (loan) => loan.accepted && isLoanOverdue(loan, after(now, DUE_SOON)),

@@ -165,7 +165,9 @@ export function AnswerRequestForm({
   const { requested: words, offer } = visit.words.materials;
   if (!permissions.reply.may) return null;
   const { as } = permissions.reply;
-  const [party, forbidden, id] = [visit.name(request.party), closed.get(request.party), `r-${request.key}`];
+  const party = visit.name(request.party);
+  const forbidden = closed.get(request.party);
+  const id = `r-${request.key}`;
   const offers = permissions.offer.may && forbidden === undefined;
   return (
     <ActionPanel title={isAlone ? words.answer : words.title({ party })}>

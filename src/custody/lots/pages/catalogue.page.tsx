@@ -88,7 +88,8 @@ export function MaterialPage({ row, factors, ...props }: MaterialData) {
   const { visit, tables } = props;
   const { key, name, wasteCode, productClass } = row;
   const { catalogue, rules, stock } = visit.words.materials;
-  const [inStock, bindings] = [describeStockOf(props, key), protocolsOn(props, key)];
+  const inStock = describeStockOf(props, key);
+  const bindings = protocolsOn(props, key);
   const facts = [
     // Outsiders see only their own lots, which says nothing about the community's stock.
     inStock ?? (visit.viewer.member && catalogue.none),

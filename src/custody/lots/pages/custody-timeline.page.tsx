@@ -85,7 +85,8 @@ function StayLabelsBelow({ visit, placed }: { readonly visit: Visit; readonly pl
   return (
     <svg class="names" width="100%" height={height} aria-hidden="true">
       {below.map(({ stay: one, row }) => {
-        const [x, y] = [formatPercent(one.at + one.part / 2), row * LINE_HEIGHT + 20];
+        const x = formatPercent(one.at + one.part / 2);
+        const y = row * LINE_HEIGHT + 20;
         const side = one.at < 0.5 ? { dx: 9 } : { dx: -9, 'text-anchor': 'end' as const };
         return (
           <>
@@ -171,7 +172,8 @@ function ProtocolBands({
     <>
       {bindings.map(({ protocol, title, coversSince }) => {
         const at = Math.max(0, (msOf(coversSince) - from) / (to - from));
-        const [href, since] = [visit.to(`/protocols/${protocol}`), hands.since({ day: say.day(coversSince) })];
+        const href = visit.to(`/protocols/${protocol}`);
+        const since = hands.since({ day: say.day(coversSince) });
         return (
           <div class={at > LATE ? 'late' : undefined}>
             <p>
@@ -213,7 +215,8 @@ export function CustodyTimeline({
   const first = chain[0];
   if (!first) return null;
   const nameOf = (party: string): string => visit.words.materials.who(partyRelativeToReader(visit, party));
-  const [stays, owners] = [splitIntoStays(chain, 'custodian', say.now), splitIntoStays(chain, 'owner', say.now)];
+  const stays = splitIntoStays(chain, 'custodian', say.now);
+  const owners = splitIntoStays(chain, 'owner', say.now);
   const placed = placeLabels(stays, nameOf);
   const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
   return (

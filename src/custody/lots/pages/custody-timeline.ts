@@ -21,7 +21,8 @@ export function splitIntoStays(chain: readonly LinkRow[], by: 'custodian' | 'own
   const whole = Math.max(1, until - begins);
   return changes.map((link, i) => {
     const next = changes[i + 1];
-    const [from, to] = [msOf(link.at), next ? msOf(next.at) : begins + whole];
+    const from = msOf(link.at);
+    const to = next ? msOf(next.at) : begins + whole;
     return { party: link[by], from, to, at: (from - begins) / whole, part: (to - from) / whole };
   });
 }
@@ -50,7 +51,8 @@ export function placeLabels(
   const fitsAboveSegment = ({ part, name }: (typeof named)[number]): boolean =>
     part * WIDTH >= name.length * LETTER + PADDING;
   const below = named.filter((one) => !fitsAboveSegment(one));
-  const [left, right] = [below.filter(({ at }) => at < 0.5).toReversed(), below.filter(({ at }) => at >= 0.5)];
+  const left = below.filter(({ at }) => at < 0.5).toReversed();
+  const right = below.filter(({ at }) => at >= 0.5);
   if (Math.max(left.length, right.length) > MAX_BELOW) return undefined;
   return named.map((one) => ({
     ...one,
@@ -72,7 +74,9 @@ export function axisTicks(from: number, to: number): Tick[] {
   const by = days > 800 ? 'year' : days > 45 ? 'month' : 'day';
   const step = Math.max(1, Math.ceil((by === 'year' ? days / 365 : by === 'month' ? days / 30 : days) / 14));
   const first = new Date(from);
-  const [year, month, day] = [first.getUTCFullYear(), first.getUTCMonth(), first.getUTCDate()];
+  const year = first.getUTCFullYear();
+  const month = first.getUTCMonth();
+  const day = first.getUTCDate();
   const ticks: Tick[] = [];
   for (let n = 1; ; n += step) {
     const ms =

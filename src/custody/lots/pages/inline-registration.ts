@@ -119,7 +119,8 @@ export class InlineRegistration {
       return this.runInOwnName(shared, acting, privateBuyersCommandId(visit.community?.community));
     }
     if (to !== NEW_OPTION && to !== NEW_FACILITY) return to;
-    const [kind, name] = [to === NEW_OPTION ? 'external' : 'facility', requireName('newParty', newParty)] as const;
+    const kind = to === NEW_OPTION ? 'external' : 'facility';
+    const name = requireName('newParty', newParty);
     const known = findPartyNamed(visit, kind, name);
     const command = Object.assign(new RegisterParty(), { kind, name });
     return known?.id ?? this.runInOwnName(command, acting, partyCommandId(acting.commandId));

@@ -127,10 +127,8 @@ function ChangesSinceViewedTime({
   present,
 }: LotPageProps & { readonly present: PresentLotState }) {
   const { changed } = visit.words.materials;
-  const [steps, gone] = [
-    describeEventsSinceViewedTime(visit, bindings, present),
-    protocolsNoLongerBinding(bindings, present),
-  ];
+  const steps = describeEventsSinceViewedTime(visit, bindings, present);
+  const gone = protocolsNoLongerBinding(bindings, present);
   const differences = describeDifferencesFromToday(visit, row, present);
   return (
     <Section title={changed.title}>
@@ -166,7 +164,8 @@ function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps)
     ...links.filter(({ isMain }) => !isMain),
   ];
   const buttons = parts.some(({ hasMainButton }) => hasMainButton) ? [] : all;
-  const [main, second] = [buttons.find(({ isMain }) => isMain), buttons.find(({ isBeside }) => isBeside)];
+  const main = buttons.find(({ isMain }) => isMain);
+  const second = buttons.find(({ isBeside }) => isBeside);
   // Answering a request comes first, and has its own button.
   const isAsked = actions?.permissions.offer.may && actions.requests.some(({ state }) => state === 'open');
   // A lot that has never changed hands gives a mediator nothing to judge, unless somebody disputes it.

@@ -49,11 +49,9 @@ export class RequestPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, isPast } = visit;
     const words = visit.words.materials.requests;
-    const [tables, governance, defence] = [
-      await visit.read(materialCustodyView),
-      await visit.read(protocolStatusView),
-      await visit.read(defenceLogView),
-    ];
+    const tables = await visit.read(materialCustodyView);
+    const governance = await visit.read(protocolStatusView);
+    const defence = await visit.read(defenceLogView);
     const party = isUuid(query['party'] ?? '') ? query['party'] : undefined;
     const isKnown = viewer.person !== undefined;
     const page = isKnown
@@ -90,11 +88,9 @@ export class RequestPages {
   @Page('requests/:request')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, people, now, isPast, params, words } = visit;
-    const [tables, governance, mandates] = [
-      await visit.read(materialCustodyView),
-      await visit.read(protocolStatusView),
-      await visit.read(mandatesView),
-    ];
+    const tables = await visit.read(materialCustodyView);
+    const governance = await visit.read(protocolStatusView);
+    const mandates = await visit.read(mandatesView);
     if (viewer.person === undefined) assertMembersOnly(viewer);
     const id = params['request'] ?? '';
     const request = requestById(tables, viewer, id) ?? notFound('request', id);

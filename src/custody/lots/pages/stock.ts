@@ -72,10 +72,8 @@ function stockHeadingOf(
   if (balanced.length === 0)
     return materials.stock.unweighed({ who, lots: formatLotCount(unbalanced), material: stuff });
   const mass = visit.formatQuantity(balanced.map(({ quantity }) => quantity).reduce(add));
-  const [sum, unweighed] = [
-    stuff === undefined ? mass : materials.of({ amount: mass, material: stuff }),
-    unbalanced.length === 0 ? undefined : formatLotCount(unbalanced),
-  ];
+  const sum = stuff === undefined ? mass : materials.of({ amount: mass, material: stuff });
+  const unweighed = unbalanced.length === 0 ? undefined : formatLotCount(unbalanced);
   return materials.stock.weighed({ who, sum, lots: formatLotCount(balanced), others: unweighed });
 }
 

@@ -44,7 +44,8 @@ async function explainForeseenRefusal(visit: Visit, lines: readonly PlannedLine[
   const planned = visit.viewer.member ? lines.flatMap((line) => readPlannedHandover(visit, line) || []) : [];
   const refusals = planned.flatMap((one) => foreseeRefusal(one, executor.folds) ?? []);
   if (refusals.length === 0) return undefined;
-  const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
+  const governance = await visit.read(protocolStatusView);
+  const mandates = await visit.read(mandatesView);
   return refusals.map((refusal) => explainRuleRefusal(visit, governance, mandates, refusal)).find(Boolean);
 }
 

@@ -24,7 +24,8 @@ export async function loadRequestedLot(visit: Visit): Promise<LotRow> {
 
 export async function loadLotFormData(visit: Visit) {
   const row = await loadRequestedLot(visit);
-  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  const tables = await visit.read(materialCustodyView);
+  const governance = await visit.read(protocolStatusView);
   const refusal = explainRuleRefusal(visit, governance, await visit.read(mandatesView));
   return { visit, row, tables, governance, refusal };
 }

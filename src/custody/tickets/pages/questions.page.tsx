@@ -37,7 +37,8 @@ function UnknownMaterialFields({ step, written }: { readonly step: Step; readonl
   const { visit } = step;
   const { intake: words } = visit.words.materials;
   const fields = newMaterialFieldPrefix(written);
-  const [name, code] = [written.replace(WASTE_CODE, '').trim(), WASTE_CODE.exec(written)?.[1]];
+  const name = written.replace(WASTE_CODE, '').trim();
+  const code = WASTE_CODE.exec(written)?.[1];
   return (
     <div class="field unknown-material">
       <MaterialChoice {...step} written={written} />

@@ -106,7 +106,8 @@ export function namesPeriod(cell: string): boolean {
 /** Either cell may hold both the date and the time. */
 export function parseDateCells(writtenDay: string, writtenTime: string): WrittenDate | undefined {
   if (writtenDay.length + writtenTime.length > 100) return undefined;
-  const [dateCell, timeCell] = [normaliseDateCell(writtenDay), normaliseDateCell(writtenTime)];
+  const dateCell = normaliseDateCell(writtenDay);
+  const timeCell = normaliseDateCell(writtenTime);
   const day = (dateCell || timeCell).replace(TIME, '');
   // Try the whole text first, because "Mar" is a month in English and a weekday in French.
   const whole = possibleDatesOf(day);

@@ -229,7 +229,8 @@ class ColumnGuesser {
   }
 
   private findDate(): void {
-    const [date, time] = [this.columnFor('date'), this.columnFor('time')];
+    const date = this.columnFor('date');
+    const time = this.columnFor('time');
     if ((date && holdsDates(date)) || (!date && time && holdsDates(time))) return;
     const dated = this.unassignedColumns.filter(holdsDates);
     // A column of five-digit numbers could be spreadsheet dates. Treat it as dates only if its heading suggests so.
@@ -309,7 +310,8 @@ class ColumnGuesser {
    */
   private askIfNetIsUncertain(net: Candidate): void {
     const isWeight = hasUnit(net) || (net.known === 'net' && headingMentionsWeight(net));
-    const [gross, tare] = [this.columnFor('gross'), this.columnFor('tare')];
+    const gross = this.columnFor('gross');
+    const tare = this.columnFor('tare');
     // No need to ask, because each line is checked against gross minus tare.
     if (gross && tare && (isWeight || net.known === 'net')) return;
     const isRival = (other: Candidate): boolean => {

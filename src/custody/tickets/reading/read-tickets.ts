@@ -31,10 +31,8 @@ function applyCancellations(entries: readonly Entry[], findings: Findings): Entr
     .filter(({ state }) => state === 'incoming')
     .toSorted((a, b) => timeKeyOf(a).localeCompare(timeKeyOf(b)));
   if (incoming.length === entries.length) return [...entries];
-  const [byNumber, byLoad] = [
-    Map.groupBy(incoming, ({ ticket }) => normaliseTicketNumber(ticket)),
-    Map.groupBy(incoming, loadKeyOf),
-  ];
+  const byNumber = Map.groupBy(incoming, ({ ticket }) => normaliseTicketNumber(ticket));
+  const byLoad = Map.groupBy(incoming, loadKeyOf);
   const removed = new Set<Entry>();
   const applied = new Set<Entry>();
   for (const entry of entries.filter(({ state }) => state !== 'incoming')) {

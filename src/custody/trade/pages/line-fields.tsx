@@ -83,10 +83,8 @@ interface PriceProps extends LineProps {
 export function PriceFields({ visit, lot, quantity: { unit }, price, currency, hint }: PriceProps) {
   const { price: words, columns } = visit.words.custody.trade;
   const bases = basesFor(unit);
-  const [amount, per] = [
-    price ? toFieldValue(visit, price) : '',
-    price?.currency ? price.per : (bases.find((one) => one === unit) ?? bases[0]),
-  ];
+  const amount = price ? toFieldValue(visit, price) : '';
+  const per = price?.currency ? price.per : (bases.find((one) => one === unit) ?? bases[0]);
   const typed = (field: 'price' | 'per' | 'shown') => typedIn(visit, fieldOf(lot, field));
   return (
     <>

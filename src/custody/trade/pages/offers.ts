@@ -19,7 +19,8 @@ export function describeGoods(visit: Visit, goods: readonly string[]): string {
 /** Keeps the first open offer of each sale, and adds where it is answered and what is offered. */
 export async function joinOffersOfSales(visit: Visit, offers: readonly TransferRow[]) {
   if (offers.length === 0) return [];
-  const [sales, custody] = [await visit.read(salesView), await visit.read(materialCustodyView)];
+  const sales = await visit.read(salesView);
+  const custody = await visit.read(materialCustodyView);
   const seen = new Set<string>();
   return offers.flatMap((offer) => {
     const sale = sales.whole.get(sales.line.get(offer.key)?.sale ?? '')?.key;

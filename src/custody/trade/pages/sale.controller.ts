@@ -75,7 +75,8 @@ export class TradePages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const [chosen, hasLines] = [listChosenLots(visit), visit.submittedNames.some((name) => name.startsWith('lines.'))];
+    const chosen = listChosenLots(visit);
+    const hasLines = visit.submittedNames.some((name) => name.startsWith('lines.'));
     const lines = (await loadSale(visit)).lines
       .filter(({ lot }) => chosen.includes(lot))
       .map(({ lot, unit }) => ({ lot, ...defined({ arrived: parseLineAmount(visit, lot, unit) }) }));

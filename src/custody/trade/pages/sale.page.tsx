@@ -22,7 +22,8 @@ import { mayInviteRepresentative } from '#community/parties/pages/parties.ts';
 function SaleHeadline({ visit, custody, sale, to, lines }: SaleProps) {
   const { say, words } = visit;
   const { sale: texts, note } = words.custody.trade;
-  const [sold, open] = [lines.filter(isSold), lines.filter(isOnOffer)];
+  const sold = lines.filter(isSold);
+  const open = lines.filter(isOnOffer);
   const [first] = [...sold, ...lines];
   const total = sold.length > 0 ? sumValues(sold) : sumAsOffered(open);
   const heading = texts.headings[sold.length > 0 ? dealOf(sold) : open.length > 0 ? 'offered' : 'ended'];

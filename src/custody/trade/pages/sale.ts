@@ -10,7 +10,8 @@ import { salesView } from '../sales.view.ts';
 /** @throws Rejection NotFound */
 export async function loadSale(visit: Visit) {
   if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
-  const [id, sales] = [visit.params['sale'] ?? '', await visit.read(salesView)];
+  const id = visit.params['sale'] ?? '';
+  const sales = await visit.read(salesView);
   return {
     visit,
     sales,

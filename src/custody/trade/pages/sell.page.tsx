@@ -50,7 +50,8 @@ function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
   const { visit, sales, governance, chosen } = form;
   const { words } = visit;
   const { offer } = words.materials;
-  const [line, currency] = [{ visit, lot: row.key, quantity: quantityOf(row) }, usualCurrencyOf(form)];
+  const line = { visit, lot: row.key, quantity: quantityOf(row) };
+  const currency = usualCurrencyOf(form);
   const last = sales.lastPrice.get(lastPriceKey(row.material, row.unit));
   const suggested = last?.price.currency === currency ? last : undefined;
   const hint = suggested && words.custody.trade.price.suggested({ price: formatPrice(visit, suggested.price) });

@@ -27,7 +27,8 @@ const MAX_LISTED = 20;
 
 /** The newest lots that we own and hold. Some cannot be sold just now, so more are read than will be listed. */
 async function findLotsToSell(visit: Visit, tables: CustodyTables): Promise<{ found: LotRow[]; hasMore: boolean }> {
-  const [search, holds] = [typedIn(visit, 'search')?.trim() || undefined, await visit.read(holdsView)];
+  const search = typedIn(visit, 'search')?.trim() || undefined;
+  const holds = await visit.read(holdsView);
   const owners = [visit.community?.community ?? '', ...listActiveParties(visit, 'facility').map(({ id }) => id)];
   const pages = owners.map((owner) => searchLots(tables, visit.viewer, { owner, search, limit: 5 * MAX_LISTED }));
   const all = pages
@@ -49,7 +50,8 @@ async function listMembersToSellTo(visit: Visit, lot: LotRow | undefined): Promi
 
 /** @param start The lot from whose page the reader came. */
 export async function loadSellForm(visit: Visit, start?: LotRow) {
-  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  const tables = await visit.read(materialCustodyView);
+  const governance = await visit.read(protocolStatusView);
   const ticked = listChosenLots(visit)
     .slice(0, MAX_LINES + MAX_LISTED)
     .flatMap((id) => lotById(tables, visit.viewer, id) ?? []);

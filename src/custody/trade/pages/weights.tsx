@@ -21,7 +21,8 @@ export const acceptedWith = ({ amount, refused, unit }: SaleLine, arrived: Quant
 
 export function WeightsForm({ visit, sales, sale, lines, waiting }: SaleProps) {
   const { weights: words, columns } = visit.words.custody.trade;
-  const [sold, proposedBy] = [lines.filter(isSold), visit.viewer.person ?? ''];
+  const sold = lines.filter(isSold);
+  const proposedBy = visit.viewer.person ?? '';
   const isRefused = visit.refused?.typed.has('currency') === true;
   if (!visit.actsAs('keeper') || sold.length === 0 || (waiting && !isRefused)) return null;
   const currency =

@@ -70,7 +70,8 @@ export class CallPages {
   async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const board = await requireCall(visit);
-    const [link, cause] = [callLinkPath(this.secrets, board.key), await loadOccasionDetails(visit, board)];
+    const link = callLinkPath(this.secrets, board.key);
+    const cause = await loadOccasionDetails(visit, board);
     const pledges = listPledges(await visit.read(callsView), board.key, visit.now);
     const own = pledges
       .filter((pledge) => isOwnPledge(visit, pledge))

@@ -47,7 +47,9 @@ export class CallLinkPages {
   async board(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(callsView);
     const seen = callByLink(tables, this.secrets, readLinkParams(visit), visit.now);
-    const [call, link, asked] = [seen.key, callLinkPath(this.secrets, seen.key), visit.params['receipt']];
+    const call = seen.key;
+    const link = callLinkPath(this.secrets, seen.key);
+    const asked = visit.params['receipt'];
     const byAccount = visit.viewer.linked
       ? listPledges(tables, call, visit.now).filter((one) => isOwnPledge(visit, one))
       : [];

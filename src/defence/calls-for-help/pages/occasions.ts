@@ -37,7 +37,8 @@ export async function loadOccasionDetails(
   const cause = { occasion, subject };
   if (occasion === 'incident') {
     const row = incidentById(await visit.read(incidentsView), visit.viewer, subject);
-    const [href, until] = [`/incidents/${subject}`, after(visit.now, { hours: 12 })];
+    const href = `/incidents/${subject}`;
+    const until = after(visit.now, { hours: 12 });
     return row && { ...cause, href, title: incidentTitle(visit, row), where: row.location ?? '', until };
   }
   if (occasion === 'gathering') {

@@ -53,7 +53,8 @@ export function renderKeptSoFar(
 /** For members. Also mentions the offers that were blocked within the community, such as those over a ration. */
 export function renderKeptLately(visit: Visit, defence: DefenceTables, protocol?: string): VNode {
   const { kept } = visit.words.defence;
-  const [filter, days] = [{ period: recentPeriod(visit), protocol }, RECENT_DAYS];
+  const filter = { period: recentPeriod(visit), protocol };
+  const days = RECENT_DAYS;
   const { offerCount, sentence } = describeKept(visit, defence, filter, days);
   const count = countDeniedOffers(defence, visit.viewer, filter);
   const link = linkToList(visit, '/denied-offers', filter);

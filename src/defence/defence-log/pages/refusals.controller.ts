@@ -48,7 +48,8 @@ const requestedFilter = (visit: Visit): RefusalFilter => ({
 
 async function listMaterialsOpenTo(visit: Visit, party: string) {
   const catalogue = (await visit.read(materialCustodyView)).material.list({ limit: MAX_MATERIALS }).rows;
-  const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
+  const governance = await visit.read(protocolStatusView);
+  const mandates = await visit.read(mandatesView);
   const codes = catalogue.map(({ key }) => key);
   const open = new Set(listRequestableMaterials(party, codes, governance, mandates, visit.now));
   return catalogue.filter(({ key }) => open.has(key)).map(({ key, name }) => ({ code: key, name }));
@@ -70,7 +71,8 @@ export class RefusalPages {
   async attempts(@Visiting() visit: Visit): Promise<Html> {
     const { viewer } = visit;
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
-    const [defence, names] = [await visit.read(defenceLogView), await loadSummaryNames(visit)];
+    const defence = await visit.read(defenceLogView);
+    const names = await loadSummaryNames(visit);
     const asked = requestedFilter(visit);
     const { period, party, protocol, material } = asked;
     const filter = { ...asked, party: party ?? findOnlyOwnParty(viewer) };
@@ -120,7 +122,8 @@ export class RefusalPages {
   async offers(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const { blocked } = visit.words.defence;
-    const [defence, names] = [await visit.read(defenceLogView), await loadSummaryNames(visit)];
+    const defence = await visit.read(defenceLogView);
+    const names = await loadSummaryNames(visit);
     const filter = requestedFilter(visit);
     const page = mapPage(listDeniedOffers(defence, visit.viewer, { ...filter, ...requestedPage(visit) }), (row) => ({
       title: blocked.offered({

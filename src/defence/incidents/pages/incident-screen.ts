@@ -38,7 +38,8 @@ export class IncidentScreen {
   ) {}
 
   async show(visit: Visit, row: IncidentRow): Promise<Html> {
-    const [tables, defence] = [await visit.read(incidentsView), await visit.read(defenceLogView)];
+    const tables = await visit.read(incidentsView);
+    const defence = await visit.read(defenceLogView);
     const parts = listIncidentParts(tables, row);
     const all = [row, ...parts];
     const alarms = all.flatMap((one) => listIncidentAlarms(tables, one));
@@ -47,7 +48,8 @@ export class IncidentScreen {
     );
     const reached = AlertReach({ visit, alerts: await visit.read(alertsView), subjects: all.map(({ key }) => key) });
     const response = await renderResponseSections(visit, row, parts, reached);
-    const [sites, [siteId]] = [await readSites(visit), alarmPlanLookupIds(row)];
+    const sites = await readSites(visit);
+    const [siteId] = alarmPlanLookupIds(row);
     const site = siteId === undefined ? undefined : sites.one(siteId);
     const may = await loadPermissions(visit, row, this.commands);
     // Only those that exist already. Starting one is among the actions.

@@ -48,7 +48,8 @@ export class IncidentPages {
   @Page('plans')
   async plans(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
-    const [sites, id] = [await readSites(visit), visit.query['site']];
+    const sites = await readSites(visit);
+    const id = visit.query['site'];
     const main = AlarmPlansPage({
       visit,
       sites: id === undefined ? sites.all() : [sites.one(id) ?? notFound('place', id)],
@@ -70,7 +71,8 @@ export class IncidentPages {
       const incident =
         isLagging(error) && !visit.isPast && !visit.refused && this.facts.openIncident(visit, visit.params['incident']);
       if (!incident) throw error;
-      const [plan, number] = [this.facts.plan(visit, incident), this.facts.emergencyNumber()];
+      const plan = this.facts.plan(visit, incident);
+      const number = this.facts.emergencyNumber();
       const main = AlarmRaisedPage({ visit, incident, plan, number, progress: this.visits.rebuildProgress() });
       return this.pages.show(visit, {
         title: visit.words.incidents.alarm.recorded,

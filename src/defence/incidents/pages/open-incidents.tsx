@@ -16,7 +16,8 @@ export interface OpenIncidents {
 
 /** A sentence each for the tasks that nobody has taken and the witnesses who are missing. */
 export async function describeIncidentNeeds(visit: Visit, row: IncidentRow): Promise<string[]> {
-  const [tables, response] = [await visit.read(incidentsView), await visit.read(responseView)];
+  const tables = await visit.read(incidentsView);
+  const response = await visit.read(responseView);
   const { sabotage: reports } = await visit.read(defenceLogView);
   const all = [row, ...listIncidentParts(tables, row)];
   const untaken = all.flatMap((one) => listIncidentTasks(response, one)).filter(({ state }) => state === 'open');

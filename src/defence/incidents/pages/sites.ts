@@ -32,7 +32,8 @@ export interface Sites {
 
 export async function readSites(visit: Visit): Promise<Sites> {
   const { people, viewer } = visit;
-  const [custody, facilities] = [await visit.read(materialCustodyView), await visit.read(productionView)];
+  const custody = await visit.read(materialCustodyView);
+  const facilities = await visit.read(productionView);
   const incidents = await visit.read(incidentsView);
   const lookup: SiteLookup = {
     place: (id) => custody.place.get(id),

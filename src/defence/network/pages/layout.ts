@@ -38,7 +38,8 @@ export interface Link {
  * small to read.
  */
 export function buildMapFrames(places: number): readonly Frame[] {
-  const [wide, tall] = [Math.max(400, 340 + 14 * places), Math.max(380, 190 + 36 * places)];
+  const wide = Math.max(400, 340 + 14 * places);
+  const tall = Math.max(380, 190 + 36 * places);
   return [
     {
       name: 'wide',
@@ -81,7 +82,8 @@ interface Body {
 
 function clampInsideWall(bodies: readonly Body[], wall: Point): void {
   for (const body of bodies) {
-    const [x, y] = [(body.x ?? 0) / wall.x, (body.y ?? 0) / wall.y];
+    const x = (body.x ?? 0) / wall.x;
+    const y = (body.y ?? 0) / wall.y;
     const excess = Math.hypot(x, y) / wallRadius(Math.atan2(y, x));
     if (excess > 1) Object.assign(body, { x: (x * wall.x) / excess, y: (y * wall.y) / excess });
   }

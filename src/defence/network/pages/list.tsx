@@ -21,7 +21,8 @@ function PlaceListItem({ seen, place }: { readonly seen: NetworkPageData; readon
     );
   const materials = stored.map(({ material }) => materialInSentence(visit, custody, material));
   const others = routes.map(({ other, loads }) => `${all.get(other)?.name} (${say.number(loads)})`);
-  const [chosen, cover] = [isPlaceSelected(seen, key), barrierCoverage(place)];
+  const chosen = isPlaceSelected(seen, key);
+  const cover = barrierCoverage(place);
   return (
     <li id={`place-${key}`}>
       <div>

@@ -29,8 +29,12 @@ const markerRadius = ({ place }: Placed): number => Math.min(13, 5 + Math.floor(
 function PlaceMarker({ seen, placed }: { readonly seen: NetworkPageData; readonly placed: Placed }) {
   const { place, outwards } = placed;
   const { map, list } = seen.visit.words.network;
-  const [x, y, radius] = [Math.round(placed.x), Math.round(placed.y), markerRadius(placed)];
-  const [chosen, cover, lines] = [isPlaceSelected(seen, place.key), barrierCoverage(place), wrapName(place.name)];
+  const x = Math.round(placed.x);
+  const y = Math.round(placed.y);
+  const radius = markerRadius(placed);
+  const chosen = isPlaceSelected(seen, place.key);
+  const cover = barrierCoverage(place);
+  const lines = wrapName(place.name);
   const top = placed.label.y - (outwards === undefined ? 0 : ((lines.length - 1) * LINE) / 2 - 5);
   const notes = [place.gate && list.gate, cover && list.covered[cover]].filter(Boolean).join(', ');
   const name = notes ? `${isolate(place.name)} (${notes})` : place.name;

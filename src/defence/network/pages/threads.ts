@@ -32,8 +32,10 @@ function drawBranchingLine(from: Point, angle: number, length: number, forks: nu
 /** Draws a route as `threads` thin curved lines. The more lines there are, the wider they fan out. */
 export function drawRouteLines({ from, to }: Link, threads: number): string[] {
   const wobble = seededRandom(from.place.key + to.place.key);
-  const [angle, length] = [Math.atan2(to.y - from.y, to.x - from.x), Math.hypot(to.x - from.x, to.y - from.y)];
-  const [bend, fan] = [wobble() * 0.2, Math.min(0.55, 0.15 + 0.035 * threads)];
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const bend = wobble() * 0.2;
+  const fan = Math.min(0.55, 0.15 + 0.035 * threads);
   return Array.from({ length: threads }, () => {
     const swing = bend + wobble() * fan;
     const leaving = offsetPoint(from, angle + swing + wobble() * 0.2, length * 0.38);

@@ -30,7 +30,8 @@ export function describeTaskStatus(visit: Visit, { state, by, reportBy, changedA
   if (by === null) return status.open;
   if (reportBy === null)
     return status.done({ name: visit.capitalisedName(by), when: formatShortTime(visit, changedAt) });
-  const [name, due] = [visit.capitalisedName(by), formatShortTime(visit, reportBy)];
+  const name = visit.capitalisedName(by);
+  const due = formatShortTime(visit, reportBy);
   if (by === visit.viewer.person) return state === 'taken' ? status.yours({ due }) : status.yoursOverdue({ due });
   return state === 'taken' ? status.taken({ name, due }) : status.overdue({ name, due });
 }

@@ -19,7 +19,8 @@ export class SabotageListPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query } = visit;
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
-    const [defence, period] = [await visit.read(defenceLogView), requestedPeriod(visit)];
+    const defence = await visit.read(defenceLogView);
+    const period = requestedPeriod(visit);
     const main = SabotageListPage({
       visit,
       period,

@@ -42,7 +42,8 @@ export class SiphoningPages {
     // Only outside parties have a summary page. Our own facilities can be refused material too, so redirect those to
     // their ordinary page.
     if (people.party.get(id)?.kind === 'facility') return new SeeOther(visit.to(`/parties/${id}`));
-    const [tables, defence] = [await visit.read(siphoningView), await visit.read(defenceLogView)];
+    const tables = await visit.read(siphoningView);
+    const defence = await visit.read(defenceLogView);
     const group = findGroup(tables, people, viewer, id) ?? notFound('party', id);
     const trendOf = await this.trends.monthlyRefusals(visit.position, visit.say.now);
     const summary = { ...summariseGroup(tables, viewer, group), trend: trendOf(group) };
@@ -69,7 +70,8 @@ export class SiphoningPages {
   async reports(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query } = visit;
     assertMembersOnly(viewer);
-    const [tables, period] = [await visit.read(siphoningView), requestedPeriod(visit)];
+    const tables = await visit.read(siphoningView);
+    const period = requestedPeriod(visit);
     const page = listReportedAttempts(tables, viewer, visit, {
       period,
       after: query['cursor'] || undefined,

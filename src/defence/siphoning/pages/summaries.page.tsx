@@ -13,7 +13,9 @@ export interface SummariesData {
   readonly others: readonly Group[];
 }
 
-const [BAR, GAP, HEIGHT] = [7, 2, 30];
+const BAR = 7;
+const GAP = 2;
+const HEIGHT = 30;
 
 export function MonthlyRefusalsChart({ visit, months }: { readonly visit: Visit; readonly months: readonly number[] }) {
   const most = Math.max(...months);

@@ -17,7 +17,8 @@ export const entryPath = ({ kind, id }: Entry): string => `${PATHS[kind]}/${id}`
 export type SummaryNames = Awaited<ReturnType<typeof loadSummaryNames>>;
 
 export async function loadSummaryNames(visit: Visit) {
-  const [custody, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  const custody = await visit.read(materialCustodyView);
+  const governance = await visit.read(protocolStatusView);
   const materialNameInSentence = (code: string): string => materialInSentence(visit, custody, code);
   return {
     stuff: materialNameInSentence,

@@ -134,7 +134,8 @@ export async function compareHistories(
   const total = copy.head().position;
   const mine = readCopiedEvents(copy, total);
   let expected = mine.next().value;
-  let [compared, behind] = [0, 0];
+  let compared = 0;
+  let behind = 0;
   const skipped = new Map<string, number>();
   for await (const [event, stream] of readNamespaceEvents(client, naming)) {
     const foreign = skipped.get(stream) ?? 0;

@@ -135,7 +135,8 @@ export async function restoreThroughDraft<T>(
   make: (draft: string, prepare: () => Promise<void>) => Promise<T>,
 ): Promise<T> {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
-  const [file, draft] = [logFileIn(directory), restoreDraftIn(directory)];
+  const file = logFileIn(directory);
+  const draft = restoreDraftIn(directory);
   const lock = lockDirectory(directory);
   let isUnfinished = existsSync(draft);
   try {

@@ -181,7 +181,8 @@ class SqliteLocalCopy implements LocalCopy {
   }
 
   private async sendToWriter(rows: Parameters<typeof writeFollow>[2], streams: readonly string[]): Promise<Reply> {
-    const [first, last] = [rows[0]?.sourcePosition ?? this.handed, rows.at(-1)?.sourcePosition ?? this.handed];
+    const first = rows[0]?.sourcePosition ?? this.handed;
+    const last = rows.at(-1)?.sourcePosition ?? this.handed;
     // A batch that repeats earlier events cannot leave a gap, so it need not depend on writes that are still in flight.
     const after = isLater(this.handed, first) ? this.reached : this.handed;
     if (isLater(last, this.handed)) this.handed = last;

@@ -140,7 +140,9 @@ export class BrowserSessions {
   identityOf({ person, signIn }: SignedInBrowser): Identity | undefined {
     const device = this.findDevice({ person, signIn });
     if (!device) return undefined;
-    const [now, from, expiresAt] = [this.clock.now(), msOf(device.renewedAt ?? device.since), msOf(device.expiresAt)];
+    const now = this.clock.now();
+    const from = msOf(device.renewedAt ?? device.since);
+    const expiresAt = msOf(device.expiresAt);
     const identity: Identity = {
       issuer: BROWSER_ISSUER,
       subject: signIn,

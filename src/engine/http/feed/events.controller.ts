@@ -185,7 +185,9 @@ export class EventsController {
     const wanted = types && new Set(types);
     // Reading `limit` events is enough unless some are filtered out, so start with that and double it.
     let page = Math.min(PAGE, limit);
-    let [text, lines, cursor] = ['', 0, after];
+    let text = '';
+    let lines = 0;
+    let cursor = after;
     while (cursor < end && lines < limit && text.length < MAX_BYTES && cursor - after < MAX_SCANNED) {
       const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
       for (const { position, type, audience, json } of this.feed.toFeedEntries(events)) {

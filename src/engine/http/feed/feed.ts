@@ -173,7 +173,8 @@ export class Feed {
   }
 
   private indexOfFirstAfter(position: number): number {
-    let [low, high] = [0, this.recent.length];
+    let low = 0;
+    let high = this.recent.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((this.recent[middle] as FeedEntry).position > position) high = middle;

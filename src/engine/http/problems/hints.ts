@@ -34,7 +34,8 @@ export function createHintFinder(app: INestApplication, hints: Hints = {}) {
     const hint = hints[rejection.name];
     if (!hint) return undefined;
     routes ??= listApiRoutes(app);
-    const [method, pattern] = [request.method.toLowerCase(), toOpenApiPath(request.routeOptions.url ?? '')];
+    const method = request.method.toLowerCase();
+    const pattern = toOpenApiPath(request.routeOptions.url ?? '');
     const route = routes.find((one) => one.method === method && one.path === pattern);
     const path = request.url.replace(/\?.*/s, '');
     return hint({ rejection, path, method, route, fields: route ? listFields(route) : [], routes });

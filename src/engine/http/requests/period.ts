@@ -32,7 +32,8 @@ function parseDay(property: string, text: string | undefined, timeZone: string):
  * @throws Rejection InvalidDay, PeriodEndsBeforeStart
  */
 export function parsePeriod(query: PeriodQuery, timeZone: string): AskedPeriod | undefined {
-  const [from, to] = [parseDay('from', query.from, timeZone), parseDay('to', query.to, timeZone)];
+  const from = parseDay('from', query.from, timeZone);
+  const to = parseDay('to', query.to, timeZone);
   if (from === undefined) return to === undefined ? undefined : { from: FIRST_DAY, to, leftOut: 'from' };
   if (to === undefined) return { from, to: LAST_DAY, leftOut: 'to' };
   if (to < from) throw edgeRejections.PeriodEndsBeforeStart({ from, to });

@@ -80,7 +80,8 @@ export function installResponseHook(
     if (payload instanceof Html) return done(null, prepareHtmlReply(reply, payload));
     if (payload instanceof SeeOther) return done(null, prepareRedirectReply(reply, payload));
     if (payload instanceof Answer) {
-      const [format, browsers] = [requestedSheetFormat(request), pages()];
+      const format = requestedSheetFormat(request);
+      const browsers = pages();
       if (format && browsers)
         return void exportAsSheet(request, reply, payload, format, browsers).then((file) => done(null, file), done);
       const shown =

@@ -59,7 +59,8 @@ export async function fetchWholeList(
   const path = url.replace(/\?.*/s, '');
   const headers = { accept: 'application/json', ...(authorization && { authorization }), ...(cookie && { cookie }) };
   const later: Buffer[] = [];
-  let [rows, bytes] = [first.rows.length, 0];
+  let rows = first.rows.length;
+  let bytes = 0;
   for (let { next } = first; next !== undefined;) {
     if (bytes > MAX_SMALL_BYTES) await download.takeTurn();
     // An injected request never lets the event loop turn.

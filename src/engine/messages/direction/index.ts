@@ -1,7 +1,9 @@
 // Keeps the direction of typed text from running on into the words around it (Unicode's UAX #9). Text without
 // right-to-left letters or direction marks is never changed.
 
-const [FIRST_STRONG_ISOLATE, POP_ISOLATE, POP_EMBEDDING] = ['\u2068', '\u2069', '\u202c'];
+const FIRST_STRONG_ISOLATE = '\u2068';
+const POP_ISOLATE = '\u2069';
+const POP_EMBEDDING = '\u202c';
 
 /** The blocks of right-to-left scripts, and the right-to-left mark. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\u200f\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;

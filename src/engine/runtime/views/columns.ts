@@ -52,7 +52,8 @@ export function createColumnCodecs(table: string, columns: Columns): readonly Co
   return Object.entries(columns).map(([name, column]) => {
     const type = baseTypeOf(column);
     const nullable = column.endsWith('?');
-    const [encode, decode] = [ENCODE[type], DECODE[type]];
+    const encode = ENCODE[type];
+    const decode = DECODE[type];
     if (!encode || !decode) throw new Error(`${table}.${name}: no column type ${column}`);
     return {
       name,

@@ -24,7 +24,8 @@ export class FileNodes implements HistoryNodes {
   private top: Root | undefined;
 
   constructor(db: DatabaseSync, name: string) {
-    const [nodes, roots] = [quoteIdentifier(name), quoteIdentifier(`${name}~roots`)];
+    const nodes = quoteIdentifier(name);
+    const roots = quoteIdentifier(`${name}~roots`);
     this.read = db.prepare(`SELECT words FROM ${nodes} WHERE node = ?`);
     this.write = db.prepare(`INSERT OR REPLACE INTO ${nodes} (node, words) VALUES (?, ?)`);
     this.erase = db.prepare(`DELETE FROM ${nodes} WHERE node = ?`);

@@ -23,7 +23,8 @@ export class HashIndex {
 
   /** The first number with this hash that the predicate accepts. */
   find(hash: number, matches: (number: number) => boolean): number | undefined {
-    const [low, high] = [hash >>> 0, Math.floor(hash / 4294967296)];
+    const low = hash >>> 0;
+    const high = Math.floor(hash / 4294967296);
     const mask = this.numbers.length - 1;
     for (let slot = low & mask; ; slot = (slot + 1) & mask) {
       const number = this.numbers[slot] as number;

@@ -5,7 +5,11 @@ import { withRowDamageDetection } from './rows-damaged.ts';
 
 const LEAF_STRIDE = 4;
 const INNER_STRIDE = 5;
-const [LIST, ID, FROM, TO, CHILD] = [0, 1, 2, 3, 4];
+const LIST = 0;
+const ID = 1;
+const FROM = 2;
+const TO = 3;
+const CHILD = 4;
 
 export interface HistorySource {
   /** The tree's root at a position. */

@@ -220,7 +220,8 @@ export class HistoryTree {
     if (node.alive <= TOO_MANY || node.entries > CAPACITY + 1) return false;
     const { words } = node;
     const last = (node.entries - 1) * STRIDE;
-    const [list, id] = [words[last + LIST] as number, words[last + ID] as number];
+    const list = words[last + LIST] as number;
+    const id = words[last + ID] as number;
     if (words[last + TO] !== FOREVER || words[last + FROM] !== position) return false;
     for (let i = 0; i < last; i += STRIDE) {
       if (words[i + TO] === FOREVER && !isKeyBefore(words[i + LIST] as number, words[i + ID] as number, list, id))
@@ -243,7 +244,8 @@ export class HistoryTree {
   private copyLiveEntries(node: HistoryNode, parent: HistoryNode, position: number): void {
     let first = indexOfChild(parent, node.no);
     let router = first * STRIDE;
-    let [list, id] = [parent.words[router + LIST] as number, parent.words[router + ID] as number];
+    let list = parent.words[router + LIST] as number;
+    let id = parent.words[router + ID] as number;
     const living = [{ node, at: liveOffsetsOf(node) }];
     let count = node.alive;
     this.retireChild(parent, first, node, position);
@@ -252,7 +254,8 @@ export class HistoryTree {
       if (neighbour >= 0) {
         first = neighbour;
         router = first * STRIDE;
-        const [otherList, otherId] = [parent.words[router + LIST] as number, parent.words[router + ID] as number];
+        const otherList = parent.words[router + LIST] as number;
+        const otherId = parent.words[router + ID] as number;
         const other = this.nodes.get(parent.words[router + CHILD] as number);
         count += other.alive;
         if (isKeyBefore(otherList, otherId, list, id)) {
@@ -269,7 +272,8 @@ export class HistoryTree {
     for (const { node: from, at } of living) {
       for (const offset of at) {
         const { words } = from;
-        const [ownList, ownId] = [words[offset + LIST] as number, words[offset + ID] as number];
+        const ownList = words[offset + LIST] as number;
+        const ownId = words[offset + ID] as number;
         if (!made || copied === cut) {
           if (made) appendEntry(parent, ownList, ownId, position, (made = this.nodes.add(node.level)).no);
           else appendEntry(parent, list, id, position, (made = this.nodes.add(node.level)).no);

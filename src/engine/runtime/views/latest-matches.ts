@@ -72,7 +72,8 @@ export class LatestMatches {
   /** Documents are numbered from 1 in the order of the log. Returns 0 if there was none yet. */
   private lastDocumentAt(position: number, newest: Document): number {
     if (newest._from <= position) return newest.doc;
-    let [low, high] = [0, newest.doc];
+    let low = 0;
+    let high = newest.doc;
     while (high - low > 1) {
       const middle = (low + high) >>> 1;
       if ((this.writtenAt.get(middle) as { _from: number })._from <= position) low = middle;

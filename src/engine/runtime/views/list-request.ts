@@ -53,7 +53,8 @@ export interface FindRequest extends Filter, PageRequest {
   readonly sieve: readonly (readonly [column: number, value: SqlValue])[];
 }
 
-const [PAGE, GREATEST_PAGE] = [50, 500];
+const PAGE = 50;
+const GREATEST_PAGE = 500;
 
 /** @throws InvalidCursor, or Error for an undeclared list or a limit out of range */
 export function resolveListRequest(

@@ -103,7 +103,8 @@ export class LiveProjection {
       .map(({ position }) => position);
     if (running.length === 0) return 'nothing';
     this.steps += 1;
-    const [hindmost, foremost] = [Math.min(...running), Math.max(...running)];
+    const hindmost = Math.min(...running);
+    const foremost = Math.max(...running);
     const front = this.steps % HINDMOST_EVERY === 0 ? hindmost : foremost;
     const { log, catalogue } = this.parts;
     const page = log.readAll(front, front < foremost ? HINDMOST_PAGE : PAGE);

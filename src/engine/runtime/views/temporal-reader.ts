@@ -59,7 +59,8 @@ export class TemporalReader {
     this.layout = layout;
     this.valueNumber = valueNumber;
     const columns = layout.forms.map(({ name }) => quoteIdentifier(name));
-    const [own, past] = [quoteIdentifier(layout.name), quoteIdentifier(`${layout.name}~past`)];
+    const own = quoteIdentifier(layout.name);
+    const past = quoteIdentifier(`${layout.name}~past`);
     const prepareVersionQuery = (by: string, id: string, key: string) =>
       prepareArrays<Cells>(
         db,
@@ -202,7 +203,8 @@ export class TemporalReader {
   }
 
   laterThan(position: number, column: string, instant: string): ReadRow[] {
-    const [ordered, ms] = [this.requireOrdered(column), msOf(instant)];
+    const ordered = this.requireOrdered(column);
+    const ms = msOf(instant);
     const range = {
       position,
       low: { list: toTreeSecond(ms), id: 0 },

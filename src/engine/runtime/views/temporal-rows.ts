@@ -88,7 +88,8 @@ export class TemporalRowsWriter {
     this.values = values;
     this.place = place;
     this.index = indexed ? undefined : new HashIndex();
-    const [table, past] = [quoteIdentifier(layout.name), quoteIdentifier(`${layout.name}~past`)];
+    const table = quoteIdentifier(layout.name);
+    const past = quoteIdentifier(`${layout.name}~past`);
     const columns = layout.forms.map(({ name }) => quoteIdentifier(name));
     const latest = ['_id', '_key', '_hash', '_from', '_to', ...columns];
     this.latest = new Inserter(db, `${table} (${latest.join(', ')})`, latest.length);

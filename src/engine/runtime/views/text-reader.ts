@@ -46,7 +46,8 @@ export class TextReader {
 }
 
 function countBelow(ids: Uint32Array, id: number): number {
-  let [low, high] = [0, ids.length];
+  let low = 0;
+  let high = ids.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((ids[middle] as number) < id) low = middle + 1;

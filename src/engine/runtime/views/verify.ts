@@ -165,7 +165,8 @@ function findFirstDifference<C extends Cells>(
   onSame: (cells: C) => void = () => {},
 ): string | undefined {
   for (;;) {
-    const [one, other] = [a.next(), b.next()];
+    const one = a.next();
+    const other = b.next();
     if (one.done && other.done) return undefined;
     if (one.done || other.done || !isSameRow(one.value, other.value))
       return `${formatRow(one.value)} in the file, ${formatRow(other.value)} by the log`;
@@ -272,7 +273,8 @@ function* readRowVersions(db: DatabaseSync, { name, forms }: TableLayout, positi
     // Read both tables in one transaction, so that a version being moved to the past table is seen exactly once.
     db.exec('BEGIN');
     const page = latest.all(after);
-    const [first, last] = [page[0]?.[0], page.at(-1)?.[0]];
+    const first = page[0]?.[0];
+    const last = page.at(-1)?.[0];
     const earlier = first === undefined || last === undefined ? [] : past.all(first, last);
     db.exec('COMMIT');
     let at = 0;

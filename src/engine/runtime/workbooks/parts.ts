@@ -38,7 +38,8 @@ export async function unzipParts({ buffer, byteOffset, length }: Uint8Array): Pr
   const archive = await fromBufferPromise(withoutTrailingBytes(Buffer.from(buffer, byteOffset, length)));
   if (archive.entryCount > MAX_PARTS) throw new WorkbookRefused('too-large');
   const parts = new Map<string, Part>();
-  let [packed, unpacked] = [0, 0];
+  let packed = 0;
+  let unpacked = 0;
   for await (const entry of archive.eachEntry()) {
     if (!/\.(xml|rels)$/i.test(entry.fileName)) continue;
     if ((unpacked += entry.uncompressedSize) > MAX_UNPACKED) throw new WorkbookRefused('too-large');
@@ -78,7 +79,8 @@ function findAttribute(attributes: Record<string, string>, name: string): string
 /** Parses a part piece by piece, so that it is never in memory as one text or as a tree. */
 export function parsePart(part: Part, { open, close, isDone }: XmlListener): void {
   const path: string[] = [];
-  let [text, sinceElement] = ['', 0];
+  let text = '';
+  let sinceElement = 0;
   const parser: Parser = new Parser()
     .on('openTag', (tag, attributes) => {
       open(withoutPrefix(tag), (name) => findAttribute(attributes(), name), path.at(-1));

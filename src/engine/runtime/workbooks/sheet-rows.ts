@@ -25,8 +25,13 @@ function forEachFilledCell(
   take: (cell: FilledCell) => void,
   isDone = (): boolean => false,
 ): void {
-  let [row, column, rowBefore, isHidden] = [0, 0, 0, false];
-  let [type, style, value] = ['', 0, ''];
+  let row = 0;
+  let column = 0;
+  let rowBefore = 0;
+  let isHidden = false;
+  let type = '';
+  let style = 0;
+  let value = '';
   parsePart(part, {
     isDone,
     open(name, attribute, parent) {
@@ -81,7 +86,9 @@ export function readSheetAsCsv(sheet: Sheet, context: CellContext, { skipsHidden
   const lines: (Line | undefined)[] = [];
   const hiddenRows: number[] = [];
   let cells: string[] = [];
-  let [width, size, current] = [0, 0, 0];
+  let width = 0;
+  let size = 0;
+  let current = 0;
   const endLine = (): void => {
     if (cells.length > 0) lines.push({ text: cells.join('\t'), width: cells.length });
     cells = [];

@@ -105,7 +105,8 @@ function writeContentTypes(parts: readonly Part[]): string {
 }
 
 export function writeWorkbook(sheets: readonly Worksheet[]): Promise<Buffer> {
-  const [strings, styles] = [new SharedStrings(), new Styles()];
+  const strings = new SharedStrings();
+  const styles = new Styles();
   // The sheets come first: they fill the other two, and are referred to by their place in this list.
   const parts: Part[] = [
     ...sheets.map((sheet, index) => ({

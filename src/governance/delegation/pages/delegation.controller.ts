@@ -24,7 +24,8 @@ export class DelegationPages {
   @Page('')
   async own(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, refused } = visit;
-    const [tables, governance] = [await visit.read(delegationsView), await visit.read(protocolStatusView)];
+    const tables = await visit.read(delegationsView);
+    const governance = await visit.read(protocolStatusView);
     const titleOf = (id: string): string | undefined => findVisibleProposal(governance, viewer, id)?.title;
     const asked = query['proposal'] ?? proposalOfScope(refused?.typed.get('scope') ?? '');
     const areMany = viewer.member && areManyMembers(visit);

@@ -12,7 +12,8 @@ export function describeDelegationScope(
   scope: string,
   titleOf: (proposal: string) => string | undefined,
 ): string {
-  const [topic, proposal] = [topicOfScope(scope), proposalOfScope(scope)];
+  const topic = topicOfScope(scope);
+  const proposal = proposalOfScope(scope);
   if (proposal !== undefined) return words.onProposal({ title: titleOf(proposal) ?? '' });
   return topic === undefined ? words.onAll : words.onTopic({ topic: humaniseCode(topic) });
 }

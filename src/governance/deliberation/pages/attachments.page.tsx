@@ -51,7 +51,8 @@ function NamesakeChoice({ visit, row, namesake }: Props & { readonly namesake: A
 
 function FileActions({ visit, file, files }: Props & { readonly file: Attachment }) {
   const words = visit.words.attachments;
-  const [at, name] = [attachmentsPath(file.proposal), attachmentLabelOf(visit, file, files)];
+  const at = attachmentsPath(file.proposal);
+  const name = attachmentLabelOf(visit, file, files);
   return (
     <div class="acts">
       <a href={`${at}?replaces=${file.key}`} aria-label={words.replacing({ name })}>

@@ -20,7 +20,8 @@ export const namesakesOf = (file: Attachment, files: readonly Attachment[]): Att
 
 /** A file's name, with a number if another of these files has the same one. */
 export function attachmentLabelOf(visit: Visit, file: Attachment, files: readonly Attachment[]): string {
-  const [name, namesakes] = [attachmentNameOf(visit, file), namesakesOf(file, files)];
+  const name = attachmentNameOf(visit, file);
+  const namesakes = namesakesOf(file, files);
   return namesakes.length > 1 ? visit.words.attachments.numbered({ name, number: namesakes.indexOf(file) + 1 }) : name;
 }
 
@@ -39,7 +40,8 @@ interface ItemProps {
 /** A photo opens without its GPS position, which fails if it is damaged. Every file can be downloaded as it came. */
 export function AttachmentItem({ visit, file, files, children }: ItemProps) {
   const words = visit.words.attachments;
-  const [name, download] = [attachmentLabelOf(visit, file, files), `${attachmentsPath(file.proposal)}/${file.key}`];
+  const name = attachmentLabelOf(visit, file, files);
+  const download = `${attachmentsPath(file.proposal)}/${file.key}`;
   const isPhoto = canStripMetadata(file);
   const detail = (
     <>

@@ -53,6 +53,7 @@ function outcomeTasks(visit: Visit, tables: DisputeTables, governance: Governanc
 
 export async function disputeTasks(visit: Visit): Promise<Task[]> {
   if (visit.isPast) return [];
-  const [tables, governance] = [await visit.read(disputesView), await visit.read(protocolStatusView)];
+  const tables = await visit.read(disputesView);
+  const governance = await visit.read(protocolStatusView);
   return [...answerTasks(visit, tables, governance), ...outcomeTasks(visit, tables, governance)];
 }

@@ -29,7 +29,8 @@ export class ClaimPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, params, open, words } = visit;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
-    const [votes, polling] = [await visit.read(protocolStatusView), await visit.read(pollingView)];
+    const votes = await visit.read(protocolStatusView);
+    const polling = await visit.read(pollingView);
     const id = params['proposal'] ?? '';
     const row = findVisibleProposal(votes, viewer, id) ?? notFound('proposal', id);
     const { rows } = polling.claim.list({ where: { vote: currentVoteKey(row) }, limit: MAX_CLAIMS });

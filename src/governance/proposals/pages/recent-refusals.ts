@@ -30,7 +30,8 @@ export async function loadRecentRefusals(
 ): Promise<RecentRefusals | undefined> {
   const { viewer, words } = visit;
   if (!maySee(viewer, ['community'])) return undefined;
-  const [defence, custody] = [await visit.read(defenceLogView), await visit.read(materialCustodyView)];
+  const defence = await visit.read(defenceLogView);
+  const custody = await visit.read(materialCustodyView);
   const asked = { period: recentPeriod(visit), protocol, limit };
   const requests = listRefusedRequests(defence, viewer, asked).rows.map((row) => ({
     ...row,

@@ -7,6 +7,7 @@ import type { Phase } from '../../protocol-status/courses.rows.ts';
 export function describeStart({ words, say }: Visit, phases: readonly Phase[]): string {
   const time = findTimeInForce(phases);
   if (!time) return '';
-  const [start, day] = [say.day(time.since), say.day(time.amendedAt ?? time.since)];
+  const start = say.day(time.since);
+  const day = say.day(time.amendedAt ?? time.since);
   return day === start ? start : words.decisions.protocols.amended({ start, day });
 }

@@ -13,7 +13,8 @@ function countNoVotesToDefeat({ rule, roll, yes, no, abstain, outstanding }: Vot
   if (passesWithMoreNoVotes(outstanding)) return undefined;
   // Binary search works because the proposal is passing now. Once extra no votes defeat it, more of them cannot make it
   // pass again.
-  let [low, high] = [0, outstanding];
+  let low = 0;
+  let high = outstanding;
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2);
     if (passesWithMoreNoVotes(middle)) low = middle;

@@ -142,7 +142,8 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText): P
   const histories = Map.groupBy(ofProposals, ({ data }) => data.proposal);
   const items = itemsInMinutes(text).filter((item) => 'proposal' in item);
   const titles = items.flatMap((item) => {
-    const [history, position] = [histories.get(item.proposal) ?? [], titlePositionOf(text, item) ?? Infinity];
+    const history = histories.get(item.proposal) ?? [];
+    const position = titlePositionOf(text, item) ?? Infinity;
     const wording = wordingAt(history, position);
     const isPublic = wasPublic(history, position, text.approved?.position ?? Infinity);
     return wording ? [[item.id, { title: wording.title, measure: wording.measure, isPublic }] as const] : [];

@@ -32,7 +32,8 @@ export function findItemTitle(
   item: MinutesItem,
 ): string | undefined {
   if ('words' in item) return item.words;
-  const [now, position] = [findVisibleProposal(governance, viewer, item.proposal), titlePositionOf(text, item)];
+  const now = findVisibleProposal(governance, viewer, item.proposal);
+  const position = titlePositionOf(text, item);
   if (!now || position === undefined) return now?.title;
   const then = governance.proposal.getAt(item.proposal, position);
   return viewer.member || then?.shown === 'public' || then?.textRevision === now.textRevision ? then?.title : undefined;

@@ -160,7 +160,8 @@ function reviseAgenda(text: MinutesText, event: Written, agenda: readonly Agenda
     items: [...listed, ...takenOff.map((item) => ({ ...item, isTakenOff: true }))],
   };
   for (const item of known.values()) {
-    const [before, later] = [wordingOf(item), wordingOf(now.get(item.id))];
+    const before = wordingOf(item);
+    const later = wordingOf(now.get(item.id));
     const isChanged = later ? later.text !== before?.text : !item.isTakenOff;
     if (isChanged && hasOutcome(text, item))
       revised = withChange(revised, event, { of: 'item', subject: item.id, ...defined({ before, after: later }) });

@@ -96,7 +96,8 @@ export function loadAgendaItems(
 ): Promise<AgendaItemOnPage[]> {
   const { viewer, people } = visit;
   const { person } = viewer;
-  const [voice, written] = [voiceOf(visit), writtenOf(sessions, row.key)];
+  const voice = voiceOf(visit);
+  const written = writtenOf(sessions, row.key);
   const items = itemsInMinutes(written.text).map(async (item): Promise<AgendaItemOnPage> => {
     const common = {
       id: item.id,

@@ -91,11 +91,13 @@ export class AttendancePages {
   async show(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, community, query, now } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
+    const sessions = await visit.read(sessionsView);
+    const governance = await visit.read(protocolStatusView);
     const row = requireSession(visit, sessions);
     const { rules } = community ?? notFound('community', 'self');
     const { attendance, note } = sessionActionsFor({ sessions, governance, rules }, viewer, row, [], now);
-    const [isPossible, inMinutes] = [!visit.isPast && (attendance || note), !attendance];
+    const isPossible = !visit.isPast && (attendance || note);
+    const inMinutes = !attendance;
     const present = inMinutes
       ? new Set([...sessions.attendee.scan({ session: row.key, isListed: true })].map(({ person }) => person))
       : attendeesAt(governance, row.key, visit.position);

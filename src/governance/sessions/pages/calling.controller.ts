@@ -108,7 +108,8 @@ export class CallingPages {
   async revising(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, community } = visit;
     const { rules } = community ?? notFound('community', 'self');
-    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
+    const sessions = await visit.read(sessionsView);
+    const governance = await visit.read(protocolStatusView);
     const row = requireSession(visit, sessions);
     const listed = row.agenda.flatMap((item) =>
       'proposal' in item ? (governance.proposal.get(item.proposal) ?? []) : [],

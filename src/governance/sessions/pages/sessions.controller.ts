@@ -62,7 +62,8 @@ export class SessionPages {
   @Page(':session')
   async session(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, community, now } = visit;
-    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
+    const sessions = await visit.read(sessionsView);
+    const governance = await visit.read(protocolStatusView);
     const row = requireSession(visit, sessions);
     if (row.enteredAt !== null) return new SeeOther(visit.to(`/sessions/${row.key}/minutes`));
     const { rules } = community ?? notFound('community', 'self');

@@ -46,7 +46,8 @@ export interface Reader {
 /** Dates always have their year, so that minutes read the same whenever they are read. */
 export function createVoice(reader: Reader) {
   const { language, timeZone, nameOf } = reader;
-  const [words, locale] = [paperWordsIn(language), LOCALES[language]];
+  const words = paperWordsIn(language);
+  const locale = LOCALES[language];
   const day = (time: number): string => new Date(time).toLocaleDateString(locale, { dateStyle: 'long', timeZone });
   const clock = (time: number): string => localTimeOf(time, timeZone).slice(11) + offsetIfAmbiguous(time, timeZone);
   return {

@@ -61,7 +61,9 @@ function describeHeld({ words, day, clock, when }: Voice, text: MinutesText): st
 function describeCourse(voice: Voice, text: MinutesText): Line[] {
   const { words, when, day, nameOf, names } = voice;
   const { kind, reasons, called, moved, opened, closed, entered, takers, beginsAt } = text;
-  const [opener, closer, written] = [opened && nameOf(opened.by), closed?.by && nameOf(closed.by), names(takers)];
+  const opener = opened && nameOf(opened.by);
+  const closer = closed?.by && nameOf(closed.by);
+  const written = names(takers);
   const { course } = words;
   const lines = [
     called &&

@@ -47,7 +47,8 @@ export class ReminderPages {
       alerts: await visit.read(alertsView),
       emails: this.post.means === 'file' ? undefined : await visit.read(noticesView),
     };
-    const [isAwaited, reaches] = [hasYetToVote(tables, row, then.tables), reminderReach(visit, tables, row, channels)];
+    const isAwaited = hasYetToVote(tables, row, then.tables);
+    const reaches = reminderReach(visit, tables, row, channels);
     const missing = countMissingBallots(tables, row);
     const reach = (one: string) => reachOf(visit, row, reaches, one);
     const voters = await loadVotersPage(visit, isAwaited, (one) => visit.words.reminders.notes[reach(one)]);

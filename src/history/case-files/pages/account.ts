@@ -66,7 +66,8 @@ function describeDemand(telling: Telling, dispute: Dispute, first?: Omit<Stateme
   const { summary, words, say } = telling;
   const { account } = words.caseFiles;
   const { votes = [] } = summary.findings;
-  const [asked, reason] = [claim?.remedy ?? remedy, claim?.ground ?? ground];
+  const asked = claim?.remedy ?? remedy;
+  const reason = claim?.ground ?? ground;
   if (!first) return account.somebodyDisputed;
   const said = { who: describeAuthor(telling, first), day: say.full(first.time) };
   const { transfer = '' } = handoverOf(summary, dispute) ?? {};

@@ -35,7 +35,8 @@ export async function listExhibits(
   { entries, story }: Selection,
   attached: readonly string[],
 ): Promise<Exhibit[]> {
-  const [defence, inStory] = [await visit.read(defenceLogView), new Set(story)];
+  const defence = await visit.read(defenceLogView);
+  const inStory = new Set(story);
   const belongs = (entry: Recorded, hash: string): boolean =>
     entry.type === 'AttachmentAdded'
       ? attached.includes(hash)

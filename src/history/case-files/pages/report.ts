@@ -103,7 +103,8 @@ class CaseFileReportBuilder {
   }
 
   private describeLimits(): Lines {
-    const [{ notShown }, { disclosed }] = [this.words, this.summary];
+    const { notShown } = this.words;
+    const { disclosed } = this.summary;
     const evidence = disclosed?.evidence
       ? this.describeEvidence(disclosed.evidence)
       : { notShown: [notShown[disclosed ? 'otherPersonal' : 'personal']] };

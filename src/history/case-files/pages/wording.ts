@@ -88,7 +88,8 @@ export async function buildCaseFileTitle(visit: Visit, { kind, id }: Subject, se
 async function describeLoans(visit: Visit, things: RecordNames, selection: Selection, lot: string | undefined) {
   const { handover: steps } = await visit.read(loansView);
   const ofHandovers = listHandoversFound(selection.findings).flatMap(({ transfer }) => {
-    const [step, row] = [steps.get(transfer), things.transferRow(transfer)];
+    const step = steps.get(transfer);
+    const row = things.transferRow(transfer);
     return step && row ? [[transfer, describeLoanHandover(visit, step, row)] as const] : [];
   });
   const loan = lot === undefined ? undefined : await findLoan(visit, lot);

@@ -90,7 +90,8 @@ export class CasePages {
   @Page(':case')
   async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const [row, tables] = [await requireCase(visit), await readSubjectTables(visit)];
+    const row = await requireCase(visit);
+    const tables = await readSubjectTables(visit);
     const mayRunCommand = async (command: object, values: object): Promise<boolean> =>
       row.state === 'open' &&
       !visit.isPast &&

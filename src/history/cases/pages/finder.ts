@@ -21,7 +21,8 @@ const toCandidate = (visit: Visit, dispute: DisputeSummary): Candidate => ({
 });
 
 async function findCases(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
-  const [cases, tables] = [await visit.read(casesView), await readSubjectTables(visit)];
+  const cases = await visit.read(casesView);
+  const tables = await readSubjectTables(visit);
   const materials = tables.custody.material.find({ ...wanted, limit: MAX_MATERIALS }).rows;
   return [
     ...listCases(cases, visit.viewer, {}, { limit: MAX_LATEST }).rows,
@@ -30,7 +31,8 @@ async function findCases(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
 }
 
 async function findDisputedVotes(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
-  const [tables, votes] = [await visit.read(disputesView), await findProposals(visit, wanted)];
+  const tables = await visit.read(disputesView);
+  const votes = await findProposals(visit, wanted);
   const governance = await visit.read(protocolStatusView);
   return votes.flatMap((vote) =>
     listVisibleDisputes(visit, tables, vote).map((row) =>

@@ -35,7 +35,8 @@ async function readDisputedVotes(visit: Visit): Promise<Source> {
   return (after, limit) => {
     const page = opening.list({ order: 'newest', ...toPageOptions({ after, limit }) });
     const rows = page.rows.flatMap(({ key, proposal }) => {
-      const [row, vote] = [dispute.get(key), governance.proposal.get(proposal)];
+      const row = dispute.get(key);
+      const vote = governance.proposal.get(proposal);
       return row && vote ? summariseVoteDispute(visit, row, vote, findTitleVotedOn(governance, vote, row.round)) : [];
     });
     return { ...page, rows };

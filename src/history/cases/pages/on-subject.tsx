@@ -88,7 +88,8 @@ async function renderSections(
 
 async function renderCases(visit: Visit, subject: string, thing: Disputable): Promise<VNode | undefined> {
   const rows = await listCasesAbout(visit, { subject });
-  const [sections, [link]] = [await renderSections(visit, rows, [thing]), listDisputeLinks(visit, rows, [thing])];
+  const sections = await renderSections(visit, rows, [thing]);
+  const [link] = listDisputeLinks(visit, rows, [thing]);
   if (!link) return sections;
   return (
     <>

@@ -17,7 +17,8 @@ export interface Remedy {
 
 async function suggestRuleChanges(visit: Visit, tables: SubjectTables, { subject }: CaseRow): Promise<Remedy> {
   const { remedy } = visit.words.cases;
-  const [row, governance] = [findRefusal(visit, tables, subject), await visit.read(protocolStatusView)];
+  const row = findRefusal(visit, tables, subject);
+  const governance = await visit.read(protocolStatusView);
   const deciding = new Set([
     ...(row?.clauses ?? []).map(({ protocol }) => protocol),
     ...(row?.barriers ?? []).map(({ barrier }) => barrier),

@@ -69,7 +69,8 @@ export function describeSubject(
   const row = transferById(tables.custody, viewer, subject);
   if (!row) return { title: stuff };
   const href = row.state === 'accepted' ? `/transfers/${subject}/arrival` : `/lots/${row.lot}`;
-  const [goods, loan] = [formatAmountOfMaterial(row), tables.loans.handover.get(subject)];
+  const goods = formatAmountOfMaterial(row);
+  const loan = tables.loans.handover.get(subject);
   if (loan?.step === 'lent' || loan?.step === 'returned')
     return { title: words.custody.loans.disputed[loan.step]({ goods, borrower: visit.name(loan.borrower) }), href };
   return { title: subjects.handover({ goods, receiver: visit.name(row.to) }), href };
@@ -83,7 +84,8 @@ export function describeDisputedLoan(
 ): string | undefined {
   const loan = loanOfLot(loans, visit.viewer, subject);
   if (loan) return describeLoanInFull(visit, loan);
-  const [transfer, handover] = [transferById(custody, visit.viewer, subject), loans.handover.get(subject)];
+  const transfer = transferById(custody, visit.viewer, subject);
+  const handover = loans.handover.get(subject);
   return transfer && handover && describeLoanHandover(visit, handover, transfer);
 }
 

@@ -45,7 +45,8 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
   const hasActed = viewer.member && row.acted.includes(viewer.person ?? '');
   const isNamed = viewer.member && row.named.includes(viewer.person ?? '');
   if (side === undefined && !isJudge && !hasActed && !isNamed) return undefined;
-  const [href, { title }] = [`/cases/${row.key}`, describeSubject(visit, tables, row)];
+  const href = `/cases/${row.key}`;
+  const { title } = describeSubject(visit, tables, row);
   if (row.closedAt !== null) {
     const isOwnDoing =
       row.state === 'withdrawn' ? row.by === viewer.person : row.opinions.at(-1)?.judge === viewer.person;
@@ -103,7 +104,8 @@ function buildSaleCheckTasks(visit: Visit, tables: SubjectTables, cases: readonl
 export async function caseTasks(visit: Visit): Promise<Task[]> {
   const { viewer } = visit;
   if (visit.isPast) return [];
-  const [cases, tables] = [await visit.read(casesView), await readSubjectTables(visit)];
+  const cases = await visit.read(casesView);
+  const tables = await readSubjectTables(visit);
   const rows = [
     ...listCases(cases, viewer, { state: 'open' }, { limit: MAX_ROWS }).rows,
     ...listCases(cases, viewer, {}, { limit: MAX_ROWS }).rows.filter(({ state }) => state !== 'open'),

@@ -41,7 +41,8 @@ export class ComparePages {
       moment,
       facts: await FACTS[kind](visit.atPosition(position), about),
     });
-    const [earlier, after] = [await loadState(range.earlier, range.after), await loadState(range.later, range.upTo)];
+    const earlier = await loadState(range.earlier, range.after);
+    const after = await loadState(range.later, range.upTo);
     const isNew = earlier.facts === undefined;
     const before = isNew ? await loadState(this.momentOf(visit, first), first) : earlier;
     const between = await this.histories.load(visit, {
@@ -73,7 +74,8 @@ export class ComparePages {
     const { from, to } = visit.query;
     if (!(from || to) || [from, to].some((text) => text && !isPosition(text))) return undefined;
     const ends = [Number(from || first), Number(to || visit.position)];
-    const [after, upTo] = [Math.min(...ends), Math.max(...ends)];
+    const after = Math.min(...ends);
+    const upTo = Math.max(...ends);
     if (after === 0 || upTo > visit.position) return notFound('entry', String(after === 0 ? after : upTo));
     return { earlier: this.momentOf(visit, after), later: this.momentOf(visit, upTo), isMistyped: false, after, upTo };
   }

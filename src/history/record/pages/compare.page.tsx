@@ -40,7 +40,8 @@ function ChangedFacts({ visit, seen: { isNew, before, after } }: Props) {
   const changed = after.facts
     .map(([label, text = '', isLong], index) => ({ label, text, isLong, replaces: before.facts?.[index]?.[1] ?? '' }))
     .filter(({ text, replaces }) => text !== replaces);
-  const [was, is] = [compare.moment(before.moment), compare.moment(after.moment)];
+  const was = compare.moment(before.moment);
+  const is = compare.moment(after.moment);
   const showChange = (change: (typeof changed)[number]) => {
     if (!before.facts) return <td class="written">{change.text}</td>;
     if (!change.isLong)

@@ -108,7 +108,8 @@ export class Histories {
     const groups = groupEntries(page.entries);
     const start = findPageStart(groups, given.limit ?? LINES_PER_PAGE);
     const isOnPage = ({ position }: { readonly position: number }): boolean => position >= (start ?? 0);
-    const [tell, things] = [await createEventDescriber(visit), await RecordNames.of(visit)];
+    const tell = await createEventDescriber(visit);
+    const things = await RecordNames.of(visit);
     const timeAt = createPositionTimeLookup(this.log);
     const lines: Line[] = [
       ...groups.filter(({ main }) => isOnPage(main[0])).map((group) => describeGroup(visit, group, tell, timeAt)),
@@ -134,7 +135,8 @@ export class Histories {
     if (!visit.isPast) return { path };
     const asked = { about, after: Math.max(0, since - 1), upTo: visit.position, limit: 2 };
     const { entries, runs } = await this.record.readPage(visit.viewer, asked);
-    const [entry, run] = [entries[0], runs[0]];
+    const entry = entries[0];
+    const run = runs[0];
     const latest =
       run && run.position > (entry?.position ?? 0)
         ? describeBallotRun(visit, await RecordNames.of(visit), about, run)

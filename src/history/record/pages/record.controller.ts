@@ -10,7 +10,8 @@ import { RecordPage, SEARCHES, type RecordPageData } from './record.page.tsx';
 import { searchPeople, findRecordSubject, searchSubjects } from './subjects.ts';
 
 async function searchTypedFilters(visit: Visit): Promise<RecordPageData['choices']> {
-  const [thing, person] = [visit.query[SEARCHES.about]?.trim(), visit.query[SEARCHES.by]?.trim()];
+  const thing = visit.query[SEARCHES.about]?.trim();
+  const person = visit.query[SEARCHES.by]?.trim();
   return {
     ...(thing && { about: { search: thing, options: await searchSubjects(visit, thing) } }),
     ...(person && { by: { search: person, options: await searchPeople(visit, person) } }),

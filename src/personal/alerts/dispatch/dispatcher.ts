@@ -105,7 +105,9 @@ export class Dispatcher {
     const sends = [...known];
     const answers: Delivery[] = [];
     const underWay = new Set<Promise<void>>();
-    let [begun, settled, records] = [0, 0, 0];
+    let begun = 0;
+    let settled = 0;
+    let records = 0;
     const startSend = (pending: PendingSend): void => {
       const { to } = pending;
       const sending = this.trySend(owed, pending).then((outcome) => {

@@ -45,7 +45,8 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   // Loads afresh, because the runner can learn of an alarm before the cache does, which would make it look obsolete.
   const load: LoadNow = (fold, stream) => executor.folds.load(fold, stream, true).state;
   const address = () => addressAlert(owed, read, load, instantOf(clock.now()));
-  const [about, here] = [await address(), load(charter, CHARTER_STREAM)];
+  const about = await address();
+  const here = load(charter, CHARTER_STREAM);
   if (!about || here.status === 'absent') return { title: '', sends: [], isObsolete: true };
   const place = { timeZone: here.timeZone, url: site.url };
   const progress = load(alertProgressFold, alertStream(owed.alert));

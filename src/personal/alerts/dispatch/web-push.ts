@@ -113,7 +113,9 @@ export class WebPush {
     const { SignJWT } = await import('jose');
     const point = createPushKeyPair(this.key).getPublicKey();
     const encode = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64url');
-    const [x, y, d] = [encode(point.subarray(1, 33)), encode(point.subarray(33)), encode(this.key)];
+    const x = encode(point.subarray(1, 33));
+    const y = encode(point.subarray(33));
+    const d = encode(this.key);
     // The subject tells the push service whom to contact, and must be an https or mailto URL.
     const contact = this.site.url.startsWith('https:') ? { sub: this.site.url } : {};
     const token = await new SignJWT({ aud, exp, ...contact })

@@ -20,7 +20,8 @@ function countReached({ alerts, subjects }: Props, isPerson: boolean): number {
 export function AlertReach(props: Props) {
   const { visit, alerts, subjects } = props;
   const { reached: words } = visit.words.alerts;
-  const [people, webhooks] = [countReached(props, true), countReached(props, false)];
+  const people = countReached(props, true);
+  const webhooks = countReached(props, false);
   const missed = subjects.filter((subject) => listUndeliveredAlerts(alerts, { subject, limit: 1 }).rows.length > 0);
   return (
     <p>

@@ -38,7 +38,9 @@ function parseWebhook(text: string, number: number): WebhookTarget {
       throw wrong(`takes ${name}=${value}, or no ${name}= at all`);
     return settings.has(name);
   };
-  const [takesEndings, ringsOnce, isChat] = [isSet('endings', 'yes'), isSet('once', 'yes'), isSet('format', 'chat')];
+  const takesEndings = isSet('endings', 'yes');
+  const ringsOnce = isSet('once', 'yes');
+  const isChat = isSet('format', 'chat');
   const secret = settings.get('secret') ?? undefined;
   if (secret === undefined ? !isChat : !SECRET.test(secret))
     throw wrong(

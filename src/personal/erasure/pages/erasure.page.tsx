@@ -22,7 +22,8 @@ interface Props {
 function describeErasureStatus({ visit, person, erasure }: Props): string | undefined {
   if (!erasure) return undefined;
   const { status } = visit.words.erasure;
-  const [by, day] = [visit.capitalisedName(erasure.by), visit.say.day(erasure.at)];
+  const by = visit.capitalisedName(erasure.by);
+  const day = visit.say.day(erasure.at);
   if (erasure.state === 'erased')
     return isUuid(erasure.by) ? status.erasedBy({ steward: by, day }) : status.erased({ day });
   if (erasure.state === 'dropped')

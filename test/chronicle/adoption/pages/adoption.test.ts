@@ -63,7 +63,8 @@ describe('a community without a protocol', () => {
 });
 
 describe('a protocol for other towns', () => {
-  let [glass, before] = ['', 0];
+  let glass = '';
+  let before = 0;
 
   beforeAll(async () => {
     glass = await town.material('Glass');

@@ -132,7 +132,9 @@ test('it proves public entries only', async () => {
 });
 
 test('the command line accepts the zip, and names the page that was changed in the folder', async () => {
-  const [zip, folder, bytes] = [join(scratch.path, 'year.zip'), join(scratch.path, 'year'), await zipOf(`${path}/zip`)];
+  const zip = join(scratch.path, 'year.zip');
+  const folder = join(scratch.path, 'year');
+  const bytes = await zipOf(`${path}/zip`);
   writeFileSync(zip, bytes);
   const genuine = await biolithic('verify', 'documentary', zip, `--key=${key}`);
   expect(genuine).toMatchObject({ code: 0, stdout: expect.stringContaining('The documentary is genuine.') });
@@ -181,7 +183,8 @@ test('a report counts a late load on its day, and no published report changes af
     provenance: 'Door to door',
     occurredAt: '2147-03-20T12:00:00Z',
   });
-  const [old, recent] = [await restores('published-before-dashboards'), await restores('published')];
+  const old = await restores('published-before-dashboards');
+  const recent = await restores('published');
   await town.does(town.kim, `POST /lots/${late}/corrections`, { quantity: kg(400) });
   for (const one of [old, recent]) await town.does(town.zara, `PUT ${one}`, { title: 'A better title', ...march });
   const corrected = await publishes(march);

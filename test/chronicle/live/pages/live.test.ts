@@ -27,7 +27,8 @@ const visit = async (path: string, query = '') =>
 
 async function fair(): Promise<string> {
   await passes({ minutes: 1 });
-  const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
+  const startsAt = town.in({});
+  const endsAt = town.in({ days: 1 });
   return town.makes(town.mara, 'POST /gatherings', { title: 'Repair fair', where: 'The hall', startsAt, endsAt });
 }
 
@@ -63,7 +64,8 @@ const statusOf = async (medium: string) => {
 describe('a live page', () => {
   test('is opened from a gathering’s page, written from its desk, and ended', async () => {
     const page = await fair();
-    const [path, opening] = [`/live/${page}`, `/live/new/gathering/${page}`];
+    const path = `/live/${page}`;
+    const opening = `/live/new/gathering/${page}`;
     expect((await zara.open(`/gatherings/${page}`)).html).toContain(opening);
     expect((await mara.open(`/gatherings/${page}`)).html).not.toContain(opening);
     expect((await mara.open(opening)).text).toContain('Only chroniclers can do this');

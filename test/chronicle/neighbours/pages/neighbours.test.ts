@@ -140,7 +140,8 @@ test('a neighbour that does not answer holds up neither another one nor a vote',
   const asked = Promise.withResolvers<ServerResponse>();
   quay.manners.set('/record/checkpoint', asked.resolve);
   dyke.bulletin = { ...dyke.bulletin, name: 'High Dyke' };
-  const [before, { log }] = [await town.head(), town.service.service.stores];
+  const before = await town.head();
+  const { log } = town.service.service.stores;
   const round = visited();
   const unanswered = await asked.promise;
   await until(() => log.head().position > before, 'the news from the dyke');

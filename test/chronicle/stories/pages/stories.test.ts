@@ -225,7 +225,8 @@ test('on a random history, a quoted total equals the books as of its moment', as
   const dealing = Object.assign(town, { dealer: await town.party('external', 'Dealer') });
   const materials = [silk, await town.material('Glass')];
   for (const material of materials) await town.lot(material, 1000, { custodian: town.loom });
-  const [history, lots]: [Recorded[], Map<string, HeldLot>] = [[], new Map()];
+  const history: Recorded[] = [];
+  const lots: Map<string, HeldLot> = new Map();
   const moments: number[] = [];
   const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), {
     seed: SEED,

@@ -67,7 +67,9 @@ describe('given a steward who says that she has moved away', () => {
     expect((await zara.open(page)).html).toContain(`href="${page}/striking"`);
     expect((await zara.open(`${page}/striking`)).text).toContain('Another steward has to confirm it.');
     await zara.send(`${page}/striking`, { because: 'moved-away' });
-    const [first, second, member] = [await zara.open(page), await oren.open(page), await hers.open(page)];
+    const first = await zara.open(page);
+    const second = await oren.open(page);
+    const member = await hers.open(page);
     for (const { text } of [first, second, member]) expect(text).toContain('Zara says that Mara has moved away.');
     expect([first, second, member].map(({ text }) => text.includes('Yes, end Mara’s membership'))).toEqual([
       false,
@@ -116,7 +118,8 @@ test('a steward is not suspended by stewards', async () => {
 });
 
 test('a role holder steps down on My page after being asked, unless they are indispensable', async () => {
-  const [own, form] = [`/members/${town.oren.id}`, '/roles/steward/resignation'];
+  const own = `/members/${town.oren.id}`;
+  const form = '/roles/steward/resignation';
   expect((await oren.open('/my-page')).html).toContain(`href="${form}"`);
   expect((await oren.open(form)).text).toMatch(/no longer be a steward\..*only a vote can give it back/);
   expect((await oren.open(own)).text).toContain('A steward');

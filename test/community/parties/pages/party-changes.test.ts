@@ -43,7 +43,8 @@ test('a party that a protocol names keeps its name until a second steward confir
   const clause = { kind: 'untouchable', id: 'a', materials: 'all', parties: [idIn(page)], exceptions: [] };
   await town.enacts('nothing-for-them', [clause]);
   await zara.send(`${page}/name`, { name: 'Acme' });
-  const [first, second] = [await zara.open(page), await oren.open(page)];
+  const first = await zara.open(page);
+  const second = await oren.open(page);
   expect(first.text).toMatch(/Acne is an outside party\..*Should Acne be called Acme\?/);
   expect([first, second].map(({ text }) => text.includes('Confirm the new name'))).toEqual([false, true]);
   expect((await oren.open('/')).text).toContain('Should Acne be called Acme?');
@@ -53,7 +54,8 @@ test('a party that a protocol names keeps its name until a second steward confir
 });
 
 test('a steward adds an affiliate and removes it again', async () => {
-  const [page, other] = [await added('North'), await added('North Trading')];
+  const page = await added('North');
+  const other = await added('North Trading');
   expect((await zara.open(`${page}/affiliates`)).text).toContain('North Trading');
   expect((await zara.send(`${page}/affiliates`, { affiliate: idIn(other) })).location).toBe(page);
   expect((await mara.open(page)).text).toContain('count towards the same limit. North Trading');
@@ -64,7 +66,8 @@ test('a steward adds an affiliate and removes it again', async () => {
 });
 
 test('a party that was entered by mistake is retired, and can no longer be chosen', async () => {
-  const [page, other] = [await added('Twice'), await added('Once')];
+  const page = await added('Twice');
+  const other = await added('Once');
   expect((await kim.open(page)).html).toContain(`href="${page}/retirement"`);
   expect((await kim.send(`${page}/retirement`)).location).toBe(page);
   expect((await kim.open(page)).text).toContain('It was entered by mistake, and has been retired.');

@@ -232,7 +232,8 @@ describe('nobody is signed in', () => {
   });
 
   test('by a response that another browser requested', async () => {
-    const [mallory, victim] = [new Browser(here.url), new Browser(here.url)];
+    const mallory = new Browser(here.url);
+    const victim = new Browser(here.url);
     const answer = await comesBack(mallory, 'mallory');
     expect(await told(victim, answer)).toEqual([400, expect.stringContaining('in another browser')]);
     await comesBack(victim, 'zara');
@@ -292,7 +293,9 @@ describe('nobody is signed in', () => {
 });
 
 test('a person on the town’s register answers their letter with their existing account', async () => {
-  const [oren, iva, pia] = [new Browser(here.url), new Browser(here.url), new Browser(here.url)];
+  const oren = new Browser(here.url);
+  const iva = new Browser(here.url);
+  const pia = new Browser(here.url);
   await Promise.all([signsIn(oren, 'oren'), signsIn(iva, 'iva')]);
   const brought = await zara.send('/register', { kept: gzipSync('number,name\n1,Pia Lind\n').toString('base64') });
   for (const steward of [oren, iva]) await steward.send((brought.location ?? '').replace('/persons', '/confirmation'));

@@ -71,10 +71,8 @@ describe('an address', () => {
 
   test('that nobody has confirmed gets the same answer, and no letter', async () => {
     const stranger = new Browser(here.url);
-    const [known, unknown] = [
-      await stranger.send('/sign-in/letters', { address }),
-      await stranger.send('/sign-in/letters', { address: 'nobody@commons.example' }),
-    ];
+    const known = await stranger.send('/sign-in/letters', { address });
+    const unknown = await stranger.send('/sign-in/letters', { address: 'nobody@commons.example' });
     expect({ ...unknown, html: '' }).toEqual({ ...known, html: '' });
     await until(() => lettersTo(address).length === 3);
     expect(lettersTo('nobody@commons.example')).toEqual([]);
@@ -137,11 +135,9 @@ describe('browsers', () => {
   });
 
   test('can be signed out one by one, all except this one, or this one itself', async () => {
-    const [one, two, three] = [
-      await browserOf(here, town.oren.id),
-      await browserOf(here, town.oren.id),
-      await browserOf(here, town.oren.id),
-    ];
+    const one = await browserOf(here, town.oren.id);
+    const two = await browserOf(here, town.oren.id);
+    const three = await browserOf(here, town.oren.id);
     const endings = [...(await one.open('/my-page')).html.matchAll(/\/my-page\/devices\/([0-9a-f-]{36})\/end/g)].map(
       ([path]) => path,
     );
@@ -203,10 +199,8 @@ test('while letters go only to files, stewards are told, and others are not', as
   const plain = await startTestService();
   try {
     const town = await TestTown.found(plain);
-    const [steward, member] = [
-      await browserOf(plain, town.zara.id),
-      await browserOf(plain, (await town.member('Mara')).id),
-    ];
+    const steward = await browserOf(plain, town.zara.id);
+    const member = await browserOf(plain, (await town.member('Mara')).id);
     for (const path of ['/', '/my-page/notices']) {
       expect((await steward.open(path)).text).toContain('Emails are not being sent');
       expect((await member.open(path)).text).not.toContain('Emails are not being sent');

@@ -90,7 +90,8 @@ describe('a link for one person', () => {
 
 test('stewards see the open invitations, but can only open their own, and visitors are sent to the members page', async () => {
   const { page } = await invites();
-  const [own, others] = [await zara.open('/invitations'), await oren.open('/invitations')];
+  const own = await zara.open('/invitations');
+  const others = await oren.open('/invitations');
   for (const { text } of [own, others]) expect(text).toContain('For one person Made by Zara, valid until');
   expect([own, others].map(({ html }) => html.includes(`href="${page}"`))).toEqual([true, false]);
   expect((await new Browser(here.url).open('/invitations')).location).toBe('/members');

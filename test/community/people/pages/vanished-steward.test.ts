@@ -11,12 +11,15 @@ beforeAll(async () => {
 afterAll(() => town.close());
 
 test('a recall lets a member confirm, even if the first link expires during the vote', async () => {
-  const [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
+  const mara = await town.member('Mara');
+  const nils = await town.member('Nils');
   await town.does(town.iva, 'POST /roles/steward/resignation');
   await town.passes({});
-  const [zara, member] = [await browserOf(town.service, town.zara.id), await browserOf(town.service, nils.id)];
+  const zara = await browserOf(town.service, town.zara.id);
+  const member = await browserOf(town.service, nils.id);
   const phone = new Browser(town.service.url);
-  const [relinking, back] = [`/persons/${mara.id}/relinking`, `/return/${mara.id}`];
+  const relinking = `/persons/${mara.id}/relinking`;
+  const back = `/return/${mara.id}`;
   async function opensNewLink(): Promise<void> {
     const { html } = await zara.open((await zara.send(relinking)).location ?? '');
     await phone.send(back, { code: /\/return\/[^#]+#([\w-]{43})/.exec(html)?.[1] ?? '' });

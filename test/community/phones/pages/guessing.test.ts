@@ -48,7 +48,8 @@ test('of two hundred guesses in parallel on two replicas, five are checked, and 
 
   await replicas.areDown({ seconds: 5 });
   await replicas.settle();
-  const [right, wrong] = [await guess(0, PIN), await guess(1, '0000')];
+  const right = await guess(0, PIN);
+  const wrong = await guess(1, '0000');
   expect(right.text).toContain('A wrong PIN was entered 5 times in a row. You can try again in a minute.');
   expect([wrong.status, wrong.text]).toEqual([right.status, right.text]);
 

@@ -8,7 +8,8 @@ import { openTownWithYard, type TownWithYard } from '../../../support/town-build
 
 let town: TownWithYard;
 let phone: SharedBrowser;
-let [zara, kim] = ['', ''];
+let zara = '';
+let kim = '';
 
 beforeAll(async () => {
   town = await openTownWithYard();
@@ -237,7 +238,8 @@ describe('a ballot', () => {
 
   test('locks the phone, also for its owner, and a second tap says that it was saved', async () => {
     const { page, action, choices } = await openVote();
-    const [form, kept] = [await phone.open(page), copyOf(phone.cookie)];
+    const form = await phone.open(page);
+    const kept = copyOf(phone.cookie);
     const { location } = await phone.submit(form, action, { choice: 'yes' });
     expect((await phone.open(location ?? '')).text).toContain('Your ballot is cast. Pass the phone on. Who is using');
     expect([await kept.reader(), await choices()]).toEqual(['nobody', ['yes']]);

@@ -66,10 +66,8 @@ test('a large file is carried to the next step in the page, and the service stor
   expect(looked.html).toContain('Votes may fail until enough others have their letters');
   expect((await oren?.open('/'))?.text).not.toContain('A register of');
   const key = randomUUID();
-  const [once, twice] = [
-    await sends(zara, '/register', { kept: keptIn(looked.html), 'idempotency-key': key }),
-    await sends(zara, '/register', { kept: keptIn(looked.html), 'idempotency-key': key }),
-  ];
+  const once = await sends(zara, '/register', { kept: keptIn(looked.html), 'idempotency-key': key });
+  const twice = await sends(zara, '/register', { kept: keptIn(looked.html), 'idempotency-key': key });
   expect(once).toMatchObject({ status: 303, location: expect.stringMatching(/^\/register\/imports\/[^/]+\/persons$/) });
   expect(twice.location).toBe(once.location);
   expect((await zara?.open(once.location ?? ''))?.text).toContain('Two more stewards have to confirm it.');
@@ -116,7 +114,8 @@ test('a letter is visible only to the steward who made it, and admits one person
   expect(codes).toHaveLength(2);
   expect((await oren?.open('/register/letters?since=0'))?.html).not.toContain(codes[0]);
   expect((await mara?.open('/register/letters?since=0'))?.status).toBe(403);
-  const [pia, other] = [new Browser(here.url), new Browser(here.url)];
+  const pia = new Browser(here.url);
+  const other = new Browser(here.url);
   expect(await pia.send('/letter', { code: codes[0] as string })).toMatchObject({ status: 303, location: '/letter' });
   expect((await pia.open('/letter')).text).toContain('there is one more step.');
   // It opens nothing yet.

@@ -88,7 +88,9 @@ describe('a lot’s page', () => {
   });
 
   test('names the protocol that forbids it, but takes no second signature for a ban', async () => {
-    const [acid, silk, tin] = [await town.material(), await town.material(), await town.material()];
+    const acid = await town.material();
+    const silk = await town.material();
+    const tin = await town.material();
     await town.enacts('care', [
       { kind: 'certified-keeper', id: 'acid', materials: [acid], roles: ['keeper'] },
       {
@@ -228,7 +230,8 @@ describe('given a ration', () => {
 
   test('a part that is given back is free again, and correcting a lot that is back costs nothing', async () => {
     const wood = await rationed();
-    const [lot, heap] = [await town.lot(wood, 4), await town.lot(wood, 90)];
+    const lot = await town.lot(wood, 4);
+    const heap = await town.lot(wood, 90);
     await gives(lot);
     await givesBack(lot, { quantity: kg(1) });
     expect(await sees(mara, heap)).toContain('You have 2 kg');
@@ -239,7 +242,8 @@ describe('given a ration', () => {
 
   test('a return frees no more than was offered, however its arrival is entered or corrected', async () => {
     const wood = await rationed();
-    const [whole, heap] = [await town.lot(wood, 4), await town.lot(wood, 90)];
+    const whole = await town.lot(wood, 4);
+    const heap = await town.lot(wood, 90);
     await gives(whole);
     const transfer = await town.makes(town.mara, `POST /lots/${whole}/offers`, {
       to: town.community,
@@ -266,7 +270,8 @@ describe('given a ration', () => {
     ['agree, and then correct it to 2 kg', true, 2, 3],
   ])('if 1 of 4 kg is said to have arrived and keepers %s, their word counts', async (_, agrees, corrected, left) => {
     const wood = await rationed();
-    const [lot, heap] = [await town.lot(wood, 4), await town.lot(wood, 90)];
+    const lot = await town.lot(wood, 4);
+    const heap = await town.lot(wood, 90);
     const offer = `/lots/${lot}/offers/${await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.mara.id, passes: OWN })}`;
     const { body } = await town.does(town.mara, `POST ${offer}/acceptance`, { arrived: kg(1) });
     await town.does(town.kim, `POST ${offer}/explanation`, { agrees, explanation: 'We looked.' });

@@ -39,7 +39,8 @@ async function accept(who: Townsperson, path: string) {
 
 /** 10 kg of rope in a shed of its own, and a new member. */
 async function stock() {
-  const [material, iva] = [await town.material('Rope'), await town.member('Ines')];
+  const material = await town.material('Rope');
+  const iva = await town.member('Ines');
   const name = `Shed ${material}`;
   const place = await town.makes(town.kim, 'POST /places', { name, party: town.community });
   const store = await town.lot(material, 10, { location: name });
@@ -64,7 +65,8 @@ const count = (place: string, lot: string, amount: number, who = town.kim) =>
 describe('the day of a loan', () => {
   test('is changed on the lot’s page, which then says who did it, as the record does', async () => {
     const { lot, borrower, due } = await lend();
-    const [path, until] = [`/lots/${lot}/loan/extension`, inDays(20)];
+    const path = `/lots/${lot}/loan/extension`;
+    const until = inDays(20);
     expect((await open(town.lee, `/lots/${lot}`)).html).toContain(`action="${path}"`);
     expect(await send(town.lee, path, { until })).toMatchObject({ location: `/lots/${lot}` });
     await town.passes({ days: 9 });
@@ -98,7 +100,8 @@ describe('a late entry', () => {
 
   test('of a loan is accepted as of its own day, which may be overdue by now', async () => {
     const { borrower, store } = await stock();
-    const [when, until] = [noonIn(1), inDays(3)];
+    const when = noonIn(1);
+    const until = inDays(3);
     await town.passes({ days: 6 });
     await send(town.kim, `/lots/${store}/loan`, { to: borrower.id, amount: '10', until, when });
     await accept(borrower, `/lots/${store}`);

@@ -356,7 +356,8 @@ describe('a correction', () => {
     await town.enacts('silk-stays', [
       { kind: 'untouchable', id: 'stays', materials: [code], parties: 'all-external', exceptions: [] },
     ]);
-    const [zara, oren] = [await browserOf(town.service, town.zara.id), await browserOf(town.service, town.oren.id)];
+    const zara = await browserOf(town.service, town.zara.id);
+    const oren = await browserOf(town.service, town.oren.id);
     expect((await kim.send(`${material}/name`, { name: 'Sand' })).status).toBe(403);
     await zara.send(`${material}/name`, { name: 'Sand' });
     await oren.send(`${material}/name`, { name: 'Silk' });
@@ -381,7 +382,8 @@ test('a report is filed from its task or its lot, and by a keeper for a buyer wi
   const formOn = async (reader: Browser, page: string) =>
     /href="(\/reports\/due\/[^"]+)"/.exec((await reader.open(page)).html)?.[1];
 
-  const [hers, theirs] = [await formOn(mara, held), await formOn(kim, sold)];
+  const hers = await formOn(mara, held);
+  const theirs = await formOn(kim, sold);
   expect([await formOn(mara, '/'), await formOn(kim, '/'), await formOn(mara, sold)]).toEqual([
     hers,
     theirs,

@@ -6,7 +6,10 @@ import { openTownWithYard, type TownWithYard } from '../../../support/town-build
 
 let town: TownWithYard;
 let kim: Browser;
-let [dealer, kept, bale, before] = ['', '', '', 0];
+let dealer = '';
+let kept = '';
+let bale = '';
+let before = 0;
 
 const handOver = (lot: string, to: string, more = {}) =>
   town.does(town.kim, `POST /lots/${lot}/handovers`, { to, passes: 'ownership-and-custody', ...more });

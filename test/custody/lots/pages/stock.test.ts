@@ -82,7 +82,8 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
 });
 
 test('a count of 104 lots leads on to its second sheet, and says how many were not counted', async () => {
-  const [place, material] = [await newPlace('Long shed'), await town.material('Slate')];
+  const place = await newPlace('Long shed');
+  const material = await town.material('Slate');
   await Promise.all(Array.from({ length: 104 }, () => town.lot(material, 10, { location: 'Long shed' })));
   await town.passes({ hours: 1 });
   const fieldsIn = (html: string) => [...html.matchAll(/name="(amounts\.[^"]+)"/g)].map(([, name]) => name ?? '');
@@ -138,7 +139,8 @@ describe('the first run at a facility', () => {
   }
 
   test('starts by bringing stock there, in one step', async () => {
-    const [kiln, lot] = [await newFacility('Kiln'), await town.lot(await town.material('Clay'), 80)];
+    const kiln = await newFacility('Kiln');
+    const lot = await town.lot(await town.material('Clay'), 80);
     expect((await kim.open(`${kiln}/runs/new`)).html).toContain(`<option value="${lot}"`);
     const tooMuch = await kim.send(`${kiln}/supplies`, { lot, amount: '90' });
     expect(tooMuch).toMatchObject({ status: 422, html: expect.stringContaining('value="90"') });
@@ -157,7 +159,8 @@ describe('the first run at a facility', () => {
     const gold = await town.material('Gold');
     await town.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
     kim = await browserOf(town.service, town.kim.id);
-    const [forge, lot] = [await newFacility('Forge'), await town.lot(gold, 2)];
+    const forge = await newFacility('Forge');
+    const lot = await town.lot(gold, 2);
     expect((await kim.send(`${forge}/supplies`, { lot })).status).toBe(303);
     for (const page of [forge, `${forge}/runs/new`])
       expect((await kim.open(page)).text).toMatch(/Waiting to be accepted.*2 kg of gold from/);

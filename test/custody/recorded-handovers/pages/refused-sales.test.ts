@@ -122,7 +122,8 @@ describe('a forbidden sale that is sent anyway', () => {
   });
 
   test('does not make its new buyer a known one, until they buy something that they may have', async () => {
-    const [lot, glass] = [await lotOf(copper), await lotOf(await town.material())];
+    const lot = await lotOf(copper);
+    const glass = await lotOf(await town.material());
     const formsWithBuyer = async () => {
       const pages = await Promise.all([`${glass}/sale`, `${glass}/handover`, '/yard'].map((path) => kim.open(path)));
       return pages.filter(({ html }) => html.includes('Night Haulage')).length;

@@ -6,7 +6,8 @@ import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-b
 import { brl, correct, lineFields, OWN, sell } from '../selling.ts';
 
 let town: TownWithYard;
-let [dealer, glass] = ['', ''];
+let dealer = '';
+let glass = '';
 let kim: Browser;
 let lee: Browser;
 let beforeAnySale: string[];
@@ -132,11 +133,9 @@ describe('a sale’s page', () => {
   });
 
   test('is where an invited buyer lands, who can then accept a part of the next sale', async () => {
-    const [to, zara, buyer] = [
-      await town.party('external', 'Mill'),
-      await browserOf(town.service, town.zara.id),
-      new Browser(town.url),
-    ];
+    const to = await town.party('external', 'Mill');
+    const zara = await browserOf(town.service, town.zara.id);
+    const buyer = new Browser(town.url);
     const sale = await sell(town, to, { lot: await town.lot(glass, 10), price: brl('2') });
     const form = /action="(\/parties[^"]*)".*?<\/form>/s.exec((await zara.open(sale)).html)!;
     const fields = [...form[0].matchAll(/name="([^"]+)" value="([^"]*)"/g)].map(([, name, value]): [string, string] => [
@@ -148,7 +147,8 @@ describe('a sale’s page', () => {
     )!;
     expect((await buyer.send(path!, { code: code!, name: 'Milo' })).location).toBe(sale);
     expect(await textOf(sale, buyer)).toContain('Sold to Mill for R$20.00');
-    const [lot, other] = [await town.lot(glass, 5), await town.lot(glass, 6)];
+    const lot = await town.lot(glass, 5);
+    const other = await town.lot(glass, 6);
     const next = await sell(town, to, { lot, price: brl('2') }, { lot: other });
     expect((await buyer.open('/')).html).toContain(next);
     expect((await buyer.send(`${next}/acceptance`, { [`lines.${lot}.amount`]: '' })).text).toContain(
@@ -172,7 +172,8 @@ describe('a sale’s page', () => {
   });
 
   test('says what weighed less and what more, and refuses more than twice what was sent', async () => {
-    const [lot, other] = [await town.lot(glass, 10), await town.lot(glass, 10)];
+    const lot = await town.lot(glass, 10);
+    const other = await town.lot(glass, 10);
     const sale = await sell(town, dealer, { lot }, { lot: other });
     await correct(town, sale, { lot, arrived: kg(1) }, { lot: other, arrived: kg(8) });
     await correct(town, sale, { lot, arrived: kg(20) });
@@ -200,7 +201,9 @@ describe('a sale’s page', () => {
 });
 
 describe('a finished sale that weighed less', () => {
-  let [material, lot, sale] = ['', '', ''];
+  let material = '';
+  let lot = '';
+  let sale = '';
   beforeAll(async () => {
     lot = await town.lot((material = await town.material('=Tin')), 10);
     sale = await sell(town, dealer, { lot, price: brl('2') });

@@ -71,11 +71,9 @@ describe('a siphon attempt', () => {
 
 describe('the front page', () => {
   test('shows refusals by party to members and the rules in force to visitors, and hides names from people who may not see them', async () => {
-    const [member, visitor, outside] = [
-      await as('oren').open('/dashboard'),
-      await as('visitor').open('/'),
-      await as('rana').open('/'),
-    ];
+    const member = await as('oren').open('/dashboard');
+    const visitor = await as('visitor').open('/');
+    const outside = await as('rana').open('/');
     expect(member.text).toContain('Meridian');
     expect(visitor.text).toContain('Rivermouth reclaims waste, and decides by vote what happens to it.');
     expect(visitor.text).not.toMatch(/Meridian|Zara|Oren/);
@@ -126,7 +124,8 @@ describe('a report of sabotage', () => {
   test('suggests a barrier once it is confirmed, and lets only guardians order one', async () => {
     expect((await as('zara').open(incident)).text).not.toContain('Propose a barrier');
     await as('kim').send(`${report}/corroborations`);
-    const [steward, guardian] = [await as('zara').open(incident), await as('kim').open(incident)];
+    const steward = await as('zara').open(incident);
+    const guardian = await as('kim').open(incident);
     expect(steward.text).toMatch(/Witnesses have confirmed the sabotage.*Propose a barrier/);
     expect([steward, guardian].map(({ html }) => html.includes('href="/barriers/new"'))).toEqual([false, true]);
   });
@@ -183,7 +182,8 @@ test('a blocked offer is listed for members and says why, and only its maker is 
   const { text, html } = await as('zara').open(path);
   expect(text).toMatch(/Oren offered 80 kg of silk to Meridian .* Blocked by “sovereignty”/);
   const [page = ''] = /\/denied-offers\/[\w-]{36}/.exec(html) ?? [];
-  const [maker, other] = [await as('oren').open(page), await as('kim').open(page)];
+  const maker = await as('oren').open(page);
+  const other = await as('kim').open(page);
   expect(maker.text).toMatch(/The protocol: sovereignty .*silk/);
   expect([maker, other].map((one) => one.html.includes('/cases/new'))).toEqual([true, false]);
   expect([(await as('rana').open(path)).status, (await as('rana').open(page)).status]).toEqual([403, 403]);
@@ -202,7 +202,8 @@ describe('a guardian', () => {
       until,
     };
     const page = (await as('kim').send('/barriers/new', order)).location ?? '';
-    const [member, visitor] = [await as('zara').open(page), await as('visitor').open(page)];
+    const member = await as('zara').open(page);
+    const visitor = await as('visitor').open(page);
     expect(member.text).toMatch(/No glass leaves In force until .* It applies to glass going to any outsider\./);
     expect(member.text).toContain('Ordered by Kim as guardian');
     for (const kind of ['lift-barrier&amp;barrier', 'ratify-emergency&amp;decision'])

@@ -161,7 +161,8 @@ describe('a call for help', () => {
 
   test('lets helpers withdraw and organisers remove, change and end', async () => {
     const { path, link } = await calls('gathering', await plans());
-    const [bo, al] = [visitor(), visitor()];
+    const bo = visitor();
+    const al = visitor();
     const ofBo = await pledgeOf(bo, ledTo(await pledges(bo, link, 1, 30, 'Bo')));
     const ofAl = await pledgeOf(al, ledTo(await pledges(al, link, 1, 70, 'Al')));
     expect((await bo.send(`${ofBo.slice(0, -1)}x/withdrawal`)).status).toBe(404);
@@ -257,7 +258,8 @@ describe('a gathering', () => {
 
   test('afterwards shows members what came in, went out and was refused there', async () => {
     const { kim: keeper, does, lot, place, meridian } = town;
-    const [glass, copper] = [await town.material('Glass'), await town.material('Copper')];
+    const glass = await town.material('Glass');
+    const copper = await town.material('Copper');
     const clause = { kind: 'untouchable', id: 'copper', materials: [copper], parties: 'all-external', exceptions: [] };
     await town.enacts('copper-stays', [clause]);
     const brings = async (material: string, amount: number) => {
@@ -265,8 +267,11 @@ describe('a gathering', () => {
       await does(keeper, `POST /lots/${id}/moves`, { place });
       return id;
     };
-    const [sold, wanted, elsewhere] = [await brings(glass, 30), await brings(copper, 7), await lot(copper, 9)];
-    const [here, everywhere] = [await plans({ site: place }), await plans()];
+    const sold = await brings(glass, 30);
+    const wanted = await brings(copper, 7);
+    const elsewhere = await lot(copper, 9);
+    const here = await plans({ site: place });
+    const everywhere = await plans();
 
     await passes({ hours: 2 });
     await brings(glass, 100);

@@ -38,7 +38,8 @@ test('a false alarm is labelled as such, and is listed below an alarm that is st
 });
 
 test('joined incidents get one all-clear, which disappears with the next alarm at that place', async () => {
-  const [whole, part] = [await raises('leak', town.place), await raises('heat')];
+  const whole = await raises('leak', town.place);
+  const part = await raises('heat');
   await town.does(town.mara, `POST /incidents/${part}/location`, { site: town.place });
   await closes(whole);
   const today = await todayOf(town.lee);

@@ -48,7 +48,8 @@ test('plain damage has its own button, name and advice, and accuses nobody of sa
 });
 
 test('a plan says what to do and whom to call, and the incident stays at the top of Today until it is closed', async () => {
-  const [label, form] = [`/alarm/${town.place}`, `/incidents/plans/${town.place}`];
+  const label = `/alarm/${town.place}`;
+  const form = `/incidents/plans/${town.place}`;
   expect((await mara.open(form)).text).toContain('Only keepers and stewards');
   const plan = {
     ...fieldsOn((await kim.open(form)).html, form),
@@ -91,7 +92,8 @@ test('a plan says what to do and whom to call, and the incident stays at the top
 test('a corrected closing note is shown and found, and a form that is out of date overwrites nothing', async () => {
   const path = await taps(mara, '/alarm', 'other');
   await kim.send(`${path}/closure`, { cause: 'A blocked gutter.', lost: 'Two sacks' });
-  const [form, closed] = [`${path}/closure/correction`, await town.head()];
+  const form = `${path}/closure/correction`;
+  const closed = await town.head();
   expect((await kim.open(path)).html).toContain(`href="${form}"`);
   expect((await mara.open(path)).html).not.toContain(form);
   const fields = fieldsOn((await kim.open(form)).html, form);
@@ -179,7 +181,8 @@ test('a facility and its own place share one label and one incident, which a sab
 
 test('outsiders who scan a label get the emergency number, and learn nothing else', async () => {
   await kim.send('/incidents/emergency-number', { number: '999' });
-  const [path, passerBy] = [await taps(mara, `/alarm/${town.place}`, 'heat'), new Browser(town.service.url)];
+  const path = await taps(mara, `/alarm/${town.place}`, 'heat');
+  const passerBy = new Browser(town.service.url);
   expect((await mara.open(path)).html).toContain('href="tel:999">Smoke or fire? Call 999');
   for (const outsider of [passerBy, rana]) {
     const { text, html } = await outsider.open(`/alarm/${town.place}`);

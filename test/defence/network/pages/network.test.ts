@@ -50,7 +50,8 @@ const atTheGate = async (label: string, to = '', asOf = '') =>
 
 describe('the map', () => {
   test('is for members', async () => {
-    const [visitor, outsider] = [new Browser(town.service.url), await browserOf(town.service, town.rana.id)];
+    const visitor = new Browser(town.service.url);
+    const outsider = await browserOf(town.service, town.rana.id);
     for (const path of ['/network', '/network/gate?label=x']) {
       expect([(await visitor.open(path)).status, (await outsider.open(path)).status]).toEqual([403, 403]);
       expect((await town.tries(town.rana, `GET ${path}`)).status).toBe(403);
@@ -76,10 +77,8 @@ describe('the map', () => {
 
   test('follows a lot that is split, merged, used up or sold', async () => {
     const bay = await addPlace('Bay');
-    const [heap, load] = [
-      await town.lot('slate', 10, { location: 'Bay' }),
-      await town.lot('slate', 5, { location: 'Bay' }),
-    ];
+    const heap = await town.lot('slate', 10, { location: 'Bay' });
+    const load = await town.lot('slate', 5, { location: 'Bay' });
     await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
     const part = await town.makes(town.kim, `POST /lots/${heap}/splits`, { parts: [kg(4)] });
     expect(await placeNamed('Bay')).toMatchObject({ key: bay, loads: 0, stored: [{ material: 'slate', lots: 2 }] });
@@ -166,7 +165,8 @@ describe('at a gate', () => {
   });
 
   test('the page says Yes only after the handover, while the API says yes to whatever nothing forbids', async () => {
-    const [alone, packed] = [await town.lot('timber', 4), await town.lot('timber', 6)];
+    const alone = await town.lot('timber', 4);
+    const packed = await town.lot('timber', 6);
     const crate = await town.makes(town.kim, 'POST /containers', {
       name: 'Crate 2',
       place: town.place,
@@ -229,7 +229,8 @@ describe('at a gate', () => {
   });
 
   test('a lot that was sold, or that is stored for its owner, leaves with nobody else', async () => {
-    const [sold, stored] = [await town.lot('timber', 9), await town.lot('timber', 9, { owner: deepwell })];
+    const sold = await town.lot('timber', 9);
+    const stored = await town.lot('timber', 9, { owner: deepwell });
     await town.does(town.kim, `POST /lots/${sold}/handovers`, { to: deepwell, passes: 'ownership-and-custody' });
     expect(await atTheGate(sold, deepwell)).toContain('leave? Yes');
     expect(await atTheGate(stored, deepwell)).toContain('leave? Not yet');
@@ -257,7 +258,8 @@ describe('at a gate', () => {
   });
 
   test('a carrier who may not buy a lot waits until the offer says that it only carries it', async () => {
-    const [tin, barges] = [await town.material('Tin'), await town.party('carrier', 'Barges')];
+    const tin = await town.material('Tin');
+    const barges = await town.party('carrier', 'Barges');
     await town.enacts('tin-stays', [
       { kind: 'untouchable', id: 'tin', materials: [tin], parties: 'all-external', exceptions: [], carriers: [barges] },
     ]);
@@ -268,7 +270,8 @@ describe('at a gate', () => {
   });
 
   test('a rule that shuts out pushy outsiders asks who is taking it', async () => {
-    const [zinc, lead] = [await town.material('Zinc'), await town.material('Lead')];
+    const zinc = await town.material('Zinc');
+    const lead = await town.material('Lead');
     const closes = { attempts: 1, within: { days: 7 }, lasting: { days: 7 } };
     await town.enacts('watchful', [
       { kind: 'untouchable', id: 'lead', materials: [lead], parties: [town.meridian], exceptions: [] },

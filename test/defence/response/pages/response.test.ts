@@ -161,7 +161,9 @@ describe('a hold', () => {
 
   test('lets lots be moved to safety and counted, and nothing else, until a steward lifts it', async () => {
     const { place, path } = await alarmAt('Copper shed');
-    const [lot, offered, elsewhere] = [await takeIn(place), await takeIn(place), await takeIn(town.place)];
+    const lot = await takeIn(place);
+    const offered = await takeIn(place);
+    const elsewhere = await takeIn(town.place);
     const terms = { to: town.meridian, passes: 'custody' };
     const transfer = await town.makes(town.kim, `POST /lots/${offered}/offers`, terms);
     const accept = `POST /lots/${offered}/offers/${transfer}/acceptance`;
@@ -215,7 +217,8 @@ describe('a hold', () => {
 
   test('refuses what a phone recorded offline before it, and says who ordered it', async () => {
     const { place, path } = await alarmAt('Weighbridge');
-    const [lot, occurredAt] = [await takeIn(place), town.in({})];
+    const lot = await takeIn(place);
+    const occurredAt = town.in({});
     await town.passes({ minutes: 5 });
     await kim.send(`${path}/hold`, { hours: '1' });
     const entry = { kind: 'offer', material, quantity: kg(100), lot, body: { to: town.loom, passes: 'custody' } };
@@ -245,7 +248,8 @@ describe('a hold', () => {
 
   test('ends by itself, and only a vote repeats it within 30 days', async () => {
     const { place, path } = await alarmAt('Glass bunker');
-    const [lot, moved] = [await takeIn(place), await takeIn(place)];
+    const lot = await takeIn(place);
+    const moved = await takeIn(place);
     const hold = await town.makes(town.kim, `POST ${path}/holds`, { hours: 2 });
     await town.does(town.kim, `POST /lots/${moved}/moves`, { place: town.place });
     expect(await refusalOf(town.lee, `POST ${path}/holds`, { hours: 2 })).toBe('OnHoldAlready');

@@ -63,7 +63,8 @@ describe('a member’s report', () => {
   test('can be withdrawn by the member who made it, and then no longer counts', async () => {
     const mistaken = { channel: 'gate', statement: 'The wrong firm.', party: aurelia };
     const report = await town.makes(town.mara, 'POST /reported-attempts', mistaken);
-    const [before, withdrawal] = [await town.head(), `/reported-attempts/${report}/withdrawal`];
+    const before = await town.head();
+    const withdrawal = `/reported-attempts/${report}/withdrawal`;
     expect((await mara.open('/reported-attempts')).html).toContain(`href="${withdrawal}"`);
     expect((await town.tries(town.kim, `POST ${withdrawal}`)).body['name']).toBe('NotYourAttemptReport');
     expect((await mara.open(withdrawal)).text).toContain('It will no longer be listed or counted');

@@ -142,7 +142,8 @@ export function agree<T extends Tables>(
     return { name, table, keys, filters: filtersOf(table, rows) };
   });
   for (const position of positions) {
-    const [read, known] = [readAt(position), remembered.at(position) as Readonly<Record<string, unknown>>];
+    const read = readAt(position);
+    const known = remembered.at(position) as Readonly<Record<string, unknown>>;
     for (const { name, table, keys, filters } of asked) {
       // The table as a whole every time; of its lists every tenth in turn.
       const inTurn = filters.filter((where, i) => !where || i % TURNS === position % TURNS);

@@ -170,10 +170,8 @@ describe('a view', () => {
           views.map((view) => ({ view: view.name, path: join(directory, `${view.name}.sqlite`), position: head })),
         );
         for (const view of views) {
-          const [short, long] = [
-            join(directory, `${view.name}-short.sqlite`),
-            join(directory, `${view.name}-long.sqlite`),
-          ];
+          const short = join(directory, `${view.name}-short.sqlite`);
+          const long = join(directory, `${view.name}-long.sqlite`);
           keptForgetting(memory, view, long, ends);
           builtForgetting(memory, view, short, ends);
           agreeFile(memory, view, live.pathOf(view), everyPosition);

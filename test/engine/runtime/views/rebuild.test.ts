@@ -78,7 +78,8 @@ describe('a rebuild', () => {
     });
     // All events but the log's first store a lot of their own.
     const reader = async <T extends Tables>(view: View<T>, count: (tables: ReaderOf<T>) => number): Promise<number> => {
-      let [last, reads] = [0, 0];
+      let last = 0;
+      let reads = 0;
       for (; reading.on; reads++) {
         const { position, tables } = await live.read(view);
         expect(position).toBeGreaterThanOrEqual(last);

@@ -58,10 +58,8 @@ describe('a new version of a view', () => {
 
     rmSync(gate);
     await live.settled();
-    const [yardNow, diaryNow] = [
-      await live.read(next.yard, { waitFor: head }),
-      await live.read(next.diary, { waitFor: head }),
-    ];
+    const yardNow = await live.read(next.yard, { waitFor: head });
+    const diaryNow = await live.read(next.diary, { waitFor: head });
     expect(yardNow.tables.lots.get('last')).toMatchObject({ from: 'zoë' });
     expect([
       diaryNow.tables.entries.count({ what: 'LotStored' }),

@@ -32,7 +32,8 @@ const quote = new File([PRICE], 'Hartley’s quote.pdf');
 /** Oren's admitted proposal, with the quote attached. */
 async function proposalWithQuote() {
   const id = await town.makes(town.oren, 'POST /proposals', text);
-  const [at, attachment] = [`/proposals/${id}`, attachmentIdOf(id, HASH)];
+  const at = `/proposals/${id}`;
+  const attachment = attachmentIdOf(id, HASH);
   await town.does(town.oren, `POST ${at}/submission`);
   await town.does(town.zara, `POST ${at}/admission`);
   expect((await atOren.upload(`${at}/attachments`, quote)).location).toBe(at);
@@ -62,7 +63,8 @@ test('an idea offers its author a file, and shows it to the others', async () =>
 
 test('a double tap attaches once, and a refusal says what is wrong', async () => {
   const { at, files } = await proposalWithQuote();
-  const [plan, form] = [new File(['Aisle 2'], 'plan.odt'), { 'idempotency-key': randomUUID() }];
+  const plan = new File(['Aisle 2'], 'plan.odt');
+  const form = { 'idempotency-key': randomUUID() };
   const taps = await Promise.all([atOren.upload(files, plan, form), atOren.upload(files, plan, form)]);
   expect(taps.map(({ location }) => location)).toEqual([at, at]);
   for (const [who, file, said] of [
@@ -156,7 +158,8 @@ test('the freeze fixes the files, and outsiders can check the vote without learn
     const { html } = await visitor.open(path);
     expect([path, html.includes('A pallet truck'), html.includes('Hartley')]).toEqual([path, true, false]);
   }
-  const [byTitle, byName] = [await visitor.open('/search?q=pallet'), await visitor.open('/search?q=Hartley')];
+  const byTitle = await visitor.open('/search?q=pallet');
+  const byName = await visitor.open('/search?q=Hartley');
   expect([byTitle.html.includes(at), byTitle.html.includes('Hartley')]).toEqual([true, false]);
   expect(byName.html).not.toContain(at);
 

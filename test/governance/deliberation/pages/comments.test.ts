@@ -67,7 +67,8 @@ test('in a long discussion, the link leads to the reply’s own page', async () 
 
 test('an erased comment says so, also in the past, where one that was hidden since says that', async () => {
   const { at, says, noa, pia } = await discussion();
-  const [erased, hidden] = [await says(noa), await says(pia)];
+  const erased = await says(noa);
+  const hidden = await says(pia);
   const past = `?asOf=${await town.head()}`;
   await town.does(town.zara, `POST ${at}/comments/${hidden}/hiding`, { reason: 'Rude.' });
   await town.does(await town.operator(), 'POST /erasures', { person: noa.id });

@@ -30,7 +30,8 @@ describe('a dispute', () => {
     const { page } = await town.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
     proposal = `/proposals/${page.key}`;
     const form = `${proposal}/dispute`;
-    const [mara, iva] = [await as(town.mara), await as(town.iva)];
+    const mara = await as(town.mara);
+    const iva = await as(town.iva);
     expect((await mara.open(proposal)).html).toContain(`href="${form}"`);
     const refused = await iva.send(form, { ...COMPLAINT, affected: 'many' });
     expect([refused.status, refused.text]).toEqual([400, expect.stringContaining(COMPLAINT.reasons)]);
@@ -105,7 +106,9 @@ describe('a dispute', () => {
 
   test('that names a steward asks for her side, and a judge who steps aside is replaced by a member', async () => {
     const { page } = await town.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
-    const [mara, zara, iva] = [await as(town.mara), await as(town.zara), await as(town.iva)];
+    const mara = await as(town.mara);
+    const zara = await as(town.zara);
+    const iva = await as(town.iva);
     const sent = await mara.send(`/proposals/${page.key}/dispute`, { ...COMPLAINT, 'named[]:second': town.zara.id });
     const path = sent.location ?? '';
     await town.passes({});
@@ -165,7 +168,8 @@ describe('a dispute', () => {
 
 test('an outside party’s case file has its own complaint about a vote, and nothing that members said', async () => {
   const { page } = await town.decides({ kind: 'expel-party', party: town.meridian }, ['no', 'no', 'yes']);
-  const [rana, mara] = [await as(town.rana), await as(town.mara)];
+  const rana = await as(town.rana);
+  const mara = await as(town.mara);
   const claim = { irregularity: 'procedure', affected: '1', remedy: 'annul' };
   await mara.send(`/proposals/${page.key}/dispute`, { ...claim, reasons: 'The hall was locked.' });
   const { location } = await rana.send(`/proposals/${page.key}/dispute`, { ...claim, reasons: 'We came late.' });
@@ -182,7 +186,8 @@ test('disputes about votes and material share one list, newest first, with no re
   const listedOn = (html: string) => [...html.matchAll(/<li><div><a href="([^"]+)"/g)].map(([, href]) => href);
   const votes = listedOn((await mara.open('/cases')).html);
   await town.passes({ minutes: 1 });
-  const [material, cases] = [await town.material('Slate'), [] as string[]];
+  const material = await town.material('Slate');
+  const cases = [] as string[];
   while (cases.length < 14) {
     const complaint = { lot: await town.lot(material, 5), statement: 'It is wet.' };
     cases.unshift(`/cases/${await town.makes(town.kim, 'POST /cases', complaint)}`);
@@ -198,7 +203,9 @@ test('disputes about votes and material share one list, newest first, with no re
 describe('what was known at the time', () => {
   const NOTICE = 'Later entries change this picture';
   const LATE = 'Late entry: happened on 26 January, 14:00, recorded on 1 February, 09:00';
-  let [glass, copper, lot] = ['', '', ''];
+  let glass = '';
+  let copper = '';
+  let lot = '';
   let mara: Browser;
 
   const shown = async (path: string) => (await mara.open(path)).text;
@@ -269,7 +276,8 @@ describe('what was known at the time', () => {
   });
 
   test('an event counts as late if it is recorded over an hour afterwards, and a correction is dated like the entry it corrects', () => {
-    const [earlier, recordedAt] = ['2148-01-20T09:00:00.000Z', '2148-02-01T09:00:00.000Z'];
+    const earlier = '2148-01-20T09:00:00.000Z';
+    const recordedAt = '2148-02-01T09:00:00.000Z';
     const timing = (type: string, data: object) =>
       timingOf({ type, data, time: Date.parse(recordedAt) } as Recorded, () => earlier);
     expect(timing('OfferAccepted', {})).toBeUndefined();

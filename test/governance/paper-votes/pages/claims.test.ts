@@ -32,7 +32,9 @@ beforeAll(async () => {
 afterAll(() => town.close());
 
 test('somebody missing from the roll is offered a provisional ballot, which needs grounds', async () => {
-  const [claimant, steward, form] = [hers as Browser, zara as Browser, `${vote}/provisional-ballot`];
+  const claimant = hers as Browser;
+  const steward = zara as Browser;
+  const form = `${vote}/provisional-ballot`;
   expect((await claimant.open(vote)).html).toContain(`href="${form}"`);
   expect((await steward.open(vote)).text).not.toContain('Provisional');
   const groundless = await claimant.send(form, { choice: 'yes', grounds: '' });

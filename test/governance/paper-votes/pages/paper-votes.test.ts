@@ -58,7 +58,9 @@ async function frozen(draft: object, terms: object = {}): Promise<string> {
 beforeAll(async () => {
   town = await openTown({ rules: { canvass: { days: 2 } } });
   const { zara, oren, iva } = town;
-  const [asta, bela, joao] = [await town.member('Asta'), await town.member('Bela'), await town.member('João Reis')];
+  const asta = await town.member('Asta');
+  const bela = await town.member('Bela');
+  const joao = await town.member('João Reis');
   const register = await fetch(`${zara.url}/register/imports`, {
     method: 'POST',
     headers: { authorization: `Bearer ${zara.token}`, 'idempotency-key': randomUUID(), 'content-type': 'text/csv' },

@@ -55,7 +55,8 @@ describe('a poll', () => {
   });
 
   test('keeps the last choice, also when one form is sent again with other ticks', async () => {
-    const [poll, key] = [await asks('Which stew?'), randomUUID()];
+    const poll = await asks('Which stew?');
+    const key = randomUUID();
     for (const ticked of [[0], [1], [0], [0]]) ledTo(await ticks(kaito, poll, ticked, key));
     expect(await town.reads(town.mira, poll)).toMatchObject({ replies: 1, ticks: [1, 0] });
   });
@@ -99,7 +100,8 @@ describe('a poll', () => {
 });
 
 test('a poll of dates leads a steward to calling the meeting, on each of the best dates in local time', async () => {
-  const [first, second] = ['2147-07-03T19:00', '2147-07-04T19:00'];
+  const first = '2147-07-03T19:00';
+  const second = '2147-07-04T19:00';
   const poll = await asks('When do we meet?', { 'dates.0': second, 'dates.1': '', 'dates.7': first });
   // Lisbon is an hour ahead of UTC in summer.
   const answers = ['2147-07-03T18:00:00.000Z', '2147-07-04T18:00:00.000Z'];

@@ -209,7 +209,8 @@ test('after each ballot, the voter is led to their open vote that closes soonest
   await town.passes({ days: 10 });
   const late = await admitted({ title: 'Late' });
   await browsers.zara.send(`${late}/freeze`, { ...READ, lastDay: town.in({ days: 5 }).slice(0, 10) });
-  const [first, soon] = [await voting({ title: 'First' }), await admitted({ title: 'Soon', privacy: 'sealed' })];
+  const first = await voting({ title: 'First' });
+  const soon = await admitted({ title: 'Soon', privacy: 'sealed' });
   await browsers.zara.send(`${soon}/freeze`, { ...READ, 'sealed:boolean': 'true' });
   const vote = async (at: string, choice = 'yes') =>
     browsers.mara.open((await browsers.mara.send(`${at}/ballot`, { choice })).location ?? '');
@@ -495,7 +496,8 @@ test('a vote does not open in one tap if its text is outdated, or it needs trust
     Promise.all(all.map(async (at) => /Admit (and open the vote|it)/.exec((await browsers.zara.open(at)).text)?.[0]));
   const privacy = { ...USUAL_PRIVACY, trustees: 2 };
   const outdated = await submitted(mara, await changeOf({ privacy: { ...privacy, trustees: 3 } }));
-  const [sealed, plain] = [await submitted(mara, { privacy: 'sealed' }), await submitted(mara)];
+  const sealed = await submitted(mara, { privacy: 'sealed' });
+  const plain = await submitted(mara);
   await enact({ privacy });
   expect(await offers(outdated, sealed, plain)).toEqual(['Admit it', 'Admit it', 'Admit and open the vote']);
   await enact({ objections: { days: 1 } });

@@ -136,8 +136,10 @@ describe('an idea', () => {
     const id = at.replace('/proposals/', '');
     await nils.send(`${at}/comments`, { text: 'About time.' });
     expect((await mara.open(`${at}/submission`)).html).toContain(`href="/charter?idea=${id}"`);
-    const [measure, setting] = [`${at}/measure`, '/charter/rules/sponsors'];
-    const [ofText, ofSetting] = [`${measure}?kind=change-charter-text`, `${setting}?idea=${id}`];
+    const measure = `${at}/measure`;
+    const setting = '/charter/rules/sponsors';
+    const ofText = `${measure}?kind=change-charter-text`;
+    const ofSetting = `${setting}?idea=${id}`;
     const charter = await mara.open(`/charter?idea=${id}`);
     for (const link of [ofText, ofSetting]) expect(charter.html).toContain(`href="${link}"`);
 

@@ -218,7 +218,8 @@ test('a member’s case file says what was first agreed, who changed it and who 
   expect(await textOf(oren, `${first}/minutes`)).not.toContain('Iva objected');
 
   const path = `/case-files/meeting/${first.slice(-36)}`;
-  const [named, nameless] = [await iva.open(`${path}?with=names`), await iva.open(path)];
+  const named = await iva.open(`${path}?with=names`);
+  const nameless = await iva.open(path);
   expect(named.text).toMatch(
     /Changed by Zara on .*“Count the cash twice \(responsible: Oren\)” Oren objected on .*We never said that\..*Iva objected .*withdrawn on/,
   );

@@ -163,10 +163,8 @@ describe('an ordinary session', () => {
     expect((await (steward as Browser).open(at)).text).toMatch(/Oren brings it\..* Close the meeting/);
     expect((await (steward as Browser).open(`${at}/close`)).text).toContain('Yes, close the meeting');
     expect((await (steward as Browser).send(`${at}/close`)).location).toBe(`${at}/minutes`);
-    const [own, others] = [
-      await (member as Browser).open(`${at}/minutes`),
-      await (passer as Browser).open(`${at}/minutes`),
-    ];
+    const own = await (member as Browser).open(`${at}/minutes`);
+    const others = await (passer as Browser).open(`${at}/minutes`);
     expect(own.text).toContain('2 of 4 members were present: Mara, Zara.');
     expect(others.text).toContain('2 of 4 members were present.');
     expect(others.text).not.toContain('Mara');

@@ -96,7 +96,8 @@ describe('closing early', () => {
 
 describe('a show of hands', () => {
   let [oren, iva] = [] as unknown as [Browser, Browser];
-  let [at, session] = ['', ''];
+  let at = '';
+  let session = '';
   const idOf = (path: string): string => path.split('/')[2] as string;
   const ticks = (name: string, people: readonly Person[], type = '') =>
     Object.fromEntries(people.map(({ id }) => [`${name}.${id}${type}`, 'true']));

@@ -247,7 +247,8 @@ test('a former keeper is asked about a sale that they recorded, although they sp
   const transfer = await town.makes(sam, `POST /lots/${lot}/offers`, { to: town.meridian, passes: SOLD });
   await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
   await town.does(sam, 'POST /roles/keeper/resignation');
-  const [path, former] = [await opens(rana, { lot, transfer }), await browserOf(town.service, sam.id)];
+  const path = await opens(rana, { lot, transfer });
+  const former = await browserOf(town.service, sam.id);
   expect((await former.open('/')).html).toContain(`href="${path}"`);
   await former.send(`${path}/statements`, { statement: 'I weighed it twice.' });
   expect((await former.open('/')).html).not.toContain(`href="${path}"`);
@@ -273,7 +274,8 @@ test('a private sale offers no invitation, and nothing says that its buyer accep
 test('a buyer who was invited from a sold lot’s page answers later sales themselves', async () => {
   const { does, makes } = town;
   const to = await makes(town.kim, 'POST /parties', { kind: 'external', name: 'Bottle Works' });
-  const [sold, next] = [await town.lot(material, 5), await town.lot(material, 6)];
+  const sold = await town.lot(material, 5);
+  const next = await town.lot(material, 6);
   await does(town.kim, `POST /lots/${sold}/handovers`, { to, passes: SOLD });
   expect((await kim.open(`/lots/${sold}`)).text).not.toContain('Invite Bottle Works');
   const [, scope] = /name="scope\[\]" value="(\w+)"/.exec((await zara.open(`/lots/${sold}`)).html) ?? [];

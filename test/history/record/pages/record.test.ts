@@ -8,7 +8,9 @@ let town: TownWithYard;
 let mara: Browser;
 let rana: Browser;
 let visitor: Browser;
-let [sold, kept, proposal] = ['', '', ''];
+let sold = '';
+let kept = '';
+let proposal = '';
 
 const linkTo = (html: string, text: string): string =>
   (new RegExp(`<a [^>]*href="([^"]+)"[^>]*>${text}<`).exec(html)?.[1] ?? `no link: ${text}`).replaceAll('&amp;', '&');

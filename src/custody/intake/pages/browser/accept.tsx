@@ -42,7 +42,8 @@ function parseAmounts(
   }: Arrival,
   fields: Fields,
 ) {
-  const [arrived, refused] = [say.read(fields['amount'], unit), say.read(fields['refused'], unit)];
+  const arrived = say.read(fields['amount'], unit);
+  const refused = say.read(fields['refused'], unit);
   const accepted = arrived && refused ? minus(arrived, refused) : arrived;
   return { arrived, refused, accepted: accepted && isAboveZero(accepted) ? accepted : undefined };
 }

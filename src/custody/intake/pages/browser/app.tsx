@@ -51,10 +51,8 @@ function EntryForm({
   const save = (filled: FilledForm) => commit(() => (entry ? outbox.change(entry, filled) : outbox.add(filled)));
   const screen = { yard, say, save, typed: { ...typed, into } };
   if (id === undefined) return <TakeInScreen {...screen} />;
-  const [offer, held] = [
-    yard.offers.find((one) => one.id === id && one.mayAccept),
-    yard.lots.find((one) => one.id === id),
-  ];
+  const offer = yard.offers.find((one) => one.id === id && one.mayAccept);
+  const held = yard.lots.find((one) => one.id === id);
   if (offer && entry?.draft.kind !== 'offer') return <AcceptForm {...screen} offer={offer} photo={entry?.photo} />;
   if (held && entry?.draft.kind !== 'acceptance') return <OfferForm {...screen} lot={held} isOffline={isOffline} />;
   if (entry)

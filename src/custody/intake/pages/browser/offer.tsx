@@ -41,7 +41,9 @@ function checkOffer(screen: Screen, lot: YardLot, fields: Fields): CheckResult {
   const { say } = screen;
   const { id, material, quantity: held } = lot;
   const quantity = say.read(fields['amount'], held.unit);
-  const [to, hasMoved, when] = [fields['to'], Boolean(fields['hasMoved']), fields['when'] || undefined];
+  const to = fields['to'];
+  const hasMoved = Boolean(fields['hasMoved']);
+  const when = fields['when'] || undefined;
   // Material that has already left may exceed the recorded stock, because the records may be late or wrong.
   const tooMuch =
     quantity && exceeds(quantity, held) && !hasMoved && !when

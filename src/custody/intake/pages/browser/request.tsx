@@ -30,10 +30,8 @@ function matchRequest({ yard, say }: Screen, lot: YardLot, fields: Fields) {
     (one) => one.party === fields['to'] && one.material === lot.material && (one.lot ?? lot.id) === lot.id,
   );
   if (!request) return undefined;
-  const [wanted, load] = [
-    request.lot ? lot.quantity : outstandingQuantity(request),
-    say.read(fields['amount'], lot.quantity.unit),
-  ];
+  const wanted = request.lot ? lot.quantity : outstandingQuantity(request);
+  const load = say.read(fields['amount'], lot.quantity.unit);
   const isCovered = wanted && load && areCompatibleUnits(wanted.unit, load.unit) && !exceeds(wanted, load);
   const field = `request-${request.id}`;
   return { request, wanted, field, answer: fields[field] ?? (isCovered ? 'last' : 'more') };

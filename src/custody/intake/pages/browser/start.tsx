@@ -38,7 +38,8 @@ function PlainPageOnError({ children }: { readonly children: ComponentChildren }
 }
 
 function showApp(root: Element, outbox: Outbox): void {
-  const [typed, focused] = [readTypedFields(root), document.activeElement?.id];
+  const typed = readTypedFields(root);
+  const focused = document.activeElement?.id;
   root.replaceChildren();
   root.classList.add('yard-app');
   isolateRenderedTexts();
@@ -52,7 +53,8 @@ function showApp(root: Element, outbox: Outbox): void {
 }
 
 export async function startYardApp(words: YardWords): Promise<void> {
-  const [root, json] = [document.querySelector('.yard'), document.getElementById(YARD_DATA)?.textContent];
+  const root = document.querySelector('.yard');
+  const json = document.getElementById(YARD_DATA)?.textContent;
   if (!root || !json) return;
   const outbox = new Outbox(await EntryStore.open(), JSON.parse(json) as Yard, words);
   await outbox.load();

@@ -55,7 +55,8 @@ function CapacityBar(seen: FacilityPageProps) {
   } = seen;
   const words = visit.words.custody.runs.facilities;
   const stock = listFacilityStock(seen);
-  const [held, capacity] = [totalMass(stock), description?.capacity];
+  const held = totalMass(stock);
+  const capacity = description?.capacity;
   const hasRoom = capacity && compare(held, capacity) <= 0;
   return (
     <>

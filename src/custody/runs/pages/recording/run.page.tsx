@@ -104,7 +104,8 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
     ]),
     [losses, formatLosses(run.losses), formatLosses(waiting.losses)],
   ].filter(([, before, after]) => before !== after);
-  const [path, isSecond] = [`/runs/${run.run}/corrections/${waiting.correction}`, mayConfirmRun(visit, run)];
+  const path = `/runs/${run.run}/corrections/${waiting.correction}`;
+  const isSecond = mayConfirmRun(visit, run);
   const mayDrop = isSecond || (!visit.isPast && waiting.by === visit.viewer.person);
   return (
     <Section

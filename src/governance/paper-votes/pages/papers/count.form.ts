@@ -63,13 +63,15 @@ export function parsePaperCount({ say }: Visit, typed: TypedValues, election: Ch
     choicesWithoutOption(election).map((choice) => [choice, parseNumberField(choiceFieldName(choice))]),
   );
   for (let pile = 0; election && typed.has(pileFieldName(pile)); pile += 1) {
-    const [choice, papers] = [choiceOfPile(typed, election, pile), parseNumberField(pileFieldName(pile))];
+    const choice = choiceOfPile(typed, election, pile);
+    const papers = parseNumberField(pileFieldName(pile));
     if (choice === undefined) {
       if (papers > 0) addProblem(`pile.${pile}`, 'missing');
     } else if (!typed.get(pileFieldName(pile))?.trim()) addProblem(pileFieldName(pile), 'missing');
     else counted.set(choice, (counted.get(choice) ?? 0) + papers);
   }
-  const [invalid, drawn] = [parseNumberField('invalid'), parseNumberField('drawn')];
+  const invalid = parseNumberField('invalid');
+  const drawn = parseNumberField('drawn');
   if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
   const papers: PaperCount[] = [...counted].flatMap(([choice, many]) => (many > 0 ? [{ choice, papers: many }] : []));
   return { papers, invalid, drawn };

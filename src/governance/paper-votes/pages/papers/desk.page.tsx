@@ -32,7 +32,8 @@ function describeVoterState(visit: Visit, { state }: Voter): string | undefined 
 
 function VoterActions({ visit, href, voter: { id, state } }: Props & { readonly voter: Voter }) {
   const { desk } = visit.words.polling;
-  const [mark, removal] = [`${href}/voters/${id}`, `${href}/voters/${id}/removal`];
+  const mark = `${href}/voters/${id}`;
+  const removal = `${href}/voters/${id}/removal`;
   // Screen readers list buttons out of context, so each button must name its voter.
   const whom = `voter-${id}`;
   if (state.is === 'expected')

@@ -63,7 +63,8 @@ export async function loadOfficerDesk(
   const here = { vote, station: station.code };
 
   function voterStateOf(id: string): VoterState {
-    const [mark, stated] = [onPaper.get(ballotKey(vote, id)), polling.statedMark.get(ballotKey(vote, id))];
+    const mark = onPaper.get(ballotKey(vote, id));
+    const stated = polling.statedMark.get(ballotKey(vote, id));
     if (mark && mark.station !== station.code)
       return { is: 'elsewhere', station: polling.station.get(stationKey(vote, mark.station))?.name ?? mark.station };
     const hasNoTwoOthers = station.officers.includes(id) && station.officers.length < 3;

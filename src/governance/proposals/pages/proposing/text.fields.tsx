@@ -168,11 +168,9 @@ function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
 }
 
 function anyMeasureInput(sheet: Sheet, standing: EditMode): Input<Measure> {
-  const [single, several, election] = [
-    singleMeasureInput(sheet, standing),
-    chooseOneInput(sheet),
-    electionInput(sheet),
-  ];
+  const single = singleMeasureInput(sheet, standing);
+  const several = chooseOneInput(sheet);
+  const election = electionInput(sheet);
   const isChoice = sheet.get('kind') === 'choose-one';
   const asChoice = (before?: Measure) => (before?.kind === 'choose-one' ? before : undefined);
   const asSingle = (before?: Measure) => (before?.kind === 'choose-one' ? undefined : before);
@@ -234,7 +232,8 @@ function votingSettingsInput(sheet: Sheet): Input<Pick<ProposedText, 'privacy' |
     (one) => [one, humaniseCode(one)] as const,
   );
   const topic = selectInput(sheet, { ...words.topic, isOptional: true }, topics);
-  const [privacy, requires] = [privacyInput(sheet), requirementsInput(sheet)];
+  const privacy = privacyInput(sheet);
+  const requires = requirementsInput(sheet);
   const renderRare = (at: string) => {
     const rare = [privacy.sealed, requires.show(at)];
     return (

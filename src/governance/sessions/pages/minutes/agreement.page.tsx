@@ -90,7 +90,8 @@ export function AgreementPage({ visit, tables, row }: Props & { readonly row: Ag
   const words = visit.words.minutes;
   const session = tables.session.require(row.session);
   const [first, rest] = words.headline({ day: say.day(row.agreedAt) });
-  const [voice, { text, objections }] = [voiceOf(visit), writtenOf(tables, row.session)];
+  const voice = voiceOf(visit);
+  const { text, objections } = writtenOf(tables, row.session);
   const marks = [
     ...text.changes.filter(({ subject }) => subject === row.key).map((one) => describeChange(voice, one, true)),
     ...describeObjections(

@@ -83,7 +83,8 @@ function StandingObjections({ visit, tables, row }: LastTimeProps) {
     .filter(({ session, by }) => tables.session.require(session).beginsAt < row.beginsAt && !hasLeft(visit.people, by))
     .toReversed();
   if (standing.length === 0) return null;
-  const [voice, words] = [voiceOf(visit), visit.words.minutes.object];
+  const voice = voiceOf(visit);
+  const words = visit.words.minutes.object;
   const wordsOf = (session: string, id: string | null) =>
     tables.text.require(session).text.agreements.find(({ agreement }) => agreement === id)?.terms.text;
   return (

@@ -36,7 +36,8 @@ export function findAddedId(sheet: Sheet, at: string, what: Addition): string | 
 }
 
 async function toRegistrationCommand(sheet: Sheet, at: string, what: Addition): Promise<object> {
-  const [name, fields] = [typedName(sheet, at, what), additionFieldPrefix(at, what)];
+  const name = typedName(sheet, at, what);
+  const fields = additionFieldPrefix(at, what);
   const wasteCode = sheet.get(fieldPath(fields, 'wasteCode')).trim();
   try {
     if (what !== 'material') return await toValidatedCommand(RegisterParty, { kind: what, name });

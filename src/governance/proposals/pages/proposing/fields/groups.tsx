@@ -54,7 +54,8 @@ export function groupInput<T extends object>(
     read(at, before) {
       const value: Record<string, unknown> = { ...before };
       for (const [key, input] of all) {
-        const [name, was] = [fieldPath(at, key), value[key]];
+        const name = fieldPath(at, key);
+        const was = value[key];
         // Reading a field can round or reorder its value, so keep the original if the writer did not change it.
         if (was === undefined || !sheet.hasExactly(name, input.fill(was, name))) value[key] = input.read(name, was);
       }

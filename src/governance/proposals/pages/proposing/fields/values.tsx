@@ -157,7 +157,8 @@ export const radioInput = <T extends string>(
 
 /** A number field with a drop-down list of units. */
 function AmountWithUnit({ sheet, asked, at, units }: { sheet: Sheet; asked: FieldSpec; at: string; units: Options }) {
-  const [amount, unit] = [fieldPath(at, 'amount'), fieldPath(at, 'unit')];
+  const amount = fieldPath(at, 'amount');
+  const unit = fieldPath(at, 'unit');
   return (
     <FieldGroup visit={sheet.visit} name={at} label={asked.label} hint={asked.hint}>
       <div class="measured">
