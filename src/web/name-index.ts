@@ -31,7 +31,9 @@ export interface PeopleQuery {
 }
 
 /** How much work to do before yielding to other requests. Each amount takes a millisecond or two. */
-const [DECRYPTIONS_PER_YIELD, LOOKUPS_PER_YIELD, COMPARISONS_PER_YIELD] = [25, 50, 10_000];
+const DECRYPTIONS_PER_YIELD = 25;
+const LOOKUPS_PER_YIELD = 50;
+const COMPARISONS_PER_YIELD = 10_000;
 /** The number of new entries to merge into the index at a time. */
 const BATCH = 1_000;
 

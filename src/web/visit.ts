@@ -35,7 +35,8 @@ export type { Words };
 const THOUSANDFOLD: Partial<Record<Unit, Unit>> = { GRM: 'KGM', KGM: 'TNE', LTR: 'MTQ' };
 
 /** Significant digits. */
-const [READING_DIGITS, SCALE_DIGITS] = [3, 5];
+const READING_DIGITS = 3;
+const SCALE_DIGITS = 5;
 
 const NOT_FOR_THE_NEXT_PERSON = /^\/(phone|sign-in|join|return|letter|search)(\/|$)/;
 

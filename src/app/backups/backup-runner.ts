@@ -95,7 +95,8 @@ export class BackupRunner implements Backups {
 
   /** What to tell the operator if the earlier backups are gone. A new one would land on the wrong disk, and hide that. */
   private async findLoss(): Promise<string | undefined> {
-    const [{ data }, target] = [this.parts.config, nightlyTargetOf(this.parts.config)];
+    const { data } = this.parts.config;
+    const target = nightlyTargetOf(this.parts.config);
     if (target === undefined || !(await areBackupsGone(data, target))) return undefined;
     return `all earlier backups are gone from ${target}. Mount their disk, or start anew with: biolithic backup --all ${target} --data ${data}`;
   }

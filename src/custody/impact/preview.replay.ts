@@ -200,7 +200,8 @@ export class ReplayState {
   /** If a member gives back a lot that they took, it no longer counts against the proposed ration. */
   private freeIfGivenBack({ lot, owner, to, passes }: OfferEnds & { readonly lot: string }): void {
     if (!this.rationedBefore({ to: owner, owner: to, passes })) return;
-    const [takings = [], returned] = [this.taken.get(owner), this.quantities.get(lot)];
+    const takings = this.taken.get(owner) ?? [];
+    const returned = this.quantities.get(lot);
     const index = takings.findLastIndex((one) => one.lot === lot || one.lot === this.takenAs.get(lot));
     const taking = takings[index];
     if (taking && returned)

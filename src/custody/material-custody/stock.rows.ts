@@ -52,7 +52,8 @@ function adjustHolderTotal(
 ): void {
   if (!holder.current(custodian)) return;
   const key = `${custodian} ${material} ${change.unit}`;
-  const [amount, before = 0] = [holding.cell(key, 'amount'), holding.cell(key, 'lots')];
+  const amount = holding.cell(key, 'amount');
+  const before = holding.cell(key, 'lots') ?? 0;
   if (amount === undefined) holding.open(key, { material, amount: change.amount, unit: change.unit, lots, custodian });
   else if (before + lots === 0) holding.close(key);
   else holding.change(key, { amount: addToTotal({ amount }, change), lots: before + lots });

@@ -131,7 +131,8 @@ export const planGatheringDecider = decider<GatheringEvent, Gathering>()({
 
     ChangeGathering: (command: ChangeGathering, state, context: PlanningContext) =>
       decideIfOrganiser(state, context, () => {
-        const [{ gathering }, plan] = [command, toPlan(command)];
+        const { gathering } = command;
+        const plan = toPlan(command);
         const fault = checkPlan(plan, context);
         return fault ? refuse(fault) : accept({ type: 'GatheringChanged', data: { gathering, ...plan } });
       }),

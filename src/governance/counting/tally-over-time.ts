@@ -97,7 +97,8 @@ async function withCountsFromLog(
   points: readonly TallyPoint[],
   { growth }: TallyHistorySource,
 ): Promise<TallyPoint[]> {
-  const [{ measure }, terms] = [row, outcomeTermsIn(row)];
+  const { measure } = row;
+  const terms = outcomeTermsIn(row);
   const counts = await growth(points.map(({ position }) => position));
   return points.map((point, n) => {
     const count = counts[n];

@@ -114,7 +114,8 @@ export interface UnsealQuery {
  * A batch ends once it reaches this many trustee key shares, or this many characters of opened choices. The limits keep
  * each event small and each batch quick.
  */
-const [MAX_SHARES_PER_BATCH, MAX_CHARACTERS_PER_BATCH] = [750, 200_000];
+const MAX_SHARES_PER_BATCH = 750;
+const MAX_CHARACTERS_PER_BATCH = 200_000;
 
 /**
  * Opens the next batch of sealed ballots, skipping any that were replaced or withdrawn. Run it as of the close of the

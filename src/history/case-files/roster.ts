@@ -13,7 +13,8 @@ import type { Subject } from './subject.ts';
 /** The lot from which this one was split off in order to be offered. That offer is in the stream of the whole lot. */
 function findSourceOfPart(log: WholeLog, part: string): string | undefined {
   const events = lotEventsOf(log, part);
-  const [[birth], [offer]] = [events, filterEventsByType(events, 'CustodyOffered')];
+  const [birth] = events;
+  const [offer] = filterEventsByType(events, 'CustodyOffered');
   if (birth?.type !== 'LotSplit' || offer?.data.lot !== part) return undefined;
   return offer.stream === lotStream(birth.data.lot) ? birth.data.lot : undefined;
 }

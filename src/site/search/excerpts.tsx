@@ -4,8 +4,10 @@ import { contains, type Candidate, type Word } from '#web/finder.ts';
 
 /** In scripts that are written without spaces, each letter counts as a word. */
 const WORD = /([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|[\p{L}\p{N}\p{M}]+)/gu;
-/** An excerpt's length in characters, before and after the start of the match. */
-const [BEFORE, AFTER] = [40, 80];
+/** An excerpt's length before the start of the match, in characters. */
+const BEFORE = 40;
+/** Its length after that. */
+const AFTER = 80;
 
 function matchesAny(text: string, words: readonly Word[]): boolean {
   const terms = toSearchable(text);

@@ -10,8 +10,10 @@ import { parseQuery, withSimilarSpellings, type Query } from './query.ts';
 import { searchGroups } from './ranking.ts';
 import { MAX_QUERY_LENGTH, SearchPage, type Found } from './search.page.tsx';
 
-/** How many of the latest matches of each word are ranked: when all groups are shown, and when only one is. */
-const [DEPTH, DEPTH_IN_GROUP] = [25, 200];
+/** How many of the latest matches of each word are ranked when all groups are shown. */
+const DEPTH = 25;
+/** The same when only one group is shown. */
+const DEPTH_IN_GROUP = 200;
 
 @Controller()
 export class SearchPages {

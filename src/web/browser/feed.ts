@@ -1,7 +1,8 @@
 // Follows the event log's latest position through server-sent events.
 
-/** The first and the longest delay before reconnecting, in ms. The delay doubles after each failure. */
-const [FIRST_WAIT, MAX_WAIT] = [1_000, 15_000];
+/** The delay before reconnecting, in ms. It doubles after each failure, up to MAX_WAIT. */
+const FIRST_WAIT = 1_000;
+const MAX_WAIT = 15_000;
 
 /**
  * Calls `onPosition` whenever the log advances. Each connection starts with the current position, so a reconnection

@@ -346,7 +346,7 @@ describe('a polling station', () => {
         );
         names([NOOR, STRANGER], away, past).thenRefused('OfficersStay', { officers: [ASTA] });
         names([ASTA, NOOR, STRANGER], away, past).thenRefused('OfficersStay');
-        names([NOOR, STRANGER], { ...away, [ASTA]: away[BELA] as typeof MEMBER }, past).then(station([NOOR, STRANGER]));
+        names([NOOR, STRANGER], { ...away, [ASTA]: away[BELA] }, past).then(station([NOOR, STRANGER]));
       });
     });
   });

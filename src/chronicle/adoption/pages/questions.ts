@@ -9,8 +9,9 @@ import { toRegisterMaterialCommand } from '#custody/lots/pages/intake.form.ts';
 import type { Visit } from '#web/visit.ts';
 import { partyName } from './file-names.ts';
 
-/** Special option values. They cannot clash with a code or id, as those never begin with a colon. */
-const [ADD, NONE] = [':add', ':none'];
+/** Two special option values. They cannot clash with a code or id, as those never begin with a colon. */
+const ADD = ':add';
+const NONE = ':none';
 
 export interface Question {
   readonly field: string;

@@ -19,8 +19,9 @@ export function unitsOf({ stock }: CustodyTables, material: string, factors: rea
   return units.length > 0 ? units : ['KGM'];
 }
 
-/** The form's `factor` parameter is a factor's first day, or one of these. Without it, the form is for the latest. */
-export const [FIRST_FACTOR, NEW_FACTOR] = ['first', 'new'];
+/** The form's `factor` parameter is a factor's first day, or one of these two. Without it, the form is for the latest. */
+export const FIRST_FACTOR = 'first';
+export const NEW_FACTOR = 'new';
 
 export const nameInLink = ({ from }: Factor): string => from ?? FIRST_FACTOR;
 

@@ -16,7 +16,8 @@ const LATEST_OF_LOT = 10;
 /** Only members see them. */
 export async function loadBlockedOffers(visit: Visit, lot?: string) {
   if (!visit.viewer.member) return [];
-  const [{ deniedOffer }, governance] = [await visit.read(defenceLogView), await visit.read(protocolStatusView)];
+  const { deniedOffer } = await visit.read(defenceLogView);
+  const governance = await visit.read(protocolStatusView);
   const { rows } = deniedOffer.list({
     ...(lot === undefined ? { limit: LATEST } : { where: { lot }, limit: LATEST_OF_LOT }),
     order: 'newest',

@@ -27,8 +27,12 @@ export function splitIntoStays(chain: readonly LinkRow[], by: 'custodian' | 'own
   });
 }
 
-/** In px: the assumed width of the bar, the width of one letter, and the padding of a label. */
-const [WIDTH, LETTER, PADDING] = [900, 9.2, 10];
+/** The assumed width of the bar, in px. */
+const WIDTH = 900;
+/** The width of one letter, in px. */
+const LETTER = 9.2;
+/** The padding of a label, in px. */
+const PADDING = 10;
 /** The maximum number of labels below each half of the bar. */
 const MAX_BELOW = 4;
 

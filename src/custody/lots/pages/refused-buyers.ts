@@ -19,7 +19,8 @@ export async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
 
 /** Returns a test for parties that only a blocked offer has registered, and that have dealt with nobody since. */
 export async function loadRefusedBuyerTest(visit: Visit): Promise<(party: string) => boolean> {
-  const [{ deniedOffer }, { transfer }] = [await visit.read(defenceLogView), await visit.read(materialCustodyView)];
+  const { deniedOffer } = await visit.read(defenceLogView);
+  const { transfer } = await visit.read(materialCustodyView);
   return (party) => {
     const [first] = deniedOffer.list({ where: { intendedReceiver: party }, limit: 1 }).rows;
     if (!first || derivedId(partyCommandId(first.key)) !== party || !hasNoAccount(visit, party)) return false;

@@ -19,7 +19,8 @@ const newestAfter = (cursor: string | undefined) =>
 
 async function loadEmergencyDecisions(visit: Visit) {
   if (!seesAllDecisions(visit.viewer)) return { decisions: [], awaiting: [], earlierDecisions: { rows: [] } };
-  const [{ decision, barrier }, { proposal }] = [await visit.read(mandatesView), await visit.read(protocolStatusView)];
+  const { decision, barrier } = await visit.read(mandatesView);
+  const { proposal } = await visit.read(protocolStatusView);
   const isPending = ({ ratified, until }: MandateRow<'decision'>): boolean => !ratified && visit.now < until;
   const toItems = (rows: readonly MandateRow<'decision'>[]): EmergencyListItem[] =>
     rows.flatMap((row) => (barrier.get(row.key) ? [] : { ...row, title: proposal.get(row.key)?.title ?? '' }));

@@ -73,7 +73,8 @@ async function describeMatter(visit: Visit, things: RecordNames, { findings }: S
 export async function buildCaseFileTitle(visit: Visit, { kind, id }: Subject, selection: Selection): Promise<string> {
   const { titles } = visit.words.caseFiles;
   const things = await RecordNames.of(visit);
-  const [{ refusal, meeting }, [opening]] = [selection.findings, listOpenings(selection)];
+  const { refusal, meeting } = selection.findings;
+  const [opening] = listOpenings(selection);
   if (kind === 'vote')
     return titles.vote({ proposal: things.proposalLink(id, selection.findings.votes?.at(-1)?.position)?.text ?? '' });
   if (meeting) return titles.meeting({ title: meeting.text.title, day: visit.say.dayAndYear(meeting.text.beginsAt) });

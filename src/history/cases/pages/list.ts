@@ -31,7 +31,8 @@ async function readCases(visit: Visit, tables: SubjectTables): Promise<Source> {
 }
 
 async function readDisputedVotes(visit: Visit): Promise<Source> {
-  const [{ opening, dispute }, governance] = [await visit.read(disputesView), await visit.read(protocolStatusView)];
+  const { opening, dispute } = await visit.read(disputesView);
+  const governance = await visit.read(protocolStatusView);
   return (after, limit) => {
     const page = opening.list({ order: 'newest', ...toPageOptions({ after, limit }) });
     const rows = page.rows.flatMap(({ key, proposal }) => {
