@@ -10,7 +10,7 @@ test('every event has a label for My page, or is left off on purpose', () => {
   const unlabelled = catalogue.types().filter((type) => !(type in acts));
   if (unlabelled.length > 0)
     throw new Error(
-      `Add these under \`acts\` in their feature's event.texts.ts: ${unlabelled.join(', ')}.\nSay what the person did, as in \`PollEnded: 'Closed a poll'\`. Write \`null\` instead if only the service causes the event, if another event of the same action has the label, or if a label would give away a secret.`,
+      `Add these under \`acts\` in their feature's event.texts.ts: ${unlabelled.join(', ')}.\nSay what the person did, as in \`PollEnded: 'Closed a poll'\`. Write \`null\` instead if only the service causes the event, if another event of the same action has the label, or if the act is secret or too routine to list.`,
     );
 });
 

@@ -3,7 +3,7 @@
 export const mediaEvents = {
   acts: {
     MediumAdded: 'Added a picture or recording',
-    MediumDescribed: 'Said that nobody can be recognised in a picture or recording',
+    MediumDescribed: 'Described a picture or recording',
     MediaPlaced: null,
     MediumWithdrawn: null, // Whoever withdraws a picture stays unnamed.
   },

@@ -28,7 +28,7 @@ export const sessionsEvents = {
     MinutesObjectedTo: 'Objected to minutes',
     MinutesObjectionWithdrawn: 'Withdrew an objection to minutes',
     MinutesApproved: 'Confirmed that minutes were approved',
-    ItemNoted: 'Added a note to minutes',
+    ItemNoted: 'Added a note to the minutes',
   },
   recordSentences: {
     CheckedIn: '{person} came to the meeting {session}.',

@@ -4,7 +4,7 @@ import type { Words } from '../visit.ts';
 export interface EventTexts {
   /**
    * What a person did, as My page lists it. Every event has an entry. It is null if only the service causes the event,
-   * or if another event of the same action has the label.
+   * if another event of the same action has the label, or if the act is secret or too routine to list.
    */
   readonly acts: Readonly<Record<string, string | null>>;
   /** Templates for the record's sentences. */
