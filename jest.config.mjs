@@ -17,7 +17,7 @@ export default {
   maxWorkers: 3,
   // On a busy machine, a worker with nothing left open needs more than Jest's half second to end, and would be reported as leaking.
   workerGracefulExitTimeout: 10_000,
-  testSequencer: '<rootDir>/test/runner/sequencer.ts',
+  testSequencer: '<rootDir>/test/runner/sequencer.mjs',
   coveragePathIgnorePatterns: ['<rootDir>/test/'],
   coverageReporters: ['text-summary', 'html'],
   watchPathIgnorePatterns: ['<rootDir>/(dist|data|coverage|\\.staging)'],

@@ -229,7 +229,7 @@ leaveArrowsUnnamed(staging);
 copyLicences(staging);
 copyData(staging);
 await bundleAssets(join(staging, 'web/assets'));
-// Tests take the build as stale if a source has changed since then.
+// Tests treat the build as stale if a source has changed since then.
 utimesSync(join(staging, 'cli.js'), startedAt, startedAt);
 swapIn(staging);
 // With `npm run dev`, this process goes on to run the service, which handles signals itself.

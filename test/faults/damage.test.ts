@@ -238,7 +238,7 @@ describe('a log that is damaged under the running service', () => {
     ['over many pages', () => ({ at: PAGE * Math.floor(eventAt() / PAGE), bytes: randomBytes(10 * PAGE) })],
   ])('%s never shows an altered event, and the damage is reported', async (_, change) => {
     const whole = await events('asOf=20');
-    // Only the test's own request is to come upon the damage.
+    // Only the test's own request should find the damage.
     await until(() => spawned.output.stderr.includes('the log file is intact'), 'the check after the start');
     overwrite(logFileIn(service.data), change());
     const { status, text, retryAfter } = await events(`asOf=${last}&limit=10000`);

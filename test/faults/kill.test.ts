@@ -236,8 +236,13 @@ describe('a service killed while its community is being founded', () => {
     const playing = play(data, service.url);
     const log = openLogReader(logFileIn(data));
     // Not `until`, which looks less often as time passes: the kill must come before the founding is over.
-    while (log.head().position < events) await sleep(5);
+    let isOver = false;
+    void playing.finally(() => (isOver = true));
+    const isDue = (): boolean => isOver || log.head().position >= events;
+    while (!isDue()) await sleep(5);
+    const reached = log.head().position;
     log.close();
+    expect(reached).toBeGreaterThanOrEqual(events);
     await service.stop('SIGKILL');
     return playing;
   }

@@ -119,7 +119,7 @@ describe('a body that is wrong in one place', () => {
           const answer = await send(route, token, text);
           tried += 1;
           const isRefused = isRefusedAsMalformed(answer, text);
-          // A refusal is never a fault, so the long bodies, which are slow to parse, need not be judged.
+          // A refused body cannot fail this test, so skip parsing long ones.
           if (isRefused && text.length > LONG) continue;
           const isForbidden = !validate(JSON.parse(text));
           if (isForbidden) forbidden += 1;

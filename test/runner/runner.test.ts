@@ -5,31 +5,27 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { until } from '../support/until.ts';
 import { isBuildStale, needsBuild } from './build-state.ts';
-import SlowestFirst from './sequencer.ts';
+import { divideIntoShards, slowestFirst } from './order.ts';
 import { secondsOf } from './times.ts';
 
 const TESTS = join(import.meta.dirname, '..');
-type Suites = Parameters<SlowestFirst['sort']>[0];
 const suites = readdirSync(TESTS, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.test.ts'))
-  .map((file) => ({
-    path: join(TESTS, file),
-    context: { config: {}, hasteFS: { getSize: () => 0 } },
-  })) as never as Suites;
-const pathsOf = (some: Suites) => some.map(({ path }) => path);
-const sequencer = new SlowestFirst({} as never);
+  .map((file) => ({ path: join(TESTS, file) }));
+const pathsOf = (some: typeof suites) => some.map(({ path }) => path);
 
-test('the slowest suite starts first, and the quickest last', async () => {
-  const seconds = pathsOf(await sequencer.sort([...suites])).map(secondsOf);
-  expect([seconds[0], seconds.at(-1)]).toEqual([Math.max(...seconds), Math.min(...seconds)]);
+test('slower suites start earlier, apart from those that wait for the example town', () => {
+  const order = pathsOf(slowestFirst(suites));
+  const seconds = order.filter((path) => !/example|crawl-plan/.test(path)).map(secondsOf);
+  expect(seconds).toEqual(seconds.toSorted((a, b) => b - a));
+  expect(seconds[0]).toBeGreaterThan(seconds.at(-1)!);
+  expect(order.slice(0, 3).filter((path) => path.includes('example'))).toEqual([]);
 });
 
 test.each([2, 3, 4])('%i shards run every suite once and take equally long, however the files are found', (count) => {
-  const shardsOf = (found: Suites): Suites[] =>
-    Array.from({ length: count }, (_, n) => sequencer.shard(found, { shardIndex: n + 1, shardCount: count }));
-  const shards = shardsOf(suites);
+  const shards = divideIntoShards(suites, count);
   expect(pathsOf(shards.flat()).toSorted()).toEqual(pathsOf(suites).toSorted());
-  expect(shardsOf(suites.toReversed()).map(pathsOf)).toEqual(shards.map(pathsOf));
+  expect(divideIntoShards(suites.toReversed(), count)).toEqual(shards);
   const totals = shards.map((shard) => shard.reduce((sum, { path }) => sum + secondsOf(path), 0));
   expect(Math.max(...totals) / Math.min(...totals)).toBeLessThan(1.05);
 });

@@ -1,4 +1,4 @@
-// Loaded before a process's own code, it keeps that from lowering its priority. In TypeScript it would slow the start.
+// Stops a process from lowering its own priority. It is JavaScript, because loading TypeScript would slow the start.
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 

@@ -153,7 +153,7 @@ export class LiveViews implements Views {
 
   /**
    * Waits briefly for a view to apply the events that batching has delayed. Does not wait for a failed view, or one
-   * that is far behind.
+   * that is far behind, except in tests.
    */
   private async catchUpIfClose(serving: ServingView): Promise<void> {
     const head = this.parts.log.head().position;

@@ -1,11 +1,11 @@
 // What members read about one of them, and what they and stewards can do there: by pages alone.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { journey } from '../../../support/journey.ts';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import type { Townsperson } from '../../../support/person.ts';
 import { TestTown } from '../../../support/town.ts';
+import { until } from '../../../support/until.ts';
 
 journey();
 
@@ -30,12 +30,8 @@ afterAll(() => here.close());
 
 /** A page, when it says what follows by itself from something else. */
 async function saying(browser: Browser, path: string, words: string): Promise<PageSeen> {
-  for (let tries = 0; tries < 600; tries += 1) {
-    const seen = await browser.open(path);
-    if (seen.text.includes(words)) return seen;
-    await sleep(50);
-  }
-  throw new Error(`${path} never said: ${words}`);
+  await until(async () => (await browser.open(path)).text.includes(words), `${path} says: ${words}`);
+  return browser.open(path);
 }
 
 test('a member’s details are shown only to members', async () => {

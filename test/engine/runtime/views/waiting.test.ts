@@ -1,6 +1,7 @@
 // Waiting: a read may ask for what is not there yet, waits a bounded time, and is told by name what it waited for in vain.
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { viewsOf, type LiveViews, type ReadAt } from '#runtime';
 import { withShortWaits } from '../../../support/patience.ts';
@@ -111,6 +112,23 @@ test('a read that lets its view catch up gets the head if possible, and otherwis
   expect((await withShortWaits(() => live.read(yard, { catchUpFor: 20 }))).position).toBe(before);
   rmSync(gate);
   expect((await patient).position).toBe(head);
+});
+
+test('a read does not wait for a view that is far behind', async () => {
+  live = await place.views();
+  const { before } = await held();
+  await place.fills(1_100);
+  const read = withShortWaits(() => live.read(yard));
+  expect(await Promise.race([read, setImmediate('waiting')])).toMatchObject({ position: before });
+});
+
+test('with the tests’ patience, a read sees every write before it, however far its view is behind', async () => {
+  live = await place.views();
+  await held();
+  const head = await place.fills(1_100);
+  const read = live.read(yard);
+  rmSync(gate);
+  expect((await read).position).toBe(head);
 });
 
 test('a read as of the beginning finds nothing', async () => {
