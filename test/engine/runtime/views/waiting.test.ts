@@ -53,7 +53,7 @@ describe.each(kinds)('a read asked %s a position', (_, at) => {
     live = await place.views({ patience: 80 });
     const { before, head } = await held();
     const start = performance.now();
-    expect(await settled(live.read(yard, at(head)))).toMatchObject({
+    expect(await settled(withShortWaits(() => live.read(yard, at(head))))).toMatchObject({
       name: 'ViewLagging',
       status: 503,
       details: { view: 'yard', wanted: head, position: before, state: 'live', retryAfter: 1 },
