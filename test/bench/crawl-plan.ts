@@ -37,6 +37,8 @@ const namesIn = (path: string): string[] => path.match(/(?<=\{)\w+(?=\})/g) ?? [
 /** Collects ids from answers. The things that are mentioned most often have the longest histories. */
 class Mentions {
   private readonly templates;
+  /** The templates by their first parameter, because an object has values for few of them. */
+  private readonly byFirstName;
 
   /** A template is a path, or one parameter such as `{party}`. */
   constructor(templates: readonly string[]) {
@@ -45,6 +47,7 @@ class Mentions {
       return [template, { names: namesIn(template), pattern, counts: new Map<string, number>() }] as const;
     });
     this.templates = new Map(entries.filter(([, { names }]) => names.length > 0));
+    this.byFirstName = Map.groupBy(this.templates, ([, { names }]) => names[0]);
   }
 
   /** `id` is the parameter that a row's own id may stand for. */
@@ -53,7 +56,8 @@ class Mentions {
     const own: Values = { ...value };
     const values: Values = { ...around, [id]: own['id'] ?? own['key'], ...own };
     const link = typeof own['url'] === 'string' ? URL.parse(own['url'], 'http://site')?.pathname : undefined;
-    for (const [template, { names, pattern, counts }] of this.templates) {
+    const candidates = link ? this.templates : Object.keys(values).flatMap((name) => this.byFirstName.get(name) ?? []);
+    for (const [template, { names, pattern, counts }] of candidates) {
       const isKnown = names.every((name) => typeof values[name] === 'string' || typeof values[name] === 'number');
       const filled = isKnown
         ? template.replaceAll(PARAMETER, (_, name: string) => encodeURIComponent(String(values[name])))
