@@ -24,7 +24,7 @@ export interface Obligation<D = unknown> {
 export interface Process {
   /** Unique in the service; part of the ids of the commands it runs. */
   readonly name: string;
-  /** Increase this whenever `opens` or `discharges` changes, so that the to-do list is rebuilt. */
+  /** Increase this whenever the same log would give other obligations, so that the to-do list is rebuilt. */
   readonly version: number;
   readonly opens: Readonly<Record<string, (event: never) => NewObligation | readonly NewObligation[] | undefined>>;
   /** The keys of the obligations that an event completes. Keys that are not open are ignored. */
