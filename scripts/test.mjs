@@ -14,7 +14,7 @@ import { isQuickSuite, THOROUGH_ADDS } from '../test/runner/quick-run.mjs';
 import { recordTimes } from '../test/runner/times.ts';
 
 /** About how long each run takes on two cores. */
-const MINUTES = { quick: 10, thorough: 40 };
+const MINUTES = { quick: 9, thorough: 45 };
 
 const given = process.argv.slice(2);
 const shard = takeShard(given);
