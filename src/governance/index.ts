@@ -105,11 +105,12 @@ export type { Certificate, Counted, Extended } from './proposal-state/certificat
 export { allowedChoicesFor, canonicalChoice } from './proposal-state/choice.ts';
 export { generateTitle } from './proposal-state/generated-titles.ts';
 export { isVoterOrSubject } from './proposal-state/involvement.ts';
-export type { ProposalState } from './proposal-state/machine.ts';
+export { PENDING_STATES, type ProposalState } from './proposal-state/machine.ts';
 export {
   decidedTextOf,
   ELECTION_METHODS,
   isElection,
+  partiesAndMaterialsIn,
   partiesConcernedBy,
   personsConcernedBy,
   singleMeasuresOf,

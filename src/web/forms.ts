@@ -48,6 +48,11 @@ export class Forms {
     return this.redirect(last, typeof to === 'string' ? to : to(done));
   }
 
+  /** Whether the form has taken effect already, as after a double tap. A check of its name would then find that name. */
+  isRepeat({ commandId }: Acting): boolean {
+    return priorOutcomeOf(this.log.findCommand(commandId)).inEffect;
+  }
+
   private async redirect(done: Acknowledgement, to: Next): Promise<SeeOther> {
     const followUp = unlessLagging(this.obligations.settled(done.position, patience(FOLLOW_UP_TIMEOUT_MS)));
     const isShown = await unlessLagging(followUp.then(() => this.visits.waitForViews(done)).then(() => true));

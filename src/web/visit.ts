@@ -8,6 +8,9 @@ import {
   PUBLIC,
   type CommunityShown,
   type CommunityTables,
+  type ListedPerson,
+  type NameIndex,
+  type PeopleQuery,
 } from '#community';
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
@@ -26,7 +29,6 @@ import {
 import { matchAcceptedLanguage, type Language } from '#messages';
 import { runtimeRejections, type ReaderOf, type Tables, type View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';
-import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
 import { Formats } from './formats.ts';
 import { wordsIn, type Words } from '#site/words.ts';
 
@@ -241,12 +243,22 @@ export class Visit {
   /** Decrypts a text. Returns undefined if its key was destroyed. */
   open = (sealed: string): string | undefined => this.facts.open(sealed);
 
-  /** The name of a party or a person, or undefined if the reader may not see it. */
+  /** The name of a party or a person, or undefined if the reader may not see it. Namesakes are told apart. */
   nameOf(id: string): string | undefined {
     if (this.facts.nameOf) return this.facts.nameOf(id);
-    if (this.facts.people && !this.names.has(id))
-      this.names.set(id, readAnyName(this.people, id, this.viewer, this.open));
+    if (!this.names.has(id)) this.names.set(id, this.asShown(id, this.plainNameOf(id)));
     return this.names.get(id);
+  }
+
+  /** Only those who may see every name learn that somebody has a namesake. */
+  private asShown(id: string, name: string | undefined): string | undefined {
+    if (name === undefined || !maySee(this.viewer, ['community'])) return name;
+    return this.facts.names.markIfNamesake(this.people, id, name);
+  }
+
+  /** The name as it was entered, for a field that starts with it. */
+  plainNameOf(id: string): string | undefined {
+    return this.facts.people && readAnyName(this.people, id, this.viewer, this.open);
   }
 
   /** Like `nameOf`, but falls back to a generic word for a member. */
@@ -265,13 +277,13 @@ export class Visit {
   }
 
   /** Lists the people whose names the reader may see, sorted by name. */
-  async listNamedPeople({ keep, ...asked }: PeopleQuery): Promise<NamedPerson[]> {
+  async listNamedPeople({ keep, ...asked }: PeopleQuery): Promise<ListedPerson[]> {
     const isVisibleAndWanted = (person: string): boolean =>
       maySee(this.viewer, ['community', { person }]) && keep(person);
     const community = { position: this.position, tables: this.people };
     const found = await this.facts.names.find(community, { ...asked, keep: isVisibleAndWanted });
-    for (const { person, name } of found) this.names.set(person, name);
-    return found;
+    for (const { person, name } of found) this.names.set(person, this.asShown(person, name));
+    return found.map(({ person }) => ({ person, name: this.names.get(person) }));
   }
 
   /** Formats a quantity for reading, such as `2,150 kg` or `10.4 t`. From 10,000 on, it takes the next larger unit. */

@@ -2,6 +2,7 @@
 import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { communityView, PUBLIC, SELF } from '#community';
+import { NameIndex } from '#community/directory/name-index.service.ts';
 import {
   callerOf,
   EvidenceLimit,
@@ -19,7 +20,6 @@ import {
 import { msOf, type Instant, type Viewer, type Rejection } from '#kernel';
 import { noticesView } from '#personal/notices';
 import { PRESENT, unlessLagging } from '#runtime';
-import { NameIndex } from './name-index.ts';
 import { Overtaken } from './overtaken.ts';
 import { parseLocalTime } from './formats.ts';
 import { Visit, type VisitFacts } from './visit.ts';
@@ -36,8 +36,6 @@ function viewerOfRequest(request: FastifyRequest): { readonly viewer: Viewer; re
 
 @Injectable()
 export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
-  private readonly names = new NameIndex((sealed) => this.secrets.open(sealed));
-
   constructor(
     private readonly views: Views,
     private readonly keeping: ViewKeeping,
@@ -47,6 +45,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly evidenceLimit: EvidenceLimit,
     private readonly overtaken: Overtaken,
     private readonly issuer: LocalIssuer,
+    private readonly names: NameIndex,
   ) {}
 
   /**
@@ -126,6 +125,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     facts: Omit<VisitFacts, 'viewer' | 'language' | 'hasOwnSignIns' | 'evidenceLimit' | 'open' | 'names' | 'read'>,
   ): Promise<Visit> {
     const { viewer, signIn } = viewerOfRequest(facts.request);
+    if (facts.people) await this.names.catchUpIfQuick({ position: facts.position, tables: facts.people });
     const contact =
       viewer.person === undefined
         ? undefined

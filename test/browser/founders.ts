@@ -64,12 +64,13 @@ export async function found(browser: Pages, { service }: ServiceHere): Promise<[
   return [zara, oren, iva];
 }
 
-export async function admit(browser: Pages, steward: Page, name: string): Promise<Page> {
+export async function admit(browser: Pages, steward: Page, name: string, role?: 'keeper'): Promise<Page> {
   await turnTo(steward, 'People');
   await submit(steward, 'Invite one person');
   const page = await joins(browser, await linkOn(steward, 0), name, 'Join');
   await turnTo(steward, 'People');
   await follow(steward, `Let ${name} in`);
+  if (role) await steward.getByRole('checkbox', { name: role }).check();
   await submit(steward, `Let ${name} in`);
   return page;
 }

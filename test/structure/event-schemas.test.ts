@@ -17,7 +17,11 @@ test('every event has a schema', () => {
 });
 
 /** What the events of each format look like. */
-const FINGERPRINTS: Readonly<Record<number, string>> = { 2: '236246c5764c427d', 3: '4c6bf1a2bdb7582c' };
+const FINGERPRINTS: Readonly<Record<number, string>> = {
+  2: '236246c5764c427d',
+  3: '4c6bf1a2bdb7582c',
+  4: '97e0718e6417bdc0',
+};
 
 test('the events are those of their format', () => {
   const wireNames = catalogue.types().flatMap((type) => catalogue.wireNamesOf(type));

@@ -2,7 +2,7 @@
 // starts with "Quibble", so one search finds them all.
 import { mock } from 'node:test';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { NameIndex } from '#web/name-index.ts';
+import { NameIndex } from '#community/directory/name-index.service.ts';
 import { GROUPS } from '#web/finder.ts';
 import { parseQuery } from '#site/search/query.ts';
 import { wordsIn } from '#site/words.ts';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { communityView, FOUNDING_RULES, type CharterEvent } from '#community';
 import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
-import { NameIndex } from '#web/name-index.ts';
+import { NameIndex } from '#community/directory/name-index.service.ts';
 import { Visit, type RefusedForm } from '#web/visit.ts';
 import { NOON, recorded } from '../support/given.ts';
 import { tablesAfter } from '../support/memory-tables.ts';

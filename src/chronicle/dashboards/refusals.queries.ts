@@ -1,5 +1,5 @@
 // Counts what protocols and barriers refused: in all, by party and by protocol.
-import type { CommunityTables } from '#community';
+import { countedAs, type CommunityTables } from '#community';
 import { countBlockedOffers, countSiphonAttempts, type DefenceTables, type RefusalCount } from '#defence/defence-log';
 import { countSteps, divideIntoSteps, type Period } from '#kernel';
 import type { Counted, Dashboard, Kept, ProtocolShown } from './dashboard.ts';
@@ -47,8 +47,8 @@ const countKeptBySteps = (steps: readonly Refusals[]): Kept & Counted => ({
 const countAttempts = (steps: readonly Refusals[]): Counted => counted(steps.map(({ attempts }) => countAll(attempts)));
 
 /** Each outside party's own refusals. It passes over them once, because there can be many parties. */
-function divideByParty(steps: readonly Refusals[]): [string, Refusals[]][] {
-  const group = (refusals: readonly RefusalCount[]) => Map.groupBy(refusals, ({ party }) => party);
+function divideByParty(steps: readonly Refusals[], people: CommunityTables): [string, Refusals[]][] {
+  const group = (refusals: readonly RefusalCount[]) => Map.groupBy(refusals, ({ party }) => countedAs(people, party));
   const grouped = steps.map((step) => ({ ...step, attempts: group(step.attempts), offers: group(step.offers) }));
   const parties = new Set(grouped.flatMap(({ attempts, offers }) => [...attempts.keys(), ...offers.keys()]));
   parties.delete('');
@@ -94,7 +94,7 @@ export function countRefusals(
   const steps = readRefusals(defence, scope, scope.steps);
   const hasWeeks = step === 'month' && countSteps(period, 'week') <= MAX_WEEKS;
   const marks = hasWeeks ? readRefusals(defence, scope, divideIntoSteps(period, 'week')) : steps;
-  const parties = clearance.everything ? divideByParty(steps) : undefined;
+  const parties = clearance.everything ? divideByParty(steps, people) : undefined;
   const byParty = <T extends Counted>(count: (own: readonly Refusals[]) => T) =>
     parties
       ?.map(([party, own]) => ({ party, name: people.party.get(party)?.name ?? party, ...count(own) }))

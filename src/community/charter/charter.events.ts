@@ -42,7 +42,7 @@ export interface ProtocolOrigin {
 }
 
 /** A part of the charter that can change independently of the others. */
-export type CharterPart = 'text' | 'rules' | `protocol ${string}` | `barrier ${string}`;
+export type CharterPart = 'name' | 'text' | 'rules' | `protocol ${string}` | `barrier ${string}`;
 
 /** What the last change is recorded for: each part, and each setting of the rules. */
 export type TrackedPart = CharterPart | `setting ${string}`;
@@ -167,6 +167,8 @@ export type CharterEvent =
       'CharterTextChanged',
       { readonly proposal: string; readonly charterText: string; readonly charterRevision: number }
     >
+  /** A vote has changed the community's name. */
+  | Event<'CommunityRenamed', { readonly proposal: string; readonly name: string; readonly charterRevision: number }>
   | Event<'ResolutionAdopted', { readonly proposal: string; readonly title: string; readonly prose: string }>
   /**
    * A vote has decided something about a person or a party. The order is carried out later, on the stream of that
@@ -225,6 +227,7 @@ export const charterEvents = describeEvents<CharterEvent>({
   SuspensionRatified: { wire: 'community.suspension-ratified.v1', visibility: 'public' },
   SuspensionEnded: { wire: 'community.suspension-ended.v1', visibility: 'public' },
   RulesChanged: { wire: 'community.rules-changed.v1', visibility: 'public' },
+  CommunityRenamed: { wire: 'community.renamed.v1', visibility: 'public' },
   CharterTextChanged: { wire: 'community.charter-text-changed.v1', visibility: 'public' },
   ResolutionAdopted: { wire: 'community.resolution-adopted.v1', visibility: proposalReaders },
   MeasureOrdered: { wire: 'community.measure-ordered.v1', visibility: proposalReaders },

@@ -300,6 +300,10 @@ function applyCharterEvent(state: FoundedCharter, event: Recorded<Exclude<Charte
       const { proposal, charterText, charterRevision } = event.data;
       return { ...recordChangeByProposal(state, proposal, 'text', charterRevision), charterText };
     }
+    case 'CommunityRenamed': {
+      const { proposal, name, charterRevision } = event.data;
+      return { ...recordChangeByProposal(state, proposal, 'name', charterRevision), name };
+    }
     case 'BarrierRaised':
     case 'BarrierLifted':
     case 'BarrierRestored':

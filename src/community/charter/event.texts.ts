@@ -3,6 +3,7 @@
 export const charterEvents = {
   acts: {
     CharterTextChanged: null,
+    CommunityRenamed: null,
     EnactmentRefused: null,
     MeasureOrdered: null,
     ProtocolEnacted: null,
@@ -22,6 +23,7 @@ export const charterEvents = {
     ResolutionAdopted: 'The resolution {proposal} was adopted.',
     'RulesChanged proposal': '{proposal} changed the charter settings.',
     RulesChanged: 'A vote changed the [charter settings](/charter).',
+    CommunityRenamed: 'A vote changed the community’s name to “{name}”.',
     'CharterTextChanged proposal': '{proposal} changed the charter’s text.',
     CharterTextChanged: 'A vote changed the [charter’s text](/charter).',
     SunsetAnnounced: 'Members were reminded that the protocol {protocol} expires on {until}.',

@@ -16,6 +16,13 @@ export const charter = {
     difference: 'The charter’s text',
     overtaken: 'The charter’s text has changed. Here is how yours differs from it:',
   },
+  name: {
+    title: 'Our name',
+    label: 'The new name',
+    willBe: message<{ name: string }>(
+      'The community will be called “{name}”. Earlier minutes and reports get the new heading too.',
+    ),
+  },
   off: 'Not in use',
   groups: {
     deciding: 'How we decide',

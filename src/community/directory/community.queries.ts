@@ -6,7 +6,7 @@ import type { communityTables } from './community.rows.ts';
 import { SELF } from './community.view.ts';
 import { qualifiesForRoll, type Admission, type FreezePoint, type MembershipState } from './membership.ts';
 import type { Office } from '../charter/offices.ts';
-import type { FormerAffiliate, PartyKind, PartyStanding } from './party.ts';
+import { type ProposedJoin, type FormerAffiliate, type PartyKind, type PartyStanding } from './party.ts';
 import type { Purpose } from './person.ts';
 import type { ProposedName } from './renaming.ts';
 
@@ -48,6 +48,8 @@ export interface PartyShown extends Omit<Cells<'party'>, 'formerly'> {
   readonly party: string;
   /** A new name that is waiting for a second steward. Shown only to members. */
   readonly proposedName?: ProposedName;
+  /** Likewise, the party that this one would be joined to. */
+  readonly proposedJoin?: ProposedJoin;
   /** Shown only to members and to the party itself. */
   readonly representatives?: readonly RepresentativeShown[];
 }
@@ -117,6 +119,12 @@ export function listRollAtFreeze(
     if (admissions.some((one) => qualifiesForRoll(one, freeze, wait))) persons.push(key);
   return persons;
 }
+
+const MAX_SOLE_ADMISSIONS = 200;
+
+/** The latest admissions that one steward decided alone, oldest first. */
+export const listSoleAdmissions = ({ soleAdmission }: CommunityTables) =>
+  soleAdmission.list({ order: 'newest', limit: MAX_SOLE_ADMISSIONS }).rows.toReversed();
 
 /** A person's roles that have a fixed term, sorted by end date. */
 function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
@@ -207,7 +215,8 @@ export function listRoleHolders(
 const createPartyMapper =
   (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
   (row: CommunityRow<'party'>): PartyShown => {
-    const { key: party, kind, name, registeredAt, standing, affiliates, formerNames } = row;
+    const { key: party, kind, name, registeredAt, standing, affiliates, formerNames, expelledBy, joinedTo } = row;
+    const join = maySee(viewer, ['community']) ? tables.proposedJoin.get(party) : undefined;
     const proposed = maySee(viewer, ['community']) ? tables.proposedName.get(party) : undefined;
     const shown = {
       party,
@@ -217,6 +226,9 @@ const createPartyMapper =
       standing,
       affiliates,
       formerNames,
+      expelledBy,
+      joinedTo,
+      ...(join && { proposedJoin: { into: join.into, by: join.by } }),
       ...(proposed && { proposedName: { name: proposed.name, by: proposed.by } }),
     };
     if (!maySee(viewer, ['community', { party }])) return shown;
@@ -232,6 +244,14 @@ const createPartyMapper =
 /** Ids of the parties that share this party's quotas. */
 export const affiliatesOf = ({ party }: Pick<CommunityTables, 'party'>, of: string): readonly string[] =>
   party.get(of)?.affiliates ?? [];
+
+/** The id under which a party's figures count: its own, unless it was a double. */
+export const countedAs = ({ party }: Pick<CommunityTables, 'party'>, id: string): string =>
+  party.get(id)?.joinedTo ?? id;
+
+/** The retired entries that were joined to this party. */
+export const listDoubles = ({ party }: Pick<CommunityTables, 'party'>, of: string): CommunityRow<'party'>[] =>
+  [...party.scan({ standing: 'retired' })].filter(({ joinedTo }) => joinedTo === of);
 
 /** The party's former affiliates, each with the time it was removed. */
 export const formerAffiliatesOf = ({ party }: CommunityTables, of: string): readonly FormerAffiliate[] =>

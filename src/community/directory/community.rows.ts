@@ -79,6 +79,8 @@ export const communityTables = {
     },
     [['status'], ['status', 'onPaper']],
   ),
+  /** The admissions that one steward decided alone. */
+  soleAdmission: facts({ person: 'text', by: 'text', at: 'instant' }),
   /**
    * Proposed and active suspensions, keyed by person. If several are proposed, the row describes the latest. The
    * reasons and the statement are encrypted.
@@ -178,12 +180,18 @@ export const communityTables = {
       formerly: json<readonly FormerAffiliate[]>(),
       /** Oldest first. */
       formerNames: json<readonly string[]>(),
+      /** The id of the proposal that expelled it. */
+      expelledBy: 'text?',
+      /** For a retired double, the party that it was a second entry of. */
+      joinedTo: 'text?',
     },
     [['kind'], ['standing'], ['kind', 'standing']],
     { text: ['name', 'formerNames'] },
   ),
   /** New names that are waiting for a second steward, keyed by party. */
   proposedName: temporal({ name: 'text', by: 'text' }),
+  /** Doubles that are waiting for a second steward to join them to the party `into`, keyed by the double. */
+  proposedJoin: temporal({ into: 'text', by: 'text' }),
   representative: temporal({ party: 'text', person: 'text', scope: json<readonly Scope[]>(), until: 'instant' }, [
     ['party'],
     ['person'],

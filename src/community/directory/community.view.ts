@@ -66,7 +66,7 @@ export const communityView = view<
   RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
 >()({
   name: 'community',
-  version: 18,
+  version: 19,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -101,6 +101,8 @@ export const communityView = view<
       rows.community.change(SELF, { rules, charterRevision }),
     CharterTextChanged: ({ data: { charterText, charterRevision } }, rows) =>
       rows.community.change(SELF, { charterText, charterRevision }),
+    CommunityRenamed: ({ data: { name, charterRevision } }, rows) =>
+      rows.community.change(SELF, { name, charterRevision }),
     ProtocolEnacted: updateCharterRevision,
     ProtocolRepealed: updateCharterRevision,
     ProtocolEnded: updateCharterRevision,
@@ -182,6 +184,8 @@ export const communityView = view<
       if (rows.member.current(person)) rows.member.change(person, admitted);
       else rows.member.open(person, { appliedAt: null, ...admitted });
       closeIfOpen(rows.striking, person);
+      const isAlone = admitted.admittedBy !== null && (rows.community.current(SELF)?.rules.admission ?? 1) === 1;
+      if (isAlone) rows.soleAdmission.add({ person, by: event.actor, at: admitted.admittedAt });
       for (const role of officesAmongRoles(event.data)) {
         rows.role.open(officeKey(role, person), {
           role,
@@ -192,6 +196,16 @@ export const communityView = view<
           resting: false,
         });
       }
+    },
+    MemberReadmitted(event, rows) {
+      const admitted = { admittedAt: instantOf(event.time), admissions: admissionsAfterEvent(rows, event) };
+      rows.member.change(event.data.person, {
+        status: 'member',
+        roles: ['member'],
+        endedAt: null,
+        gone: null,
+        ...admitted,
+      });
     },
     MembersEntered({ data, time, position }, rows) {
       const entered = {

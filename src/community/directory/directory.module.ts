@@ -1,13 +1,17 @@
 import { Global, Module } from '@nestjs/common';
-import { featureModule } from '#http';
+import { featureModule, Secrets } from '#http';
+
 import { directoryRegistry } from './index.ts';
+import { NameIndex } from './name-index.service.ts';
 import { Names } from './names.service.ts';
+
+const createNameIndex = (secrets: Secrets) => new NameIndex((sealed) => secrets.open(sealed));
 
 @Global()
 @Module(
   featureModule({
     registry: directoryRegistry,
-    providers: [Names],
+    providers: [Names, { provide: NameIndex, inject: [Secrets], useFactory: createNameIndex }],
   }),
 )
 export class DirectoryModule {}

@@ -7,6 +7,7 @@ export * from './community.view.ts';
 export * from './erasure.events.ts';
 export * from './member-suspension.ts';
 export * from './membership.ts';
+export type { ListedPerson, NameIndex, PeopleQuery } from './name-index.service.ts';
 export * from './office.ts';
 export * from './party.rows.ts';
 export * from './party.ts';

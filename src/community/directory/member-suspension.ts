@@ -27,7 +27,8 @@ export type AppealFinding = (typeof APPEAL_FINDINGS)[number];
  */
 export type ReinstatementReason = 'term-over' | 'overturned' | 'no-ruling' | 'no-judge' | 'lifted';
 
-export const DEPARTURE_REASONS = ['died', 'moved-away'] as const;
+/** `left` is for a member without a sign-in, who cannot resign. */
+export const DEPARTURE_REASONS = ['died', 'moved-away', 'entered-twice', 'left'] as const;
 export type DepartureReason = (typeof DEPARTURE_REASONS)[number];
 
 type OfPerson = { readonly person: PersonId };
@@ -79,8 +80,8 @@ export type StandingEvent =
   | Event<'SuspensionConfirmed', OfPerson & { readonly because: 'no-appeal' | 'upheld' }>
   | Event<'MemberReinstated', WithRoles & { readonly because: ReinstatementReason }>
   /**
-   * A steward proposes striking off a member who has died or moved away. A second steward must confirm this. Even then,
-   * it can be stopped until `effectiveAt`.
+   * A steward proposes striking off a member who is gone or was entered twice. A second steward must confirm this. Even
+   * then, it can be stopped until `effectiveAt`.
    */
   | Event<'StrikingMoved', OfPerson & { readonly by: PersonId; readonly because: DepartureReason }>
   | Event<

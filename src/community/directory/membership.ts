@@ -54,6 +54,8 @@ export type MembershipEvent =
         readonly onPaper?: true;
       }
     >
+  /** Stewards have readmitted somebody who was struck off without a sign-in. They are an imported member again. */
+  | Event<'MemberReadmitted', { readonly person: PersonId }>
   /** A vote has granted a role. `until` is when the term expires. Granting a role again starts a new term. */
   | Event<
       'RoleGranted',
@@ -72,6 +74,11 @@ export const membershipEvents = describeEvents<MembershipEvent>({
     visibility: ({ person }) => ['community', { person }],
   },
   MemberAdmitted: { wire: 'community.member-admitted.v1', visibility: ({ person }) => ['community', { person }] },
+  MemberReadmitted: {
+    wire: 'community.member-readmitted.v1',
+    visibility: 'community',
+    touches: ({ person }) => [memberStream(person)],
+  },
   RoleGranted: { wire: 'community.role-granted.v1', visibility: 'community' },
   RoleRecalled: { wire: 'community.role-recalled.v1', visibility: 'community' },
   RoleEnded: { wire: 'community.role-ended.v1', visibility: 'community' },
@@ -168,6 +175,7 @@ export const isEligibleForNewRolls = (admissions: readonly Admission[] = []): bo
 /** The events that add a person to the roll or remove them from it. */
 export const ROLL_EVENTS = [
   'MemberAdmitted',
+  'MemberReadmitted',
   'SuspensionConfirmed',
   'MemberReinstated',
   'MemberLeft',
@@ -205,6 +213,8 @@ export function applyEventToAdmissions(
       return event.data.entered
         ? admissionsAfterFirstSignIn(before, event.data, event.data.entered, position)
         : [...before, { position, time: event.time, as: event.data.as }];
+    case 'MemberReadmitted':
+      return [...before, { position, time: event.time, as: 'admitted' }];
     case 'SuspensionConfirmed':
     case 'MemberExpelled':
       return closeLastAdmission(before, position);
@@ -267,6 +277,9 @@ function applyMembershipEvent(state: Membership, event: Recorded<MembershipEvent
       const { striking: _, ...rest } = state;
       return { ...rest, status: 'member', roles: event.data.roles };
     }
+    case 'MemberReadmitted':
+      // An imported member has this status until they first sign in.
+      return { status: 'none', roles: [] };
     case 'RoleGranted': {
       const { role, until, proposal } = event.data;
       const { [role]: _, ...terms } = state.terms ?? {};

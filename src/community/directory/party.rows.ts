@@ -13,6 +13,12 @@ function dropProposedName({ proposedName }: Rows, party: string): void {
   if (proposedName.current(party)) proposedName.close(party);
 }
 
+function retireParty(rows: Rows, party: string, joinedTo: string | null): void {
+  rows.party.change(party, { standing: 'retired', joinedTo });
+  dropProposedName(rows, party);
+  if (rows.proposedJoin.current(party)) rows.proposedJoin.close(party);
+}
+
 export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
   PartyRegistered: ({ data: { party, kind, name }, time }, rows) =>
     rows.party.open(party, {
@@ -23,6 +29,8 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
       affiliates: [],
       formerly: [],
       formerNames: [],
+      expelledBy: null,
+      joinedTo: null,
     }),
   PartyRenamed({ data: { party, name } }, rows) {
     const { name: before, formerNames } = rows.party.require(party);
@@ -33,12 +41,12 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
     rows.proposedName.put(party, { name, by });
   },
   PartyNameKept: ({ data }, rows) => dropProposedName(rows, data.party),
-  PartyRetired({ data: { party } }, rows) {
-    rows.party.change(party, { standing: 'retired' });
-    dropProposedName(rows, party);
-  },
+  PartyRetired: ({ data }, rows) => retireParty(rows, data.party, null),
+  PartyJoinProposed: ({ data: { party, into, by } }, rows) => rows.proposedJoin.put(party, { into, by }),
+  PartyKeptApart: ({ data }, rows) => rows.proposedJoin.close(data.party),
+  PartyJoined: ({ data }, rows) => retireParty(rows, data.party, data.into),
   PartyAllied: ({ data }, rows) => rows.party.change(data.party, { standing: 'allied' }),
-  PartyExpelled: ({ data }, rows) => rows.party.change(data.party, { standing: 'expelled' }),
+  PartyExpelled: ({ data }, rows) => rows.party.change(data.party, { standing: 'expelled', expelledBy: data.proposal }),
   AffiliateDeclared: ({ data: { party, affiliate } }, rows) =>
     rows.party.change(party, { affiliates: [...rows.party.require(party).affiliates, affiliate] }),
   AffiliateStruckOff(event, rows) {

@@ -31,6 +31,12 @@ export type PartyEvent =
   | Event<'PartyNameKept', { readonly party: PartyId }>
   /** The party was entered by mistake and never used. */
   | Event<'PartyRetired', { readonly party: PartyId }>
+  /** A steward says that the party is a second entry of the party `into`. Another steward must confirm this. */
+  | Event<'PartyJoinProposed', { readonly party: PartyId; readonly into: PartyId; readonly by: PersonId }>
+  /** A steward has discarded the proposal to join the party to another. */
+  | Event<'PartyKeptApart', { readonly party: PartyId }>
+  /** The party was a second entry of `into`. It is retired, and its figures count with those of `into`. */
+  | Event<'PartyJoined', { readonly party: PartyId; readonly into: PartyId }>
   | Event<'PartyAllied', { readonly party: PartyId; readonly proposal: string }>
   /** An expelled party keeps the lots it holds and may hand them over, but receives no more. */
   | Event<'PartyExpelled', { readonly party: PartyId; readonly proposal: string }>
@@ -56,6 +62,9 @@ export const partyEvents = describeEvents<PartyEvent>({
   PartyNameProposed: { wire: 'community.party-name-proposed.v1', visibility: 'community' },
   PartyNameKept: { wire: 'community.party-name-kept.v1', visibility: 'community' },
   PartyRetired: { wire: 'community.party-retired.v1', visibility: 'public' },
+  PartyJoinProposed: { wire: 'community.party-join-proposed.v1', visibility: 'community' },
+  PartyKeptApart: { wire: 'community.party-kept-apart.v1', visibility: 'community' },
+  PartyJoined: { wire: 'community.party-joined.v1', visibility: 'public', touches: ({ into }) => [partyStream(into)] },
   PartyAllied: { wire: 'community.party-allied.v1', visibility: 'public' },
   PartyExpelled: { wire: 'community.party-expelled.v1', visibility: 'public' },
   AffiliateDeclared: { wire: 'community.affiliate-declared.v1', visibility: 'public' },
@@ -91,6 +100,12 @@ export const addFormerAffiliate = (
   { party: affiliate, until: instantOf(time) },
 ];
 
+/** A steward's word that a party is a second entry of the party `into`. */
+export interface ProposedJoin {
+  readonly into: PartyId;
+  readonly by: PersonId;
+}
+
 export type Party =
   | { readonly status: 'absent' }
   | {
@@ -99,6 +114,11 @@ export type Party =
       readonly kind: PartyKind;
       readonly name: string;
       readonly proposedName?: { readonly name: string; readonly by: PersonId } | undefined;
+      readonly proposedJoin?: ProposedJoin | undefined;
+      /** Whether another entry was joined to this one. */
+      readonly hasDoubles?: true;
+      /** The id of the proposal that expelled the party. */
+      readonly expelledBy?: string;
       readonly representatives: readonly Representative[];
       /** Ids of the parties that share this party's quotas. */
       readonly affiliates: readonly PartyId[];
@@ -138,6 +158,13 @@ export const representativesOf = (state: Party, now: Instant): readonly PersonId
 export const isRepresentedBy = (state: Party, person: PersonId, now: Instant, scope: Scope): boolean =>
   appointmentOf(state, person, now)?.scope.includes(scope) ?? false;
 
+const retire = (state: KnownParty): Party => ({
+  ...state,
+  status: 'retired',
+  proposedName: undefined,
+  proposedJoin: undefined,
+});
+
 function evolve(state: Party, event: Recorded<PartyEvent>): Party {
   if (event.type === 'PartyRegistered') {
     const { proposal, ...registered } = event.data;
@@ -165,12 +192,20 @@ function evolve(state: Party, event: Recorded<PartyEvent>): Party {
       return { ...state, proposedName: { name: event.data.name, by: event.data.by } };
     case 'PartyNameKept':
       return { ...state, proposedName: undefined };
+    case 'PartyJoinProposed':
+      return { ...state, proposedJoin: { into: event.data.into, by: event.data.by } };
+    case 'PartyKeptApart':
+      return { ...state, proposedJoin: undefined };
     case 'PartyRetired':
-      return { ...state, status: 'retired', proposedName: undefined };
+      return retire(state);
+    case 'PartyJoined':
+      return event.data.into === state.party ? { ...state, hasDoubles: true } : retire(state);
     case 'PartyAllied':
       return { ...state, status: 'allied', carriedOut: [...state.carriedOut, event.data.proposal] };
-    case 'PartyExpelled':
-      return { ...state, status: 'expelled', carriedOut: [...state.carriedOut, event.data.proposal] };
+    case 'PartyExpelled': {
+      const { proposal } = event.data;
+      return { ...state, status: 'expelled', expelledBy: proposal, carriedOut: [...state.carriedOut, proposal] };
+    }
     case 'AffiliateDeclared':
       return { ...state, affiliates: [...state.affiliates, event.data.affiliate] };
     case 'AffiliateStruckOff':

@@ -152,6 +152,7 @@ export const communityRejections = defineRejections({
     'this member already has an account, so they do not need a letter with a code',
     'If they cannot sign in, restore their access instead.',
   ],
+  CanResign: [422, 'this member has a sign-in, and can resign themselves', 'Ask them to do that on their own page.'],
   StrikingUnderWay: [
     409,
     'two stewards have already agreed to strike this member off',

@@ -11,15 +11,18 @@ export const founding = {
   start: 'Start a community',
   yours: 'You set it up, but you do not own it. Everybody has one vote.',
   name: 'Name of the community',
+  nameHint: 'A vote can change it later.',
   founder: 'Your name',
   charter: 'What you all agree on',
   charterText: 'What we reclaim is ours to decide on.',
-  /** The time zone's city is inserted between the two parts. */
-  rest: pair<{ founders: string; language: string }>('<capital>{founders}</capital> founders, {language}, ', ' time'),
+  rest: message<{ founders: string }>('<capital>{founders}</capital> founders'),
   founders: 'Founders, counting you',
   foundersHint: 'At least three.',
   language: 'Language',
+  languageHint:
+    'For minutes and public pages. It cannot be changed later, but everybody can read in their own language.',
   timeZone: 'Time zone',
+  timeZoneHint: 'Days and deadlines go by it. It cannot be changed later.',
   howToDecide: 'How will you decide?',
   changeLater: 'These settings become part of your charter. You can change them later, by a vote.',
   presets: {

@@ -13,7 +13,7 @@ export interface AvailableMemberActions {
   readonly propose: boolean;
   /** Propose a suspension, which another steward must confirm. */
   readonly suspend: boolean;
-  /** Propose striking the member off, because they have died or moved away. */
+  /** Propose striking the member off, because they are gone or were entered twice. */
   readonly strike: boolean;
   readonly confirmStriking: boolean;
   readonly stopStriking: boolean;

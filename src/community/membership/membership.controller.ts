@@ -130,6 +130,8 @@ const PARTY = responseSchemaFromRow(
     name: 'The party’s name.',
     registeredAt: 'When the party was registered.',
     formerNames: { ...arraySchemaOf({ type: 'string' }), description: 'The names it had before, oldest first.' },
+    expelledBy: 'Id of the proposal that expelled it, if one did.',
+    joinedTo: 'If it was retired as a second entry of another party, that party’s id.',
   }),
   ['formerly'],
   { party: text() },
@@ -137,6 +139,15 @@ const PARTY = responseSchemaFromRow(
     representatives: {
       ...arraySchemaOf(REPRESENTATIVE),
       description: 'The people who act for the party. Shown to members and to the party itself.',
+    },
+    proposedJoin: {
+      type: 'object',
+      properties: {
+        into: { type: 'string', format: 'uuid', description: 'Id of the entry that would stay.' },
+        by: { type: 'string', format: 'uuid', description: 'Id of the steward who proposed it.' },
+      },
+      required: ['into', 'by'],
+      description: 'A proposal to join this entry to another, which waits for a second steward. Shown to members.',
     },
     proposedName: {
       type: 'object',

@@ -18,7 +18,7 @@ class OnMember {
 }
 
 export class MoveStriking extends OnMember {
-  @Doc('Why the member should be struck off.')
+  @Doc('Why the member should be struck off. `left` is only for a member without a sign-in.')
   @IsIn(DEPARTURE_REASONS)
   readonly because!: DepartureReason;
 }

@@ -142,10 +142,10 @@ export class StrikingController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Report that a member has died or moved away',
+    'Report that a member is gone, or was entered twice',
     'Stewards only. A second steward must confirm it. The member is struck off two weeks later.',
   )
-  @Rejects('StewardRequired', 'NotAMember', 'StrikingUnderWay')
+  @Rejects('StewardRequired', 'NotAMember', 'CanResign', 'StrikingUnderWay')
   move(@Command(MoveStriking) command: MoveStriking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -153,7 +153,7 @@ export class StrikingController {
   @Post('confirmation')
   @ForLinkedPersons()
   @Describes(
-    'Confirm that a member has died or moved away',
+    'Confirm that a member is gone, or was entered twice',
     'The membership ends after two weeks, unless the member or a steward stops it.',
   )
   @Rejects('StewardRequired', 'NoStriking', 'AnotherSteward')

@@ -116,7 +116,7 @@ export function listSuspensionsAwaiting(
   return waiting;
 }
 
-/** A report by stewards that a member has died or moved away. */
+/** A report by stewards that a member is gone, or was entered twice. */
 export interface StrikingShown {
   readonly because: DepartureReason;
   /** The steward who reported it. Null once a second steward has confirmed. */

@@ -41,19 +41,26 @@ export const standing = {
     suspend: 'Suspend them',
     isLost: 'They are waiting to be let back in',
     noSignIn: 'They have no sign-in of their own, so they cannot hold a role or borrow yet.',
+    wasDouble: 'was a second entry of a member.',
     lostAct: 'Lost phone or PIN? Let them back in',
   },
 
   gone: {
-    title: 'Report a death or a move',
+    title: 'Report as gone, or as entered twice',
     fields: {
       because: {
         label: 'What has happened?',
-        options: { died: 'They have died', 'moved-away': 'They have moved away' },
+        hint: 'A second entry keeps the loads that it brought. A keeper can move each with “Correct who brought it”.',
+        options: {
+          died: 'They have died',
+          'moved-away': 'They have moved away',
+          'entered-twice': 'This is a second entry of the same person',
+          left: 'They have left us',
+        },
       },
     },
     consequence:
-      'Another steward has to confirm it. The membership then ends after two weeks, unless the member or a steward objects.',
+      'Another steward has to confirm it. The membership then ends after two weeks, unless the member or a steward objects. Until then they can vote, and they stay on the roll of every vote that has been called.',
     submit: 'Report it',
   },
 
@@ -62,15 +69,23 @@ export const standing = {
     moved: {
       died: message<{ steward: string; name: string }>('{steward} says that {name} has died.'),
       'moved-away': message<{ steward: string; name: string }>('{steward} says that {name} has moved away.'),
+      'entered-twice': message<{ steward: string; name: string }>(
+        '{steward} says that {name} is a second entry of the same person.',
+      ),
+      left: message<{ steward: string; name: string }>('{steward} says that {name} has left us.'),
     },
     next: 'If another steward confirms it, the membership ends after two weeks. Until then, the member or any steward can stop it.',
     confirm: message<{ name: string }>('Yes, end {name}’s membership'),
-    stop: message<{ name: string }>('No, {name} is still here'),
+    stop: message<{ name: string }>('No, keep {name}'),
     ends: message<{ name: string; when: string }>('{name}’s membership ends {when}'),
     confirmed: {
       died: message(
         'Two stewards say that this member has died. If that is a mistake, the member or any steward can stop it.',
       ),
+      'entered-twice': message(
+        'Two stewards say that this is a second entry of the same person. If that is a mistake, the member or any steward can stop it.',
+      ),
+      left: message('Two stewards say that this member has left us. If that is a mistake, any steward can stop it.'),
       'moved-away': message(
         'Two stewards say that this member has moved away. If that is a mistake, the member or any steward can stop it.',
       ),

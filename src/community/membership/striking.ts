@@ -1,5 +1,5 @@
-// Striking off ends the membership of somebody who has died or moved away. Two stewards must agree. The member or any
-// steward then has two weeks to stop it.
+// Striking off ends the membership of somebody who is gone, or who was entered twice. Two stewards must agree. The
+// member or any steward then has two weeks to stop it.
 import { accept, after, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { commandToRun, process } from '#runtime';
 import {
@@ -40,6 +40,7 @@ export const strikingOffDecider = decider<MembershipEvent, Membership>()({
     ): Decision<MembershipEvent> {
       if (!holdsRole(officer, 'steward')) return refuse(rejections.StewardRequired());
       if (!isMemberOrSuspended(state) && !entered) return refuse(rejections.NotAMember());
+      if (because === 'left' && !entered) return refuse(rejections.CanResign());
       if (state.striking?.effectiveAt !== undefined) return refuse(rejections.StrikingUnderWay());
       return accept({ type: 'StrikingMoved', data: { person, by: actor, because } });
     },

@@ -1,7 +1,7 @@
 // Routes that correct mistakes about parties.
 import { Controller, Post, Put } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
-import { RenameParty, RetireParty } from './party.commands.ts';
+import { JoinParty, KeepPartyApart, RenameParty, RetireParty } from './party.commands.ts';
 
 @Controller('parties')
 export class PartyCorrectionController {
@@ -28,6 +28,35 @@ export class PartyCorrectionController {
   )
   @Rejects('PartyNotRegistered', 'StewardRequired', 'PartyRetired', 'PartyInUse', 'PartyStillTied')
   retire(@Command(RetireParty) command: RetireParty, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':party/joining')
+  @ForLinkedPersons()
+  @Describes(
+    'Join a party’s second entry to the first',
+    'One steward proposes it, and it takes effect when another sends the same request. The double is retired, and ' +
+      'its sales and takings count with those of `into`. No vote, protocol or barrier may name it, and it may have ' +
+      'no representative or affiliate.',
+  )
+  @Rejects(
+    'StewardRequired',
+    'PartyNotRegistered',
+    'NotJoinable',
+    'PartyNamedByVote',
+    'PartyHasDoubles',
+    'PartyStillTied',
+    'AnotherSteward',
+  )
+  join(@Command(JoinParty) command: JoinParty, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':party/joining/end')
+  @ForLinkedPersons()
+  @Describes('Discard a proposal to join two entries', 'Any steward can, until it is confirmed.')
+  @Rejects('StewardRequired', 'NoJoinProposed')
+  keepApart(@Command(KeepPartyApart) command: KeepPartyApart, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 }

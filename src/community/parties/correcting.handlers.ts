@@ -1,11 +1,12 @@
-// The handler that renames a party. The handler for `RetireParty` is in the custody module, which knows whether a party
-// was ever used.
+// The handlers that correct a party. Those for `RetireParty` and `JoinParty` are in the custody area, which knows where
+// a party was used.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { loadRenamingContext } from '../directory/renaming.ts';
 import { membership, memberStream } from '../directory/membership.ts';
 import { partyRenamingDecider } from './correcting.ts';
-import { RenameParty } from './party.commands.ts';
+import { partyKeepingDecider } from './doubles.ts';
+import { KeepPartyApart, RenameParty } from './party.commands.ts';
 import { partyStream } from '../directory/party.ts';
 
 @CommandHandler(RenameParty)
@@ -15,4 +16,10 @@ export class RenamePartyHandler extends DeciderHandler(partyRenamingDecider, Ren
     officer: load(membership, memberStream(actor)),
     ...loadRenamingContext(party, actor, load),
   }),
+}) {}
+
+@CommandHandler(KeepPartyApart)
+export class KeepPartyApartHandler extends DeciderHandler(partyKeepingDecider, KeepPartyApart, {
+  stream: ({ party }) => partyStream(party),
+  context: (_, load, { actor }) => ({ officer: load(membership, memberStream(actor)) }),
 }) {}

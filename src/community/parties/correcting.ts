@@ -1,12 +1,17 @@
 // Decides corrections to parties: fixing a wrong name, and retiring a party that was entered by mistake.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
-import type { Load } from '#runtime';
-import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { isNamedByProtocol, decideRenamingStep, type RenamingContext } from '../directory/renaming.ts';
-import { holdsRole, isMember, membership, memberStream, type Membership } from '../directory/membership.ts';
+import { decideRenamingStep, type RenamingContext } from '../directory/renaming.ts';
+import { holdsRole, isMember, type Membership } from '../directory/membership.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { RenameParty, RetireParty } from './party.commands.ts';
-import { isKnownParty, party, type KnownParty, type Party, type PartyEvent } from '../directory/party.ts';
+import {
+  isKnownParty,
+  party,
+  representativesOf,
+  type KnownParty,
+  type Party,
+  type PartyEvent,
+} from '../directory/party.ts';
 import { registrablePartyKinds } from './representation.ts';
 
 interface ByOfficer {
@@ -14,19 +19,25 @@ interface ByOfficer {
   readonly officer: Membership;
 }
 
-export interface RetiringContext extends ByOfficer {
-  readonly isNamedByProtocol: boolean;
-  /**
-   * Whether the party appears in the stock records. Only the custody module knows this, so the command's handler is
-   * there.
-   */
+/** What binds a party besides its own events. The custody area loads it, since it can see proposals and stock. */
+export interface PartyTies extends ByOfficer {
+  /** Whether a protocol, a barrier or a pending proposal names the party. */
+  readonly isNamed: boolean;
+  /** Whether it shares another party's quotas. */
+  readonly isAffiliate: boolean;
+}
+
+interface RetiringContext extends PartyTies {
+  /** Whether the party appears in the stock records. */
   readonly isUsed: boolean;
 }
 
-export const loadRetiringContext = (id: string, actor: string, load: Load): Omit<RetiringContext, 'isUsed'> => ({
-  officer: load(membership, memberStream(actor)),
-  isNamedByProtocol: isNamedByProtocol(load(charter, CHARTER_STREAM), id),
-});
+/** If such a party could go, its name would be free for an entry that no vote binds. */
+export const isNamedByVote = (state: KnownParty, { isNamed }: PartyTies): boolean =>
+  isNamed || state.carriedOut.length > 0;
+
+export const isStillTied = (state: KnownParty, { isAffiliate, now }: PartyTies & Act): boolean =>
+  isAffiliate || state.affiliates.length > 0 || representativesOf(state, now).length > 0;
 
 /** Whoever may register a party of this kind may also rename or retire it. */
 const mayCorrectParty = (officer: Membership, { kind }: KnownParty): boolean =>
@@ -65,10 +76,8 @@ export const partyRetirementDecider = decider<PartyEvent, Party>()({
       if (!isKnownParty(state)) return refuse(rejections.PartyNotRegistered());
       if (!mayCorrectParty(context.officer, state)) return refuse(rejections.StewardRequired());
       if (state.status === 'retired') return refuse(rejections.PartyRetired());
-      if (context.isUsed || context.isNamedByProtocol || state.carriedOut.length > 0)
-        return refuse(rejections.PartyInUse());
-      if (state.affiliates.length > 0 || state.representatives.some(({ until }) => context.now < until))
-        return refuse(rejections.PartyStillTied());
+      if (context.isUsed || state.hasDoubles || isNamedByVote(state, context)) return refuse(rejections.PartyInUse());
+      if (isStillTied(state, context)) return refuse(rejections.PartyStillTied());
       return accept({ type: 'PartyRetired', data: { party: id } });
     },
   },

@@ -28,6 +28,21 @@ export class RetireParty {
   readonly party!: string;
 }
 
+export class JoinParty {
+  @Doc('Id of the double, which is retired.')
+  @IsUUID()
+  readonly party!: string;
+
+  @Doc('Id of the entry that stays.')
+  @IsUUID()
+  readonly into!: string;
+}
+
+export class KeepPartyApart {
+  @IsUUID()
+  readonly party!: string;
+}
+
 /** Sent by the service after an invited representative is linked. */
 export class AppointRepresentative {
   @IsUUID()

@@ -46,6 +46,9 @@ export const parties = {
     allied: 'We have voted to make it an ally.',
     expelled: 'We have voted to expel it. It cannot get any more material, but can hand over what it has.',
   } satisfies Record<Exclude<PartyStanding, 'registered'>, string>,
+  secondEntry: message<{ name: string; isExpelled: boolean }>(
+    '{isExpelled, select, true {We have expelled {name}.} other {We already have {name}.}} This makes a second entry, to which earlier votes about the first do not apply.',
+  ),
   formerly: message<{ names: string }>('Formerly called {names}'),
   retired: 'Entered by mistake',
   affiliates: 'Affiliates',
@@ -77,6 +80,22 @@ export const parties = {
     act: 'Decide',
     confirm: 'Confirm the new name',
     keep: 'Keep the old name',
+  },
+  join: {
+    title: 'Entered twice? Join it to the other entry',
+    fields: { into: { label: 'Which entry is the same party, and should stay?' } },
+    consequence:
+      'Once two stewards agree, this entry gets nothing more and leaves the lists. Its sales, and what it took under a quota, count with the other’s. This cannot be undone.',
+    submit: 'Ask another steward to confirm',
+  },
+  joining: {
+    title: message<{ name: string; other: string }>('Is {name} a second entry of {other}?'),
+    why: message<{ steward: string }>('{steward} says so, and a second steward has to confirm it.'),
+    other: 'See the entry that would stay',
+    confirm: 'Yes, join them',
+    keep: 'No, keep them apart',
+    done: 'It was entered twice, and now counts with this entry:',
+    doubles: 'Also entered as',
   },
   retire: {
     title: 'Retire this party',

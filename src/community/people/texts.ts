@@ -173,6 +173,12 @@ export const joining = {
     asKeeper: 'Also make them a keeper, who receives and hands over material',
     admit: message<{ name: string }>('Let {name} in'),
     forGood: 'Once somebody is in, only a vote can expel them or take a role away.',
+    namesake: {
+      title: message<{ name: string }>('Do we have {name} already?'),
+      since: message<{ day: string }>('has been a member since {day}.'),
+      advice:
+        'If this is the same person, refuse the application, or they would have two votes. If they cannot sign in, let them back in from their page.',
+    },
     another: message<{ name: string }>('This is not the same {name} who is already a member'),
     refuse: 'Refuse',
     reasons: 'Why not?',
@@ -281,6 +287,10 @@ export const joining = {
     goneFrom: message<{ when: string }>(
       'Two stewards believe that you have died or moved away. Your membership ends {when}.',
     ),
+    twice: message<{ when: string }>(
+      'Two stewards believe that you are on the list twice. This entry ends {when}, and the other one stays.',
+    ),
+    lookAtIt: 'If that is wrong, stop it',
     stillHere: 'I am still here',
     letters: 'Email',
     goTo: 'We write to',

@@ -7,6 +7,7 @@ export const registerEvents = {
     ImportRejected: 'Rejected a change to the list of members',
     ImportSupported: 'Supported a change to the list of members',
     ImportBegun: null, // An upload ends in `ImportProposed`, which has the label.
+    MemberReadmitted: null,
     MembersEntered: null,
     RowsStaged: null,
   },
@@ -19,6 +20,8 @@ export const registerEvents = {
     ImportProposed: '{by} proposed importing {persons} people from the register.',
     ImportRejected: '{by} rejected a change to the list of members.',
     ImportSupported: '{by} supported a change to the list of members.',
+    MemberReadmitted: '{person} became a member again.',
+    'MembersEntered members_length=0': 'The list of members was brought up to date.',
     'MembersEntered members_length=1': '{members_0_person} was added as a member.',
     MembersEntered: '{members_length} members were added.',
   },

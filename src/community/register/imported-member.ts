@@ -8,12 +8,12 @@ import type { ImportTime } from '../directory/relinking.events.ts';
 import { registerFold, REGISTER_STREAM } from './register.ts';
 
 /**
- * Returns the log position and time at which the person was imported. Undefined if they were not imported, or if they
- * now have a membership stream of their own.
+ * Returns the log position and time at which the person was imported or readmitted. Undefined if they were not, or if
+ * they have signed in or left since.
  */
 export async function loadImportEntry(id: string, load: Load): Promise<ImportTime | undefined> {
   const { enteredAt } = load(registerFold, REGISTER_STREAM);
   if (enteredAt === undefined || load(membership, memberStream(id)).status !== 'none') return undefined;
-  const [first] = await load.closedSet(communityView, enteredAt, (tables) => admissionsOf(tables, id));
-  return first && { position: first.position, time: first.time };
+  const last = await load.closedSet(communityView, enteredAt, (tables) => admissionsOf(tables, id).at(-1));
+  return last && { position: last.position, time: last.time };
 }

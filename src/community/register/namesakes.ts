@@ -36,6 +36,10 @@ export const isImportedMember = ({ as, appliedAt }: Pick<MemberRow, 'as' | 'appl
 const isMatchCandidate = (row: MemberRow | undefined): boolean =>
   row !== undefined && STATES_TO_MATCH.includes(row.status);
 
+/** Somebody who was struck off without a sign-in cannot apply again, so stewards can readmit them. */
+const isReturnable = (row: MemberRow | undefined): boolean =>
+  row?.status === 'left' && row.onPaper && row.gone !== null && row.gone !== 'entered-twice';
+
 /**
  * Finds a member by the id derived from their register number. For an imported member, that id is their own. A member
  * who joined by invitation has a different id, which the `registered` table supplies.
@@ -96,6 +100,28 @@ export class Namesakes {
     const marks = this.lookupHashesFor(name);
     const here = this.findByHashes(marks, tables).filter((one) => isImportedMember(tables.member.require(one)));
     return [...new Set([...here, ...(this.coming ? lookUpInIndex(this.coming.named, marks) : [])])];
+  }
+
+  /** Ids of those with a vote, or expelled, who may be the same person as the applicant. Pages ask about all of them. */
+  async findNamesakesOfApplicant(applicant: string, now: Now): Promise<readonly string[]> {
+    const imported = await this.findImportedNamesakes(applicant, now);
+    const name = this.open(now.tables.person.get(applicant)?.name ?? '');
+    const keep = (row: MemberRow | undefined) => isMatchCandidate(row) && row?.status !== 'applied';
+    return [...new Set([...imported, ...(name === undefined ? [] : this.findPeopleNamed(name, now.tables, keep))])];
+  }
+
+  /** Ids of the former members with this name who can be readmitted. */
+  async findReturnable(name: string, now: Now): Promise<readonly string[]> {
+    await this.catchUp(now);
+    return this.findPeopleNamed(name, now.tables, isReturnable);
+  }
+
+  private findPeopleNamed(name: string, tables: CommunityTables, keep: typeof isMatchCandidate): readonly string[] {
+    const singleNames = buildNameForms(name).words.map((word) => this.hashName(word));
+    return this.findByHashes([...this.lookupHashesFor(name), ...singleNames], tables, {
+      keep,
+      most: MAX_NAMESAKES_REPORTED,
+    });
   }
 
   /** Ids of the members and applicants who may be the same person as somebody who is added by name. */
@@ -190,19 +216,23 @@ export class Namesakes {
   }
 
   /**
-   * Looks up name hashes in the index. It returns only people who could have a vote and have not been erased, and skips
+   * Looks up name hashes in the index. By default it returns people who could have a vote. It skips the erased, and
    * those in `but`. `most` limits the result, because thousands may share a name.
    */
   private findByHashes(
     marks: readonly number[],
     { member, person }: CommunityTables,
-    { but, most }: { readonly but?: ReadonlySet<string>; readonly most?: number } = {},
+    {
+      but,
+      most,
+      keep = isMatchCandidate,
+    }: { readonly but?: ReadonlySet<string>; readonly most?: number; readonly keep?: typeof isMatchCandidate } = {},
   ): readonly string[] {
     const found: string[] = [];
     for (const one of lookUpInIndex(this.named, marks)) {
       if (
         !but?.has(one) &&
-        isMatchCandidate(member.get(one)) &&
+        keep(member.get(one)) &&
         this.open(person.get(one)?.name ?? '') !== undefined &&
         found.push(one) === most
       )

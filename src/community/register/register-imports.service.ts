@@ -14,6 +14,7 @@ import {
   type Acknowledgement,
   type Acting,
 } from '#http';
+import { type Snapshot } from '#runtime';
 import { assertSteward } from '../directory/viewer.ts';
 import { Disclosures } from '../people/disclosures.service.ts';
 import { defined, derivedId, Rejection, type Viewer } from '#kernel';
@@ -26,7 +27,7 @@ import { registerLayoutsView } from './layouts.view.ts';
 import { openRegister, type RegisterTable } from './register-table.ts';
 import { retryWhileLagging } from '../sheets/index.ts';
 import type { TableAnswers } from '../sheets/table.commands.ts';
-import { findDoubtfulNames } from './name-list.ts';
+import { findDoubtfulNames, findReturning } from './name-list.ts';
 import { Namesakes } from './namesakes.ts';
 import {
   findRegisterChanges,
@@ -62,8 +63,10 @@ export interface RegisterUpload {
 
 interface NameList {
   readonly names: readonly string[];
-  /** The doubtful names of which the steward has said that each is somebody else. */
+  /** The steward's answers about doubtful names: see `returningAnswer`. */
   readonly distinct: readonly unknown[];
+  /** Only the page asks whether a former member is coming back. */
+  readonly offersReturn?: true;
 }
 
 type Comparison = Pick<ImportResult, 'known' | 'former'> & { readonly changes: readonly Change[] };
@@ -206,32 +209,58 @@ export class RegisterImports {
   }
 
   /** Proposes one import of everybody on the list. @throws Rejection such as NamesakeExists or ImportUnderWay */
-  async addNames({ names, distinct }: NameList, acting: Acting, viewer: Viewer): Promise<Acknowledgement> {
+  async addNames(list: NameList, acting: Acting, viewer: Viewer): Promise<Acknowledgement> {
     assertSteward(viewer);
     const { commandId } = acting;
-    const rows = names.map((name, at) => ({
-      person: derivedId(commandId, at === 0 ? 'person' : `person ${at}`),
-      name,
-    }));
     const now = await this.readNow();
     // A retry would find the people whom it has added.
-    if (this.log.findCommand(commandId) === undefined) {
-      const barred = whyCannotBeginImport(now.tables);
-      if (barred) throw barred;
-      const namesakes = await Promise.all(rows.map((row) => this.namesakes.findNamesakesOf(row, now)));
-      const doubts = findDoubtfulNames(names, namesakes);
-      if (doubts.some(({ name }) => !distinct.includes(name)))
-        throw registerRejections.NamesakeExists({ persons: [...new Set(namesakes.flat())], doubts });
-    }
+    const isRetry = this.log.findCommand(commandId) !== undefined;
+    if (!isRetry) await this.assertNoDoubts(list, now);
+    const lines = list.names.map((name, at) => {
+      const former = findReturning(name, list.distinct);
+      const known = former && this.decrypt(now.tables.person.get(former)?.name ?? '');
+      return {
+        person: former ?? derivedId(commandId, at === 0 ? 'person' : `person ${at}`),
+        name: known ?? name,
+        former,
+      };
+    });
+    const rows = [...new Map(lines.map(({ person, name }) => [person, { person, name }])).values()];
+    const former = [...new Set(lines.flatMap((line) => line.former ?? []))];
+    const returning = former.length > 0 ? former : undefined;
     const [first, ...rest] = rows;
     const propose = () => {
       const others = rest.length > 0 ? this.encryptNames(rest, commandId) : undefined;
-      return this.commands.run(Object.assign(new ProposePerson(), first, defined({ others })), acting);
+      return this.commands.run(Object.assign(new ProposePerson(), first, defined({ others, returning })), acting);
     };
     // The two requests of a double tap encrypt the names differently. The slower one then takes the stored ones.
     return propose().catch((error: unknown) => {
       if (error instanceof Rejection && error.name === 'IdempotencyKeyReused') return propose();
       throw error;
+    });
+  }
+
+  /** @throws Rejection such as NamesakeExists or ImportUnderWay */
+  private async assertNoDoubts(
+    { names, distinct, offersReturn }: NameList,
+    now: Snapshot<typeof communityView.tables>,
+  ): Promise<void> {
+    const barred = whyCannotBeginImport(now.tables);
+    if (barred) throw barred;
+    const findPeople = async (name: string) => ({
+      persons: await this.namesakes.findNamesakesOf({ person: '', name }, now),
+      former: offersReturn ? await this.namesakes.findReturnable(name, now) : [],
+    });
+    const doubts = findDoubtfulNames(names, await Promise.all(names.map(findPeople)));
+    const isSettled = (name: string): boolean => {
+      const doubt = doubts.find((one) => one.name === name);
+      const returning = findReturning(name, distinct);
+      return returning === undefined ? !doubt || distinct.includes(name) : doubt?.former.includes(returning) === true;
+    };
+    if (names.every(isSettled)) return;
+    throw registerRejections.NamesakeExists({
+      persons: [...new Set(doubts.flatMap(({ persons }) => persons))],
+      doubts,
     });
   }
 

@@ -32,6 +32,7 @@ export class ProposePerson {
 
   /** The rest of a list. Each name is already encrypted under its own person's key. */
   readonly others?: NamedPerson['others'];
+  readonly returning?: NamedPerson['returning'];
 }
 
 class OnImport {

@@ -1,12 +1,25 @@
 // Loads the state that the import's command handlers pass to the decider.
+import type { Fold } from '#kernel';
 import type { Load } from '#runtime';
+import type { PersonErased } from '../directory/erasure.events.ts';
 import { communityView } from '../directory/community.view.ts';
-import { holdsRole, membership, memberStream, type Membership } from '../directory/membership.ts';
+import { holdsRole, membership, memberStream, type MembershipEvent, type Membership } from '../directory/membership.ts';
 import { officeDecider, officeStream } from '../directory/office.ts';
 import { everybodyNamed, importStagingFold, partStream, type Register, type StagedRow } from './register.ts';
 
 /** The statuses of members who can be struck off. An imported member who has never signed in has the status `none`. */
 const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended'];
+
+/** Whether somebody is struck off, and has not been erased or applied again while their readmission waited. */
+const struckOffFold: Fold<MembershipEvent | PersonErased, boolean> = {
+  name: 'struck-off',
+  initial: false,
+  evolve(state, { type, data }) {
+    if (type === 'MemberLeft') return data.because !== undefined;
+    if (type === 'PersonErased' || type === 'MembershipApplied' || type === 'MemberReadmitted') return false;
+    return state;
+  },
+};
 
 /**
  * Loads the rows of the import's next part. It drops rows that were already obsolete when the import was confirmed,
@@ -14,7 +27,12 @@ const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended
  */
 export async function loadNextImportRows({ last }: Register, load: Load): Promise<readonly StagedRow[]> {
   if (last?.confirmedAt === undefined) return [];
-  if (last.named) return everybodyNamed(last.named);
+  if (last.named) {
+    const { returning = [] } = last.named;
+    const mayEnter = ({ person }: StagedRow) =>
+      !returning.includes(person) || load(struckOffFold, memberStream(person));
+    return everybodyNamed(last.named).filter(mayEnter);
+  }
   const staged = load(importStagingFold, partStream(last.import, last.entered));
   // A missing member may have left while the import waited for objections.
   const hasLeftCommunity = (person: string): boolean =>

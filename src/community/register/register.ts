@@ -20,7 +20,7 @@ import {
 } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { isInForce, type Charter } from '../charter/charter.ts';
-import { holdsRole, type Membership } from '../directory/membership.ts';
+import { holdsRole, type MembershipEvent, type Membership } from '../directory/membership.ts';
 import type { PersonId } from '../directory/person.ts';
 import { communityRejections } from '../directory/rejections.ts';
 import type { ColumnLayout } from '../sheets/index.ts';
@@ -82,9 +82,14 @@ interface OfImport {
 export interface NamedPerson extends Pick<StagedRow, 'person' | 'name'> {
   /** The rest of the list, if the steward added several people at once. */
   readonly others?: readonly Pick<StagedRow, 'person' | 'name'>[];
+  /** Those on the list who were members before, and keep their ids. */
+  readonly returning?: readonly PersonId[];
 }
 
-export const everybodyNamed = ({ others = [], ...first }: NamedPerson): StagedRow[] => [first, ...others];
+export const everybodyNamed = ({ person, name, others = [] }: NamedPerson): StagedRow[] => [
+  { person, name },
+  ...others,
+];
 
 export type ImportEvent =
   /**
@@ -238,7 +243,9 @@ export interface Register {
   readonly enteredAt?: number;
 }
 
-function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
+export type Readmission = Extract<MembershipEvent, { type: 'MemberReadmitted' }>;
+
+function evolve(state: Register, event: Recorded<RegisterEvent | Readmission>): Register {
   if (event.type === 'ImportProposed') {
     const { import: id, by, parts, named } = event.data;
     return { ...state, last: { import: id, by: [by], parts, status: 'proposed', entered: 0, ...defined({ named }) } };
@@ -260,6 +267,8 @@ function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
         last: { ...last, entered: last.entered + 1, status: event.data.left === 0 ? 'settled' : 'confirmed' },
         enteredAt: event.position,
       };
+    case 'MemberReadmitted':
+      return state;
     default:
       return ignoreUnknown(state, event);
   }
@@ -290,7 +299,7 @@ function numberAliasesOf({ person, member, plain }: StagedRow): NumberAlias[] {
   return numbers.map((number) => ({ person: number, member: member ?? person }));
 }
 
-export const registerImportDecider = decider<RegisterEvent, Register>()({
+export const registerImportDecider = decider<RegisterEvent | Readmission, Register>()({
   ...registerFold,
   decide: {
     /** Sent once every part has been staged. */
@@ -317,10 +326,14 @@ export const registerImportDecider = decider<RegisterEvent, Register>()({
       });
     },
 
-    ProposePerson({ person, name, others }: ProposePerson, state, context: Context & Act): Decision<RegisterEvent> {
+    ProposePerson(
+      { person, name, others, returning }: ProposePerson,
+      state,
+      context: Context & Act,
+    ): Decision<RegisterEvent> {
       const barred = whyCannotImport(context) ?? rejectIfImportPending(state);
       if (barred) return refuse(barred);
-      const named = { person, name, ...defined({ others }) };
+      const named = { person, name, ...defined({ others, returning }) };
       const persons = everybodyNamed(named).length;
       return accept({
         type: 'ImportProposed',
@@ -351,16 +364,24 @@ export const registerImportDecider = decider<RegisterEvent, Register>()({
         : refuse(registerRejections.NoSuchImport());
     },
 
-    EnterMembers({ import: id }: EnterMembers, { last }, { rows, now }: Context & Act): Decision<RegisterEvent> {
+    EnterMembers(
+      { import: id }: EnterMembers,
+      { last },
+      { rows, now }: Context & Act,
+    ): Decision<RegisterEvent | Readmission> {
       if (last?.import !== id || !isImportTakingEffect({ last }, now)) return refuse(registerRejections.NoSuchImport());
-      const members = rows.filter(({ member, change }) => member === undefined && change === undefined);
+      const entering = rows.filter(({ member, change }) => member === undefined && change === undefined);
+      const { returning = [], members = [] } = Object.groupBy(entering, ({ person }) =>
+        last.named?.returning?.includes(person) ? 'returning' : 'members',
+      );
+      const readmissions = returning.map(({ person }): Readmission => ({ type: 'MemberReadmitted', data: { person } }));
       const also = {
         known: rows.flatMap(numberAliasesOf),
         renamed: rows.flatMap(({ person, name, change }) => (change === 'renamed' ? [{ person, name }] : [])),
         missing: rows.flatMap(({ person, change }) => (change === 'missing' ? [person] : [])),
       };
       const some = Object.fromEntries(Object.entries(also).filter(([, list]) => list.length > 0));
-      return accept({
+      return accept<RegisterEvent | Readmission>(...readmissions, {
         type: 'MembersEntered',
         data: {
           import: id,

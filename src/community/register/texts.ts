@@ -144,6 +144,12 @@ export const register = {
     nameHint: 'One name on each line.',
     doubts:
       'Nobody was added yet, because somebody might get two votes. Remove each name that is shown under the list, or tick that it is somebody else.',
+    formerDoubts: 'Nobody was added yet. Say under the list who is coming back, and who is somebody else.',
+    comesBack: message<{ name: string }>('{name} is coming back'),
+    leftOn: message<{ day: string }>(
+      'A member until {day}. They keep their history, such as the loads that they brought.',
+    ),
+    returning: message<{ name: string }>('{name} (coming back)'),
     somebodyElse: message<{ name: string }>('{name} is somebody else'),
     namesakes: message<{ names: string }>('You already have {names}.'),
     repeated: 'An earlier line has the same name, or nearly.',

@@ -31,6 +31,13 @@ interface TakingRef {
   readonly transfer: TransferId;
 }
 
+export interface CarriedTaking extends Omit<TakingRef, 'party'> {
+  readonly material: string;
+  readonly mass: Quantity;
+  /** When the double accepted the lot. */
+  readonly at: Instant;
+}
+
 export type AccountEvent =
   /**
    * Reserves an amount under a party's quota or share. The reservation is released if the lot is not accepted by
@@ -67,6 +74,11 @@ export type AccountEvent =
         readonly endsShortfall?: true;
       }
     >
+  /** `double` was joined to the party. What it took now counts against the party’s quotas. */
+  | Event<
+      'TakingsCarriedOver',
+      { readonly party: PartyId; readonly double: PartyId; readonly takings: readonly CarriedTaking[] }
+    >
   /**
    * `clauses` lists the time limits that the party has exceeded with this lot. An empty list means that it is no longer
    * overdue.
@@ -95,6 +107,7 @@ export const accountEvents = describeEvents<AccountEvent>({
     visibility: whoMaySeeAccount,
     touches: ({ party }) => [accountStream(party)],
   },
+  TakingsCarriedOver: { wire: 'custody.takings-carried-over.v1', visibility: 'community' },
   AttemptNoted: { wire: 'custody.attempt-noted.v1', visibility: whoMaySeeAccount },
   OverdueNoted: { wire: 'custody.overdue-noted.v1', visibility: whoMaySeeAccount },
 });
@@ -202,6 +215,10 @@ function evolve(state: Account, event: Recorded<AccountEvent | Extract<LotEvent,
     }
     case 'TakingCorrected':
       return correctTaking(state, event.data);
+    case 'TakingsCarriedOver': {
+      const carried = event.data.takings.map(({ mass, ...taking }) => ({ ...taking, quantity: mass }));
+      return { ...state, takings: [...takings, ...carried] };
+    }
     case 'OfferAccepted': {
       const { frees } = event.data;
       return frees ? correctTaking(state, { transfer: frees.transfer, change: negated(frees.quantity) }) : state;

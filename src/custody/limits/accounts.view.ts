@@ -18,6 +18,8 @@ const tables = {
       owned: 'boolean',
       /** When the lot was accepted. Null while it is only reserved. */
       at: 'instant?',
+      /** A double took it. Such a row is out of order, because it was only added when the two were joined. */
+      isCarriedOver: 'boolean',
     },
     [['party']],
   ),
@@ -59,7 +61,14 @@ function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: I
 
 function openTaking({ data }: Reserved, rows: Rows): void {
   const { transfer, material, quantity, owned = false } = reservedTakingOf(data);
-  rows.taking.open(`${data.party} ${transfer}`, { party: data.party, material, quantity, owned, at: null });
+  rows.taking.open(`${data.party} ${transfer}`, {
+    party: data.party,
+    material,
+    quantity,
+    owned,
+    at: null,
+    isCarriedOver: false,
+  });
 }
 
 function correctTaking({ taking }: Rows, key: string, change: Quantity): void {
@@ -69,7 +78,7 @@ function correctTaking({ taking }: Rows, key: string, change: Quantity): void {
 
 export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
-  version: 5,
+  version: 6,
   tables,
   project: {
     TakingReserved: openTaking,
@@ -78,6 +87,10 @@ export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEv
       at === undefined ? rows.taking.close(`${party} ${transfer}`) : rows.taking.change(`${party} ${transfer}`, { at }),
     TakingCorrected: ({ data: { party, transfer, change } }, rows) =>
       correctTaking(rows, `${party} ${transfer}`, change),
+    TakingsCarriedOver({ data: { party, takings } }, rows) {
+      for (const { transfer, material, mass: quantity, at } of takings)
+        rows.taking.open(`${party} ${transfer}`, { party, material, quantity, owned: false, at, isCarriedOver: true });
+    },
     OfferAccepted: ({ data: { frees } }, rows) =>
       frees && correctTaking(rows, `${frees.party} ${frees.transfer}`, negated(frees.quantity)),
     YieldEntered(event, rows) {

@@ -11,6 +11,7 @@ export const reportsEvents = {
     ReportOwed: null,
     TakingCorrected: null,
     TakingReserved: null,
+    TakingsCarriedOver: null,
     TakingSettled: null,
     YieldEntered: null,
   },

@@ -20,10 +20,11 @@ import {
   type PartyKind,
   type Scope,
 } from '#community';
-import type { Act, Instant, Rejection } from '#kernel';
+import { defined, type Act, type Instant, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { facilityFold, facilityStream, whyFacilityCannotTake, type Facility } from './facility.ts';
 import type { Passes } from './lot.events.ts';
+import { custodyRejections } from './rejections.ts';
 
 /** A party's current status, as loaded for deciding a command. */
 export type Holder =
@@ -71,6 +72,12 @@ export const whyHolderCannotTake = (holder: Holder, material: string): Rejection
 
 /** Whether the holder may receive material at all. */
 export const canHold = ({ kind }: Holder): boolean => kind !== 'unknown' && kind !== 'expelled' && kind !== 'former';
+
+/** The rejection for a holder that may receive nothing. For an expelled party, it names the vote. */
+export function cannotHold(holder: Holder): Rejection {
+  const proposal = 'party' in holder && isKnownParty(holder.party) ? holder.party.expelledBy : undefined;
+  return custodyRejections.CannotHold({ party: holder.id, ...defined({ proposal }) });
+}
 
 /** Whether a former member is taking back a lot that they own and somebody else holds. */
 export const isReclaimingOwnLot = (

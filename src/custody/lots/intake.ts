@@ -19,6 +19,7 @@ import { toRejection, checkTransfer, type Violations } from '../enforcement/chec
 import {
   actsFor,
   canHold,
+  cannotHold,
   isInNameOf,
   isOutside,
   loadHolder,
@@ -110,7 +111,7 @@ export function decideRegistration(lot: NewLot, context: IntakeContext): LotRegi
   if (!holdsRole(membership, 'keeper') && !insider) return rejections.MayNotTakeIn();
   if (!isInNameOf(context, custodian, owner)) return rejections.InAnotherName();
   if (context.material.status === 'absent') return communityRejections.NotInTheCatalogue({ materials: [material] });
-  for (const holder of [custodian, owner]) if (!canHold(holder)) return rejections.CannotHold({ party: holder.id });
+  for (const holder of [custodian, owner]) if (!canHold(holder)) return cannotHold(holder);
   const unwanted = lot.cause === undefined && whyHolderCannotTake(custodian, material);
   if (unwanted) return unwanted;
   const stated = quantity(lot.quantity.amount, lot.quantity.unit);

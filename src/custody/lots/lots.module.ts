@@ -8,7 +8,6 @@ import { BalanceController, LotController } from './lot.controller.ts';
 import * as lotsHandlers from './lots.handlers.ts';
 import { MaterialController } from './material.controller.ts';
 import { RequestController } from './request.controller.ts';
-import * as retiringHandlers from './retiring.handlers.ts';
 import { TransferController } from './transfer.controller.ts';
 import { finder } from './pages/finder.ts';
 import { InlineRegistration } from './pages/inline-registration.ts';
@@ -22,7 +21,7 @@ import { materialsTasks } from './pages/tasks.ts';
 @Module(
   featureModule({
     registry: lotsRegistry,
-    handlers: [lotsHandlers, retiringHandlers],
+    handlers: [lotsHandlers],
     controllers: [
       MaterialController,
       LotController,

@@ -30,6 +30,7 @@ import { putBack } from '../loans/putting-back.ts';
 import {
   actsFor,
   canHold,
+  cannotHold,
   isInNameOf,
   isOutside,
   isReclaimingOwnLot,
@@ -116,7 +117,7 @@ function whyLotCannotBeOffered(
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
   if (to === lot.custodian && !isSoldToItsHolder(passes, context) && !isLoanReturn)
     return rejections.OfferedToItsHolder();
-  if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot)) return rejections.CannotHold({ party: to });
+  if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot)) return cannotHold(recipient);
   return whyHolderCannotTake(recipient, lot.material) ?? whyCannotAnswerRequest(lot, context);
 }
 
@@ -192,7 +193,7 @@ export function whyOfferCannotBeAccepted(
   { lot, offer }: LotWithOffer,
   { recipient, now, place, unfiled }: AnswerContext,
 ): Rejection | undefined {
-  if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot)) return rejections.CannotHold({ party: recipient.id });
+  if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot)) return cannotHold(recipient);
   if (offer.expiresAt !== undefined && now >= offer.expiresAt)
     return rejections.OfferExpired({ expiresAt: offer.expiresAt });
   if (lot.custodian !== offer.from || lot.owner !== offer.owner) return rejections.CustodyHasMoved();

@@ -45,7 +45,9 @@ const tables = {
   /** Proposed names that are waiting for a second steward, keyed by material. */
   renaming: temporal({ name: 'text', by: 'text' }),
   ...lotTables,
-  place: temporal({ name: 'text', party: 'text' }, [['party']], { text: ['name'] }),
+  place: temporal({ name: 'text', party: 'text', formerNames: json<readonly string[]>() }, [['party']], {
+    text: ['name'],
+  }),
   ...linkTables,
   ...transferTables,
   ...requestTables,
@@ -94,7 +96,7 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 14,
+  version: 15,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
@@ -125,9 +127,11 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
       addCustodyLink(rows, event, event.data.cause ?? 'taken-in', event.data);
     },
 
-    PlaceRegistered: ({ data: { place, name, party } }, rows) => rows.place.open(place, { name, party }),
+    PlaceRegistered: ({ data: { place, name, party } }, rows) =>
+      rows.place.open(place, { name, party, formerNames: [] }),
     PlaceRenamed({ data: { place, name, lots } }, rows) {
-      rows.place.change(place, { name });
+      const { name: before, formerNames } = rows.place.require(place);
+      rows.place.change(place, { name, formerNames: formerNamesAfter(formerNames, before, name) });
       for (const lot of lots)
         if (readLotColumn(rows, lot, 'place') === place) updateLotRow(rows, lot, { location: name });
     },

@@ -23,6 +23,7 @@ import { materialCustodyView } from '../material-custody/material-custody.view.t
 import { RegisterPlace } from './place.commands.ts';
 
 const placeRow = rowOf(materialCustodyView.tables.place, {
+  formerNames: { type: 'array', items: { type: 'string' }, description: 'Its earlier names, oldest first.' },
   key: { format: 'uuid', description: 'The place’s id.' },
   name: { description: 'What people call the place.' },
   party: { description: 'Id of the party whose place it is.' },

@@ -31,3 +31,11 @@ export class CorrectSource {
   @IsText(1000)
   readonly provenance!: string;
 }
+
+/** Sent by the service once two entries of a party are joined. */
+export class CarryOverTakings {
+  readonly party!: string;
+  readonly double!: string;
+  /** The log position at which the two were joined. */
+  readonly joinedAt!: number;
+}

@@ -4,11 +4,12 @@ import { namesRegistry } from './index.ts';
 import { CustodyNamesController } from './name.controller.ts';
 import * as handlers from './name.handlers.ts';
 import { materialNameForm, placeNameForm, sourceForm } from './pages/name.forms.ts';
+import * as partyHandlers from './party.handlers.ts';
 
 @Module(
   featureModule({
     registry: namesRegistry,
-    handlers: [handlers],
+    handlers: [handlers, partyHandlers],
     controllers: [CustodyNamesController],
     pages: [materialNameForm, placeNameForm, sourceForm],
   }),

@@ -13,6 +13,7 @@ export const LEFT_OUT = '-';
 interface Catalogued {
   readonly key: string;
   readonly name: string;
+  readonly formerNames?: readonly string[];
   readonly wasteCode: string | null;
 }
 
@@ -41,7 +42,8 @@ function findInCatalogue(
   const hasCode = (one: Catalogued): boolean =>
     code !== undefined && normaliseWasteCode(one.wasteCode ?? '?') === normaliseWasteCode(code);
   const named = catalogue.filter(
-    ({ key, name }) => material !== '' && [key, name].map(normaliseName).includes(normaliseName(material)),
+    ({ key, name, formerNames = [] }) =>
+      material !== '' && [key, name, ...formerNames].map(normaliseName).includes(normaliseName(material)),
   );
   const found =
     named.length === 0 ? catalogue.filter(hasCode) : named.filter((one) => code === undefined || hasCode(one));

@@ -11,14 +11,21 @@ type Tables = typeof salesView.tables;
 export type SalesTables = ReaderOf<Tables>;
 type LineRow = Read<Tables['line']['columns']>;
 
-export interface SaleLine extends Omit<LineRow, 'since' | 'isPrivate' | 'month' | 'isPricedOrWeighed'> {
+export interface SaleLine extends Omit<LineRow, 'since' | 'offeredAt' | 'isPrivate' | 'month' | 'isPricedOrWeighed'> {
   /** What was accepted, as corrected. */
   readonly amount: string;
   readonly value: Money | null;
 }
 
 function toSaleLine(row: LineRow, viewer: Viewer): SaleLine {
-  const { since: _since, isPrivate: _private, month: _month, isPricedOrWeighed: _listed, ...line } = row;
+  const {
+    since: _since,
+    offeredAt: _offered,
+    isPrivate: _private,
+    month: _month,
+    isPricedOrWeighed: _listed,
+    ...line
+  } = row;
   const price = maySee(viewer, whoMaySeePrice(row)) ? row.price : null;
   const amount = subtractAmounts(row.arrived ?? '0', row.refused);
   const value = row.state === 'accepted' ? valueAt(price, { amount, unit: row.unit }) : undefined;
@@ -64,6 +71,7 @@ const LINES_PER_TURN = 250;
 
 /**
  * The community's and its facilities' accepted lines, newest first. Only for members. Run it with `runInSteps`.
+ * A sale to a double is listed under the entry that stayed.
  * @param isEnough Ends the reading after a month.
  */
 export function* readSoldLines(
@@ -74,6 +82,8 @@ export function* readSoldLines(
 ): Generator<void, SaleLine[]> {
   const span = { from: period.from.slice(0, 7), to: period.to.slice(0, 7) };
   const months = maySee(viewer, ['community']) ? [...tables.month.scan()].map(({ key }) => key) : [];
+  const joined = new Map(Array.from(tables.double.scan(), ({ key, joinedTo }) => [key, joinedTo]));
+  const countedAs = (party: string): string => joined.get(party) ?? party;
   let lines: SaleLine[] = [];
   let read = 0;
   for (const month of months
@@ -83,8 +93,9 @@ export function* readSoldLines(
     const found: SaleLine[] = [];
     for (const row of tables.line.scan({ month, ...(isPricedOrWeighed && { isPricedOrWeighed }) })) {
       if (++read % LINES_PER_TURN === 0) yield;
-      const isAsked = (material ?? row.material) === row.material && (buyer ?? row.to) === row.to;
-      if (isAsked && isInPeriod(row.day, period)) found.push(toSaleLine(row, viewer));
+      const to = countedAs(row.to);
+      const isAsked = (material ?? row.material) === row.material && countedAs(buyer ?? to) === to;
+      if (isAsked && isInPeriod(row.day, period)) found.push({ ...toSaleLine(row, viewer), to });
     }
     lines = lines.concat(found.toSorted((a, b) => a.day.localeCompare(b.day)).toReversed());
     if (isEnough?.(lines)) break;

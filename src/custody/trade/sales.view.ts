@@ -45,6 +45,8 @@ const tables = {
       returned: 'text',
       price: nullable(json<Price>()),
       isPrivate: 'boolean',
+      /** The log position of the offer. The delivery note has the names of that moment. */
+      offeredAt: 'integer',
       /** Set once the line counts among our sales. */
       month: 'text?',
       /** The dashboard reads only these lines. */
@@ -79,6 +81,8 @@ const tables = {
   /** One row. `currency` is that of the last price. */
   settings: temporal({ timeZone: 'text', currency: 'text?' }),
   party: temporal({ isOurs: 'boolean' }),
+  /** The parties that were entered twice, each with the entry under which its sales count. */
+  double: temporal({ joinedTo: 'text' }),
   /** Each lot's amount, and the line by which its owner bought it. */
   lot: temporal({ amount: 'text', unit: oneOf<Unit>(), boughtBy: 'text?' }),
   /** Corrections name an acceptance or a weighing by its log position. This finds the line that it sold. */
@@ -113,7 +117,14 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   if (kind === 'other' && !rows.whole.current(sale)) return;
   const { amount: sent, unit } = rows.lot.require(lot);
   const amounts = { unit, sent, arrived: null, refused: '0', returned: '0' };
-  const open = { state: 'offered', price: null, isPrivate: false, month: null, isPricedOrWeighed: false } as const;
+  const open = {
+    state: 'offered',
+    offeredAt: event.position,
+    price: null,
+    isPrivate: false,
+    month: null,
+    isPricedOrWeighed: false,
+  } as const;
   const day = dayOfEvent(event, rows);
   rows.line.open(transfer, { sale, lot, material, from, owner, to, kind, sentOn: day, day, ...amounts, ...open });
 }
@@ -231,7 +242,7 @@ const emptyChange = ({ actor, time }: Recorded, transfer: string, proposedBy: st
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 2,
+  version: 3,
   tables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -239,6 +250,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
       rows.party.open(community, { isOurs: true });
     },
     PartyRegistered: ({ data: { party, kind } }, rows) => rows.party.open(party, { isOurs: kind === 'facility' }),
+    PartyJoined: ({ data: { party, into } }, rows) => rows.double.open(party, { joinedTo: into }),
     LotRegistered: ({ data: { lot, quantity } }, rows) => rows.lot.open(lot, { ...quantity, boughtBy: null }),
     LotSplit({ data: { lot, part, quantity, left } }, rows) {
       rows.lot.open(part, { ...rows.lot.require(lot), ...quantity });

@@ -121,6 +121,7 @@ export const trade = {
     showPrices: 'Show prices',
     hidePrices: 'Leave prices out',
     waits: 'This sale has yet to be accepted or confirmed.',
+    renamed: message<{ former: string; today: string }>('{former} (now {today})'),
     handedOver: 'Handed over: name and signature',
     received: 'Received: name and signature',
   },

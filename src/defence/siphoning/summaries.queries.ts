@@ -1,7 +1,7 @@
 // Builds one summary for each outside party together with its affiliates. Members see every summary in full.
 // A party's representative sees only that party's requests and handovers: no affiliates, no patterns and no members'
 // reports.
-import { affiliatesOf, type CommunityTables } from '#community';
+import { affiliatesOf, countedAs, type CommunityTables } from '#community';
 import { maySee, negated, type Instant, type Period, type Quantity, type Viewer } from '#kernel';
 import { mapPage, toPageOptions, type Page, type Read, type RequestedPage, type Secrets } from '#runtime';
 import { countEntries, listEntries, type Selection } from '../day-counts/index.ts';
@@ -43,14 +43,16 @@ export const maySeeAllParties = (viewer: Viewer): boolean => maySee(viewer, ['co
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /**
- * Groups outside parties with their affiliates. If A names B as an affiliate and B names C, all three form one group,
- * whichever way round the ties were declared.
+ * Groups outside parties with their affiliates and doubles. If A names B as an affiliate and B names C, all three form
+ * one group, whichever way round the ties were declared.
  */
 function groupByAffiliation(outsiders: readonly string[], people: People): Group[] {
   const ties = new Map(outsiders.map((party) => [party, new Set<string>()]));
   const declared = new Set<string>();
+  const byEntry = Map.groupBy(outsiders, (party) => countedAs(people, party));
+  const doublesOf = (party: string) => (byEntry.get(party) ?? []).filter((one) => one !== party);
   for (const party of outsiders)
-    for (const affiliate of affiliatesOf(people, party).filter((one) => ties.has(one))) {
+    for (const affiliate of [...affiliatesOf(people, party), ...doublesOf(party)].filter((one) => ties.has(one))) {
       ties.get(party)?.add(affiliate);
       ties.get(affiliate)?.add(party);
       declared.add(affiliate);

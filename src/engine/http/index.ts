@@ -126,6 +126,7 @@ export { rejectionOf } from './problems/problem.ts';
 export { parseJsonBody } from './requests/body.ts';
 export {
   formToBody,
+  NAME_ANSWER,
   OPENED_OVER,
   applyFormToRequest,
   AUTHOR_FIELD,

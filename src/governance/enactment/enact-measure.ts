@@ -150,6 +150,8 @@ function toCharterEvent(
       };
     case 'change-charter-text':
       return { type: 'CharterTextChanged', data: { proposal, charterText: measure.text, charterRevision } };
+    case 'rename-community':
+      return { type: 'CommunityRenamed', data: { proposal, name: measure.name, charterRevision } };
     case 'raise-barrier': {
       const { kind: _, until, ...barrier } = measure;
       return {

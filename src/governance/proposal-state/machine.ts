@@ -137,3 +137,21 @@ export type ProposalState = (typeof PROPOSAL_STATES)[number];
 
 /** Phases in which a proposal waits for sponsors. */
 export const SPONSORABLE: readonly ProposalState[] = ['submitted', 'inadmissible'];
+
+/** The states of proposals that have been submitted and may still be enacted. */
+export const PENDING_STATES: readonly ProposalState[] = [
+  'submitted',
+  'deliberation',
+  'needs-rebase',
+  'frozen',
+  'voting',
+  'polls-closed',
+  'canvass',
+  'voting-closed',
+  'unsealing',
+  'contestable',
+  'timelocked',
+  'vetoed',
+  'override-voting',
+  'passed',
+];

@@ -36,6 +36,7 @@ export type SingleMeasure =
   | { readonly kind: 'change-rules'; readonly rules: RulesChange }
   /** Carries the text that it `replaces`, so that the freeze fixes the difference that voters see. */
   | { readonly kind: 'change-charter-text'; readonly text: string; readonly replaces: string }
+  | { readonly kind: 'rename-community'; readonly name: string }
   /** Grants a member a role, recalls a role, or expels a member. */
   | OrderOnPerson
   /** Registers a party, makes it an ally, or expels it. */
@@ -97,6 +98,7 @@ export const MEASURE_KINDS = Object.keys({
   'repeal-protocol': true,
   'change-rules': true,
   'change-charter-text': true,
+  'rename-community': true,
   'grant-role': true,
   'recall-role': true,
   'expel-member': true,
@@ -193,7 +195,9 @@ export function decidedTextOf(
  * An expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
  */
 export const decisionClassOf = (measure: Measure): DecisionClass =>
-  singleMeasuresOf(measure).some(({ kind }) => ['change-rules', 'change-charter-text', 'expel-member'].includes(kind))
+  singleMeasuresOf(measure).some(({ kind }) =>
+    ['change-rules', 'change-charter-text', 'rename-community', 'expel-member'].includes(kind),
+  )
     ? 'charter'
     : 'ordinary';
 
@@ -228,6 +232,7 @@ export function charterPartOf(measure: SingleMeasure): CharterPart | undefined {
   if ('protocol' in measure) return `protocol ${measure.protocol}`;
   if ('barrier' in measure) return `barrier ${measure.barrier}`;
   if (measure.kind === 'change-charter-text') return 'text';
+  if (measure.kind === 'rename-community') return 'name';
   return measure.kind === 'change-rules' ? 'rules' : undefined;
 }
 

@@ -34,6 +34,8 @@ function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: C
       return areRulesEquivalent(applyRulesChange(state.rules, measure.rules), state.rules);
     case 'change-charter-text':
       return isCharterText(state, measure.text);
+    case 'rename-community':
+      return state.name === measure.name;
     default:
       return false;
   }

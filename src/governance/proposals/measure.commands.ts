@@ -115,6 +115,16 @@ class ChangeCharterText {
   readonly replaces!: string;
 }
 
+class RenameCommunity {
+  @Doc('Changes the community’s name. The vote uses the same decision rule as a rule change.')
+  @Equals('rename-community')
+  readonly kind!: 'rename-community';
+
+  @Doc('The new name.')
+  @IsText(200)
+  readonly name!: string;
+}
+
 class OnRole {
   @Doc('The member’s id.')
   @IsUUID()
@@ -195,6 +205,7 @@ export const SINGLE_MEASURES = {
   'repeal-protocol': RepealProtocol,
   'change-rules': ChangeRules,
   'change-charter-text': ChangeCharterText,
+  'rename-community': RenameCommunity,
   'grant-role': GrantRole,
   'recall-role': RecallRole,
   'expel-member': ExpelMember,

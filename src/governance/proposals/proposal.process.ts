@@ -98,6 +98,7 @@ export const enactMeasureProcess = process<ProposalEvent | CharterEvent>()({
     ProtocolRepealed: proposalIdOf,
     RulesChanged: proposalIdOf,
     CharterTextChanged: proposalIdOf,
+    CommunityRenamed: proposalIdOf,
     ResolutionAdopted: proposalIdOf,
     MeasureOrdered: proposalIdOf,
     EnactmentRefused: proposalIdOf,
@@ -157,6 +158,7 @@ export const concludeEnactmentProcess = process<ProposalEvent | CharterEvent | M
     ProtocolRepealed: immediateTask,
     RulesChanged: immediateTask,
     CharterTextChanged: immediateTask,
+    CommunityRenamed: immediateTask,
     ResolutionAdopted: immediateTask,
     EnactmentRefused: immediateTask,
     // A barrier ordered by a guardian has no proposal to conclude.

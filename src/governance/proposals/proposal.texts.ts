@@ -104,6 +104,10 @@ export const proposal = {
       'Biolithic will then open the sealed ballots by itself. To have trustees, admit it for discussion.',
     admitOnly: 'Admit it for discussion',
     notOpened: 'The proposal is admitted, but its vote did not open.',
+    newVoters: {
+      title: 'New on the roll',
+      admitted: message<{ steward: string; names: string }>('{steward} let {names} in, without a second steward.'),
+    },
     rivals: {
       title: 'This conflicts with a vote under way',
       consequence:

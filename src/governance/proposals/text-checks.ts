@@ -176,6 +176,8 @@ function checkSingleMeasure(
     case 'change-charter-text':
       if (!isCharterText(charter, measure.replaces)) return proposalRejections.CharterTextOutdated();
       return isCharterText(charter, measure.text) ? proposalRejections.CharterTextUnchanged() : undefined;
+    case 'rename-community':
+      return measure.name === charter.name ? communityRejections.NameUnchanged() : undefined;
     case 'grant-role':
     case 'recall-role':
     case 'expel-member':

@@ -25,6 +25,10 @@ export const writing = {
       'choose-one': told('Choose between options', 'Members tick or rank several options, and one wins.'),
       'change-rules': told('Change how we decide', 'The charter’s text, voting times, majorities and other settings.'),
       'change-charter-text': told('Change the charter’s text', 'Members see the difference when they vote.'),
+      'rename-community': told(
+        'Change the community’s name',
+        'This needs the same majority as a change to the charter.',
+      ),
       'adopt-protocol': told(
         'Write a protocol for a material',
         'Who may receive it, how long it may stay, reports and shares.',
@@ -132,6 +136,7 @@ export const writing = {
       /** Titles are public, so this one does not name the place. */
       'repeat-hold': message('Repeat a hold'),
       'change-charter-text': message('Change the charter’s text'),
+      'rename-community': message<{ title: string }>('Change our name to “{title}”'),
       'ratify-suspension': message<{ title: string }>('Keep a rule of “{title}” suspended'),
     },
     measures: {

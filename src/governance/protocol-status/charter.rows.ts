@@ -37,6 +37,7 @@ function endProtocol(rows: Rows, protocol: string, state: 'repealed' | 'expired'
 export const charterProjection: Projection<CharterEvent, typeof tables> = {
   CommunityFounded: ({ data }, rows) => recordRules(rows, data.rules),
   RulesChanged: ({ data }, rows) => recordRulesChange(rows, data.rules, data.charterRevision, data.proposal),
+  CommunityRenamed: ({ data }, rows) => recordCharterChange(rows, 'name', data.charterRevision, data.proposal),
   CharterTextChanged: ({ data }, rows) => recordCharterChange(rows, 'text', data.charterRevision, data.proposal),
   ResolutionAdopted: ({ data: { proposal, title, prose }, time }, rows) =>
     rows.resolution.open(proposal, { title, prose, adoptedAt: instantOf(time) }),

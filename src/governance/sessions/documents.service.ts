@@ -1,6 +1,7 @@
 // Reads sessions' minutes for pages and workbooks, and serves agendas and minutes as Markdown.
 import { Injectable } from '@nestjs/common';
 import { communityView, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
+import { NameIndex } from '#community/directory/name-index.service.ts';
 import { Inquiries, NOBODY, notFound, Secrets, Views, type Reading } from '#http';
 import { maySee, type Viewer } from '#kernel';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
@@ -17,6 +18,7 @@ export class SessionDocuments {
     private readonly views: Views,
     private readonly inquiries: Inquiries,
     private readonly secrets: Secrets,
+    private readonly names: NameIndex,
   ) {}
 
   /** The minutes of those of the sessions that have any. @throws Rejection TooMuchContention, ShuttingDown */
@@ -51,11 +53,16 @@ export class SessionDocuments {
     const people = (await this.views.read(communityView, { asOf: position, waitFor: position })).tables;
     const { name, timeZone, language } = readCommunity(people) ?? notFound('community', 'self');
     const open = (sealed: string) => this.secrets.open(sealed);
+    const isMember = maySee(viewer, ['community']);
+    await this.names.catchUpIfQuick({ position, tables: people });
     const voice = createVoice({
       language: pickNoticeLanguage(language),
       timeZone,
-      isMember: maySee(viewer, ['community']),
-      nameOf: (person) => readPersonName(people, person, viewer, open) ?? undefined,
+      isMember,
+      nameOf: (person) => {
+        const own = readPersonName(people, person, viewer, open) ?? undefined;
+        return own && isMember ? this.names.markIfNamesake(people, person, own) : own;
+      },
       statementOf: ({ statement }) => open(statement),
     });
     return { position, tables, row, community: name, voice };

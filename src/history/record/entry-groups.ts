@@ -73,6 +73,7 @@ const SEQUENCES: readonly Sequence[] = [
       'ProtocolRepealed',
       'RulesChanged',
       'CharterTextChanged',
+      'CommunityRenamed',
       'ResolutionAdopted',
       'SuspensionRatified',
       'BarrierRaised',

@@ -34,6 +34,7 @@ const ROUTINE = new Set([
   'SignInRenewed',
   'TakingCorrected',
   'TakingReserved',
+  'TakingsCarriedOver',
   'TakingSettled',
   'TicketsStaged',
   'TokenMinted',
@@ -93,7 +94,7 @@ export function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
   return things;
 }
 
-const CHARTER_CHANGES = new Set(['CommunityFounded', 'RulesChanged', 'CharterTextChanged']);
+const CHARTER_CHANGES = new Set(['CommunityFounded', 'RulesChanged', 'CharterTextChanged', 'CommunityRenamed']);
 
 /** The keys under which an event is found. `data` is what its readers may see of it. */
 export function listSubjectTags({ type, stream }: Recorded, data: unknown): string[] {

@@ -35,6 +35,7 @@ function evolve(state: Erasure, event: Recorded<ErasureStreamEvent>): Erasure {
     case 'MembershipApplied':
     case 'RefusalAppealed':
     case 'MemberAdmitted':
+    case 'MemberReadmitted':
       return { standing: membership.evolve(state.standing, event) };
     default:
       return { ...state, standing: membership.evolve(state.standing, event) };

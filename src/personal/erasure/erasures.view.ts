@@ -33,5 +33,6 @@ export const erasuresView = view<ErasureEvent | MembershipEvent>()({
     MembershipApplied: clearErasure,
     RefusalAppealed: clearErasure,
     MemberAdmitted: clearErasure,
+    MemberReadmitted: clearErasure,
   },
 });

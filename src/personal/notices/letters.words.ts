@@ -59,7 +59,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     striking: pair<{ title: string; at: string }>(
       'Are you still there? {title}',
-      'Two stewards of {title} have reported that you have died or moved away. Your membership ends on {at}. If you are still there, stop it on your page, or ask any steward to.',
+      'Two stewards of {title} have reported that you have died or moved away, or are on the list twice. This membership ends on {at}. If that is wrong, stop it on your page, or ask any steward to.',
     ),
     refusal: pair<{ title: string }>(
       'Your application was refused: {title}',

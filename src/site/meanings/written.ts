@@ -87,6 +87,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   HoldingsListed: 'The membership of `person` changed, and the service listed the lots that this affects.',
   TakingReserved: '`mass` of `material` was reserved against a quota or share, until `until`.',
   RationReserved: '`quantity` of `material` was reserved against a member’s ration, until `until`.',
+  TakingsCarriedOver: '`double` was joined to `party`, and its `takings` now count against the quotas of `party`.',
   TakingSettled:
     'A reservation against a quota, ration or share ended. With `at`, the material was taken; without, it was not.',
   TakingCorrected: 'The amount counted against a quota, ration or share was corrected by `change`.',

@@ -87,7 +87,7 @@ const roleColumn = ({ text, visit }: Columns): Column =>
   );
 
 const memberColumns = (make: Columns): Column[] => [
-  make.text('name'),
+  make.text('name', ({ person }) => make.visit.nameOf(String(person))),
   make.choice('state', make.visit.words.spreadsheets.members, 'status'),
   roleColumn(make),
   make.date('admittedAt'),

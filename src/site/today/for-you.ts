@@ -21,7 +21,7 @@ import { isFreshAllClear, listClosedIncidents } from './all-clear.ts';
 import { listComingUp } from './coming-up.ts';
 import { decidedSince } from '#governance/proposals/pages/decided.ts';
 import { withoutRepeats, type Entry } from './entries.ts';
-import { lastVisitOf, listNewComments, listNews } from './news.ts';
+import { lastVisitOf, listAdmissionsByColleagues, listNewComments, listNews } from './news.ts';
 import { joinTasks, type ToDo } from './to-do.ts';
 
 export interface ForYouShown {
@@ -88,7 +88,7 @@ export async function loadForYou(
   const allClear = closed.filter((entry) => isFreshAllClear(entry, now));
   const others = await listNews(visit, tables, since, await peopleAt(since));
   // The result of the reader's proposal matters more than the comments on it.
-  const own = [...withoutRepeats(comments, others), ...outcomes];
+  const own = [...listAdmissionsByColleagues(visit, since), ...withoutRepeats(comments, others), ...outcomes];
   const news = withoutRepeats<Entry>([...own, ...closed, ...others], [...toDos, ...allClear]).slice(0, MAX_NEWS);
   const lately =
     news.length > 0 ? [] : withoutRepeats(decidedSince(visit, tables.governance, undefined, LAST_DECIDED), toDos);

@@ -41,7 +41,7 @@ const waits = {
   appeals: { title: 'An appeal against hiding a comment', act: 'Decide' },
   stations: { title: message<{ name: string }>('A polling station: {name}'), act: 'Confirm' },
   relinkings: { title: message<{ name: string }>('{name} is asking for access'), act: 'Review' },
-  strikings: { title: message<{ name: string }>('Has {name} died or moved away?'), act: 'Confirm' },
+  strikings: { title: message<{ name: string }>('Should {name}’s membership end?'), act: 'Confirm' },
   imports: {
     title: message<{ count: number }>(
       '{count, plural, =0 {A register with changes} =1 {A register of 1 person} other {A register of {count} people}}',
@@ -72,6 +72,9 @@ const news = {
     '<capital>{names}</capital> changed the minutes of {day}',
   ),
   story: 'New story',
+  admittedAlone: message<{ steward: string; count: number }>(
+    '{steward} let {count, plural, =1 {a new member} other {{count, number} new members}} in, without a second steward',
+  ),
   tookOffice: message<{ name: string; role: string }>('{name} is now {role}'),
   leftOffice: message<{ name: string; role: string }>('{name} is no longer {role}'),
 };

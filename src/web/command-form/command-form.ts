@@ -86,6 +86,8 @@ interface FormSpec<C, P extends string, S, H> {
    * fields.
    */
   readonly sends?: (filled: C, subject: S) => object;
+  /** A check that only the page makes, such as whether a name is free. It refuses by throwing a rejection. */
+  readonly check?: (filled: C, subject: S, visit: Visit) => Promise<void>;
   /** Renders what the command would publish. The form then has a button that shows this above it. */
   readonly preview?: (filled: C, subject: S, visit: Visit, providers: ModuleRef) => Promise<VNode>;
   /** Where to go afterwards. By default, back to the subject. */
@@ -185,6 +187,7 @@ export function commandForm<
       const filled = await readCommand(visit, typed, hidden);
       if (typed.has(PREVIEW_BUTTON))
         throw (await this.commands.previewRejection(sends(filled, subject), acting.actor)) ?? showAgain();
+      if (!this.forms.isRepeat(acting)) await spec.check?.(filled, subject, visit);
       const redirectTargetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
       const saved = spec.saved?.(subject);
       if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);

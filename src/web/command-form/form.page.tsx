@@ -1,6 +1,7 @@
 // The page of a form that is derived from a command.
 import type { ComponentChildren } from 'preact';
 import type { Rejection } from '#kernel';
+import { NameQuestion } from '../kit/name-question.tsx';
 import { refusalText } from '../refused.tsx';
 import { ConcurrentEditGuard, SavedValue } from '../kit/editing.tsx';
 import { ErrorSummary, PostForm, validationProblemsOf } from '../kit/form.tsx';
@@ -140,6 +141,7 @@ export function FormPage(props: Props) {
           {subject.details}
           <SavedValues {...props} />
           <CommandFields {...props} />
+          <NameQuestion visit={visit} />
           {props.needsSignIn && <WithoutSignIn visit={visit} need={props.needsSignIn} />}
           <p class="consequence">{text.consequence}</p>
           <div class="acts">

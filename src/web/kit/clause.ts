@@ -256,6 +256,8 @@ export function measureInWords(
         visit.words.charter.text.willRead({ text: measure.text }),
         visit.words.charter.text.replaces({ text: measure.replaces }),
       ];
+    case 'rename-community':
+      return [visit.words.charter.name.willBe({ name: measure.name })];
     case 'repeat-hold':
       return [visit.words.holds.repeats];
     case 'ratify-emergency':

@@ -84,7 +84,8 @@ export function ErrorSummary({
   /** Replaces the rejection's default message, for pages that can be more specific. */
   readonly text?: string | undefined;
 }) {
-  if (!visit.refused) return null;
+  // `NameQuestion` asks about a name, inside the form.
+  if (!visit.refused || visit.refused.rejection.name === 'NameInDoubt') return null;
   if (visit.refused.overtakenBy !== undefined) return <OvertakenNote visit={visit} />;
   const problems = validationProblemsOf(visit);
   const { newPin } = visit.words.phone;

@@ -1,8 +1,8 @@
 // Lists members and parties by name, as options for forms.
-import { isActiveParty, type CommunityTables } from '#community';
+import { isActiveParty, type PeopleQuery, type CommunityTables } from '#community';
+import { nameKeyOf, tellApart } from '#engine/kernel/names';
 import { matchesSearch } from '#engine/kernel/search';
 import type { Page } from '#runtime';
-import type { PeopleQuery } from '../name-index.ts';
 import type { Visit } from '../visit.ts';
 import { sortByName } from './order.ts';
 
@@ -72,8 +72,12 @@ export function* collectPeople<R>(
 
 export const areManyMembers = ({ people }: Visit): boolean => people.member.count({ status: 'member' }) > MAX_LISTED;
 
-/** Lists the parties of one kind that are neither expelled nor retired, sorted by name. */
-export const listActiveParties = ({ people }: Visit, kind: 'facility' | 'external' | 'carrier'): Named[] =>
-  sortByName(people.party.scan({ kind }))
-    .filter(isActiveParty)
-    .map(({ key, name }) => ({ id: key, name }));
+/** Lists the parties of one kind that are neither expelled nor retired, sorted by name. Twins are told apart. */
+export function listActiveParties({ people }: Visit, kind: 'facility' | 'external' | 'carrier'): Named[] {
+  const parties = sortByName(people.party.scan({ kind })).filter(({ standing }) => standing !== 'retired');
+  const byName = Map.groupBy(parties, ({ name }) => nameKeyOf(name));
+  return parties.filter(isActiveParty).map(({ key: id, name }) => {
+    const twins = (byName.get(nameKeyOf(name)) ?? []).map(({ key }) => key);
+    return { id, name: tellApart(name, id, twins) };
+  });
+}

@@ -28,6 +28,27 @@ export const form = {
       link: 'Anybody with the link can read what you write here.',
     },
   },
+  names: {
+    question: message<{ name: string; names: string }>('Is “{name}” the same as {names}?'),
+    exists: message<{ name: string }>('We already have {name}'),
+    alsoKnownAs: message<{ names: string }>('Also known as {names}.'),
+    expulsion: 'Expelled by a vote.',
+    rule: 'A protocol or a barrier names it.',
+    same: message<{ name: string }>('Yes, I mean {name}'),
+    another: {
+      party: message<{ name: string }>('No, “{name}” is somebody else'),
+      material: message<{ name: string }>('No, “{name}” is another material'),
+      place: message<{ name: string }>('No, “{name}” is another place'),
+    },
+    notSaved: 'Answer or correct the name, and send the form again.',
+    forStewards: 'If it is not the same, a steward has to add it first.',
+    taken: {
+      party:
+        'If this is somebody else, add something to the name, such as their town. If one party was entered twice, two stewards can join the entries.',
+      material: 'Use that material. If this is another, say in its name how it differs.',
+      place: 'Use that place. If this is another, say in its name how it differs.',
+    },
+  },
   meanwhile: {
     title: 'Saved in the meantime',
     next: 'Your version is below. Add what you want to keep from this one, because saving replaces it.',

@@ -19,6 +19,7 @@ export const charter: CastTour = {
     SunsetAnnounced: EVERYBODY,
     RulesChanged: EVERYBODY,
     CharterTextChanged: EVERYBODY,
+    CommunityRenamed: EVERYBODY,
     ResolutionAdopted: DECISION_READERS,
   },
 
@@ -87,6 +88,7 @@ export const charter: CastTour = {
       { kind: 'resolution' },
       { kind: 'change-rules', rules: { token: { days: 60 } } },
       rewording('Ours.', 'All ours.'),
+      { kind: 'rename-community', name: 'Rivermouth Commons' },
       { kind: 'adopt-protocol', protocol: 'for-a-while', clauses: [] },
       { kind: 'adopt-protocol', protocol: 'for-a-week', clauses: [], until: town.in({ days: 7 }) },
     );

@@ -243,6 +243,8 @@ describe('visibility', () => {
     expect(readParty(tables, PUBLIC, open, 'acme')).toEqual({
       party: 'acme',
       formerNames: [],
+      expelledBy: null,
+      joinedTo: null,
       kind: 'external',
       name: 'Acme',
       registeredAt: NOON,

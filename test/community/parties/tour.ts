@@ -12,6 +12,10 @@ export const parties: CastTour = {
     PartyRetired: EVERYBODY,
     PartyNameProposed: MEMBERS,
     PartyNameKept: MEMBERS,
+    PartyJoinProposed: MEMBERS,
+    PartyKeptApart: MEMBERS,
+    PartyJoined: EVERYBODY,
+    TakingsCarriedOver: MEMBERS,
     AffiliateDeclared: EVERYBODY,
     AffiliateStruckOff: EVERYBODY,
     RepresentativeAppointed: { ...MEMBERS, parties: ['party'], persons: ['person'] },
@@ -58,5 +62,18 @@ export const parties: CastTour = {
     // A protocol names the party, so a new name waits for a second steward, who prefers the old one.
     await does(zara, `PUT ${path}/name`, { name: 'Something else' });
     await does(oren, `PUT ${path}/name`, { name: 'Chipworks Ltd' });
+
+    const double = await town.party('external', 'Chip Works');
+    const joining = `POST /parties/${double}/joining`;
+    await refuses('StewardRequired', mira, joining, { into: party });
+    await refusesEach(zara, joining, { NotJoinable: { into: mistaken }, PartyNotRegistered: { into: randomUUID() } });
+    await refuses('PartyNamedByVote', zara, `POST ${path}/joining`, { into: double });
+    await refuses('NoJoinProposed', zara, `${joining}/end`);
+    await does(zara, joining, { into: affiliate });
+    await does(oren, `${joining}/end`);
+    await does(zara, joining, { into: party });
+    await readsAll(oren, `/parties/${double}`);
+    await refuses('AnotherSteward', zara, joining, { into: party });
+    await does(oren, joining, { into: party });
   },
 };

@@ -99,7 +99,7 @@ describe('a party’s name', () => {
 describe('retiring a party', () => {
   const command = { party: 'p' };
   const retired: PartyEvent = { type: 'PartyRetired', data: command };
-  const unused = { officer: steward, isNamedByProtocol: false, isUsed: false };
+  const unused = { officer: steward, isNamed: false, isAffiliate: false, isUsed: false };
 
   test('is possible once, for whoever could have entered it', () => {
     given(partyRetirementDecider, [buyer], { ...unused, officer: keeper })
@@ -116,7 +116,7 @@ describe('retiring a party', () => {
     given(partyRetirementDecider, [buyer], { ...unused, isUsed: true })
       .when('RetireParty', command)
       .thenRefused('PartyInUse');
-    given(partyRetirementDecider, [buyer], { ...unused, isNamedByProtocol: true })
+    given(partyRetirementDecider, [buyer], { ...unused, isNamed: true })
       .when('RetireParty', command)
       .thenRefused('PartyInUse');
     given(partyRetirementDecider, [buyer, expelled], unused).when('RetireParty', command).thenRefused('PartyInUse');

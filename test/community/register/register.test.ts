@@ -12,6 +12,7 @@ import {
   registerFold,
   registerImportDecider,
   type StagedRow,
+  type Readmission,
   type RegisterEvent,
 } from '#community';
 import { Namesakes } from '#community/register/namesakes.ts';
@@ -190,7 +191,7 @@ test('a partly entered import stops rolls from being fixed, whatever is decided 
   );
   fc.assert(
     fc.property(fc.array(deed, { maxLength: 40 }), (deeds) => {
-      let past: readonly RegisterEvent[] = [];
+      let past: readonly (RegisterEvent | Readmission)[] = [];
       for (const [command, actor] of deeds) {
         const { decision } = given(registerImportDecider, past, context()).when(
           command,

@@ -1,5 +1,6 @@
 // A tour of importing a register of members. One import is rejected, and one is confirmed.
 import { expect } from '@jest/globals';
+import { browserOf } from '../../support/plain-browser.ts';
 import { MEMBERS, OFFICERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
@@ -12,6 +13,7 @@ export const register: CastTour = {
     ImportConfirmed: MEMBERS,
     ImportRejected: MEMBERS,
     MembersEntered: MEMBERS,
+    MemberReadmitted: MEMBERS,
   },
 
   async walk(town) {
@@ -30,9 +32,22 @@ export const register: CastTour = {
     await town.passes({ days: 7 });
     const { person } = await town.reads<{ person: string }>(zara, '/register/person?number=7');
 
+    const strikes = async (because: string) => {
+      await does(zara, `POST /members/${person}/striking`, { because });
+      await does(oren, `POST /members/${person}/striking/confirmation`);
+      await town.passes({ days: 15 });
+    };
+    await strikes('left');
+
+    // Only the page readmits.
+    const { name } = await town.reads<{ name: string }>(zara, `/members/${person}`);
+    const steward = await browserOf(town.service, zara.id);
+    const { location } = await steward.send('/register/persons', { name, 'distinct.name0': `${person} ${name}` });
+    for (const other of [oren, iva]) await does(other, `POST ${location?.replace(/persons$/, 'confirmation')}`);
+    await town.passes({ days: 7 });
+    expect(await town.reads(zara, `/members/${person}`)).toMatchObject({ status: 'member' });
+
     // She cannot sign in, and other tours need every member to vote.
-    await does(zara, `POST /members/${person}/striking`, { because: 'moved-away' });
-    await does(oren, `POST /members/${person}/striking/confirmation`);
-    await town.passes({ days: 30 });
+    await strikes('moved-away');
   },
 };

@@ -1,4 +1,5 @@
 // The steps of adopting a protocol: choosing it, matching its materials and parties, and the ordinary proposal form.
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { hasExpiryDate, isModel, type LeftOut, type MatchResult, type ProtocolFile } from '../index.ts';
 import type { Clause } from '#community';
 import { clauseInWords, materialInWords, humaniseCode } from '#web/kit/clause.ts';
@@ -141,6 +142,7 @@ export function MatchingPage({ kept, questions, ...props }: AdoptionProps & { ke
         <ImportedProtocolText {...props} />
         <PostForm action="/adoption/matching">
           <input type="hidden" name="kept" value={kept} />
+          <NameQuestion visit={visit} />
           {materials.length > 0 && (
             <Section title={words.materials}>
               {!mayAddMaterials(visit) && <p class="soft">{adding.material.whoCan}</p>}

@@ -1,4 +1,6 @@
 // The matching page's questions: which of our materials and parties replaces each one in the file.
+import { loadMaterialNames, loadPartyNames } from '#custody/names/pages/known-names.ts';
+import { findByName, resolveName, type KnownNames } from '#web/kit/typed-name.ts';
 import { idsToMatch, type FileMaterial, type Match, type ProtocolFile } from '../index.ts';
 import type { RegisterMaterial } from '#custody/lots/material.commands.ts';
 import { materialCustodyView } from '#custody';
@@ -26,7 +28,7 @@ export interface Question {
 export interface Questions {
   readonly materials: readonly Question[];
   readonly parties: readonly Question[];
-  readonly catalogue: readonly Named[];
+  readonly known: KnownNames;
 }
 
 export const mayAddMaterials = ({ viewer: { roles } }: Visit): boolean =>
@@ -34,26 +36,24 @@ export const mayAddMaterials = ({ viewer: { roles } }: Visit): boolean =>
 
 const toSelectOptions = (ours: readonly Named[]) => ours.map(({ id, name }) => [id, name] as const);
 
-/** Normalises a name, because names that look the same can encode accents and spaces differently. */
-const normaliseName = (name: string): string => name.normalize('NFKC').trim().toLowerCase();
-
-const findByName = (ours: readonly Named[], theirs: string | undefined): Named | undefined =>
-  theirs === undefined ? undefined : ours.find(({ name }) => normaliseName(name) === normaliseName(theirs));
-
 type Catalogue = readonly (Named & { readonly wasteCode: string | null })[];
 
-/**
- * Matches by name, or else by waste code, which works across languages. A waste code that several of our materials
- * share is ignored.
- */
-function suggestMaterial(catalogue: Catalogue, { name, wasteCode }: FileMaterial): Named | undefined {
+/** A waste code works across languages. One that several of our materials share is ignored. */
+function findByWasteCode(catalogue: Catalogue, { wasteCode }: FileMaterial): Named | undefined {
   const alike = catalogue.filter((one) => one.wasteCode === wasteCode);
-  return findByName(catalogue, name) ?? (alike.length === 1 ? alike[0] : undefined);
+  return alike.length === 1 ? alike[0] : undefined;
 }
 
-function buildMaterialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMaterial, index: number): Question {
+function buildMaterialQuestion(
+  visit: Visit,
+  catalogue: Catalogue,
+  known: KnownNames,
+  theirs: FileMaterial,
+  index: number,
+): Question {
   const words = visit.words.adoption.matching;
-  const mayAdd = mayAddMaterials(visit) && !findByName(catalogue, theirs.name);
+  const same = findByName(known, theirs.name);
+  const mayAdd = mayAddMaterials(visit) && !same;
   return {
     field: `material-${index}`,
     theirs: theirs.material,
@@ -64,7 +64,7 @@ function buildMaterialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileM
       ...(mayAdd ? [[ADD, words.add({ material: theirs.name })] as const] : []),
       [NONE, words.leaveOut],
     ],
-    suggested: suggestMaterial(catalogue, theirs)?.id ?? (mayAdd && catalogue.length === 0 ? ADD : ''),
+    suggested: (same ?? findByWasteCode(catalogue, theirs))?.id ?? (mayAdd && catalogue.length === 0 ? ADD : ''),
   };
 }
 
@@ -72,6 +72,8 @@ export async function buildMatchQuestions(visit: Visit, file: ProtocolFile): Pro
   const words = visit.words.adoption.matching;
   const { material } = await visit.read(materialCustodyView);
   const catalogue = sortByName([...material.scan()].map(({ key, name, wasteCode }) => ({ id: key, name, wasteCode })));
+  const known = await loadMaterialNames(visit);
+  const knownParties = await loadPartyNames(visit);
   const named = idsToMatch(file);
   const facilities = listActiveParties(visit, 'facility');
   const outsiders = [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')];
@@ -79,19 +81,20 @@ export async function buildMatchQuestions(visit: Visit, file: ProtocolFile): Pro
     .filter(({ party }) => named.parties.includes(party))
     .map((theirs, index): Question => {
       const ours = theirs.kind === 'facility' ? facilities : outsiders;
+      const same = theirs.name === undefined ? undefined : findByName(knownParties, theirs.name);
       return {
         field: `party-${index}`,
         theirs: theirs.party,
         label: partyName(visit, file, theirs),
         hint: ours.length === 0 ? words.noneYet[theirs.kind === 'facility' ? 'facility' : 'outsider'] : undefined,
         options: [...toSelectOptions(ours), [NONE, words.leaveOut]],
-        suggested: ours.length === 0 ? NONE : (findByName(ours, theirs.name)?.id ?? ''),
+        suggested: ours.length === 0 ? NONE : (ours.find(({ id }) => id === same?.id)?.id ?? ''),
       };
     });
   const materials = file.materials
     .filter((one) => named.materials.includes(one.material))
-    .map((theirs, index) => buildMaterialQuestion(visit, catalogue, theirs, index));
-  return { materials, parties, catalogue };
+    .map((theirs, index) => buildMaterialQuestion(visit, catalogue, known, theirs, index));
+  return { materials, parties, known };
 }
 
 export interface Answers {
@@ -112,13 +115,13 @@ export function readMatchAnswers(visit: Visit, file: ProtocolFile, questions: Qu
     .map(({ field }) => ({ property: field, problem: `${field} is missing`, code: 'missing' }));
   if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
 
-  const known = [...questions.catalogue];
+  const known: Named[] = [...questions.known.entries];
   const additions: RegisterMaterial[] = [];
   const addToCatalogue = (theirs: string): string => {
-    const command = toRegisterMaterialCommand(
-      file.materials.find(({ material }) => material === theirs) as FileMaterial,
-      known,
-    );
+    const added = file.materials.find(({ material }) => material === theirs) as FileMaterial;
+    const meant = resolveName(visit, questions.known, added.name);
+    if (meant) return meant.id;
+    const command = toRegisterMaterialCommand(added, known);
     if (known.every(({ id }) => id !== command.material)) {
       known.push({ id: command.material, name: command.name });
       additions.push(command);

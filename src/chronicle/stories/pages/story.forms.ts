@@ -26,7 +26,7 @@ const publishingForm = commandForm(PublishStory, {
   ...sharedFormOptions,
   path: 'stories/:story/publication',
   text: (words) => words.stories.publishing,
-  initial: (_, visit) => defined({ byline: visit.nameOf(visit.viewer.person ?? '') }),
+  initial: (_, visit) => defined({ byline: visit.plainNameOf(visit.viewer.person ?? '') }),
   sample: () => ({}),
 });
 

@@ -87,6 +87,18 @@ export function CharterPage(props: Props) {
           </a>
         )}
       </section>
+      <section class="setting" id="name">
+        <h2>{charter.name.title}</h2>
+        <p>{community.name}</p>
+        {mayPropose(visit) && (
+          <a
+            href={startingPointPath('rename-community', idea?.key)}
+            aria-label={charter.propose({ setting: charter.name.title })}
+          >
+            {charter.changeIt}
+          </a>
+        )}
+      </section>
       {groups.map((group) => (
         <SettingsFold
           {...props}

@@ -7,7 +7,7 @@ import { Checkbox, Field, ErrorSummary, PostForm, Select } from '#web/kit/form.t
 import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { languageOptions, nameOfLanguage, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
+import { languageOptions, timeZoneOptions } from '#web/kit/locales.ts';
 import { UserText } from '#web/kit/written.tsx';
 import { pathOfLink, ShareableLink } from '#community/people/pages/link.tsx';
 import { ProgressSteps } from '#community/people/pages/steps.tsx';
@@ -57,11 +57,19 @@ function LanguageAndTimeZoneFields({ visit, timeZone }: FormProps) {
   const { language } = visit.say;
   return (
     <>
-      <Select visit={visit} name="language" label={founding.language} value={language} options={languageOptions()} />
+      <Select
+        visit={visit}
+        name="language"
+        label={founding.language}
+        hint={founding.languageHint}
+        value={language}
+        options={languageOptions()}
+      />
       <Select
         visit={visit}
         name="timeZone"
         label={founding.timeZone}
+        hint={founding.timeZoneHint}
         value={timeZone}
         options={timeZoneOptions(timeZone)}
       />
@@ -71,11 +79,6 @@ function LanguageAndTimeZoneFields({ visit, timeZone }: FormProps) {
 
 export function FoundingFormPage({ visit, timeZone }: FormProps) {
   const { founding } = visit.words;
-  const { language } = visit.say;
-  const [before, after] = founding.rest({
-    founders: founding.few({ count: FOUNDERS }),
-    language: nameOfLanguage(language),
-  });
   const labels = {
     name: founding.name,
     founderName: founding.founder,
@@ -92,7 +95,7 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
         labels={Object.assign({}, labels, ...PRESETS.map((form) => rulesFormLabels(visit, form)))}
       />
       <PostForm action="/founding">
-        <Field visit={visit} name="name" label={labels.name} publicWhen="always" required />
+        <Field visit={visit} name="name" label={labels.name} hint={founding.nameHint} publicWhen="always" required />
         <Field visit={visit} name="founderName" label={labels.founderName} autocomplete="name" required />
         <Field
           visit={visit}
@@ -103,6 +106,7 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
           value={founding.charterText}
           required
         />
+        <LanguageAndTimeZoneFields visit={visit} timeZone={timeZone} />
         <RulePresetChoice visit={visit} />
         <Checkbox
           visit={visit}
@@ -113,11 +117,7 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
         />
         <PublicityChoice visit={visit} />
         <details class="rest" open={visit.refused !== undefined}>
-          <summary>
-            {before}
-            <span data-place="">{cityOfTimeZone(timeZone)}</span>
-            {after}
-          </summary>
+          <summary>{founding.rest({ founders: founding.few({ count: FOUNDERS }) })}</summary>
           <Field
             visit={visit}
             name="founders:number"
@@ -129,7 +129,6 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
             max={100}
             required
           />
-          <LanguageAndTimeZoneFields visit={visit} timeZone={timeZone} />
         </details>
         <div class="acts">
           <button class="btn wide">{founding.begin}</button>

@@ -37,7 +37,7 @@ interface MemberPageProps {
   readonly loans: VNode;
 }
 
-/** Shows a steward's proposal to strike off a member who has died or moved away, with buttons to confirm or stop it. */
+/** Shows a steward's proposal to strike off a member, with buttons to confirm or stop it. */
 function StrikingSection({ visit, member: { person }, striking, possible }: MemberPageProps) {
   const { isPast } = visit;
   const { striking: words } = visit.words.standing;
@@ -165,13 +165,15 @@ const mayAskToErase = (visit: Visit, person: string): boolean =>
 export function MemberPage(props: MemberPageProps) {
   const {
     visit,
-    member: { person, status, roles },
+    member: { person, status, roles, gone },
     suspension,
     isLost,
   } = props;
   const { standing, erasure } = visit.words;
   const { member: words } = standing;
   const isErased = !visit.isPast && hasGone(visit, person) && visit.nameOf(person) === undefined;
+  const standingOfOther =
+    status === 'left' && gone === 'entered-twice' ? words.wasDouble : status !== 'member' && words.state[status];
   const detail =
     person === visit.viewer.person ? (
       <>
@@ -186,7 +188,7 @@ export function MemberPage(props: MemberPageProps) {
     <>
       <Headline detail={detail} actions={!visit.isPast && <MemberActions {...props} />}>
         {visit.capitalisedName(person)}{' '}
-        <b>{status === 'member' ? words.is(describeRoles(visit, roles)) : words.state[status]}</b>
+        <b>{status === 'member' ? words.is(describeRoles(visit, roles)) : standingOfOther}</b>
       </Headline>
       <ErrorSummary visit={visit} />
       <StrikingSection {...props} />

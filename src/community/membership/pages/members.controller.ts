@@ -1,12 +1,11 @@
 // Serves the pages for members and applications.
 import { Controller, Req } from '@nestjs/common';
-import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
-import { availableMemberActions, SELF } from '#community';
+import { availableMemberActions, communityRejections, NOT_A_NAMESAKE, SELF } from '#community';
+import { Namesakes } from '../../register/namesakes.ts';
 import { AdmitMember } from '../membership.commands.ts';
 import { RefuseApplication } from '../standing.commands.ts';
-import { MemberController } from '../membership.controller.ts';
-import { Acting, callerOf, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { derivedId, Rejection } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
@@ -26,7 +25,7 @@ const PATH = '/members';
 export class MemberPages {
   constructor(
     private readonly forms: Forms,
-    private readonly modules: ModuleRef,
+    private readonly namesakes: Namesakes,
     private readonly pages: Pages,
     private readonly visits: Visits,
   ) {}
@@ -58,26 +57,28 @@ export class MemberPages {
     if (isPast || !availableMemberActions(people, viewer, person, undefined).admit)
       return refused ? this.members(visit) : new SeeOther(visit.to(PATH));
     const title = visit.words.joining.members.admit({ name: visit.name(person) });
-    return this.pages.show(visit, { title, main: AdmissionPage({ visit, person }) });
+    return this.pages.show(visit, {
+      title,
+      main: AdmissionPage({ visit, person, namesakes: await this.findNamesakes(visit, person) }),
+    });
   }
 
-  /**
-   * Admits an applicant through the API's controller, which first checks whether a member imported from a register has
-   * the same name.
-   */
+  /** Unlike the API, which asks only about imported members, this asks about every namesake. */
   @Form('members/:person/admission', 'admission')
   @ForLinkedPersons()
   async admit(
     @Command(AdmitMember) command: AdmitMember,
     @Acting() acting: Acting,
-    @Req() request: FastifyRequest,
+    @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const members = this.modules.get(MemberController, { strict: false });
-    await this.visits.waitForViews(await members.admit(command, acting, callerOf(request).viewer));
-    return new SeeOther(PATH);
+    const mayAdmit = availableMemberActions(visit.people, visit.viewer, command.person, undefined).admit;
+    const isUnanswered = mayAdmit && command.member !== NOT_A_NAMESAKE && !this.forms.isRepeat(acting);
+    const persons = isUnanswered ? await this.findNamesakes(visit, command.person) : [];
+    if (persons.length > 0) throw communityRejections.NamedAsRegistered({ persons });
+    return this.forms.carryOut(command, acting, PATH);
   }
 
-  /** If one applicant cannot be admitted, the others still are. The page then shows the first rejection. */
+  /** If one applicant cannot be admitted, the others still are. The first of them is then asked about or explained. */
   @Form('members/admissions', 'members')
   @ForLinkedPersons()
   async admitSeveral(
@@ -86,22 +87,29 @@ export class MemberPages {
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
     let refusal: Rejection | undefined;
+    let namesake: string | undefined;
     for (const person of persons) {
       const each = { ...acting, commandId: derivedId(acting.commandId, person) };
       try {
-        await this.admit(Object.assign(new AdmitMember(), { person }), each, request);
+        // Each gets a new visit, which knows those who were admitted before them.
+        await this.admit(Object.assign(new AdmitMember(), { person }), each, await this.visits.begin(request));
       } catch (error) {
         if (!(error instanceof Rejection) || error.status >= 500) throw error;
-        refusal ??= error;
+        if (error.name === 'NamedAsRegistered') namesake ??= person;
+        else refusal ??= error;
       }
     }
     if (refusal) throw refusal;
-    return new SeeOther(PATH);
+    return new SeeOther(namesake === undefined ? PATH : `/members/${namesake}/admission`);
   }
 
   @Form('members/:person/refusal', 'members')
   @ForLinkedPersons()
   async refuse(@Command(RefuseApplication) command: RefuseApplication, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, PATH);
+  }
+
+  private findNamesakes({ position, people }: Visit, applicant: string): Promise<readonly string[]> {
+    return this.namesakes.findNamesakesOfApplicant(applicant, { position, tables: people });
   }
 }

@@ -1,11 +1,11 @@
 // The members page: applicants, role holders and members.
 import type { MemberShown } from '#community';
+import { compareNames } from '#engine/kernel/names';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
-import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';

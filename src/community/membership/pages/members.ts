@@ -1,8 +1,8 @@
 // Loads the data for the members page: members, applicants and role holders.
 import { listMembers, OFFICES, listRoleHolders, type MemberShown, type MembershipState, type Office } from '#community';
+import { compareNames } from '#engine/kernel/names';
 import { cursorRejections, runInSteps, type Page } from '#runtime';
 import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
-import { compareNames } from '#web/kit/order.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 

@@ -2,7 +2,7 @@
 import { ApplyAnew, LeaveCommunity, MoveStriking } from '../standing.commands.ts';
 import { CorrectName } from '../../people/naming.commands.ts';
 import { LayDownRole } from '../office.commands.ts';
-import { OFFICES, officesAmongRoles, readPersonName, type Office } from '#community';
+import { awaitsFirstIdentity, OFFICES, officesAmongRoles, readPersonName, type Office } from '#community';
 import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -12,9 +12,11 @@ import { roleTitleOf, successorPath } from './held-role.tsx';
 
 const myPageSubject = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
 
-function loadPersonSubject({ people, viewer, open, params: { person = '' } }: Visit) {
-  const title = readPersonName(people, person, viewer, open) ?? notFound('person', person);
-  return { title, href: person === viewer.person ? '/my-page' : `/members/${person}` };
+function loadPersonSubject(visit: Visit) {
+  const { people, viewer, open } = visit;
+  const { person = '' } = visit.params;
+  const name = readPersonName(people, person, viewer, open) ?? notFound('person', person);
+  return { name, title: visit.name(person), href: person === viewer.person ? '/my-page' : `/members/${person}` };
 }
 
 const renderLoansOfLeaver = (visit: Visit, person = '') =>
@@ -70,8 +72,8 @@ const nameForm = commandForm(CorrectName, {
   path: 'persons/:person/name',
   subject: loadPersonSubject,
   text: (words) => words.membership.rename,
-  saved: ({ title }) => ({ name: title }),
-  sample: ({ title }) => ({ name: title }),
+  saved: ({ name }) => ({ name }),
+  sample: ({ name }) => ({ name }),
 });
 
 const strikingForm = commandForm(MoveStriking, {
@@ -81,6 +83,12 @@ const strikingForm = commandForm(MoveStriking, {
     details: await renderLoansOfLeaver(visit, visit.params['person']),
   }),
   text: (words) => words.standing.gone,
+  pickers: {
+    because: (visit) =>
+      Object.entries(visit.words.standing.gone.fields.because.options)
+        .filter(([reason]) => reason !== 'left' || awaitsFirstIdentity(visit.people, visit.params['person'] ?? ''))
+        .map(([id, name]) => ({ id, name })),
+  },
   sample: () => ({ because: 'moved-away' as const }),
   next: ({ person }) => `/members/${person}`,
 });

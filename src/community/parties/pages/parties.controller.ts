@@ -3,7 +3,14 @@ import { Controller } from '@nestjs/common';
 import { registrablePartyKinds, readParty, type InvitationEvent, type PartyEvent, type PartyShown } from '#community';
 import { paginate } from '#web/kit/pager.tsx';
 import { InviteRepresentative } from '../../people/invitation.commands.ts';
-import { RegisterParty, RemoveRepresentative, RetireParty, StrikeOffAffiliate } from '../party.commands.ts';
+import {
+  JoinParty,
+  KeepPartyApart,
+  RegisterParty,
+  RemoveRepresentative,
+  RetireParty,
+  StrikeOffAffiliate,
+} from '../party.commands.ts';
 import { materialCustodyView, listRequests, sumBalances } from '#custody';
 import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
 import { renderKeptSoFar } from '#defence/defence-log/pages/kept.tsx';
@@ -20,7 +27,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { listValidInvitations } from '../../people/pages/invitations.page.tsx';
-import { mayInviteRepresentative, requireParty } from './parties.ts';
+import { assertPartyNameIsFree, listOtherEntries, mayInviteRepresentative, requireParty } from './parties.ts';
 import { PartiesPage, AddPartyPage } from './parties.page.tsx';
 import { PartyPage, InviteRepresentativePage, type Dealings } from './party.page.tsx';
 
@@ -70,13 +77,19 @@ export class PartyPages {
       invitations: listValidInvitations(visit).filter((one) => one.party === party.party),
       dealings: await this.loadDealings(visit, party),
       mayRetire: await this.mayRetire(visit, party),
+      mayJoin: await this.mayJoin(visit, party),
     });
     return this.pages.show(visit, { title: party.name, main });
   }
 
   @Form('', 'add')
   @ForLinkedPersons()
-  register(@Command(RegisterParty) command: RegisterParty, @Acting() acting: Acting): Promise<SeeOther> {
+  async register(
+    @Command(RegisterParty) command: RegisterParty,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    if (!this.forms.isRepeat(acting)) await assertPartyNameIsFree(visit, command.name);
     return this.forms.carryOut(
       command,
       acting,
@@ -117,9 +130,30 @@ export class PartyPages {
     return this.forms.carryOut(command, acting, `/parties/${command.party}`);
   }
 
+  @Form(':party/joining/confirmation', 'one')
+  @ForLinkedPersons()
+  join(@Command(JoinParty) command: JoinParty, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, ({ events }) =>
+      events.some(({ type }) => type === 'PartyJoined') ? `/parties/${command.into}` : `/parties/${command.party}`,
+    );
+  }
+
+  @Form(':party/joining/end', 'one')
+  @ForLinkedPersons()
+  keepApart(@Command(KeepPartyApart) command: KeepPartyApart, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/parties/${command.party}`);
+  }
+
   private async mayRetire({ viewer: { person, roles }, isPast }: Visit, { party, kind }: PartyShown): Promise<boolean> {
     if (person === undefined || isPast || !registrablePartyKinds(roles).includes(kind)) return false;
     return (await this.commands.previewRejection(Object.assign(new RetireParty(), { party }), person)) === undefined;
+  }
+
+  private async mayJoin(visit: Visit, party: PartyShown): Promise<boolean> {
+    const [other] = visit.actsAs('steward') && !party.proposedJoin ? listOtherEntries(visit, party) : [];
+    if (!other) return false;
+    const command = Object.assign(new JoinParty(), { party: party.party, into: other.id });
+    return (await this.commands.previewRejection(command, visit.viewer.person ?? '')) === undefined;
   }
 
   /** Loads the party's holdings, requests and reports. Returns undefined if the reader may not see them. */

@@ -6,6 +6,7 @@ import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem, Badge } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -57,6 +58,7 @@ export function AddPartyPage({ visit }: { readonly visit: Visit }) {
       <ErrorSummary visit={visit} labels={{ name: words.name, kind: words.kind }} />
       <PostForm action="/parties">
         <Field visit={visit} name="name" label={words.name} publicWhen="always" autocomplete="off" required />
+        <NameQuestion visit={visit} />
         {kinds.length > 1 ? (
           <Radios
             visit={visit}

@@ -1,8 +1,11 @@
 // Look-ups for the party pages: representatives, lengths of appointment and possible affiliates.
 import { isActiveParty, privateBuyersOf, readParty, type PartyShown, type RepresentativeShown } from '#community';
+import { loadPartyNames } from '#custody/names/pages/known-names.ts';
 import { notFound } from '#http';
 import type { Duration, Instant } from '#kernel';
+import { listExpelledParties } from '#web/kit/expelled.tsx';
 import { listActiveParties, type Named } from '#web/kit/members.ts';
+import { assertNameIsFree } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { endOfTerm } from '../../membership/pages/terms.ts';
 
@@ -30,3 +33,16 @@ export const possibleAffiliates = (visit: Visit, { party, affiliates }: PartySho
   [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')].filter(
     ({ id }) => id !== party && !affiliates.includes(id),
   );
+
+/** The outside parties that this one could be a double of. The double of an expelled party is a likely case. */
+export const listOtherEntries = (visit: Visit, { party }: PartyShown): Named[] =>
+  [
+    ...listActiveParties(visit, 'external'),
+    ...listActiveParties(visit, 'carrier'),
+    ...listExpelledParties(visit),
+  ].filter(({ id }) => id !== party && id !== privateBuyersOf(visit.community?.community));
+
+/** @throws Rejection NameInDoubt */
+export async function assertPartyNameIsFree(visit: Visit, name: string, renamed?: string): Promise<void> {
+  assertNameIsFree(visit, await loadPartyNames(visit), name, renamed);
+}

@@ -1,8 +1,9 @@
-import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../party.commands.ts';
+import { filterByName } from '#web/kit/members.ts';
+import { DeclareAffiliate, JoinParty, RegisterParty, RenameParty, RetireParty } from '../party.commands.ts';
 import type { PartyEvent } from '#community';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
-import { possibleAffiliates, requireParty } from './parties.ts';
+import { assertPartyNameIsFree, listOtherEntries, possibleAffiliates, requireParty } from './parties.ts';
 
 type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
 
@@ -17,6 +18,7 @@ const facilityForm = commandForm(RegisterParty, {
   hidden: () => ({ kind: 'facility' }),
   text: (words) => words.parties.addFacility,
   sample: () => ({ name: '-' }),
+  check: ({ name }, _, visit) => assertPartyNameIsFree(visit, name),
   next: (_, done) => `/facilities/${done.dataOf<Registered>('PartyRegistered').party}`,
 });
 
@@ -26,12 +28,27 @@ const nameForm = commandForm(RenameParty, {
   text: (words) => words.parties.rename,
   saved: ({ party }) => ({ name: party.name }),
   sample: () => ({ name: '' }),
+  async check({ name }, { party: { party, proposedName } }, visit) {
+    // The steward who proposed this name has been asked about it.
+    if (name !== proposedName?.name) await assertPartyNameIsFree(visit, name, party);
+  },
 });
 
 const retirementForm = commandForm(RetireParty, {
   path: 'parties/:party/retirement',
   subject: loadPartySubject,
   text: (words) => words.parties.retire,
+});
+
+const joiningForm = commandForm(JoinParty, {
+  path: 'parties/:party/joining',
+  subject: loadPartySubject,
+  text: (words) => words.parties.join,
+  pickers: { into: (visit, search, { party }) => filterByName(listOtherEntries(visit, party), search) },
+  sample: ({ party }, visit) => ({
+    // With the entry that is already proposed, the dry run would confirm that.
+    into: listOtherEntries(visit, party).find(({ id }) => id !== party.proposedJoin?.into)?.id ?? party.party,
+  }),
 });
 
 const affiliateForm = commandForm(DeclareAffiliate, {
@@ -42,4 +59,4 @@ const affiliateForm = commandForm(DeclareAffiliate, {
   sample: ({ party }, visit) => ({ affiliate: possibleAffiliates(visit, party)[0]?.id ?? party.party }),
 });
 
-export const partyForms = [facilityForm, nameForm, retirementForm, affiliateForm];
+export const partyForms = [facilityForm, nameForm, retirementForm, joiningForm, affiliateForm];

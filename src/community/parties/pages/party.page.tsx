@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { isActiveParty, SCOPES, type InvitationShown, type PartyShown } from '#community';
 import type { CustodyTables, RequestRow } from '#custody';
-import type { GovernanceTables } from '#governance';
+import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { Sentence } from '#messages';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
@@ -15,7 +15,13 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { InvitationList } from '../../people/pages/invitations.page.tsx';
 import { currentRepresentativesOf, appointmentEndOptions, DEFAULT_TERM_INDEX } from './parties.ts';
-import { AffiliatesSection, PartyActions, ProposedNameSection } from './party-changes.page.tsx';
+import {
+  AffiliatesSection,
+  DoublesSection,
+  PartyActions,
+  ProposedJoinSection,
+  ProposedNameSection,
+} from './party-changes.page.tsx';
 
 /** A party's holdings, requests and reports. */
 export interface Dealings {
@@ -44,6 +50,7 @@ interface PartyPageProps {
   /** undefined if the reader may not see the party's dealings. */
   readonly dealings: Dealings | undefined;
   readonly mayRetire: boolean;
+  readonly mayJoin: boolean;
 }
 
 export function InviteRepresentativePage({ visit, party: { party, name } }: Pick<PartyPageProps, 'visit' | 'party'>) {
@@ -187,12 +194,12 @@ function describeParty({
   party,
   dealings,
 }: PartyPageProps): string {
-  const { kind, standing, registeredAt, formerNames } = party;
+  const { kind, standing, registeredAt, formerNames, joinedTo } = party;
   const isUnrepresented =
     dealings && kind !== 'facility' && isActiveParty(party) && currentRepresentativesOf(party, now).length === 0;
   return [
     words.since({ day: say.day(registeredAt) }),
-    standing !== 'registered' && words.standing[standing],
+    joinedTo ? words.joining.done : standing !== 'registered' && words.standing[standing],
     formerNames.length > 0 && `${words.formerly({ names: say.list(formerNames) })}.`,
     isUnrepresented && words.nobodyAsks,
     !dealings && words.forMembers,
@@ -201,8 +208,15 @@ function describeParty({
     .join(' ');
 }
 
+/** Leads to the vote that expelled the party, or to the entry that it was joined to. */
+function StandingLink({ visit, party: { expelledBy, joinedTo }, dealings }: PartyPageProps) {
+  if (joinedTo) return <a href={visit.to(`/parties/${joinedTo}`)}>{visit.name(joinedTo)}</a>;
+  const vote = expelledBy && dealings && findVisibleProposal(dealings.governance, visit.viewer, expelledBy);
+  return vote ? <a href={visit.to(`/proposals/${vote.key}`)}>{visit.words.materials.refused.vote}</a> : null;
+}
+
 export function PartyPage(props: PartyPageProps) {
-  const { visit, party, dealings, mayRetire } = props;
+  const { visit, party, dealings } = props;
   const isRetired = party.standing === 'retired';
   const mayAct = visit.viewer.member && !visit.isPast && !isRetired;
   return (
@@ -210,17 +224,18 @@ export function PartyPage(props: PartyPageProps) {
       <Headline
         detail={
           <>
-            {describeParty(props)} {dealings?.kept}
+            {describeParty(props)} <StandingLink {...props} /> {dealings?.kept}
           </>
         }
-        actions={mayAct && <PartyActions visit={visit} party={party} mayRetire={mayRetire} />}
+        actions={mayAct && <PartyActions {...props} summaryPath={partySummaryPath(party.party)} />}
       >
         {party.name} <b>{visit.words.parties.is[party.kind]}</b>
       </Headline>
       <ErrorSummary visit={visit} />
-      {dealings && !isRetired && (
+      {dealings && (!isRetired || party.joinedTo) && (
         <>
           <ProposedNameSection visit={visit} party={party} />
+          <ProposedJoinSection visit={visit} party={party} />
           <div class="party-cards">
             <HoldingsSection visit={visit} party={party} dealings={dealings} />
             {dealings.loans}
@@ -228,6 +243,7 @@ export function PartyPage(props: PartyPageProps) {
             {dealings.reports}
             <RepresentativesSection {...props} />
             <AffiliatesSection visit={visit} party={party} />
+            <DoublesSection visit={visit} party={party} />
           </div>
         </>
       )}

@@ -83,7 +83,7 @@ export class JoiningPages {
     if (!row || row.expiresAt <= visit.now) return renderPage(ClosedInvitationPage({ visit }), 410);
     const { person, linked } = visit.viewer;
     // A reader who is signed in with an external account but has not joined yet has no name here.
-    const name = person === undefined || !linked ? undefined : (visit.nameOf(person) ?? '');
+    const name = person === undefined || !linked ? undefined : (visit.plainNameOf(person) ?? '');
     if (name !== undefined && row.purpose !== 'representative') return renderPage(AlreadyJoinedPage({ visit, name }));
     const offer = toInvitationOffer(visit, row);
     const deeds = readPublicFigures(await visit.read(protocolStatusView));

@@ -5,20 +5,23 @@ import type { Task } from '#web/task.ts';
 import { createTaskListMapper } from '#web/provide-tasks.ts';
 import { Visit } from '#web/visit.ts';
 
-/** Builds a task for each new party name that another steward has proposed and this steward can confirm. */
-function partyRenameTasks(visit: Visit): Task[] {
+/** Builds a task for each new name or joining of a party that another steward has proposed. */
+function partyCorrectionTasks(visit: Visit): Task[] {
   const { viewer, people } = visit;
   if (!viewer.roles.includes('steward')) return [];
-  const { proposed } = visit.words.parties;
-  return [...people.proposedName.scan()]
-    .filter(({ by }) => by !== viewer.person)
-    .map(({ key: party, name }) => ({
-      kind: 'party-names',
-      urgency: 'normal',
-      href: `/parties/${party}`,
-      title: proposed.title({ oldName: visit.name(party), newName: name }),
-      action: proposed.act,
-    }));
+  const { proposed, joining } = visit.words.parties;
+  const isOthers = ({ by }: { readonly by: string }) => by !== viewer.person;
+  const names = [...people.proposedName.scan()].filter(isOthers).map(({ key, name }) => ({
+    kind: 'party-names',
+    href: `/parties/${key}`,
+    title: proposed.title({ oldName: visit.name(key), newName: name }),
+  }));
+  const joins = [...people.proposedJoin.scan()].filter(isOthers).map(({ key, into }) => ({
+    kind: 'party-joins',
+    href: `/parties/${key}`,
+    title: joining.title({ name: visit.name(key), other: visit.name(into) }),
+  }));
+  return [...names, ...joins].map((task) => ({ ...task, urgency: 'normal', action: proposed.act }));
 }
 
 const MAX_ROWS = 200;
@@ -42,6 +45,15 @@ function unconfirmedRelinkingTasks(visit: Visit): Task[] {
     }));
 }
 
+/** Without mail, this is how a member learns in time that they can stop it. */
+function ownStrikingTasks(visit: Visit): Task[] {
+  const { gone, endsAt } = visit.people.member.get(visit.viewer.person ?? '') ?? {};
+  if (!endsAt) return [];
+  const { mine } = visit.words.joining;
+  const title = mine[gone === 'entered-twice' ? 'twice' : 'goneFrom']({ when: visit.formatDeadline(endsAt) });
+  return [{ kind: 'own-striking', urgency: 'high', href: '/my-page', title, action: mine.lookAtIt }];
+}
+
 export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
   const { waits } = visit.words.today;
   const from = createTaskListMapper(visit, waiting);
@@ -58,7 +70,8 @@ export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
     : [];
   return [
     ...founding,
-    ...partyRenameTasks(visit),
+    ...ownStrikingTasks(visit),
+    ...partyCorrectionTasks(visit),
     ...from('suspensions', 'high', ({ person, state, until }) => ({
       href: `/members/${person}/suspension`,
       title: waits.suspensions.title({ name: visit.name(person), isMoved: state === 'moved' }),

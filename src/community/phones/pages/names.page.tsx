@@ -1,4 +1,5 @@
 // "Who is using this phone?" Whoever holds the phone may see the names of those who share it.
+import { isSameName, tellApart } from '#engine/kernel/names';
 import type { PhoneUser, SharedPhone } from '#http';
 import { PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -8,12 +9,18 @@ import type { Visit } from '#web/visit.ts';
 import { returnToQuery } from '../../people/pages/account.ts';
 import { deviceNumberOf } from '../../people/pages/device-number.ts';
 
-export function nameOnPhone(
-  { people, open, words }: Visit,
-  { person, claims }: Pick<PhoneUser, 'person' | 'claims'>,
-): string {
-  const sealed = people.person.get(claims ?? person)?.name;
-  return (sealed && open(sealed)) || words.people.member;
+type OnPhone = Pick<PhoneUser, 'person' | 'claims'>;
+
+/** A locked phone knows no other members, so only the namesakes on it are told apart. */
+export function nameOnPhone({ people, open, words, phone }: Visit, user: OnPhone): string {
+  const idOf = ({ person, claims }: OnPhone): string => claims ?? person;
+  const readName = (id: string): string => {
+    const sealed = people.person.get(id)?.name;
+    return (sealed && open(sealed)) || words.people.member;
+  };
+  const name = readName(idOf(user));
+  const namesakes = (phone?.users ?? []).map(idOf).filter((id) => isSameName(readName(id), name));
+  return tellApart(name, idOf(user), namesakes);
 }
 
 function describeWait(visit: Visit, identity: string, claims: string): string {

@@ -77,7 +77,7 @@ export class RegisterPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const list = { names: name.split('\n'), distinct: Object.values(distinct) };
+    const list = { names: name.split('\n'), distinct: Object.values(distinct), offersReturn: true } as const;
     const done = await this.imports.addNames(list, acting, visit.viewer);
     await this.visits.waitForViews(done);
     return new SeeOther(`/register/imports/${done.id}/persons`);

@@ -7,7 +7,7 @@ import { findPeople } from '#web/kit/members.ts';
 import { CorrectBringer } from '../bringer.commands.ts';
 import { broughtView } from '../brought.view.ts';
 import { describeLoad } from './amounts.ts';
-import { nameBringer, tellApart } from './bringers.ts';
+import { nameBringer } from './bringers.ts';
 
 export const bringerForm = commandForm(CorrectBringer, {
   path: 'lots/:lot/bringer',
@@ -22,7 +22,7 @@ export const bringerForm = commandForm(CorrectBringer, {
   pickers: {
     async member(visit, search) {
       const people = await findPeople(visit, search, ({ admittedAt }) => admittedAt !== null);
-      return tellApart(people.map(({ id }) => ({ id, name: nameBringer(visit, id) })));
+      return people.map(({ id }) => ({ id, name: nameBringer(visit, id) }));
     },
   },
   saved: ({ member }) => (member === null ? {} : { member }),

@@ -1,20 +1,11 @@
 // The members who bring loads, as the yard and the tables name them.
 import { findLotUnchecked, followMerges, type CustodyTables } from '#custody';
-import { wordsOf } from '#engine/kernel/search';
-import { findPeople, type Named } from '#web/kit/members.ts';
+import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { broughtView } from '../brought.view.ts';
 
 /** Any other member can be named on the load's page, and is then among the recent ones. */
 const MAX_IN_YARD = 500;
-
-const spellingOf = ({ name }: Named): string => wordsOf(name).join(' ');
-
-/** Namesakes get the start of their id, which is the same on every page. */
-export function tellApart<T extends Named>(people: readonly T[]): T[] {
-  const namesakes = new Set([...Map.groupBy(people, spellingOf).values()].filter(({ length }) => length > 1).flat());
-  return people.map((one) => (namesakes.has(one) ? { ...one, name: `${one.name} (${one.id.slice(0, 4)})` } : one));
-}
 
 export const nameBringer = (visit: Visit, id: string): string => visit.nameNotingIfLeft(id, visit.capitalisedName(id));
 
@@ -38,7 +29,7 @@ export async function loadYardBringers(visit: Visit, custody: CustodyTables) {
   );
   const isOwn = ({ by }: { readonly by: string }) => Number(by === visit.viewer.person);
   return {
-    members: tellApart([...Array.from(recent, (id) => ({ id, name: visit.capitalisedName(id) })), ...others]),
+    members: [...Array.from(recent, (id) => ({ id, name: visit.capitalisedName(id) })), ...others],
     memberHeaps: [...latest.scan()]
       .toSorted((a, b) => isOwn(b) - isOwn(a) || b.since - a.since)
       .flatMap(({ lot }) => findHeapOf(custody, lot)?.key ?? []),

@@ -13,7 +13,7 @@ import type { Visit } from '#web/visit.ts';
 import { LedgerPager, type LedgerProps } from '../../ledger/pages/links.tsx';
 import type { BroughtSum, LoadFilter } from '../brought.queries.ts';
 import { broughtHref, describeTotal, describeWhen, sumByMaterial, type Amount } from './amounts.ts';
-import { nameBringer, tellApart } from './bringers.ts';
+import { nameBringer } from './bringers.ts';
 import { FiguresTable, type Column } from '#web/kit/figures-table.tsx';
 import { sumByUnit } from '../../ledger/figures.queries.ts';
 
@@ -37,7 +37,7 @@ export function listLines(visit: Visit, sums: readonly BroughtSum[]) {
     return { id, amounts, filter, name };
   });
   return {
-    members: sortByName(tellApart(lines.filter(({ filter }) => filter.member))),
+    members: sortByName(lines.filter(({ filter }) => filter.member)),
     sources: sortByName(lines.filter(({ filter }) => !filter.member)),
   };
 }

@@ -8,7 +8,7 @@ import { mayWrite } from '#chronicle/media';
 
 function DecidingRuleDetails({
   visit,
-  rule: { protocol, title, says, decided, vote, standing },
+  rule: { title, heading, href, says, decided, vote, standing },
 }: {
   readonly visit: Visit;
   readonly rule: DecidingRule;
@@ -16,7 +16,7 @@ function DecidingRuleDetails({
   const { refused } = visit.words.materials;
   return (
     <div class="rule">
-      <h3>{refused.rule({ title })}</h3>
+      <h3>{heading}</h3>
       {says.map((text) => (
         <p>{text}</p>
       ))}
@@ -29,7 +29,7 @@ function DecidingRuleDetails({
             <a href={`/proposals/${vote.key}/recount`}>{refused.check}</a>
           </>
         ) : (
-          <a href={`/protocols/${protocol}`}>{title}</a>
+          <a href={href}>{title}</a>
         )}
       </p>
     </div>

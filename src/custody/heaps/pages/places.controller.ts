@@ -2,8 +2,10 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
 import { paginate } from '#web/kit/pager.tsx';
+import { assertNameIsFree } from '#web/kit/typed-name.ts';
 import { RegisterPlace } from '../../movements/place.commands.ts';
 import { lotsAt } from '../../counts/index.ts';
+import { loadPlaceNames } from '../../names/pages/known-names.ts';
 import { maySeePlace } from '../index.ts';
 import { filterAndSumLots, materialCustodyView } from '#custody';
 import { Acting, Command, ForLinkedPersons, runInSteps, notFound, type Html, type SeeOther } from '#http';
@@ -30,7 +32,12 @@ export class PlacePages {
 
   @Form('places', 'places')
   @ForLinkedPersons()
-  add(@Command(RegisterPlace) command: RegisterPlace, @Acting() acting: Acting): Promise<SeeOther> {
+  async add(
+    @Command(RegisterPlace) command: RegisterPlace,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    if (!this.forms.isRepeat(acting)) assertNameIsFree(visit, await loadPlaceNames(visit, command.party), command.name);
     return this.forms.carryOut(command, acting, '/places');
   }
 

@@ -1,5 +1,6 @@
 // The list of places, the form for adding one, and the page with one place's stock.
 import { isActiveParty } from '#community';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { lotsAt } from '../../counts/index.ts';
 import type { PlaceRow } from '../index.ts';
 import { viewerActsFor, type CustodyTables } from '#custody';
@@ -47,6 +48,7 @@ function AddPlaceForm({ visit, isFirst }: { readonly visit: Visit; readonly isFi
         <PostForm id="add" action="/places">
           <Field visit={visit} name="name" label={places.name} hint={places.nameHint} required autocomplete="off" />
           <Select visit={visit} name="party" label={places.party} options={hosts} />
+          <NameQuestion visit={visit} />
           <div class="acts">
             <button class="btn">{places.act}</button>
           </div>

@@ -31,6 +31,14 @@ export class SentEntry
   readonly newParty?: string;
 
   @Optional()
+  @IsBoolean()
+  readonly isOnline?: boolean;
+
+  @Optional()
+  @IsText(100)
+  readonly meant?: string;
+
+  @Optional()
   @IsText(40)
   readonly when?: string;
 

@@ -10,15 +10,12 @@ export const loadRuleRefusal = async (visit: Visit, rejection?: Rejection): Prom
   rejection &&
   explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView), rejection);
 
-export async function findRefusingRules(visit: Visit, rejection: Rejection): Promise<RefusingRule[]> {
+export function listRefusingRules(visit: Visit, refusal: RefusalExplained | undefined): RefusingRule[] {
   const { refused } = visit.words.materials;
-  const { rules = [] } = (await loadRuleRefusal(visit, rejection)) ?? {};
-  return rules.map(({ protocol, title, decided, vote }) => ({
-    name: refused.rule({ title }),
+  return (refusal?.rules ?? []).map(({ title, heading, href, decided, vote }) => ({
+    name: heading,
     decided,
-    link: vote
-      ? { href: `/proposals/${vote.key}`, text: refused.vote }
-      : { href: `/protocols/${protocol}`, text: title },
+    link: vote ? { href: `/proposals/${vote.key}`, text: refused.vote } : { href, text: title },
   }));
 }
 

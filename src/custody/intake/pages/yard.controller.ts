@@ -96,7 +96,10 @@ export class YardPages {
     @Acting() acting: Acting,
   ): Promise<EntryResult> {
     if (entry.keeper !== acting.actor) throw edgeRejections.TokenRequired();
-    return processEntry(entry, this.recordingContext(visit, acting));
+    return processEntry(entry, {
+      ...this.recordingContext(visit, acting),
+      answer: entry.isOnline ? entry.meant : null,
+    });
   }
 
   private recordingContext(visit: Visit, acting: Acting): RecordingContext {

@@ -4,6 +4,7 @@ import { defined } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Radios } from '#web/kit/form.tsx';
 import { MaterialPatterns } from '#web/kit/material.tsx';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
@@ -81,6 +82,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
       <input type="hidden" name="idempotency-key" value={randomUUID()} />
       <AuthorField />
       <RejectionNotice visit={visit} refusal={refusal} labels={labels} />
+      <NameQuestion visit={visit} />
     </TakeInScreen>
   );
 }

@@ -5,7 +5,9 @@ import { compare, quantityOf, type Quantity } from '#kernel';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { humaniseCode } from '#web/kit/clause.ts';
+import { ExpulsionLinks } from '#web/kit/expelled.tsx';
 import { Field, NEW_OPTION, PostForm, Select } from '#web/kit/form.tsx';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -130,6 +132,8 @@ export function RecipientField({
         </div>
         <Field visit={visit} name="newParty" label={words.newName} publicWhen="always" autocomplete="off" />
       </div>
+      <NameQuestion visit={visit} />
+      <ExpulsionLinks visit={visit} />
       <WithoutSignIn visit={visit} need="receiving" />
     </>
   );

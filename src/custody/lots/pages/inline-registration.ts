@@ -2,21 +2,23 @@
 import { applyDecorators, Injectable } from '@nestjs/common';
 import { IsUUID, ValidateIf } from 'class-validator';
 import { RegisterParty } from '#community/parties/party.commands.ts';
+import { findByName, nameTakenBy, resolveName, type NameAnswer } from '#web/kit/typed-name.ts';
 import { RegisterPlace } from '../../movements/place.commands.ts';
 import { materialCustodyView } from '#custody';
 import { Commands, malformedField, toValidatedCommand, type Acting } from '#http';
 import { defined, derivedId } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { NEW_OPTION } from '#web/kit/form.tsx';
-import { listActiveParties, type Named } from '#web/kit/members.ts';
+import { type Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
+import { loadMaterialNames, loadPartyNames, loadPlaceNames } from '../../names/pages/known-names.ts';
 import { partyCommandId } from './refused-buyers.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
-import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
+import { materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
 import { privateBuyersPartyId } from '../../recorded-handovers/pages/handover-options.ts';
-import { privateBuyersCommandId } from '#community';
+import { countedAs, privateBuyersCommandId } from '#community';
 
 /** The "add a facility" option in a list of recipients. `NEW_OPTION` adds an outside party there. */
 export const NEW_FACILITY = ':facility';
@@ -70,12 +72,22 @@ export function requireName(property: string, name: string | undefined): string 
   throw malformedField(property, `${property} is missing`, 'missing');
 }
 
-export const findPartyNamed = (visit: Visit, kind: 'external' | 'facility', name: string): Named | undefined =>
-  listActiveParties(visit, kind).find((one) => isSameName(one.name, name));
+/**
+ * The catalogue, preceded by each of these typed names that means a material in it. So `materialCodeOf` finds them.
+ * @throws Rejection NameInDoubt
+ */
+export async function loadCatalogueWith(visit: Visit, typed: readonly string[], answer?: NameAnswer): Promise<Named[]> {
+  const known = await loadMaterialNames(visit);
+  const meant = typed.flatMap((name) => {
+    const id = resolveName(visit, known, name, answer)?.id;
+    return id === undefined ? [] : [{ id, name }];
+  });
+  return [...meant, ...known.entries];
+}
 
 /**
- * Registers a material, place or party that somebody names in another form, and returns its id or code. An existing one
- * with the same name is reused, so a rejected form can safely be resubmitted.
+ * Registers a material, place or party that somebody names in another form, and returns its id or code. A name that is
+ * already there means that entry, so its rules apply, and a rejected form can safely be resubmitted.
  */
 @Injectable()
 export class InlineRegistration {
@@ -84,9 +96,14 @@ export class InlineRegistration {
     private readonly visits: Visits,
   ) {}
 
-  async findOrAddMaterial(visit: Visit, acting: Acting, typed: NonNullable<Draft['newMaterial']>): Promise<string> {
+  async findOrAddMaterial(
+    visit: Visit,
+    acting: Acting,
+    typed: NonNullable<Draft['newMaterial']>,
+    answer?: NameAnswer,
+  ): Promise<string> {
     const filled = await toValidatedCommand(FilledMaterial, defined({ ...typed }));
-    const catalogue = await loadCatalogue(visit);
+    const catalogue = await loadCatalogueWith(visit, [filled.name], answer);
     const material = materialCodeOf(filled.name, catalogue);
     if (!catalogue.some(({ id }) => id === material)) await this.addMaterial(acting, material, filled);
     return material;
@@ -98,10 +115,9 @@ export class InlineRegistration {
   }
 
   async findOrAddPlace(visit: Visit, acting: Acting, name: string, party: string): Promise<string> {
-    const { place } = await visit.read(materialCustodyView);
-    const known = [...place.scan({ party })].find((one) => isSameName(one.name, name));
+    const known = findByName(await loadPlaceNames(visit, party), name);
     const command = Object.assign(new RegisterPlace(), { name, party });
-    return known?.key ?? this.runInOwnName(command, acting, derivedId(acting.commandId, 'place'));
+    return known?.id ?? this.runInOwnName(command, acting, derivedId(acting.commandId, 'place'));
   }
 
   async resolvePlace(visit: Visit, acting: Acting, { place, newPlace }: ChosenPlace, host: string): Promise<string> {
@@ -112,16 +128,26 @@ export class InlineRegistration {
    * Returns the recipient's id, and registers the recipient if it is new. That includes the single party that stands
    * for all private buyers, the first time it is chosen.
    */
-  async resolveRecipient(visit: Visit, acting: Acting, { to, newParty }: ChosenRecipient): Promise<string> {
+  async resolveRecipient(
+    visit: Visit,
+    acting: Acting,
+    { to, newParty }: ChosenRecipient,
+    answer?: NameAnswer,
+  ): Promise<string> {
     if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) {
       const name = visit.communityWords.custody.sales.privateBuyers;
       const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
       return this.runInOwnName(shared, acting, privateBuyersCommandId(visit.community?.community));
     }
-    if (to !== NEW_OPTION && to !== NEW_FACILITY) return to;
+    if (to !== NEW_OPTION && to !== NEW_FACILITY) return countedAs(visit.people, to);
     const kind = to === NEW_OPTION ? 'external' : 'facility';
     const name = requireName('newParty', newParty);
-    const known = findPartyNamed(visit, kind, name);
+    const names = await loadPartyNames(visit);
+    const namesake = findByName(names, name);
+    // What was meant to stay with us must not go outside unasked, nor a sale to a facility of ours.
+    const isOurs = namesake && visit.people.party.get(namesake.id)?.kind === 'facility';
+    if (namesake && isOurs !== (kind === 'facility') && answer !== null) throw nameTakenBy(namesake, names, name);
+    const known = resolveName(visit, names, name, answer);
     const command = Object.assign(new RegisterParty(), { kind, name });
     return known?.id ?? this.runInOwnName(command, acting, partyCommandId(acting.commandId));
   }

@@ -2,11 +2,13 @@
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
+import { assertNameIsFree } from '#web/kit/typed-name.ts';
 import { Pages } from '#web/pages.ts';
 import { safeRedirectPath } from '#community/people/pages/account.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { loadCatalogue } from './inline-registration.ts';
+import { loadMaterialNames } from '../../names/pages/known-names.ts';
+import { mayEditCatalogue } from './inline-registration.ts';
 import { FilledNewMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { NewMaterialPage } from './intake.page.tsx';
 import { loadProtectedMaterialsHint } from './protected.ts';
@@ -34,8 +36,10 @@ export class IntakePages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
+    const known = await loadMaterialNames(visit);
+    if (mayEditCatalogue(visit) && !this.forms.isRepeat(acting)) assertNameIsFree(visit, known, filled.name);
     return this.forms.carryOut(
-      toRegisterMaterialCommand(filled, await loadCatalogue(visit)),
+      toRegisterMaterialCommand(filled, known.entries),
       acting,
       safeRedirectPath(filled.to ?? '/materials'),
     );

@@ -1,4 +1,5 @@
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { PublicNote } from '#web/kit/public-note.tsx';
 import { safeRedirectPath } from '#community/people/pages/account.ts';
 import type { Visit } from '#web/visit.ts';
@@ -19,6 +20,7 @@ export function NewMaterialPage({ visit, hint }: { readonly visit: Visit; readon
         <input type="hidden" name="to" value={to} />
         <PublicNote visit={visit} when="always" />
         <Field visit={visit} name="name" label={words.name} hint={hint} required autocomplete="off" />
+        <NameQuestion visit={visit} />
         <Field visit={visit} name="wasteCode" label={words.wasteCode} hint={words.wasteCodeHint} autocomplete="off" />
         <div class="acts">
           <button class="btn">{words.enter}</button>

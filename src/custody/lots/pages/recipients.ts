@@ -1,7 +1,8 @@
 // Lists who a lot can be offered to: the community's facilities first, then carriers, outside parties and members.
-import { isActiveParty } from '#community';
+import { PARTY_KINDS } from '#community';
 import type { LotRow } from '#custody';
-import { areManyMembers, searchMembersWithSignIn } from '#web/kit/members.ts';
+import { listExpelledParties } from '#web/kit/expelled.tsx';
+import { areManyMembers, listActiveParties, searchMembersWithSignIn } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { withRationsLeft } from '../../limits/pages/rations.ts';
@@ -34,14 +35,14 @@ export async function listRecipients(
   search: string | undefined,
   lot?: LotRow,
 ): Promise<Recipients> {
-  const { people, community, viewer } = visit;
-  const { offer } = visit.words.materials;
+  const { community, viewer } = visit;
+  const { offer, refused } = visit.words.materials;
   const sortedWithoutCustodian = (some: readonly Recipient[]): Recipient[] =>
     sortByName(some.filter(({ id }) => id !== custodian));
   const isRefusedBuyer = await loadRefusedBuyerTest(visit);
-  const parties = [...people.party.scan()]
-    .filter((party) => isActiveParty(party) && !isRefusedBuyer(party.key))
-    .map(({ key, name, kind }) => ({ id: key, name, kind }));
+  const parties = PARTY_KINDS.flatMap((kind) =>
+    listActiveParties(visit, kind).map((party) => ({ ...party, kind })),
+  ).filter(({ id }) => !isRefusedBuyer(id));
   const allowedPartiesOfKind = (kind: string): Recipient[] =>
     sortedWithoutCustodian(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
   const areMany = viewer.member && areManyMembers(visit);
@@ -61,6 +62,7 @@ export async function listRecipients(
       isClosed: true as const,
       recipients: sortedWithoutCustodian(parties.filter(({ id }) => closed.get(id) === title)),
     })),
+    { label: refused.expelled.group, recipients: sortedWithoutCustodian(listExpelledParties(visit)) },
   ];
   return { groups: groups.filter(({ recipients }) => recipients.length > 0), areMany };
 }

@@ -1,10 +1,12 @@
 // The forms that correct a material's name, a place's name, and a load's source.
+import { assertNameIsFree } from '#web/kit/typed-name.ts';
 import { maySeePlace } from '../../heaps/index.ts';
 import { lotById, materialCustodyView } from '#custody';
 import { CorrectSource, RenameMaterial, RenamePlace } from '../name.commands.ts';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
+import { loadMaterialNames, loadPlaceNames } from './known-names.ts';
 
 /** A name that is not in use, for the dry run that checks whether the reader may rename at all. */
 const SAMPLE = '?';
@@ -19,6 +21,11 @@ export const materialNameForm = commandForm(RenameMaterial, {
   text: (words) => words.custody.names.material,
   saved: ({ title }) => ({ name: title }),
   sample: () => ({ name: SAMPLE }),
+  async check({ material, name }, _, visit) {
+    // The steward who proposed this name has been asked about it.
+    const isProposed = (await visit.read(materialCustodyView)).renaming.get(material)?.name === name;
+    if (!isProposed) assertNameIsFree(visit, await loadMaterialNames(visit), name, material);
+  },
 });
 
 export const placeNameForm = commandForm(RenamePlace, {
@@ -27,12 +34,14 @@ export const placeNameForm = commandForm(RenamePlace, {
     const id = visit.params['place'] ?? '';
     const place = (await visit.read(materialCustodyView)).place.get(id);
     return place && maySeePlace(visit.viewer, place)
-      ? { title: place.name, href: `/places/${id}` }
+      ? { title: place.name, href: `/places/${id}`, party: place.party }
       : notFound('place', id);
   },
   text: (words) => words.custody.names.place,
   saved: ({ title }) => ({ name: title }),
   sample: () => ({ name: SAMPLE }),
+  check: async ({ place, name }, { party }, visit) =>
+    assertNameIsFree(visit, await loadPlaceNames(visit, party), name, place),
 });
 
 export const sourceForm = commandForm(CorrectSource, {

@@ -1,22 +1,23 @@
 // Names the rules that would refuse a handover, while its form is being filled in. The `handover` script asks for the
 // form's page again, with the fields in the query.
 import type { VNode } from 'preact';
-import { ANY_OUTSIDER, type LotRow } from '#custody';
+import { ANY_OUTSIDER, custodyRejections, type LotRow } from '#custody';
 import { mandatesView, protocolStatusView } from '#governance';
 import { defined, isUuid, quantity, UNITS } from '#kernel';
 import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
+import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
-import { findPartyNamed } from '../../lots/pages/inline-registration.ts';
+import { loadPartyNames } from '../../names/pages/known-names.ts';
 import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeRefusal } from '../foreseen-refusal.ts';
 import { privateBuyersPartyId } from './handover-options.ts';
 
-function chosenRecipient(visit: Visit): string | undefined {
+async function findChosenRecipient(visit: Visit): Promise<string | undefined> {
   const { to, newParty = '' } = visit.query;
-  if (to === NEW_OPTION) return findPartyNamed(visit, 'external', newParty)?.id ?? ANY_OUTSIDER;
+  if (to === NEW_OPTION) return findByName(await loadPartyNames(visit), newParty)?.id ?? ANY_OUTSIDER;
   if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) return ANY_OUTSIDER;
   return isUuid(to) ? to : undefined;
 }
@@ -27,22 +28,23 @@ interface PlannedLine {
   readonly fields: Readonly<Record<string, string | undefined>>;
 }
 
-function readPlannedHandover(visit: Visit, { row, fields: query }: PlannedLine) {
+function readPlannedHandover(visit: Visit, to: string, { row, fields: query }: PlannedLine) {
   const { now, say } = visit;
-  const to = chosenRecipient(visit);
   const amount = parseAmount(query['amount'] ?? '', say.language);
   const unit = UNITS.find((one) => one === query['unit']) ?? row.unit;
   const passes = PASSES.find((one) => one === query['passes']) ?? 'custody';
   const part = amount === undefined ? undefined : quantity(amount, unit);
-  return (
-    to && { lot: row.key, to, passes, now, ...defined({ quantity: part, purpose: query['purpose'] || undefined }) }
-  );
+  return { lot: row.key, to, passes, now, ...defined({ quantity: part, purpose: query['purpose'] || undefined }) };
 }
 
 /** Only members are told. An outsider who holds a lot could otherwise probe the rules without leaving a record. */
 async function explainForeseenRefusal(visit: Visit, lines: readonly PlannedLine[], executor: CommandExecutor) {
-  const planned = visit.viewer.member ? lines.flatMap((line) => readPlannedHandover(visit, line) || []) : [];
+  const to = visit.viewer.member ? await findChosenRecipient(visit) : undefined;
+  if (to === undefined) return undefined;
+  const planned = lines.map((line) => readPlannedHandover(visit, to, line));
   const refusals = planned.flatMap((one) => foreseeRefusal(one, executor.folds) ?? []);
+  // An expelled party is refused even before a lot is chosen.
+  if (visit.people.party.get(to)?.expelledBy) refusals.push(custodyRejections.CannotHold({ party: to }));
   if (refusals.length === 0) return undefined;
   const governance = await visit.read(protocolStatusView);
   const mandates = await visit.read(mandatesView);
@@ -62,14 +64,14 @@ export async function renderForeseenRefusal(
       {refusal && (
         <div class="wrong">
           <p>
-            <b>{refused.foreseen}</b>
+            <b>{refusal.isExpulsion ? refused.expelled.foreseen : refused.foreseen}</b>
           </p>
           {refusal.barriers.map((text) => (
             <p>{text}</p>
           ))}
-          {refusal.rules.map(({ title, says }) => (
+          {refusal.rules.map(({ heading, says }) => (
             <p>
-              {refused.rule({ title })}. {says.join(' ')}
+              {heading}. {says.join(' ')}
             </p>
           ))}
         </div>

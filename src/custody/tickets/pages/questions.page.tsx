@@ -1,4 +1,5 @@
 // Asks the keeper about anything ambiguous in a ticket file. No answer is preselected.
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { MAX_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../reading/findings.ts';
 import { UNITS } from '#kernel';
 import { formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
@@ -142,6 +143,7 @@ export function QuestionsPage(step: Step) {
         labels={{ ...Object.fromEntries(labels), [sourceFieldName('')]: words.noSource }}
       />
       <StepForm step={step} to="check">
+        <NameQuestion visit={step.visit} />
         <div class="yours">
           {hasQuestionAbout('confirmed') ? (
             <ConfirmImprobableLoads {...step} />

@@ -67,7 +67,7 @@ export class TicketFilePages {
     @Req() request: FastifyRequest,
   ): Promise<Html> {
     assertKeeper(visit.viewer);
-    const { material, position, refusal } = await addMaterials(filled, this.commands, acting);
+    const { material, position, refusal } = await addMaterials(filled, this.commands, acting, visit);
     const host = filled.custodian ?? visit.community?.community ?? '';
     const place = await this.adding.resolvePlace(visit, acting, filled, host);
     const upload = await toUpload({ ...filled, material, place }, file);

@@ -207,7 +207,7 @@ export function LinesRefusal({ visit, refusal, lines }: RefusalProps) {
   };
   return (
     <>
-      {refused && (
+      {refused && !refusal?.isExpulsion && (
         <p class="err">
           {trade.refusedLine({ material: materialNameOf(visit, refused), lot: formatLotName(visit, refused.lot) })}
         </p>

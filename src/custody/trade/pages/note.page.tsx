@@ -1,4 +1,6 @@
 // The delivery note: one sheet for the driver, with or without prices.
+import { communityView, countedAs, readCommunity } from '#community';
+import { materialCustodyView } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -6,17 +8,38 @@ import { PrintButton } from '#web/kit/print-button.tsx';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { formatSaleName, nameLine } from './wording.ts';
+import { formatSaleName, materialNameOf, nameLine } from './wording.ts';
 
-export function DeliveryNotePage({ visit, custody, sale, to, lines: all }: SaleProps) {
+/** A copy must match the signed note, so it has the names of its day. People's are today's, since they can be erased. */
+export async function loadNamesOfNote({ visit, sales, lines }: SaleProps) {
+  const then = visit.atPosition(sales.line.get(lines[0]?.key ?? '')?.offeredAt ?? visit.position);
+  const people = await then.read(communityView);
+  const { material } = await then.read(materialCustodyView);
+  const community = readCommunity(people);
+  const besideToday = (today: string, former = today): string =>
+    former === today ? today : visit.words.custody.trade.note.renamed({ former, today });
+  return {
+    party(id: string): string {
+      const former = id === community?.community ? community.name : people.party.get(id)?.name;
+      return besideToday(visit.name(countedAs(visit.people, id)), former);
+    },
+    material: (code: string): string =>
+      besideToday(materialNameOf(visit, { material: code }), material.get(code)?.name),
+  };
+}
+
+type NoteProps = SaleProps & { readonly names: Awaited<ReturnType<typeof loadNamesOfNote>> };
+
+export function DeliveryNotePage({ visit, custody, sale, to, lines: all, names }: NoteProps) {
   const { say, community } = visit;
   const { note: words, columns } = visit.words.custody.trade;
   const lines = all.filter((line) => isSold(line) || isOnOffer(line));
   const showsPrices = visit.query['prices'] === 'yes';
   const listOnce = (texts: readonly string[]) => say.list([...new Set(texts)]);
+  const sellers = [...new Set([community?.community ?? '', ...lines.map(({ owner }) => owner)])];
   const facts = [
-    [columns.seller, [...new Set([community?.name, ...lines.map(({ owner }) => visit.name(owner))])].join(' · ')],
-    [columns.buyer, visit.name(to)],
+    [columns.seller, sellers.map(names.party).join(' · ')],
+    [columns.buyer, names.party(to)],
     [columns.day, listOnce(lines.map(({ sentOn }) => say.dayAndYear(say.noonOn(sentOn))))],
     [columns.reference, formatNonBreakingLotNumber(sale)],
   ];
@@ -50,7 +73,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all }: SaleP
         <FiguresTable
           rows={lines}
           columns={[
-            { heading: columns.material, of: (line) => nameLine(visit, lines, line) },
+            { heading: columns.material, of: (line) => nameLine(visit, lines, line, names.material(line.material)) },
             {
               heading: visit.words.spreadsheets.headings.wasteCode,
               of: ({ material }) => custody.material.get(material)?.wasteCode,

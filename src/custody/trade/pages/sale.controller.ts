@@ -26,7 +26,7 @@ import {
   parseLineAmount,
 } from './lines.form.ts';
 import { isOnOffer, isSold } from './lines.tsx';
-import { DeliveryNotePage } from './note.page.tsx';
+import { DeliveryNotePage, loadNamesOfNote } from './note.page.tsx';
 import { SalePage } from './sale.page.tsx';
 import { loadSale, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
@@ -64,7 +64,11 @@ export class TradePages {
     if (!seen.lines.some((line) => isSold(line) || isOnOffer(line)))
       return new SeeOther(visit.to(`/sales/${seen.sale}`));
     const { title } = visit.words.custody.trade.note;
-    return this.pages.show(visit, { title, tab: tabOf(seen), main: DeliveryNotePage(seen) });
+    return this.pages.show(visit, {
+      title,
+      tab: tabOf(seen),
+      main: DeliveryNotePage({ ...seen, names: await loadNamesOfNote(seen) }),
+    });
   }
 
   /** A keeper's button for a buyer without an account has no lines, and accepts all. */

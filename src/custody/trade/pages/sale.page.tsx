@@ -1,4 +1,5 @@
 // A sale's page: what went to whom, what it fetched, and what is still to do.
+import { countedAs } from '#community';
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -46,7 +47,10 @@ function SaleHeadline({ visit, custody, sale, to, lines }: SaleProps) {
   return (
     <Headline detail={detail.filter(Boolean).join(' ')} actions={actions}>
       <Phrase
-        of={heading({ buyer: visit.name(to), total: total.length > 0 ? formatMoney(visit, ...total) : undefined })}
+        of={heading({
+          buyer: visit.name(countedAs(visit.people, to)),
+          total: total.length > 0 ? formatMoney(visit, ...total) : undefined,
+        })}
       />
     </Headline>
   );

@@ -5,8 +5,10 @@ import { quantityOf } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { humaniseCode } from '#web/kit/clause.ts';
+import { ExpulsionLinks, listExpelledParties } from '#web/kit/expelled.tsx';
 import { Folded } from '#web/kit/folded.tsx';
 import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { allocationPurposesFor } from '../../lots/pages/actions.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
@@ -34,13 +36,15 @@ function BuyerField({ visit, buyers, members }: SellForm) {
         options={[
           ['', visit.words.materials.offer.choose],
           ...listed,
-          ...members.map(({ id, name }) => [id, name] as const),
+          ...[...members, ...listExpelledParties(visit)].map(({ id, name }) => [id, name] as const),
         ]}
         other={words.other}
         newName="newParty"
         newLabel={words.name}
         publicWhen="always"
       />
+      <NameQuestion visit={visit} />
+      <ExpulsionLinks visit={visit} />
       <WithoutSignIn visit={visit} need="receiving" />
     </>
   );

@@ -57,9 +57,14 @@ export const describeSoldLine = (visit: Visit, line: SaleLine, material: string)
   });
 
 /** Adds the lot's number if the sale has several lines of this material. */
-export function nameLine(visit: Visit, lines: readonly SaleLine[], line: Pick<SaleLine, 'lot' | 'material'>): string {
+export function nameLine(
+  visit: Visit,
+  lines: readonly SaleLine[],
+  line: Pick<SaleLine, 'lot' | 'material'>,
+  name = materialNameOf(visit, line),
+): string {
   const hasTwin = lines.some(({ lot, material }) => material === line.material && lot !== line.lot);
-  return `${materialNameOf(visit, line)}${hasTwin ? ` (${formatNonBreakingLotNumber(line.lot)})` : ''}`;
+  return `${name}${hasTwin ? ` (${formatNonBreakingLotNumber(line.lot)})` : ''}`;
 }
 
 export const sortByMaterial = <T extends { readonly material: string }>(visit: Visit, some: readonly T[]): T[] =>

@@ -1,8 +1,8 @@
 // The field for choosing a place or a facility, or naming a new place.
-import { isSameName } from '#custody/intake/pages/screens/index.ts';
 import { requireName, type ChosenPlace } from '#custody/lots/pages/inline-registration.ts';
 import { PlaceField } from '#custody/lots/pages/place-field.tsx';
 import { NEW_OPTION } from '#web/kit/form.tsx';
+import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { readSites, type AlarmSite } from './sites.ts';
 
@@ -26,6 +26,7 @@ export async function readChosenSite(
 ): Promise<{ readonly site: string } | { readonly newPlace: string }> {
   if (place !== NEW_OPTION) return { site: place };
   const name = requireName('newPlace', newPlace);
-  const known = (await readSites(visit)).all().find((site) => isSameName(site.name, name));
-  return known ? { site: known.key } : { newPlace: name };
+  const entries = (await readSites(visit)).all().map((site) => ({ ...site, id: site.key }));
+  const known = findByName({ kind: 'place', entries }, name);
+  return known ? { site: known.id } : { newPlace: name };
 }

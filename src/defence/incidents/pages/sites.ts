@@ -19,6 +19,7 @@ export interface AlarmSite {
   /** Every id that a QR label for this site may carry: the facility's, its own place's, or both. */
   readonly ids: readonly string[];
   readonly name: string;
+  readonly formerNames: readonly string[];
   readonly href: string;
   readonly plan: PlanRow | undefined;
 }
@@ -47,9 +48,10 @@ export async function readSites(visit: Visit): Promise<Sites> {
     if (!site) return undefined;
     const { facility, place, location: name } = site;
     const plan = findAlarmPlan(incidents, alarmPlanLookupIds(site), visit.open);
-    if (facility === undefined) return { key: id, ids: [id], name, href: `/places/${id}`, plan };
+    const formerNames = (people.party.get(facility ?? id) ?? custody.place.get(id))?.formerNames ?? [];
+    if (facility === undefined) return { key: id, ids: [id], name, formerNames, href: `/places/${id}`, plan };
     const ownPlace = place !== undefined && lookup.place(place)?.party === facility ? [place] : [];
-    return { key: facility, ids: [facility, ...ownPlace], name, href: `/facilities/${facility}`, plan };
+    return { key: facility, ids: [facility, ...ownPlace], name, formerNames, href: `/facilities/${facility}`, plan };
   };
   const listSites = (): AlarmSite[] => {
     const rows = [...[...people.party.scan({ kind: 'facility' })].filter(isActiveParty), ...custody.place.scan()];

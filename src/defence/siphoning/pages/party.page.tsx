@@ -1,5 +1,6 @@
 // The page of one outside party and its affiliates: figures per material, suspicious patterns, and possible responses.
 import type { VNode } from 'preact';
+import { countedAs } from '#community';
 import { draftAsQuery } from '#governance/mandates/pages/barrier-draft.ts';
 import type { Page } from '#runtime';
 import { PATTERN_KINDS, type Entry, type PatternWithEntries, type ReportedAttempt } from '../index.ts';
@@ -170,7 +171,8 @@ function pickMaterialsToProtect({ summary: { materials }, reports }: Props): str
 function ProtectionFold(props: Props) {
   const { visit, summary } = props;
   const { respond } = visit.words.siphoning;
-  const draft = { materials: pickMaterialsToProtect(props), parties: [summary.party, ...summary.affiliates] };
+  const parties = new Set([summary.party, ...summary.affiliates].map((id) => countedAs(visit.people, id)));
+  const draft = { materials: pickMaterialsToProtect(props), parties: [...parties] };
   return (
     <section class="fold">
       <details>

@@ -30,6 +30,9 @@ const isPinField = ([name]: readonly [string, string]): boolean => PIN_FIELDS.so
  */
 export const OPENED_OVER = 'opened-over';
 
+/** Fields with this prefix say what a typed name means. They are not part of the command either. */
+export const NAME_ANSWER = 'name-means-';
+
 const MAX_FIELDS = 2_000;
 const DEEPEST = 8;
 
@@ -66,7 +69,7 @@ export function formToBody(entries: Iterable<readonly [string, string]>): Fields
   let count = 0;
   for (const [field, text] of entries) {
     if ((count += 1) > MAX_FIELDS) throw edgeRejections.ListTooLong({ longest: MAX_FIELDS });
-    if (text === '' || field in HEADERS || field === OPENED_OVER) continue;
+    if (text === '' || field in HEADERS || field === OPENED_OVER || field.startsWith(NAME_ANSWER)) continue;
     if (!text.isWellFormed() || text.includes('\0'))
       throw edgeRejections.NotJson({ why: 'text with unpaired surrogates or NUL' });
     const [name = '', kind] = field.split(':', 2);

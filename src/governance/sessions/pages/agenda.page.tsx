@@ -155,7 +155,10 @@ function AgendaListItem({ visit, seen, item }: ItemProps) {
         </p>
       )}
       {!isPast && proposal && possible.vote.includes(proposal.key) && (
-        <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
+        <>
+          {item.newVoters}
+          <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
+        </>
       )}
       {!isPast && possible.note && (
         <>

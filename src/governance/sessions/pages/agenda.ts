@@ -1,7 +1,9 @@
 // Loads a session's agenda as the reader may see it.
+import type { ComponentChildren } from 'preact';
 import { admissionsOf } from '#community';
 import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
+import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
 import { awaitsBallot } from '../../protocol-status/awaiting.queries.ts';
 import {
   isVotingOpen,
@@ -53,6 +55,8 @@ export interface AgendaItemOnPage {
   readonly hasChanged?: boolean;
   /** True if the emergency session has not voted on the proposal yet. */
   readonly isUnput?: boolean;
+  /** For whoever can put it to the vote: those whom one steward admitted alone. */
+  readonly newVoters?: ComponentChildren;
   /** True if the emergency session voted on the proposal and it failed. */
   readonly wasRejected?: boolean;
   /** True if the proposal passed at the emergency session and no ordinary vote has ratified it yet. */
@@ -80,7 +84,13 @@ async function proposalStatusAtSession(
   if (proposal.state !== 'deliberation') return {};
   if (row.kind === 'emergency') {
     const wasRejected = wasDecidedAt(governance, row, proposal.key);
-    return { wasRejected, isUnput: !wasRejected, hasChanged: !wasRejected && proposal.textRevision !== called };
+    const newVoters = renderNewVoters(visit, governance, proposal, visit.viewer.member);
+    return {
+      wasRejected,
+      newVoters,
+      isUnput: !wasRejected,
+      hasChanged: !wasRejected && proposal.textRevision !== called,
+    };
   }
   const isAhead = row.state === 'convened' || row.state === 'open';
   return isAhead && canDecideByShowOfHands(visit, proposal)

@@ -1,5 +1,6 @@
 // Puts minutes into words. The page, the printout, Markdown, the workbook, a shared message and the case file only lay
 // these lines out.
+import { tellApart } from '#engine/kernel/names';
 import { localTimeOf, msOf } from '#kernel';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
@@ -217,13 +218,13 @@ function describeOtherObjections(voice: Voice, { text, objections }: Minutes): P
   ];
 }
 
-/** Anybody can correct their name to somebody else's, so people of one name are told apart by the start of their ids. */
+/** Pages have told namesakes apart already, but the names in an older case file have no marks. */
 function tellingNamesakesApart(voice: Voice, { text, present, excused }: Minutes): Voice {
   const people = new Set([...present, ...excused, ...text.writers]);
   const byName = Map.groupBy(people, (person) => voice.nameOf(person));
   function nameOf(person: string): string | undefined {
     const name = voice.nameOf(person);
-    return name && byName.get(name)?.some((other) => other !== person) ? `${name} [${person.slice(0, 4)}]` : name;
+    return name && tellApart(name, person, byName.get(name) ?? []);
   }
   return createVoice({ ...voice, nameOf });
 }

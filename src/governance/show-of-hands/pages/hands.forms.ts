@@ -3,6 +3,8 @@ import { isolate } from '#messages';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { CallShowOfHands, CountHands, NameTellers } from '../show-of-hands.commands.ts';
 import { pollingView } from '../../paper-votes/paper-votes.view.ts';
 import { upcomingSessions } from '../../sessions/sessions.queries.ts';
@@ -14,7 +16,8 @@ import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, listVotersPr
 async function loadProposalWithSessions(visit: Visit) {
   const subject = await loadProposalSubject(visit);
   const listing = upcomingSessions(await visit.read(sessionsView)).filter((one) => isOnAgenda(one, subject.row.key));
-  return { ...subject, listing, inTime: listing.filter((one) => hasEnoughNoticeForHands(visit, one)) };
+  const details = renderNewVoters(visit, await visit.read(protocolStatusView), subject.row, visit.viewer.member);
+  return { ...subject, details, listing, inTime: listing.filter((one) => hasEnoughNoticeForHands(visit, one)) };
 }
 
 const callForm = commandForm(CallShowOfHands, {

@@ -119,7 +119,11 @@ function DecisionsAboutReader({
       {renderOwnRelinking(visit, '/my-page/relinking/end')}
       {member?.endsAt && (
         <Section class="yours" title={mine.gone}>
-          <p>{mine.goneFrom({ when: visit.formatDeadline(member.endsAt) })}</p>
+          <p>
+            {mine[member.gone === 'entered-twice' ? 'twice' : 'goneFrom']({
+              when: visit.formatDeadline(member.endsAt),
+            })}
+          </p>
           <ActionButton action="/my-page/striking/end" values={{ person }} wide>
             {mine.stillHere}
           </ActionButton>

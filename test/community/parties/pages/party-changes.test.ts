@@ -55,14 +55,14 @@ test('a party that a protocol names keeps its name until a second steward confir
 
 test('a steward adds an affiliate and removes it again', async () => {
   const page = await added('North');
-  const other = await added('North Trading');
-  expect((await zara.open(`${page}/affiliates`)).text).toContain('North Trading');
+  const other = await added('Polar Trading');
+  expect((await zara.open(`${page}/affiliates`)).text).toContain('Polar Trading');
   expect((await zara.send(`${page}/affiliates`, { affiliate: idIn(other) })).location).toBe(page);
-  expect((await mara.open(page)).text).toContain('count towards the same limit. North Trading');
+  expect((await mara.open(page)).text).toContain('count towards the same limit. Polar Trading');
   const end = `${page}/affiliates/${idIn(other)}/end`;
   expect((await mara.send(end)).status).toBe(403);
   await zara.send(end);
-  expect((await mara.open(page)).text).not.toContain('North Trading');
+  expect((await mara.open(page)).text).not.toContain('Polar Trading');
 });
 
 test('a party that was entered by mistake is retired, and can no longer be chosen', async () => {

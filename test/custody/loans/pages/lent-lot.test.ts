@@ -18,9 +18,11 @@ const noonIn = (days: number) => `${inDays(days)}T12:00`;
 const spelled = (day: string) =>
   new Date(day.slice(0, 10)).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
 
+/** Every test has an Ines of its own, so the pages give each a mark, which is left out here. */
 async function open(who: Townsperson, path: string) {
   await town.passes({});
-  return (await browserOf(town.service, who.id)).open(path);
+  const seen = await (await browserOf(town.service, who.id)).open(path);
+  return { ...seen, text: seen.text.replace(/Ines \(\w+\)/g, 'Ines') };
 }
 const page = async (who: Townsperson, path: string) => (await open(who, path)).text;
 const send = async (who: Townsperson, path: string, fields: Record<string, string> = {}) =>
@@ -296,7 +298,12 @@ describe('a spreadsheet', () => {
   test('of loans or of stock names the borrower, the last day and the state', async () => {
     const { material, lot, due } = await lend();
     await town.passes({ days: 9 });
-    const said = { Lot: `${lot.slice(0, 4)} ${lot.slice(4, 8)}`, Material: 'Rope', Borrower: 'Ines', Loan: 'Overdue' };
+    const said = {
+      Lot: `${lot.slice(0, 4)} ${lot.slice(4, 8)}`,
+      Material: 'Rope',
+      Borrower: expect.stringMatching(/^Ines/),
+      Loan: 'Overdue',
+    };
     for (const [list, query] of [
       ['/loans', ''],
       ['/lots', `?material=${material}`],

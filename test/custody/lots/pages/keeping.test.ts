@@ -205,8 +205,8 @@ describe('a sale', () => {
       await browserOf(town.service, town.lee.id),
       await browserOf(town.service, town.mara.id),
     ];
-    await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glazier', when });
-    expect((await kim.open(lot)).text).toContain('Glazier 4 days so far');
+    await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Mosaicist', when });
+    expect((await kim.open(lot)).text).toContain('Mosaicist 4 days so far');
   });
 
   test('that was only offered can be completed by a keeper', async () => {
@@ -294,12 +294,12 @@ test('a keeper takes in a load at a facility that nobody represents, and records
 test('an offer to a facility that nobody represents is a task for the keepers, who can accept it', async () => {
   const zara = await browserOf(town.service, town.zara.id);
   const lot = `/lots/${await town.lot(await town.material('Clay'), 7, { custodian: town.zara.id })}`;
-  await zara.send(`${lot}/handover`, { to: ':facility', newParty: 'Pottery', unit: 'KGM', passes: 'custody' });
+  await zara.send(`${lot}/handover`, { to: ':facility', newParty: 'Tile press', unit: 'KGM', passes: 'custody' });
   expect((await lee.open('/')).html).toContain(`href="${lot}"`);
   const arrival = /href="(\/transfers\/[^"]+\/arrival)"/.exec((await lee.open(lot)).html)?.[1] ?? '';
   expect((await lee.open(arrival)).html).not.toContain('on-behalf-of');
   await lee.send(arrival, { arrived: '7' });
-  expect((await lee.open(lot)).text).toContain('held by Pottery');
+  expect((await lee.open(lot)).text).toContain('held by Tile press');
 });
 
 test('under a two-person clause, another keeper confirms a sale on its page, and its return on the lot’s', async () => {

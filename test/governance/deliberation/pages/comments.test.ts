@@ -46,7 +46,7 @@ test('answering a reply passes the news to the other person', async () => {
   await says(noa, question);
   await says(town.zara, question);
   expect((await opens(noa, '/')).text).toContain('A reply to your comment, from Zara');
-  expect((await opens(pia, '/')).text).toContain('2 replies to your comment, from Noa and Zara');
+  expect((await opens(pia, '/')).text).toMatch(/2 replies to your comment, from Noa.* and Zara/);
 });
 
 test('a reply that was withdrawn or hidden is no news', async () => {

@@ -241,7 +241,7 @@ test('a member’s case file says what was first agreed, who changed it and who 
 test('two people of one name are told apart', async () => {
   await town.does(town.zara, `PUT /persons/${town.zara.id}/name`, { name: 'Mara' });
   await town.passes({});
-  expect(await textOf(oren, `${first}/minutes`)).toContain(`Changed by Mara [${town.zara.id.slice(0, 4)}] on 13 March`);
+  expect(await textOf(oren, `${first}/minutes`)).toContain(`Changed by Mara (${town.zara.id.slice(0, 4)}) on 13 March`);
   await town.does(town.zara, `PUT /persons/${town.zara.id}/name`, { name: 'Zara' });
 });
 

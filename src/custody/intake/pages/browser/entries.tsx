@@ -1,4 +1,5 @@
 // Lists the entries stored on this phone, each with its status.
+import type { ComponentChildren } from 'preact';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MaterialSwatch } from '#web/kit/material.tsx';
 import {
@@ -9,6 +10,7 @@ import {
   type Entry,
   type Screen,
 } from '#custody/intake/pages/screens';
+import { type NearNameQuestion, type Draft } from '../screens/index.ts';
 import { resolveLotId, isHeldUp } from './expected.ts';
 import type { Outbox } from './outbox.ts';
 
@@ -53,13 +55,14 @@ function recordHrefOf({ outbox, entry: { status, draft } }: EntryProps): string 
   return `/lots/${status.went?.lot ?? resolveLotId(draft.lot ?? '', outbox.entries)}`;
 }
 
+const materialOfEntry = ({ draft, status }: Entry): string =>
+  (status.state === 'recorded' && status.material) || draft.material;
+
 /** Summarises an entry. If the load was corrected later, shows the corrected amount. */
 function EntrySummary(props: EntryProps) {
-  const {
-    yard,
-    say,
-    entry: { draft, status },
-  } = props;
+  const { yard, say, entry } = props;
+  const { status } = entry;
+  const draft = { ...entry.draft, material: materialOfEntry(entry) };
   const { entries: words } = say.words;
   const quantity = status.state === 'recorded' ? yard.corrected[status.id] : undefined;
   if (!quantity)
@@ -91,7 +94,7 @@ function EntryRow(props: EntryProps) {
   const text = <EntrySummary {...props} />;
   return (
     <li>
-      <MaterialSwatch code={entry.draft.material} />
+      <MaterialSwatch code={materialOfEntry(entry)} />
       {href ? <a href={href}>{text}</a> : <span>{text}</span>}
       {isChangeable(entry) && <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>}
     </li>
@@ -109,35 +112,71 @@ export function DiscardButton({ say, outbox, commit, entry }: Omit<EntryProps, '
   );
 }
 
-/** Asks whether a stock count already included the entry's load. The entry waits until the keeper answers. */
+interface QuestionProps extends EntryProps {
+  readonly text: string;
+  /** Each button's label, and what it changes in the entry. */
+  readonly answers: readonly (readonly [label: string, change: Partial<Draft>])[];
+  readonly children: ComponentChildren;
+}
+
+/** The entry waits until the keeper answers. */
+function EntryQuestion({ text, answers, children, ...props }: QuestionProps) {
+  const { say, outbox, commit, entry } = props;
+  const { draft, fields } = entry;
+  const answer = (change: Partial<Draft>) =>
+    commit(() => outbox.change(entry, { draft: { ...draft, ...change }, fields }));
+  return (
+    <div class="yours yard-refused" role="alert">
+      <h2>{text}</h2>
+      <p>
+        <b>{say.what(draft)}</b> {describeEntry(props)}
+      </p>
+      {children}
+      <div class="acts">
+        {answers.map(([label, change]) => (
+          <button class="btn line" onClick={() => answer(change)}>
+            {label}
+          </button>
+        ))}
+        <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>
+        <DiscardButton {...props} />
+      </div>
+    </div>
+  );
+}
+
 function StockCountQuestion({
   question,
   why,
   ...props
 }: EntryProps & { readonly question: CountQuestion; readonly why: string }) {
-  const { say, outbox, commit, entry } = props;
-  const { draft, fields } = entry;
-  const renderAnswerButton = (inCount: 'yes' | 'no') => {
-    const answered = { draft: { ...draft, body: { ...draft.body, inCount } }, fields };
-    return (
-      <button class="btn line" onClick={() => commit(() => outbox.change(entry, answered))}>
-        {question[inCount]}
-      </button>
-    );
-  };
+  const { body } = props.entry.draft;
+  const answers = (['yes', 'no'] as const).map(
+    (inCount) => [question[inCount], { body: { ...body, inCount } }] as const,
+  );
   return (
-    <div class="yours yard-refused" role="alert">
-      <h2>{question.text}</h2>
-      <p>
-        <b>{say.what(draft)}</b> {describeEntry(props)}
-      </p>
+    <EntryQuestion {...props} text={question.text} answers={answers}>
       <p>{why}</p>
-      <div class="acts">
-        {renderAnswerButton('yes')}
-        {renderAnswerButton('no')}
-        <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>
-      </div>
-    </div>
+    </EntryQuestion>
+  );
+}
+
+function NameDoubtQuestion({
+  doubt,
+  why,
+  ...props
+}: EntryProps & { readonly doubt: NearNameQuestion; readonly why: string }) {
+  return (
+    <EntryQuestion {...props} text={why} answers={doubt.answers.map(({ label, value }) => [label, { meant: value }])}>
+      {doubt.entries.map(({ name, href, note }) => (
+        <p>
+          <a href={href}>{name}</a>
+          <br />
+          {note}
+        </p>
+      ))}
+      {doubt.advice && <p>{doubt.advice}</p>}
+    </EntryQuestion>
   );
 }
 
@@ -145,7 +184,8 @@ function RefusedEntryAlert(props: EntryProps) {
   const { say, outbox, commit, entry } = props;
   const { entries: words } = say.words;
   if (entry.status.state !== 'refused') return null;
-  const { why, question, rules = [] } = entry.status;
+  const { why, question, doubt, rules = [] } = entry.status;
+  if (doubt) return <NameDoubtQuestion {...props} doubt={doubt} why={why} />;
   if (question) return <StockCountQuestion {...props} question={question} why={why} />;
   return (
     <div class="yours yard-refused" role="alert">

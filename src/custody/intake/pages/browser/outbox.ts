@@ -77,7 +77,7 @@ export class Outbox {
 
   async add(filled: FilledForm): Promise<void> {
     await this.store.add({
-      ...filled,
+      ...this.withConnection(filled),
       key: newIdempotencyKey(),
       keeper: this.yard.keeper.id,
       at: this.now,
@@ -99,7 +99,13 @@ export class Outbox {
       draft.kind === 'intake' || status.state === 'waiting' ? key : newIdempotencyKey();
     return this.requeue(
       order,
-      (stored) => filled && { ...stored, ...filled, key: keyForResend(stored), status: { state: 'waiting' } },
+      (stored) =>
+        filled && {
+          ...stored,
+          ...this.withConnection(filled),
+          key: keyForResend(stored),
+          status: { state: 'waiting' },
+        },
     );
   }
 
@@ -129,6 +135,10 @@ export class Outbox {
       this.onChange();
     }
     this.isSyncing = false;
+  }
+
+  private withConnection(filled: FilledForm): FilledForm {
+    return { ...filled, draft: { ...filled.draft, isOnline: this.connection === 'online' } };
   }
 
   private async requeue(order: number, by: (stored: Entry) => Entry | null): Promise<boolean> {

@@ -1,9 +1,7 @@
 // Derives a new material's code from its name. The phone and the server must derive the same code.
+import { isSameName } from '#engine/kernel/names';
 import { slugify } from '#web/kit/slugify.ts';
 import type { Named } from './yard.ts';
-
-export const isSameName = (one: string, other: string): boolean =>
-  one.trim().toLowerCase() === other.trim().toLowerCase();
 
 const checksum = (name: string): string =>
   new TextEncoder()

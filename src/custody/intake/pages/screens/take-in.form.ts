@@ -52,14 +52,13 @@ function defaultCustodianAt({ places, custodians, keeper }: Yard, place: string 
   return (custodians.find(({ id }) => id === host && id !== keeper.id) ?? custodians[0])?.id;
 }
 
-/** The chosen or newly named material. If the catalogue lacks it, the result includes the details for adding it. */
+/** The chosen or newly named material. A typed name is sent along, since only the server knows former names. */
 function readMaterialFields({ materials }: Yard, fields: Fields): Pick<Draft, 'material' | 'newMaterial'> {
   if (fields['material'] !== NEW_NAME_OPTION) return { material: fields['material'] ?? '' };
   const name = fields['newMaterial']?.trim();
   if (!name) return { material: '' };
-  const material = materialCodeOf(name, materials);
   const wasteCode = fields['wasteCode']?.trim() || undefined;
-  return materials.some(({ id }) => id === material) ? { material } : { material, newMaterial: { name, wasteCode } };
+  return { material: materialCodeOf(name, materials), newMaterial: { name, wasteCode } };
 }
 
 /** Fills empty fields with the values used last time, except for the source, which changes from load to load. */

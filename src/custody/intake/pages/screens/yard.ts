@@ -128,6 +128,10 @@ export interface Draft {
   readonly newMaterial?: { readonly name: string; readonly wasteCode?: string | undefined } | undefined;
   /** The name of a buyer that has no id yet. */
   readonly newParty?: string | undefined;
+  /** Only the keeper of an entry that was made online is asked about a near name. */
+  readonly isOnline?: boolean | undefined;
+  /** Their answer: an id, a code or `NEW_NAME_OPTION`. */
+  readonly meant?: string | undefined;
   /** The local date and time of the movement, if the entry is backdated. */
   readonly when?: string | undefined;
   /** True if the material has already moved. A refusal is then recorded as an open matter. */
@@ -156,6 +160,13 @@ export interface CountQuestion {
   readonly no: string;
 }
 
+/** Asks, in the keeper's language, whether a new name means a buyer or material that is already there. */
+export interface NearNameQuestion {
+  readonly entries: readonly { readonly name: string; readonly href: string; readonly note: string }[];
+  readonly advice: string | undefined;
+  readonly answers: readonly { readonly value: string; readonly label: string }[];
+}
+
 interface Recorded {
   readonly state: 'recorded';
   /** The id of the new lot or offer. */
@@ -163,6 +174,8 @@ interface Recorded {
   readonly position: number;
   /** For a handover: the lot or part that was handed over, and its recipient. */
   readonly went?: { readonly lot: string; readonly to: string };
+  /** The material that a typed name turned out to mean. */
+  readonly material?: string;
 }
 
 interface Refused {
@@ -171,6 +184,7 @@ interface Refused {
   readonly rules?: readonly RefusingRule[];
   /** A question that the keeper must answer before the entry can be recorded. */
   readonly question?: CountQuestion;
+  readonly doubt?: NearNameQuestion;
 }
 
 export type EntryResult = Recorded | Refused | { readonly state: 'needs-second' };

@@ -1,6 +1,7 @@
 // The forms for recording and correcting a run. A recipe's amounts are only hints: the user types the weighed amounts.
 import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import { MAX_LINES } from '../../balance.commands.ts';
 import { MAX_LOTS } from '#custody/movements/movement.ts';
 import { runRejections } from '../../rejections.ts';
@@ -313,6 +314,7 @@ export function NewRunPage(seen: NewRun) {
           <input type="hidden" name="recipe" value={recipe?.recipe} />
           <InputLotFields {...seen} lots={lots} recipe={recipe} />
           <ProductFields {...seen} recipe={recipe} />
+          <NameQuestion visit={visit} />
           <RejectsFields {...seen} />
           <LossFields visit={visit} recipe={recipe} />
           <BackdateField visit={visit} summary={form.earlier} label={fields.when} />

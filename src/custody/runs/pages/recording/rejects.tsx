@@ -1,6 +1,7 @@
 // A run's rejects. They are a material of their own, which the first run that has any adds to the catalogue.
-import { isSameName, type Named } from '#custody/intake/pages/screens';
+import type { Named } from '#custody/intake/pages/screens';
 import { mayEditCatalogue } from '#custody/lots/pages/inline-registration.ts';
+import { isSameName } from '#engine/kernel/names';
 import { AmountField } from '#web/kit/amount.tsx';
 import { Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';

@@ -1,6 +1,7 @@
 // Routes for production runs: recording, viewing, reviewing and correcting them.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
+import { loadCatalogueWith } from '../../../lots/pages/inline-registration.ts';
 import { AddRecipe } from '../../facilities/facility.commands.ts';
 import { productionView, runById } from '../../index.ts';
 import { sumLinesByMaterial } from '../../balance.ts';
@@ -73,7 +74,7 @@ export class RunPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const catalogue = await loadCatalogue(visit);
+    const catalogue = await loadCatalogueWith(visit, newProductNames(filled));
     const command = toRecordRunCommand(visit, filled, catalogue);
     const rejects = findRejectsMaterial(visit, catalogue);
     if (rejects.isNew && command.outputs.some(({ operation }) => operation))

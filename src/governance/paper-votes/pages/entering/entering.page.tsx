@@ -1,11 +1,11 @@
 // What a proposal's page says about members without a sign-in, and the page on which a steward enters the ballot of one.
+import { compareNames } from '#engine/kernel/names';
 import { maySee, msOfDuration } from '#kernel';
 import { takeMatching } from '#runtime';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
-import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isUnconfirmed, WITHOUT_SIGN_IN, WithoutSignIn } from '#web/kit/without-sign-in.tsx';

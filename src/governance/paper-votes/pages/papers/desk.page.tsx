@@ -78,7 +78,7 @@ const DeskVoterList = ({ visit, href, voters }: Props & { readonly voters: reado
 export function DeskPanel({ visit, href, desk }: Props & { readonly desk: Desk }) {
   const words = visit.words.polling.desk;
   const { search, found, toConfirm, latest } = desk;
-  const hasNamesakes = new Set(found.map(({ id }) => visit.name(id))).size < found.length;
+  const hasNamesakes = new Set(found.map(({ id }) => visit.plainNameOf(id))).size < found.length;
   return (
     <>
       {toConfirm.length > 0 && (

@@ -103,6 +103,10 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     // Rule changes are written on the charter's page. This form leaves them unchanged.
     'change-rules': () => groupInput(sheet, {}),
     'change-charter-text': () => charterTextInput(sheet),
+    'rename-community': () =>
+      groupInput(sheet, {
+        name: textInput(sheet, { label: sheet.visit.words.charter.name.label, publicWhen: 'enacted' }, 200),
+      }),
     'grant-role': inputWithSubject('grant-role', officeAndTermInputs(sheet, standing)),
     'recall-role': inputWithSubject('recall-role'),
     'expel-member': inputWithSubject('expel-member'),

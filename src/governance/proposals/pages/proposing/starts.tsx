@@ -80,6 +80,7 @@ export function initialFieldsFromQuery({ query, community }: Visit): readonly En
   );
   if (!start || start === 'change-rules') return [];
   if (start === 'change-charter-text') return [...initialFieldsOf(start), ['text', community?.charterText ?? '']];
+  if (start === 'rename-community') return [...initialFieldsOf(start), ['name', community?.name ?? '']];
   if (start === 'raise-barrier') return [...initialFieldsOf(start), ...scopeFieldsFromQuery(query, 'scope')];
   const preset = initialFieldsOf(start).map(([name, value]): Entry => [
     name,

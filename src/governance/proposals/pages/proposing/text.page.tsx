@@ -4,6 +4,7 @@ import { canonicalCharterText } from '#community';
 import { CharterTextChange } from '#community/charter/pages/text-change.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { NameQuestion } from '#web/kit/name-question.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Problem, Sheet } from './fields/sheet.ts';
 import type { TextForm } from './text.fields.tsx';
@@ -44,6 +45,7 @@ export function ProposalForm({ sheet, form, action, isIdea, lead, children }: Pr
     <PostForm action={action} class="proposing writing">
       {/* The Enter key presses a form's first button. This hidden one makes Enter submit the form rather than trigger an edit button. */}
       <button class="unseen" tabindex={-1} aria-hidden="true" />
+      <NameQuestion visit={sheet.visit} />
       {lead}
       {sheet.get('kind') === 'resolution' && !isIdea && <p class="unenforced">{sheet.words.unenforced}</p>}
       {form.show(sheet)}

@@ -1,10 +1,12 @@
 // Lets the writer name new materials and outside parties in the form. They are registered when the form is submitted.
 import { registrablePartyKinds } from '#community';
 import { RegisterParty } from '#community/parties/party.commands.ts';
+import { nameKeyOf } from '#engine/kernel/names';
 import { edgeRejections, rejectionOf, toValidatedCommand } from '#http';
 import { Field } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from '#custody/lots/pages/intake.form.ts';
+import { findMeant, resolveName } from '#web/kit/typed-name.ts';
 import { EditButton } from './groups.tsx';
 import { fieldPath, type Problem, type Sheet } from './sheet.ts';
 
@@ -21,6 +23,9 @@ const NEW_NAME = new RegExp(`^(.+)\\._(${ADDITIONS.join('|')})\\.name$`);
 export const existingChoicesFor = ({ choices }: Sheet, what: Addition): readonly Named[] =>
   what === 'material' ? choices.materials : choices.outsiders;
 
+const knownNamesFor = ({ choices: { known } }: Sheet, what: Addition) =>
+  what === 'material' ? known.material : known.party;
+
 const typedName = (sheet: Sheet, at: string, what: Addition): string =>
   sheet.get(fieldPath(additionFieldPrefix(at, what), 'name')).trim();
 
@@ -29,10 +34,8 @@ const typedName = (sheet: Sheet, at: string, what: Addition): string =>
  * Undefined until it is registered. A name that already exists matches the existing entry.
  */
 export function findAddedId(sheet: Sheet, at: string, what: Addition): string | undefined {
-  const typed = typedName(sheet, at, what).toLowerCase();
-  return typed === ''
-    ? undefined
-    : existingChoicesFor(sheet, what).find(({ name }) => name.trim().toLowerCase() === typed)?.id;
+  const typed = typedName(sheet, at, what);
+  return typed === '' ? undefined : findMeant(sheet.visit, knownNamesFor(sheet, what), typed)?.id;
 }
 
 async function toRegistrationCommand(sheet: Sheet, at: string, what: Addition): Promise<object> {
@@ -42,7 +45,7 @@ async function toRegistrationCommand(sheet: Sheet, at: string, what: Addition): 
   try {
     if (what !== 'material') return await toValidatedCommand(RegisterParty, { kind: what, name });
     const body = { name, ...(wasteCode !== '' && { wasteCode }) };
-    return toRegisterMaterialCommand(await toValidatedCommand(FilledMaterial, body));
+    return toRegisterMaterialCommand(await toValidatedCommand(FilledMaterial, body), sheet.choices.materials);
   } catch (error) {
     const problems = rejectionOf(error)?.details['problems'] as readonly Problem[] | undefined;
     if (!problems) throw error;
@@ -61,8 +64,10 @@ async function toRegistrationCommand(sheet: Sheet, at: string, what: Addition): 
 export function buildRegistrationCommands(sheet: Sheet, names: Iterable<string>): Promise<object[]> {
   const unknown = [...names].flatMap((field) => {
     const [, at, what] = (NEW_NAME.exec(field) ?? []) as [string?, string?, Addition?];
-    if (!at || !what || typedName(sheet, at, what) === '' || findAddedId(sheet, at, what)) return [];
-    return [[`${what === 'material'} ${typedName(sheet, at, what).toLowerCase()}`, { at, what }] as const];
+    if (!at || !what) return [];
+    const typed = typedName(sheet, at, what);
+    if (typed === '' || resolveName(sheet.visit, knownNamesFor(sheet, what), typed)) return [];
+    return [[`${what === 'material'} ${nameKeyOf(typed)}`, { at, what }] as const];
   });
   const distinct = unknown.filter(([name], n) => unknown.findIndex(([other]) => other === name) === n);
   return Promise.all(distinct.map(([, { at, what }]) => toRegistrationCommand(sheet, at, what)));

@@ -1,9 +1,11 @@
 // Loads the materials, parties, members and rules that a proposal can refer to.
 import { holdsView, materialCustodyView, type HoldTables } from '#custody';
+import { loadMaterialNames, loadPartyNames } from '#custody/names/pages/known-names.ts';
 import { isUuid } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import { searchMembers, listActiveParties, type Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
+import type { KnownNames } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import type { GovernanceTables } from '../../../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../../../protocol-status/protocol-status.view.ts';
@@ -17,6 +19,8 @@ export interface Choices {
   /** The outside parties, including carriers. */
   readonly outsiders: readonly Named[];
   readonly members: readonly Named[];
+  /** What the name of a new material or party may mean. */
+  readonly known: Readonly<Record<'material' | 'party', KnownNames>>;
   readonly governance: GovernanceTables;
   readonly mandates: ReaderOf<typeof mandatesView.tables>;
   readonly holds: HoldTables;
@@ -43,6 +47,7 @@ export async function loadProposalChoices(visit: Visit, typed: ReadonlyMap<strin
     materials: sortByName([...custody.material.scan()].map(({ key, name }) => ({ id: key, name }))),
     outsiders: [...listActiveParties(visit, 'carrier'), ...listActiveParties(visit, 'external')],
     members: sortByName(members),
+    known: { material: await loadMaterialNames(visit), party: await loadPartyNames(visit) },
     governance,
     mandates,
     holds,

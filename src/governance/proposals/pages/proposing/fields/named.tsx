@@ -4,7 +4,7 @@ import { isUuid, ROLES, type Role } from '#kernel';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { FieldGroup, Select } from '#web/kit/form.tsx';
 import { listActiveParties, type Named } from '#web/kit/members.ts';
-import type { ProposalState } from '../../../../proposal-state/machine.ts';
+import { PENDING_STATES } from '../../../../proposal-state/machine.ts';
 import { findVisibleProposal } from '../../../../protocol-status/protocol-status.queries.ts';
 import { findAddedId, AdditionFields, existingChoicesFor, type Addition, type AdditionLabels } from './additions.tsx';
 import { fieldPath, type Input, type Sheet } from './sheet.ts';
@@ -147,23 +147,6 @@ export function outsiderInput(sheet: Sheet, { label }: FieldSpec, labels?: Addit
   };
 }
 
-/** The states of proposals that have been submitted and may still be enacted. */
-const PENDING: readonly ProposalState[] = [
-  'submitted',
-  'deliberation',
-  'needs-rebase',
-  'frozen',
-  'voting',
-  'polls-closed',
-  'canvass',
-  'voting-closed',
-  'unsealing',
-  'contestable',
-  'timelocked',
-  'vetoed',
-  'override-voting',
-  'passed',
-];
 const NEWEST = { order: 'newest', limit: 50 } as const;
 const MAX_REQUIREMENTS = 10;
 
@@ -176,7 +159,7 @@ export function requirementsInput(sheet: Sheet): Input<readonly string[]> {
   } = sheet;
   const asked = { ...words.voting.requires, isOptional: true };
   const listSelectableProposals = (at: string): Named[] => {
-    const pending = PENDING.flatMap((state) => governance.proposal.list({ where: { state }, ...NEWEST }).rows);
+    const pending = PENDING_STATES.flatMap((state) => governance.proposal.list({ where: { state }, ...NEWEST }).rows);
     const drafts = governance.proposal.find({
       where: { proposer: viewer.person ?? '', state: 'draft' },
       ...NEWEST,

@@ -1,22 +1,23 @@
-// An index of people sorted by name, for lists and searches. Names are encrypted in the views, so the index lives only
-// in memory.
+// An index of people sorted by name, for lists, searches and namesakes. Names are encrypted in the views, so the index
+// lives only in memory.
 // It holds every name that anybody ever had, so that it can also answer for a past log position. A search returns an
 // entry only if it matches the person's decrypted name at the position being read.
 import { Logger } from '@nestjs/common';
-import type { CommunityTables, communityView, DecryptText } from '#community';
+import { compareNames, nameKeyOf, tellApart } from '#engine/kernel/names';
 import { toSearchable, createSearchMatcher, type Searchable } from '#engine/kernel/search';
 import { runInSteps, KeyFileDamaged, KeyMissing, SealBroken, type Snapshot } from '#runtime';
-import { compareNames } from './kit/order.ts';
+import type { CommunityTables, DecryptText } from './community.queries.ts';
+import type { communityView } from './community.view.ts';
 
 type Community = Snapshot<typeof communityView.tables>;
 
-export interface NamedPerson {
+export interface ListedPerson {
   readonly person: string;
   /** Undefined if the name was erased. These people sort last, and no search finds them. */
   readonly name: string | undefined;
 }
 
-interface Entry extends NamedPerson {
+interface Entry extends ListedPerson {
   readonly terms: Searchable;
 }
 
@@ -43,7 +44,7 @@ const toIndexEntry = (person: string, name: string | undefined): Entry => ({
   terms: toSearchable(name ?? ''),
 });
 
-function compareByName(a: NamedPerson, b: NamedPerson): number {
+function compareByName(a: ListedPerson, b: ListedPerson): number {
   const byName =
     a.name === undefined || b.name === undefined
       ? Number(a.name === undefined) - Number(b.name === undefined)
@@ -52,7 +53,7 @@ function compareByName(a: NamedPerson, b: NamedPerson): number {
 }
 
 /** Counts the entries that sort before or equal to `one`, by binary search. */
-function countEntriesUpTo(entries: readonly Entry[], one: NamedPerson): number {
+function countEntriesUpTo(entries: readonly Entry[], one: ListedPerson): number {
   let low = 0;
   let high = entries.length;
   while (low < high) {
@@ -74,13 +75,10 @@ function mergeSorted(entries: readonly Entry[], added: readonly Entry[]): Entry[
   return ([] as Entry[]).concat(...parts, entries.slice(from));
 }
 
-/**
- * Drops all earlier names of the people who were erased. An erasure shows up in `added` as a name that could not be
- * decrypted.
- */
-function dropErasedPeople(entries: readonly Entry[], added: readonly Entry[]): readonly Entry[] {
-  const erased = new Set(added.filter(({ name }) => name === undefined).map(({ person }) => person));
-  return erased.size === 0 ? entries : entries.filter(({ person }) => !erased.has(person));
+/** A refused applicant may well be a member who applied again. */
+function isLikelyDouble({ member }: CommunityTables, person: string): boolean {
+  const { status, gone } = member.get(person) ?? {};
+  return status === 'refused' || (status === 'left' && gone === 'entered-twice');
 }
 
 export class NameIndex {
@@ -88,6 +86,9 @@ export class NameIndex {
   private readonly open: DecryptText;
   /** Always replaced, never mutated, so that a running search keeps its place. */
   private entries: readonly Entry[] = [];
+  /** Who has or had each name, by `nameKeyOf`. */
+  private readonly bearers = new Map<string, string[]>();
+  private indexed = 0;
   /** The key of the last `naming` row that was indexed. Indexing resumes after it. */
   private last: string | undefined;
   private position = 0;
@@ -98,7 +99,7 @@ export class NameIndex {
     this.open = open;
   }
 
-  async find(community: Community, asked: PeopleQuery): Promise<NamedPerson[]> {
+  async find(community: Community, asked: PeopleQuery): Promise<ListedPerson[]> {
     await this.catchUp(community);
     return runInSteps(this.searchEntries(community.tables, asked));
   }
@@ -111,6 +112,24 @@ export class NameIndex {
     await read;
   }
 
+  /** Like `catchUp`, but does not wait for a long job, as after a start or an import. No page should. */
+  async catchUpIfQuick(community: Community): Promise<void> {
+    if (community.position <= this.position) return;
+    const reading = this.catchUp(community).catch(() => undefined);
+    if (community.tables.naming.count() - this.indexed <= BATCH) await reading;
+  }
+
+  /** The name with a mark, if somebody else has it too. Beside a mere double of theirs, only the double gets one. */
+  markIfNamesake(tables: CommunityTables, person: string, name: string): string {
+    const key = nameKeyOf(name);
+    const bearers = this.bearers.get(key) ?? [];
+    const isNamesake = (other: string): boolean =>
+      other !== person &&
+      (isLikelyDouble(tables, person) || !isLikelyDouble(tables, other)) &&
+      nameKeyOf(this.nameOf(tables, other) ?? '') === key;
+    return bearers.includes(person) && bearers.some(isNamesake) ? tellApart(name, person, bearers) : name;
+  }
+
   /** Stops any indexing in progress, so that the service can shut down. */
   close(): void {
     this.isClosed = true;
@@ -121,8 +140,9 @@ export class NameIndex {
     let batch: Entry[] = [];
     let { last } = this;
     const mergeBatchIntoIndex = (): void => {
-      if (batch.length > 0) this.entries = mergeSorted(dropErasedPeople(this.entries, batch), batch);
-      [batch, this.last] = [[], last];
+      if (batch.length > 0) this.add(batch);
+      batch = [];
+      this.last = last;
     };
     for (const { key, person, name } of tables.naming.scan(undefined, this.last)) {
       last = key;
@@ -134,7 +154,29 @@ export class NameIndex {
     this.position = position;
   }
 
-  private *searchEntries(tables: CommunityTables, asked: PeopleQuery): Generator<void, NamedPerson[]> {
+  /** An erasure shows up as a name that could not be decrypted. All of that person's earlier names are then dropped. */
+  private add(added: readonly Entry[]): void {
+    for (const { person, name } of added) if (name !== undefined) this.bearersOf(name).push(person);
+    const erased = new Set(added.filter(({ name }) => name === undefined).map(({ person }) => person));
+    const dropped = erased.size === 0 ? [] : this.entries.filter(({ person }) => erased.has(person));
+    for (const { name = '' } of dropped) {
+      const others = this.bearersOf(name).filter((person) => !erased.has(person));
+      if (others.length > 0) this.bearers.set(nameKeyOf(name), others);
+      else this.bearers.delete(nameKeyOf(name));
+    }
+    const kept = dropped.length === 0 ? this.entries : this.entries.filter(({ person }) => !erased.has(person));
+    this.entries = mergeSorted(kept, added);
+    this.indexed += added.length;
+  }
+
+  private bearersOf(name: string): string[] {
+    const key = nameKeyOf(name);
+    const bearers = this.bearers.get(key) ?? [];
+    this.bearers.set(key, bearers);
+    return bearers;
+  }
+
+  private *searchEntries(tables: CommunityTables, asked: PeopleQuery): Generator<void, ListedPerson[]> {
     const { search, matchers = [createSearchMatcher(search)], after, limit, keep } = asked;
     const { entries } = this;
     let unfilled = matchers.map((fits) => ({ fits, found: 0 })).filter((one) => one.found < limit);

@@ -2,9 +2,9 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import { communityView } from '#community';
 import type { Event } from '#kernel';
-import { NameIndex, type PeopleQuery } from '#web/name-index.ts';
-import { recorded } from '../support/given.ts';
-import { tablesAfter } from '../support/memory-tables.ts';
+import { NameIndex, type PeopleQuery } from '#community/directory/name-index.service.ts';
+import { recorded } from '../../support/given.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
 
 const entered = (names: Record<string, string>): Event => ({
   type: 'MembersEntered',

@@ -1,0 +1,49 @@
+// Names the voters whom one steward admitted alone, at the first vote that they can take part in.
+import { admissionsOf, isOnRoll, listSoleAdmissions } from '#community';
+import { msOf } from '#kernel';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+
+/** The latest votes to search for one that was called before this one. */
+const MAX_VOTES = 50;
+
+/** Makes a test for the roll of a vote. Until it is called, that is the roll that it would get now. */
+function createRollTest(visit: Visit, { frozenAt, frozenTime, membershipBeforeFreeze }: ProposalRow) {
+  const freeze = { position: frozenAt ?? visit.position, time: msOf(frozenTime ?? visit.now) };
+  const wait = membershipBeforeFreeze ?? visit.community?.rules.membershipBeforeFreeze ?? {};
+  return (person: string): boolean => isOnRoll({ admissions: admissionsOf(visit.people, person) }, freeze, wait);
+}
+
+function listNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
+  const previous = tables.vote
+    .list({ order: 'newest', limit: MAX_VOTES })
+    .rows.flatMap(({ proposal }) => tables.proposal.get(proposal) ?? [])
+    .find(({ frozenAt }) => frozenAt !== null && frozenAt < (row.frozenAt ?? Infinity));
+  const isOnThisRoll = createRollTest(visit, row);
+  const wasOnPreviousRoll = previous && createRollTest(visit, previous);
+  return listSoleAdmissions(visit.people).filter(({ person }) => isOnThisRoll(person) && !wasOnPreviousRoll?.(person));
+}
+
+/** For whoever can call the vote. Stewards see it until the result is in, since the caller may be the admitter. */
+export function renderNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow, mayCall: boolean) {
+  const isUnderWay = row.state === 'frozen' || row.state === 'voting';
+  const voters = mayCall || (isUnderWay && visit.actsAs('steward')) ? listNewVoters(visit, tables, row) : [];
+  if (voters.length === 0) return undefined;
+  const { newVoters: words } = visit.words.decisions.calling;
+  return (
+    <Section title={words.title}>
+      {Array.from(
+        Map.groupBy(voters, ({ by }) => by),
+        ([steward, admitted]) => (
+          <p>
+            {words.admitted({
+              steward: visit.capitalisedName(steward),
+              names: visit.say.list(admitted.map(({ person }) => visit.name(person))),
+            })}
+          </p>
+        ),
+      )}
+    </Section>
+  );
+}
