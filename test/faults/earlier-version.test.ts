@@ -18,6 +18,7 @@
 // `prices.json.br` has the first load that names a member, priced sale, buyer's weights and invitation from a sale.
 // `net-figures.json.br` has a report and quotes that 1.0.0 published in a year with a large gift from an outsider.
 // `gross-figures.json.br` has the first gross report and quotes, public outflows, dated factor and rejects.
+// `event-format-4.json.br` has the first joined party with its takings, renamed community, readmission and struck double.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -483,4 +484,16 @@ test('a gross report and quotes, a dated factor and rejects read as before', asy
   expect(story).toContain('We took in 10,980 kg , and 1,100 kg went out.');
   expect(await read('/carbon-factors')).toMatchObject({ rows: [{ from: null }, { from: '2026-01-01' }] });
   expect(await read('/dashboard')).toMatchObject({ custody: { destroyed: '3780', usedHere: '300' } });
+});
+
+test('a joined party, a renamed community and a readmitted member read as before', async () => {
+  const { read, rows } = await openedAsFounder('event-format-4.json.br');
+  expect(await read('/community')).toMatchObject({ name: 'Rivermouth Commons' });
+  expect(await rows('/quotas')).toMatchObject([{ taken: { amount: '60' } }]);
+  expect(await rows('/sales')).toMatchObject([{ amount: '60', names: { to: 'Oliveira' } }]);
+  expect((await rows('/members')).slice(-2)).toMatchObject([
+    { name: 'Kim', status: 'left', gone: 'entered-twice' },
+    { name: 'Rosa Dias', status: 'member' },
+  ]);
+  expect(await differingViews(place.path)).toEqual([]);
 });
