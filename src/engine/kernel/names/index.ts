@@ -21,17 +21,19 @@ const sortLetters = (letters: string): string => Array.from(letters).sort().join
 const MIN_LENGTH_FOR_ONE_TYPO = 5;
 const MIN_LENGTH_FOR_TWO_TYPOS = 9;
 
-/** Whether two names differ only by a typo, by spaces or in their order. "Grade 1" and "Grade 2" do not. */
-export function isSpelledAlike(one: string, other: string): boolean {
-  const ours = lettersOf(one);
-  const theirs = lettersOf(other);
-  const numbers = new Set([ours, theirs].map((letters) => letters.replace(/\D/g, '')).filter(Boolean));
-  if (numbers.size > 1) return false;
-  if (sortLetters(ours) === sortLetters(theirs)) return true;
+function areLettersAlike(ours: string, theirs: string): boolean {
   const length = Math.max(ours.length, theirs.length);
   const typos = length < MIN_LENGTH_FOR_TWO_TYPOS ? 1 : 2;
-  return length >= MIN_LENGTH_FOR_ONE_TYPO && findSimilarName(ours, [theirs], typos) !== undefined;
+  if (Math.abs(ours.length - theirs.length) > typos) return false;
+  const isAlike =
+    (ours.length === theirs.length && sortLetters(ours) === sortLetters(theirs)) ||
+    (length >= MIN_LENGTH_FOR_ONE_TYPO && findSimilarName(ours, [theirs], typos) !== undefined);
+  return isAlike && new Set([ours, theirs].map((letters) => letters.replace(/\D/g, '')).filter(Boolean)).size <= 1;
 }
+
+/** Whether two names differ only by a typo, by spaces or in their order. "Grade 1" and "Grade 2" do not. */
+export const isSpelledAlike = (one: string, other: string): boolean =>
+  areLettersAlike(lettersOf(one), lettersOf(other));
 
 /** People write a firm's legal form in many ways, or leave it out. */
 const LEGAL_FORM = /^(ag|co|eireli|epp|gmbh|inc|kg|lda|limited|llc|ltd|ltda|me|plc|sa|ug)$/;
@@ -43,7 +45,7 @@ function wordsOfFirm(name: string): string[] {
 
 /** A single letter may be an initial. */
 const isFormOf = (word: string, known: string): boolean =>
-  /^\p{L}$/u.test(word) ? known.startsWith(word) : isSpelledAlike(word, known);
+  /^\p{L}$/u.test(word) ? known.startsWith(word) : areLettersAlike(word, known);
 
 /** Whether one name only adds to the other, typos aside: "Sucata Limão e Filhos" to "S. Limão Ltda". */
 export function isLongerOrShorterForm(one: string, other: string): boolean {
