@@ -1,5 +1,6 @@
 // The Sales tab: what a period's material fetched, by material and by buyer, and the sales that add up to it.
 import type { CustodyTables } from '#custody';
+import { nameKeyOf, tellApart } from '#engine/kernel/names';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
@@ -15,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { basesFor, sumMoney } from '../price.ts';
 import type { SaleLine, SalesFilter } from '../sales.queries.ts';
-import { sumSales, sumValues, type MaterialTotal } from '../totals.ts';
+import { sumSales, sumValues, type MaterialTotal, type SalesTotals } from '../totals.ts';
 import { describeGoods } from './offers.ts';
 import { dealOf, formatAmounts, formatMoney, formatPrice, materialNameOf, sortByMaterial } from './wording.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
@@ -60,16 +61,21 @@ function Totals({ visit, filter, rows }: TotalsProps) {
   );
 }
 
-function Buyer({ visit, filter, buyer, rows }: TotalsProps & { readonly buyer: string }) {
-  return (
+function Buyers({ visit, filter, byBuyer }: Pick<Props, 'visit' | 'filter'> & Pick<SalesTotals, 'byBuyer'>) {
+  const buyers = Map.groupBy(byBuyer, ({ to }) => to);
+  const keyOf = (buyer: string): string => nameKeyOf(visit.name(buyer));
+  const twins = Map.groupBy(buyers.keys(), keyOf);
+  return Array.from(buyers, ([buyer, rows]) => (
     <>
       <h3 class="buyer">
-        <a href={pathOf(visit, { ...filter, buyer })}>{visit.name(buyer)}</a>{' '}
+        <a href={pathOf(visit, { ...filter, buyer })}>
+          {tellApart(visit.name(buyer), buyer, twins.get(keyOf(buyer)) ?? [])}
+        </a>{' '}
         <span>{formatMoney(visit, ...sumMoney(rows.flatMap(({ values }) => values)))}</span>
       </h3>
       <Totals visit={visit} filter={{ ...filter, buyer }} rows={rows} />
     </>
-  );
+  ));
 }
 
 function SaleList({ visit, custody, lines }: Props) {
@@ -148,11 +154,7 @@ export function SalesPage(props: Props) {
               {isByBuyer ? words.showByMaterial : words.showByBuyer}
             </a>
           </p>
-          {isByBuyer ? (
-            [...Map.groupBy(byBuyer, ({ to }) => to)].map(([to, rows]) => <Buyer {...props} buyer={to} rows={rows} />)
-          ) : (
-            <Totals {...props} rows={byMaterial} />
-          )}
+          {isByBuyer ? <Buyers {...props} byBuyer={byBuyer} /> : <Totals {...props} rows={byMaterial} />}
         </Section>
       )}
       {toMembers.length > 0 && (

@@ -62,6 +62,14 @@ test('one steward proposes it, another finds it on Today, and the sales then add
   expect(await town.reads(town.kim, `/lots/${lot}`)).toMatchObject({ owner: birch });
 });
 
+test('until they are joined, twins have their marks in Sales', async () => {
+  const twins = [await outsider('Alder Paper'), await outsider('alder paper')] as const;
+  for (const twin of twins) await sell(twin, 3);
+  const { text } = await kim.open('/sales?by=buyer');
+  expect(text).toContain(`Alder Paper (${twins[0].slice(0, 4)}`);
+  expect(text).toContain(`alder paper (${twins[1].slice(0, 4)}`);
+});
+
 test('what the double took since a quota was enacted counts against that quota, as corrected', async () => {
   const copper = await town.material('Copper');
   const dealer = await outsider('Oliveira');
