@@ -61,7 +61,7 @@ inBrowser('a file of tickets', (browser) => {
     await sees('A question about this file');
     expect(await page.getByRole('alert').innerText()).toContain('Sand: This code stands for hazardous waste.');
     await wasteCode.fill('17 05 04');
-    await name.fill(glass);
+    await name.fill('GLASS');
     await press('Continue');
     await page.getByRole('alert').getByText('already has this name').waitFor();
     await name.fill('Sand');
