@@ -14,7 +14,7 @@ import {
 } from '../directory/party.ts';
 import { registrablePartyKinds } from './representation.ts';
 
-interface ByOfficer {
+export interface ByOfficer {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
 }

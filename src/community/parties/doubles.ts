@@ -1,10 +1,10 @@
 // Decides on joining two entries of one outside party. The double is retired, and its figures count with the other's.
 // It takes two stewards, and no vote may name the double: otherwise joining would be a way around that vote.
 import { accept, decider, defineRejections, refuse, type Act, type Decision, type Rejection } from '#kernel';
-import { holdsRole, type Membership } from '../directory/membership.ts';
+import { holdsRole } from '../directory/membership.ts';
 import { isExternal, isKnownParty, party, type KnownParty, type Party, type PartyEvent } from '../directory/party.ts';
 import { communityRejections } from '../directory/rejections.ts';
-import { isNamedByVote, isStillTied, type PartyTies } from './correcting.ts';
+import { isNamedByVote, isStillTied, type ByOfficer, type PartyTies } from './correcting.ts';
 import type { JoinParty, KeepPartyApart } from './party.commands.ts';
 
 const rejections = defineRejections({
@@ -21,10 +21,6 @@ const rejections = defineRejections({
   PartyHasDoubles: [409, 'another entry has been joined to this one', 'Join the other entry to this one instead.'],
   NoJoinProposed: [409, 'nobody is waiting to join this entry to another', 'Reload to see where things stand.'],
 });
-
-interface ByOfficer extends Act {
-  readonly officer: Membership;
-}
 
 interface JoiningContext extends PartyTies, Act {
   /** The entry that stays. */
@@ -63,7 +59,7 @@ export const partyJoiningDecider = decider<PartyEvent, Party>()({
 export const partyKeepingDecider = decider<PartyEvent, Party>()({
   ...party,
   decide: {
-    KeepPartyApart({ party: id }: KeepPartyApart, double, { officer }: ByOfficer): Decision<PartyEvent> {
+    KeepPartyApart({ party: id }: KeepPartyApart, double, { officer }: ByOfficer & Act): Decision<PartyEvent> {
       if (!holdsRole(officer, 'steward')) return refuse(communityRejections.StewardRequired());
       if (!isKnownParty(double) || !double.proposedJoin) return refuse(rejections.NoJoinProposed());
       return accept({ type: 'PartyKeptApart', data: { party: id } });

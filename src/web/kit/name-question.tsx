@@ -8,7 +8,7 @@ import type { KnownName, NameDoubt } from './typed-name.ts';
 /** The question in the reader's language, for a form or for the yard. Undefined for any other rejection. */
 export function describeNameDoubt({ words, say }: Visit, rejection: Rejection | undefined) {
   if (rejection?.name !== 'NameInDoubt') return undefined;
-  const { kind, entries, typed, field, mayChoose, another } = rejection.details as unknown as NameDoubt;
+  const { kind, entries, typed, field, mayChoose, another } = rejection.details as NameDoubt;
   const said = words.form.names;
   const isTaken = another === 'name-taken';
   const describeEntry = ({ name, formerNames, href, restriction }: KnownName) => {

@@ -20,7 +20,7 @@ export interface KnownNames {
 }
 
 /** The details of `NameInDoubt`. */
-export interface NameDoubt extends KnownNames {
+export type NameDoubt = Readonly<KnownNames> & {
   readonly typed: string;
   /** The form field that takes the answer: an entry's id, or `NEW_OPTION`. */
   readonly field: string;
@@ -28,7 +28,7 @@ export interface NameDoubt extends KnownNames {
   readonly mayChoose: boolean;
   /** Whether the reader can answer that this is another, and if not, why. */
   readonly another: 'allowed' | 'for-stewards' | 'name-taken';
-}
+};
 
 /** An entry's id, or `NEW_OPTION`. Null if nobody can be asked, as for what was entered offline. */
 export type NameAnswer = string | null | undefined;
@@ -47,8 +47,9 @@ const restrictedFirst = (entries: readonly KnownName[]): KnownName[] =>
 
 /** The entry that has or had this name. Of twins, the restricted one wins, and then the one that has it now. */
 export function findByName({ entries }: KnownNames, typed: string): KnownName | undefined {
-  const present = entries.filter(({ name }) => isSameName(name, typed));
-  const former = entries.filter(({ formerNames }) => formerNames.some((name) => isSameName(name, typed)));
+  const key = nameKeyOf(typed);
+  const present = entries.filter(({ name }) => nameKeyOf(name) === key);
+  const former = entries.filter(({ formerNames }) => formerNames.some((name) => nameKeyOf(name) === key));
   return restrictedFirst([...present, ...former])[0];
 }
 

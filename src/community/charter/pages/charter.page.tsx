@@ -30,7 +30,15 @@ interface GroupProps extends Props {
   readonly isOpen?: boolean;
 }
 
-const mayPropose = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
+function ChangeLink({ visit, setting, href }: Pick<Props, 'visit'> & Readonly<Record<'setting' | 'href', string>>) {
+  if (!visit.viewer.member || visit.isPast) return null;
+  const { charter } = visit.words;
+  return (
+    <a href={href} aria-label={charter.propose({ setting })}>
+      {charter.changeIt}
+    </a>
+  );
+}
 
 /** Other pages link to a setting by its id. Browsers open the fold that holds it. */
 function SettingsFold({ visit, community, idea, title, rules, isOpen }: GroupProps) {
@@ -46,14 +54,11 @@ function SettingsFold({ visit, community, idea, title, rules, isOpen }: GroupPro
           <div class="setting" id={rule}>
             <h3>{charter.rules[rule]}</h3>
             <p>{describeCharterRule(visit, community.rules, rule)}</p>
-            {mayPropose(visit) && (
-              <a
-                href={`/charter/rules/${rule}${idea ? `?idea=${idea.key}` : ''}`}
-                aria-label={charter.propose({ setting: charter.rules[rule] })}
-              >
-                {charter.changeIt}
-              </a>
-            )}
+            <ChangeLink
+              visit={visit}
+              setting={charter.rules[rule]}
+              href={`/charter/rules/${rule}${idea ? `?idea=${idea.key}` : ''}`}
+            />
           </div>
         ))}
       </details>
@@ -78,26 +83,20 @@ export function CharterPage(props: Props) {
       <section class="setting" id="text">
         <h2>{charter.text.title}</h2>
         <UserText class="big">{people.said({ text: community.charterText })}</UserText>
-        {mayPropose(visit) && (
-          <a
-            href={startingPointPath('change-charter-text', idea?.key)}
-            aria-label={charter.propose({ setting: charter.text.title })}
-          >
-            {charter.changeIt}
-          </a>
-        )}
+        <ChangeLink
+          visit={visit}
+          setting={charter.text.title}
+          href={startingPointPath('change-charter-text', idea?.key)}
+        />
       </section>
       <section class="setting" id="name">
         <h2>{charter.name.title}</h2>
         <p>{community.name}</p>
-        {mayPropose(visit) && (
-          <a
-            href={startingPointPath('rename-community', idea?.key)}
-            aria-label={charter.propose({ setting: charter.name.title })}
-          >
-            {charter.changeIt}
-          </a>
-        )}
+        <ChangeLink
+          visit={visit}
+          setting={charter.name.title}
+          href={startingPointPath('rename-community', idea?.key)}
+        />
       </section>
       {groups.map((group) => (
         <SettingsFold
