@@ -1,5 +1,5 @@
 // One measure over time, as flat rows that any charting tool can draw.
-import { communityView, countedAs, readCommunity } from '#community';
+import { communityView, countedAs, readCommunity, type CommunityTables } from '#community';
 import { materialCustodyView } from '#custody';
 import { listProtocolCourses, protocolStatusView, listInForce } from '#governance';
 import { addAmounts, countSteps, divideIntoSteps, STEPS, type Day, type Period, type Step, type Unit } from '#kernel';
@@ -98,14 +98,16 @@ function sumByLine(query: SeriesQuery, parts: readonly Part[]) {
   return sums;
 }
 
+const joinDoubles = (people: CommunityTables, part: Part): Part =>
+  part.party ? { ...part, party: part.party.map((id) => countedAs(people, id)) } : part;
+
 async function readLines(read: ReadView, query: SeriesQuery, steps: readonly Period[]): Promise<Line[]> {
   const { measure, by, unit: onlyUnit = 'KGM' } = query;
-  const parts = await definitionOf(measure).read(read, steps, usesDimension(query, 'party'), query);
-  const people = await read(communityView);
-  const joinDoubles = (part: Part): Part =>
-    part.party ? { ...part, party: part.party.map((id) => countedAs(people, id)) } : part;
+  const isByParty = usesDimension(query, 'party');
+  const parts = await definitionOf(measure).read(read, steps, isByParty, query);
+  const people = isByParty ? await read(communityView) : undefined;
   const sums = mapSteps(parts, (step) =>
-    sumByLine(query, usesDimension(query, 'party') ? step.map(joinDoubles) : step),
+    sumByLine(query, people ? step.map((part) => joinDoubles(people, part)) : step),
   );
   const lines = new Map([...new Set(sums)].flatMap((step) => Array.from(step)));
   if (lines.size === 0 && !by)

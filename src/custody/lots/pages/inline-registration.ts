@@ -147,7 +147,7 @@ export class InlineRegistration {
     // What was meant to stay with us must not go outside unasked, nor a sale to a facility of ours.
     const isOurs = namesake && visit.people.party.get(namesake.id)?.kind === 'facility';
     if (namesake && isOurs !== (kind === 'facility') && answer !== null) throw nameTakenBy(namesake, names, name);
-    const known = resolveName(visit, names, name, answer);
+    const known = namesake ?? resolveName(visit, names, name, answer);
     const command = Object.assign(new RegisterParty(), { kind, name });
     return known?.id ?? this.runInOwnName(command, acting, partyCommandId(acting.commandId));
   }

@@ -16,13 +16,15 @@ function createRollTest(visit: Visit, { frozenAt, frozenTime, membershipBeforeFr
 }
 
 function listNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
+  const isOnThisRoll = createRollTest(visit, row);
+  const onRoll = listSoleAdmissions(visit.people).filter(({ person }) => isOnThisRoll(person));
+  if (onRoll.length === 0) return [];
   const previous = tables.vote
     .list({ order: 'newest', limit: MAX_VOTES })
     .rows.flatMap(({ proposal }) => tables.proposal.get(proposal) ?? [])
     .find(({ frozenAt }) => frozenAt !== null && frozenAt < (row.frozenAt ?? Infinity));
-  const isOnThisRoll = createRollTest(visit, row);
   const wasOnPreviousRoll = previous && createRollTest(visit, previous);
-  return listSoleAdmissions(visit.people).filter(({ person }) => isOnThisRoll(person) && !wasOnPreviousRoll?.(person));
+  return onRoll.filter(({ person }) => !wasOnPreviousRoll?.(person));
 }
 
 /** For whoever can call the vote. Stewards see it until the result is in, since the caller may be the admitter. */
