@@ -30,6 +30,8 @@ export interface DecisionRule {
   readonly threshold: Threshold;
   /** Share of the whole roll that must say yes. */
   readonly floor: Fraction;
+  /** Set for a meeting's vote on a text that was not announced. It must pass even if all who did not say yes said no. */
+  readonly ofAllMembers?: true;
 }
 
 /** The minimum number of yes or no ballots for a vote to count. */
@@ -44,7 +46,7 @@ export interface Counts {
   readonly roll: number;
 }
 
-export const OUTCOMES = ['passed', 'NoQuorum', 'NotApproved', 'Tied', 'Unopened'] as const;
+export const OUTCOMES = ['passed', 'NoQuorum', 'NotApproved', 'Tied', 'Unopened', 'NoMajorityOfAll'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
 export const MAX_DENOMINATOR = 1_000_000;
@@ -122,15 +124,28 @@ export const hasQuorum = (
 export function decideApproval(
   { threshold, floor }: DecisionRule,
   { yes, no, roll }: Omit<Counts, 'abstain'>,
-): Exclude<Outcome, 'NoQuorum' | 'Unopened'> {
+): Extract<Outcome, 'passed' | 'NotApproved' | 'Tied'> {
   const share = compareFractions(yes, yes + no, threshold);
   const reached = threshold.strict ? share > 0 : share >= 0;
   if (yes === 0 || !reached || compareFractions(yes, roll, floor) < 0) return 'NotApproved';
   return yes === no && threshold.tie === 'status-quo' ? 'Tied' : 'passed';
 }
 
-/** Checks the quorum and turnout first, then whether the proposal is approved. */
-export const decideVoteOutcome = (rule: DecisionRule, { yes, no, abstain, roll }: Counts): Outcome =>
-  hasQuorum(rule, { decisive: yes + no, any: yes + no + abstain, roll })
-    ? decideApproval(rule, { yes, no, roll })
-    : 'NoQuorum';
+const passesAgainstAllOthers = (rule: DecisionRule, yes: number, roll: number): boolean =>
+  decideApproval(rule, { yes, no: roll - yes, roll }) === 'passed';
+
+/** The fewest yes votes that pass a proposal even if everybody else on the roll says no. */
+export function votesNeededAgainstAllOthers(rule: DecisionRule, roll: number): number {
+  const { threshold, floor } = rule;
+  const least = Math.max(1, ...[threshold, floor].map((quorum) => ballotsNeededForQuorum({ quorum }, roll)));
+  // Exactly the threshold's share is one too few if it is strict, or if a tie fails.
+  return passesAgainstAllOthers(rule, least, roll) ? least : least + 1;
+}
+
+/** Checks the quorum and turnout first, then whether the proposal is approved, and then whether by enough of all. */
+export function decideVoteOutcome(rule: DecisionRule, { yes, no, abstain, roll }: Counts): Outcome {
+  if (!hasQuorum(rule, { decisive: yes + no, any: yes + no + abstain, roll })) return 'NoQuorum';
+  const outcome = decideApproval(rule, { yes, no, roll });
+  const isShortOfAll = outcome === 'passed' && rule.ofAllMembers && !passesAgainstAllOthers(rule, yes, roll);
+  return isShortOfAll ? 'NoMajorityOfAll' : outcome;
+}

@@ -365,6 +365,11 @@ export class StatedRules {
   @IsBoolean()
   readonly showOfHands?: boolean;
 
+  @Doc('Whether an ordinary session may hold votes that last minutes. Off by default.')
+  @Optional()
+  @IsBoolean()
+  readonly roomVotes?: boolean;
+
   @Doc('Whether two stewards may enter the ballot of a member without a sign-in, in an open vote. Off by default.')
   @Optional()
   @IsBoolean()

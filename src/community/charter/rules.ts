@@ -101,6 +101,8 @@ export interface Rules extends EnactmentRules {
   readonly earlyClose?: boolean;
   /** Whether a show of hands at a session may decide an ordinary proposal. Off by default. */
   readonly showOfHands?: boolean;
+  /** Whether an ordinary session may hold votes that last minutes. Off by default. */
+  readonly roomVotes?: boolean;
   /** Whether two stewards may enter the ballot of a member without a sign-in, in an open vote. Off by default. */
   readonly enteredBallots?: boolean;
   /** Whether a keeper or guardian may put the lots at an incident's place on hold. Off by default. */
@@ -202,6 +204,7 @@ function normaliseRules({
   largeDifference = USUAL_LARGE_DIFFERENCE,
   earlyClose = false,
   showOfHands = false,
+  roomVotes = false,
   enteredBallots = false,
   holds = false,
   publicity = NOTHING_PUBLIC,
@@ -245,6 +248,7 @@ function normaliseRules({
     largeDifference,
     earlyClose,
     showOfHands,
+    roomVotes,
     enteredBallots,
     holds,
     publicity: { ...publicity, outflows: areOutflowsPublic(publicity) },
@@ -289,6 +293,7 @@ type DurationRuleName = keyof Omit<
   | 'largeDifference'
   | 'earlyClose'
   | 'showOfHands'
+  | 'roomVotes'
   | 'enteredBallots'
   | 'holds'
   | 'publicity'

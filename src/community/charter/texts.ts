@@ -78,7 +78,10 @@ export const charter = {
       '{isOn, select, true {Once everybody has voted, a steward can close the vote early: at once if it is open and unanimous, otherwise when the ballots have stopped changing.} other {Every vote stays open until its closing date.}}',
     ),
     showOfHands: message<{ isOn: boolean }>(
-      '{isOn, select, true {A meeting can decide an ordinary proposal by a show of hands, if it was announced three days ahead.} other {Ordinary meetings discuss, but do not decide.}}',
+      '{isOn, select, true {A meeting can decide an ordinary proposal by a show of hands, if it was announced three days ahead.} other {Meetings do not decide by a show of hands.}}',
+    ),
+    roomVotes: message<{ isOn: boolean }>(
+      '{isOn, select, true {A meeting can vote in the room, within minutes, if it was called at least three days ahead. What was not announced by then needs the majority of all members.} other {Meetings cannot start a vote in the room.}}',
     ),
     enteredBallots: message<{ isOn: boolean }>(
       '{isOn, select, true {In an open vote, a steward can enter the ballot of a member who has no sign-in. A second steward confirms having heard it.} other {Stewards cannot enter a ballot for anybody else.}}',
@@ -195,6 +198,7 @@ export const charter = {
     disputes: 'Judges for disputes',
     earlyClose: 'Closing a vote early',
     showOfHands: 'Deciding by a show of hands',
+    roomVotes: 'Voting in the room',
   },
   /** Field labels, where the name above will not do. */
   settings: {

@@ -83,7 +83,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'frozen', (present) => {
         const { proposal: id, roll } = present;
-        const { opensAt, closesAt, emergency, meeting } = frozenTermsOf(present);
+        const { opensAt, closesAt, emergency, meeting, room } = frozenTermsOf(present);
         if (meeting !== undefined) return refuse(proposalRejections.WrongPhase({ phase: 'frozen', meeting }));
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (now < opensAt) return refuse(proposalRejections.NotYetDue({ due: opensAt }));
@@ -111,7 +111,10 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
             data: { proposal: id, ...moved },
           });
         }
-        return accept({ type: 'VotingOpened', data: { proposal: id, closesAt, ...outageWatchFlag(present) } });
+        return accept({
+          type: 'VotingOpened',
+          data: { proposal: id, closesAt, ...outageWatchFlag(present), ...(room && { inRoom: true as const }) },
+        });
       });
     },
 
@@ -186,7 +189,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           if (restartsAfterOutage(present, unsealingUntil, now)) return accept(beginUnsealing(present, now, true));
         }
         const { proposal: id, rollRound, canvassedAt, extended, closedEarly } = present;
-        const { rule, at, emergency } = frozenTermsOf(present);
+        const { rule, at, emergency, room } = frozenTermsOf(present);
         const { size, root, eligible = size } = sealedRollOf(present);
         const { stampedLater, delegation, paper, entered, hands, provisional, spoiled } = tally;
         // Voters whose claims were upheld should have been on the roll, so add them to its size.
@@ -218,6 +221,12 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           return accept<ProposalEvent>(certified, {
             type: 'ProposalReturned',
             data: { proposal: id, reason: 'NotPassed', present: size, eligible },
+          });
+        // A thin room must not be able to kill a proposal.
+        if (room && (outcome === 'NoQuorum' || outcome === 'NoMajorityOfAll'))
+          return accept<ProposalEvent>(certified, {
+            type: 'ProposalReturned',
+            data: { proposal: id, reason: 'NotDecided' },
           });
         return accept(certified, ...eventsAfterCertification(present, certificate, { now, lot }));
       });

@@ -10,7 +10,7 @@ import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { isUnsealingComplete, unsealingDecider, unsealingStream } from '../privacy/unsealing.ts';
 import { toTally } from '../voting/ballots.rows.ts';
 import { voteKey } from '../voting/vote-key.ts';
-import { replacedRoleOf } from '../proposal-state/measure.ts';
+import { replacedRoleOf, runoffOf } from '../proposal-state/measure.ts';
 import {
   currentElectionOf,
   closingPositionOf,
@@ -33,9 +33,10 @@ export async function loadRollSeal(state: ExistingProposal, load: Load): Promise
   const seal = await sealVoters(state, load);
   const role = replacedRoleOf(state.text.measure);
   if (!role) return seal;
-  const holders = await load.closedSet(communityView, frozenTermsOf(state).at.position, (tables) =>
+  const all = await load.closedSet(communityView, frozenTermsOf(state).at.position, (tables) =>
     [...tables.role.scan({ role })].map(({ person }) => person).toSorted(),
   );
+  const holders = all.filter((person) => !runoffOf(state.text.measure)?.elected.includes(person));
   return { ...seal, holders, replacesDespiteLeavers: true };
 }
 

@@ -83,6 +83,7 @@ const isOrdinarySmallVote = ({ frozen, round, roll, text: { measure } }: Existin
   round === 1 &&
   !frozen?.emergency &&
   !frozen?.meeting &&
+  !frozen?.room &&
   !(isElection(measure) && measure.tie === 'lot') &&
   (roll?.size ?? 0) <= MAX_VOTERS_TO_TAKE_BACK;
 

@@ -40,6 +40,8 @@ export interface FrozenTerms {
   readonly emergency?: FrozenEmergency;
   /** The session that decides by a show of hands. Unset for a vote by ballot. */
   readonly meeting?: string;
+  /** The session at which the vote was started, to be decided in the room. It has the ordinary roll. */
+  readonly room?: string;
   /** The waiting periods and veto rules between certification and enactment, if any. */
   readonly aftermath?: EnactmentDelays;
   /**
@@ -147,7 +149,7 @@ export interface Certified {
   readonly stampedLater: readonly number[];
   /** Why the vote was extended, if it was. */
   readonly extended?: Extended;
-  /** A steward closed the vote before its deadline, because everybody had voted. */
+  /** The vote closed before its deadline, because everybody had voted: on the roll or, at a meeting, in the room. */
   readonly closedEarly?: true;
   /** Set for a vote on overriding a veto, which uses the previous vote's roll. */
   readonly override?: true;

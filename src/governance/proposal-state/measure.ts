@@ -84,6 +84,13 @@ export interface ChooseOne {
   readonly seats?: number;
   /** Set if those who hold the role when the vote is called lose it, unless they are elected. */
   readonly replacesHolders?: boolean;
+  /** Set for a second round, which fills the seats that the first left empty. */
+  readonly runoff?: {
+    /** Id of the first round's proposal. */
+    readonly of: string;
+    /** Ids of the first round's winners, who are never replaced. */
+    readonly elected: readonly string[];
+  };
 }
 
 export interface Option extends ProposedText<SingleMeasure> {
@@ -143,6 +150,8 @@ export function withAttachments(text: ProposedText, attachments: readonly string
   const { attachments: _, ...rest } = text;
   return attachments.length === 0 ? rest : { ...rest, attachments };
 }
+
+export const runoffOf = (measure: Measure): ChooseOne['runoff'] => (isElection(measure) ? measure.runoff : undefined);
 
 export const isElection = (measure: Measure): measure is ChooseOne => measure.kind === 'choose-one';
 
@@ -291,6 +300,7 @@ export const measureSubjectOf = (measure: Measure): string =>
     ),
     ...(isElection(measure) ? [] : [...personsConcernedBy(measure), ...partiesConcernedBy(measure)]),
     ...(replacedRoleOf(measure) ? ['replacing its holders'] : []),
+    ...(runoffOf(measure) ? ['in a second round'] : []),
   ].join(', ');
 
 /** Whether the measure, or any of its options, would have expired by `instant`. */

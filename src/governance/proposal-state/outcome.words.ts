@@ -8,4 +8,5 @@ export const outcomeWordsIn = translatable('papers.outcome', {
   NotApproved: 'not approved',
   Tied: 'tied, so nothing changes',
   Unopened: 'void, as its ballots were not opened in time',
+  NoMajorityOfAll: 'not carried, as it lacked the majority of all members',
 } satisfies Record<Outcome, string>);

@@ -125,6 +125,8 @@ export type ProposalEvent =
         readonly closesAt: Instant;
         /** Set if the service records heartbeats while the vote is open, to detect outages. */
         readonly watched?: true;
+        /** Set if a meeting holds the vote. Nobody is then notified that it opens or closes. */
+        readonly inRoom?: true;
       }
     >
   | Event<
@@ -139,19 +141,19 @@ export type ProposalEvent =
   /**
    * The proposal returns to deliberation and can be voted on again. `reason` says why. `TooFewPresent`: too few members
    * attended an emergency vote. `NotPassed`: an emergency vote failed. `NotOpenedInTime`: the vote did not open in
-   * time. `NotCounted`: the session ended without its show of hands. `present` and `eligible` are set only for an
-   * emergency vote.
+   * time. `NotCounted`: the session ended without its show of hands. `NotDecided`: a vote in the room lacked only its
+   * quorum or the majority of all members. `present` and `eligible` are set only for an emergency vote.
    */
   | Event<
       'ProposalReturned',
       {
         readonly proposal: string;
-        readonly reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted';
+        readonly reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted' | 'NotDecided';
         readonly present?: number;
         readonly eligible?: number;
       }
     >
-  /** `early` means that a steward closed the polls because everyone had voted. */
+  /** `early` means that the polls closed because everyone had voted: on the roll or, at a meeting, in the room. */
   | Event<'PollsClosed', { readonly proposal: string; readonly early?: true }>
   /**
    * The vote was extended, because of an outage or because the outcome changed just before the close (a late swing).

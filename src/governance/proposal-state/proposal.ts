@@ -160,12 +160,9 @@ export const electedOptionOf = (state: ExistingProposal): string | undefined => 
 /** A vote on overriding a veto, held on the same roll. */
 type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['data'];
 
-/**
- * Removes the meeting from a vote's terms. A veto is always overridden by ballot, even if a show of hands decided the
- * proposal.
- */
-function withoutShowOfHands(frozen: CertifiedVote['frozen']): CertifiedVote['frozen'] {
-  const { meeting: _, ...terms } = frozen;
+/** A veto is always overridden by an ordinary ballot, even if a meeting decided the proposal. */
+function withoutMeeting(frozen: CertifiedVote['frozen']): CertifiedVote['frozen'] {
+  const { meeting: _, room: __, ...terms } = frozen;
   return terms;
 }
 
@@ -195,7 +192,7 @@ function applyOverrideVote(
     ...(frozen
       ? {
           frozen: {
-            ...withoutShowOfHands(frozen),
+            ...withoutMeeting(frozen),
             rule,
             closesAt,
             ...shiftLateSwing(closesAt, frozen),

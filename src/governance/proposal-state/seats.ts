@@ -1,7 +1,7 @@
 // Who takes the seats in an election to a role, and who loses theirs.
 import type { OrderOnRole, Rules } from '#community';
 import type { Election } from '../voting/election.ts';
-import { isElection, replacedRoleOf, type Measure } from './measure.ts';
+import { isElection, type Measure, replacedRoleOf, runoffOf } from './measure.ts';
 import { expectedPrivacyOf, type PrivacyAsked } from './privacy.ts';
 
 type Grant = Extract<OrderOnRole, { readonly kind: 'grant-role' }>;
@@ -15,10 +15,10 @@ export const seatsOf = (measure: Measure): number => (isElection(measure) ? (mea
 /**
  * Candidates may admit and call an election for several seats, with the charter's periods. In a small group every
  * steward usually stands, and the board's election would otherwise wait 30 days for its proposer. A sealed one is the
- * exception, because whoever calls it chooses its trustees.
+ * exception, because whoever calls it chooses its trustees. A second round counts as part of the first.
  */
 export const candidatesMayCall = (text: PrivacyAsked, rules: Pick<Rules, 'privacy'>): boolean =>
-  seatsOf(text.measure) > 1 && expectedPrivacyOf(text, rules) !== 'sealed';
+  (seatsOf(text.measure) > 1 || runoffOf(text.measure) !== undefined) && expectedPrivacyOf(text, rules) !== 'sealed';
 
 /** The roles that the winning options grant, in the order of `winners`. */
 export const grantsTo = (measure: Measure, winners: readonly string[]): Grant[] =>

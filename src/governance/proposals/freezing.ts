@@ -97,6 +97,7 @@ export type VotingTerms = Pick<
   | 'privacy'
   | 'sealing'
   | 'meeting'
+  | 'room'
 >;
 
 export interface TermsInput {

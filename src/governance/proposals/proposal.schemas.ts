@@ -222,6 +222,7 @@ export const proposalPage = rowOf(
       description: 'The terms of the vote, if it is held in an emergency session.',
     },
     meeting: 'Id of the session that decides it by a show of hands; null for a vote by ballot.',
+    room: 'Id of the session at which the vote was started, to be decided in the room; null for any other vote.',
     contestableUntil: 'The deadline for disputing the vote. Enactment waits until then, except for emergency votes.',
     disputes: { minimum: 0, description: 'How many disputes are open on its vote.' },
     timelockedUntil: 'When the delay before enactment ends.',

@@ -180,6 +180,7 @@ export const decisions = {
     NotApproved: 'It failed.',
     Tied: 'It was a tie, so nothing changes.',
     Unopened: 'The ballots could not be opened.',
+    NoMajorityOfAll: 'It lacked the majority of all members.',
   },
   elected: {
     ranked: message<{ title: string }>('“{title}” won: voters preferred it to each of the other options.'),

@@ -135,6 +135,8 @@ export const tables = {
       emergency: nullable(json<FrozenEmergency>()),
       /** The id of the session that decides the proposal by a show of hands, if any. */
       meeting: 'text?',
+      /** The id of the session that holds the vote in the room, if any. */
+      room: 'text?',
       contestableUntil: 'instant?',
       /** How many disputes are open on its vote. */
       disputes: 'integer?',

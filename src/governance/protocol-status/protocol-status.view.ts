@@ -49,6 +49,7 @@ const UNFROZEN_COLUMNS = {
   delegation: null,
   emergency: null,
   meeting: null,
+  room: null,
   aftermath: null,
   contestableUntil: null,
   disputes: null,
@@ -146,7 +147,7 @@ export const protocolStatusView = view<
   | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 35,
+  version: 36,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection],
   project: {
@@ -301,6 +302,7 @@ export const protocolStatusView = view<
       rows.proposal.change(proposal, {
         state: 'override-voting',
         meeting: null,
+        room: null,
         opensAt: instantOf(time),
         contestableUntil: null,
         timelockedUntil: null,

@@ -61,6 +61,7 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
   decision: ({ decision }, says) =>
     says.decision({ ordinary: says.needs(decision.ordinary), charter: says.needs(decision.charter) }),
   earlyClose: ({ earlyClose = false }, says) => says.earlyClose({ isOn: earlyClose }),
+  roomVotes: ({ roomVotes = false }, says) => says.roomVotes({ isOn: roomVotes }),
   showOfHands: ({ showOfHands = false }, says) => says.showOfHands({ isOn: showOfHands }),
   enteredBallots: ({ enteredBallots = false }, says) => says.enteredBallots({ isOn: enteredBallots }),
   canvass: ({ canvass }, says) => says.canvass({ time: says.time(canvass) }),
@@ -151,6 +152,7 @@ const isZero = (time: Duration = {}): boolean => msOfDuration(time) === 0;
 /** For each rule that a charter can do without, whether this one does. */
 const IS_OFF: Readonly<Partial<Record<keyof Rules, (rules: Rules) => boolean>>> = {
   earlyClose: ({ earlyClose }) => !earlyClose,
+  roomVotes: ({ roomVotes }) => !roomVotes,
   showOfHands: ({ showOfHands }) => !showOfHands,
   emergency: ({ emergency }) => !emergency?.conveners.length,
   canvass: ({ canvass }) => isZero(canvass),

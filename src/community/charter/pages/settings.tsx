@@ -47,6 +47,7 @@ export const SETTINGS = {
   'decision.charter.turnout': input.fractionInput,
   'decision.charter.floor': input.fractionInput,
   earlyClose: input.onOffInput,
+  roomVotes: input.onOffInput,
   showOfHands: input.onOffInput,
   canvass: waitingPeriodInput,
   enteredBallots: input.onOffInput,

@@ -92,7 +92,7 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
     const [frozen] = round;
     const wording = frozen && wordingAt(history, frozen.position);
     if (frozen?.type !== 'ProposalFrozen' || !wording) return [];
-    const isOwn = (frozen.data.emergency?.session ?? frozen.data.meeting) === text.session;
+    const isOwn = (frozen.data.emergency?.session ?? frozen.data.meeting ?? frozen.data.room) === text.session;
     const isDecidedMeanwhile = round.some(
       ({ type, position }) => type === 'ProposalCertified' && position > from && position <= to,
     );

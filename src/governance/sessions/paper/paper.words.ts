@@ -128,7 +128,7 @@ export const paperWordsIn = translatable('papers', {
       '{isEmergency, select, true {Put to the vote of those present} other {Vote called}}',
     ),
     ProposalReturned: message<{
-      reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted';
+      reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted' | 'NotDecided';
       present?: number | undefined;
       eligible?: number | undefined;
     }>(
