@@ -58,6 +58,7 @@ import { PaperVotesModule } from '#governance/paper-votes/paper-votes.module.ts'
 import { PollsModule } from '#governance/polls/polls.module.ts';
 import { PrivacyModule } from '#governance/privacy/privacy.module.ts';
 import { ProposalsModule } from '#governance/proposals/proposals.module.ts';
+import { RoomModule } from '#governance/room/room.module.ts';
 import { SessionsModule } from '#governance/sessions/sessions.module.ts';
 import { ShowOfHandsModule } from '#governance/show-of-hands/show-of-hands.module.ts';
 import { SuspensionsModule } from '#governance/suspensions/suspensions.module.ts';
@@ -93,6 +94,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   MandatesModule,
   SessionsModule,
   ShowOfHandsModule,
+  RoomModule,
   LotsModule,
   MovementsModule,
   ImpactModule,

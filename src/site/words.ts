@@ -50,6 +50,7 @@ import { polling } from '#governance/paper-votes/texts.ts';
 import { polls } from '#governance/polls/texts.ts';
 import { clauses, decisions, roll, turning } from '#governance/proposals/texts.ts';
 import { sharing } from '#governance/proposals/sharing.texts.ts';
+import { room } from '#governance/room/texts.ts';
 import { minutes } from '#governance/sessions/minutes/texts.ts';
 import { sessions } from '#governance/sessions/texts.ts';
 import { reminders } from '#governance/voting/texts.ts';
@@ -100,6 +101,7 @@ const textsIn = translatable('', {
   attachments,
   polls,
   sessions,
+  room,
   minutes,
   materials,
   custody: {

@@ -24,6 +24,8 @@ export interface Shown {
   readonly replay?: Replay;
   /** While something is being decided, nothing else is offered on a phone. */
   readonly alone?: boolean;
+  /** Only the content is shown, as on a projector: no tabs, and nothing about the reader. */
+  readonly isBare?: boolean;
   readonly status?: number;
   /** Scripts that it is quicker with, by their names in `browser/`: without them it works as well. */
   readonly scripts?: readonly string[];

@@ -52,6 +52,7 @@ import { enactment } from '../governance/enactment/tour.ts';
 import { paperVotes } from '../governance/paper-votes/tour.ts';
 import { privacy } from '../governance/privacy/tour.ts';
 import { proposals } from '../governance/proposals/tour.ts';
+import { room } from '../governance/room/tour.ts';
 import { sessions } from '../governance/sessions/tour.ts';
 import { showOfHands } from '../governance/show-of-hands/tour.ts';
 import { suspensions } from '../governance/suspensions/tour.ts';
@@ -83,6 +84,7 @@ export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   privacy,
   sessions,
   showOfHands,
+  room,
   suspensions,
   departure,
   enactment,

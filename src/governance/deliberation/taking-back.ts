@@ -45,7 +45,7 @@ const rejections = defineRejections({
   VoteCannotBeTakenBack: [
     409,
     'this kind of vote cannot be taken back',
-    'That is possible only in a first vote by ballot, outside an emergency, with no random draw, no polling station and at most 200 voters.',
+    'That is possible only in a first vote by ballot, outside a meeting, with no random draw, no polling station and at most 200 voters.',
   ],
 });
 

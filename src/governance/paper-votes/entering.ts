@@ -30,6 +30,11 @@ const enteringRejections = defineRejections({
     'this member had a sign-in when the vote was called, so nobody can enter a ballot for them',
     'Members with a sign-in cast their own ballots.',
   ],
+  VoterNotPresent: [
+    409,
+    'in a meeting’s vote, a ballot can be entered only for somebody who is present',
+    'If they are here, tick them off first.',
+  ],
   SecondStewardNeeded: [409, 'you have already entered this ballot', 'Another steward has to confirm it.'],
   AlreadyEntered: [409, 'two stewards have already entered this ballot, and it counts', 'There is nothing more to do.'],
 });
@@ -43,6 +48,8 @@ interface Context extends Act {
   readonly isOnRoll: boolean;
   /** Whether the voter had a sign-in when the vote was called. If not, no ballot in it can be their own. */
   readonly hadSignIn: boolean;
+  /** Whether a meeting holds the vote, and the voter is not there. */
+  readonly isAway?: boolean;
   readonly ballot: Ballot;
   /** The polling station at which the voter voted on paper. */
   readonly votedAt: string | undefined;
@@ -76,6 +83,7 @@ export const enteringDecider = decider<OfVoter | EntryEvent, UnconfirmedBallot>(
         const { actor, isOnRoll, hadSignIn, ballot, votedAt, enteredBy } = context;
         if (!isOnRoll) return refuse(ballotRejections.NotOnRoll());
         if (hadSignIn) return refuse(enteringRejections.VoterHasSignIn());
+        if (context.isAway) return refuse(enteringRejections.VoterNotPresent());
         if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
         const election = currentElectionOf(voted);
         const choice = canonicalChoice(election, said);

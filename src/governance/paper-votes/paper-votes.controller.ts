@@ -272,6 +272,7 @@ export class PollingController {
     'StewardInvolved',
     'NotOnRoll',
     'VoterHasSignIn',
+    'VoterNotPresent',
     'HasVotedOnPaper',
     'InvalidChoice',
     'AlreadyEntered',

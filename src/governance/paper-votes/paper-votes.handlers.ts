@@ -14,6 +14,7 @@ import {
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
 import { choiceConcealerFor } from '../voting/concealing.ts';
+import { isPresent, presence, presenceStream } from '../voting/presence.ts';
 import { BALLOTS_KEY, choiceRevealerFor } from '../voting/secrecy.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { mayVoteOnline } from '../proposal-state/on-roll.ts';
@@ -175,6 +176,7 @@ const enteringStreams: StreamsOf<typeof enteringDecider> = {
     const who = load(person, personStream(voter));
     const { admissions } = load(membership, memberStream(voter));
     const frozenAt = of.status === 'absent' ? 0 : (of.frozen?.at.position ?? 0);
+    const room = of.status === 'absent' ? undefined : of.frozen?.room;
     return {
       proposal: of,
       membership: load(membership, memberStream(actor)),
@@ -182,6 +184,7 @@ const enteringStreams: StreamsOf<typeof enteringDecider> = {
       isOnRoll: await isStillOnRoll(of, voter, load),
       // Erasure forgets whether there was a sign-in.
       hadSignIn: who.isErased ?? (isLinked(who) && mayVoteOnline(frozenAt, admissions)),
+      isAway: room !== undefined && !isPresent(load(presence, presenceStream(room, voter))),
       ballot: load(ballotDecider, stream),
       votedAt: of.status === 'absent' ? undefined : stationMarkedAt(load(paperMarkFold, stream), of.round),
       enteredBy: waiting ? load(membership, memberStream(waiting.steward)) : undefined,

@@ -13,8 +13,9 @@ import {
 import type { Encrypted } from '#runtime';
 import type { RollCorrections } from './on-roll.ts';
 import { proposalStream } from './proposal.ts';
-import type { ProposedText } from './measure.ts';
+import { type ProposedText, runoffOf } from './measure.ts';
 import type { FrozenTerms, MissedPeriod, Extension, Certificate } from './certificate.ts';
+import { runoffStream } from './runoff.events.ts';
 
 /** Who may read a proposal, one of its revisions, or a comment on it. */
 export type Shown = 'community' | 'public';
@@ -308,6 +309,7 @@ export const proposalEvents = describeEvents<ProposalEvent>({
   ProposalDrafted: {
     wire: 'governance.proposal-drafted.v2',
     visibility: 'community',
+    touches: ({ measure }) => [runoffOf(measure) ?? []].flat().map(({ of }) => runoffStream(of)),
     upcasters: {
       'governance.proposal-drafted.v1': ({ kind, protocol, clauses, ...drafted }: ProposalDraftedV1) => ({
         ...drafted,

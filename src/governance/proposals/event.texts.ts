@@ -70,6 +70,8 @@ export const decisionsEvents = {
     'ProposalCertified outcome=NotApproved': '{proposal} was rejected: {yes} yes, {no} no, {abstain} abstained.',
     'ProposalCertified outcome=NoQuorum':
       '{proposal} failed because too few voted: {yes} yes, {no} no, {abstain} abstained.',
+    'ProposalCertified outcome=NoMajorityOfAll':
+      '{proposal} lacked the majority of all members: {yes} yes, {no} no, {abstain} abstained.',
     ProposalContestable: 'The result of {proposal} could be disputed until {until}.',
     ProposalDisputable: 'The result of {proposal} could be disputed until {until}.',
     ProposalTimelocked: '{proposal} had to wait until {until} to take effect.',

@@ -98,7 +98,8 @@ export type VotingTerms = Pick<
   | 'sealing'
   | 'meeting'
   | 'room'
->;
+> &
+  Partial<Pick<FrozenTerms, 'rule'>>;
 
 export interface TermsInput {
   readonly present: ExistingProposal;
@@ -124,6 +125,16 @@ function delegationTermsFor({ topic }: ProposedText, { delegation }: Rules): Fro
   return { ...(topic === undefined ? {} : { topic }), ...(cap === undefined ? {} : { cap }) };
 }
 
+/** Who can read the ballots, and who can cast them for somebody else. */
+export function ballotSettingsFor({ present, rules, privacy }: TermsInput) {
+  const delegation = privacy === 'secret' ? undefined : delegationTermsFor(present.text, rules);
+  return {
+    ...(delegation ? { delegation } : {}),
+    ...(rules.enteredBallots && privacy === 'open' ? { enteredBallots: true as const } : {}),
+    ...(privacy === 'open' ? {} : { privacy }),
+  };
+}
+
 /** The tie-breaking setting for counting ranked ballots. Only elections have one. */
 export const rankingTermsFor = (measure: Measure): Pick<FrozenTerms, 'equalLinks'> =>
   isElection(measure) ? { equalLinks: 'less-opposed' } : {};
@@ -147,9 +158,10 @@ export function outageTermsFor({ outage }: Rules, opensAt: Instant, closesAt: In
  */
 export function ballotTermsFor(
   command: FreezeProposal,
-  { present, rules, privacy, leeway }: TermsInput,
+  asked: TermsInput,
   { sealers, now }: FreezeContext & Act,
 ): VotingTerms | Rejection {
+  const { present, rules, privacy, leeway } = asked;
   const earliestOpening = after(now, rules.reading);
   const opensAt = command.opensAt === undefined ? earliestOpening : canonicalInstant(command.opensAt);
   if (opensAt < earliestOpening) return proposalRejections.ReadingTooShort({ earliest: earliestOpening, opensAt });
@@ -164,17 +176,14 @@ export function ballotTermsFor(
     privacy === 'sealed' ? buildSealingSettings(present, command, rules, sealers as Sealers) : checkNoTrustees(command);
   if (sealing instanceof Rejection) return sealing;
   const lateSwing = privacy === 'open' ? lateSwingWindowOf(rules.lateSwing, opensAt, closesAt) : undefined;
-  const delegation = privacy === 'secret' ? undefined : delegationTermsFor(present.text, rules);
   return {
     opensAt,
     closesAt,
     ...(lateSwing ? { lateSwing } : {}),
     ...earlyCloseTermsFor(rules, opensAt, closesAt),
     ...outageTermsFor(rules, opensAt, closesAt),
-    ...(delegation ? { delegation } : {}),
     ...(rules.canvass && msOfDuration(rules.canvass) > 0 ? { canvass: rules.canvass } : {}),
-    ...(rules.enteredBallots && privacy === 'open' ? { enteredBallots: true } : {}),
-    ...(privacy === 'open' ? {} : { privacy }),
+    ...ballotSettingsFor(asked),
     ...(sealing ? { sealing } : {}),
   };
 }

@@ -70,27 +70,28 @@ const loadSealingKeys = ({ trusteeKeys = [] }: FreezeProposal, load: Load, state
   serviceKey: () => (state.status === 'absent' ? '' : serviceKeyFor(state.proposal, state.round + 1, load)),
 });
 
-export const loadProposalContext = (command: object, load: Load, { actor, now }: Act, state: Proposal) => {
-  const actorMembership = load(membership, memberStream(actor));
+/** What every way of calling a vote on a proposal needs. */
+export const loadFreezeContext = (proposal: string, load: Load, { actor, now }: Act, state: Proposal) => ({
+  charter: load(charter, CHARTER_STREAM),
+  membership: load(membership, memberStream(actor)),
+  register: load(registerFold, REGISTER_STREAM),
+  objections: load(objections, objectionsStream(proposal)),
+  representatives: loadRepresentatives(state, load, now),
+  required: state.status === 'absent' ? {} : loadDirectRequirements(state.text, load),
+});
+
+export const loadProposalContext = (command: object, load: Load, act: Act, state: Proposal) => {
+  const actorMembership = load(membership, memberStream(act.actor));
   return {
     charter: load(charter, CHARTER_STREAM),
     membership: actorMembership,
     ...(command instanceof FreezeProposal
-      ? {
-          sealers: loadSealingKeys(command, load, state),
-          register: load(registerFold, REGISTER_STREAM),
-          objections: load(objections, objectionsStream(command.proposal)),
-        }
+      ? { ...loadFreezeContext(command.proposal, load, act, state), sealers: loadSealingKeys(command, load, state) }
       : {}),
-    ...(command instanceof AdmitProposal || command instanceof FreezeProposal
-      ? { representatives: loadRepresentatives(state, load, now) }
-      : {}),
+    ...(command instanceof AdmitProposal ? { representatives: loadRepresentatives(state, load, act.now) } : {}),
     // Non-members are refused anyway, so skip the lookups for them.
     ...(command instanceof StatedText && isMember(actorMembership)
       ? loadTextReferences(command, load)
       : NO_TEXT_REFERENCES),
-    ...(command instanceof FreezeProposal && state.status !== 'absent'
-      ? { required: loadDirectRequirements(state.text, load) }
-      : {}),
   };
 };

@@ -1,5 +1,5 @@
 // Decides a proposal's steps from draft to freeze: drafting, rebasing, submitting, admitting, withdrawing and freezing.
-import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { accept, type Act, decider, type Decision, refuse, type Rejection } from '#kernel';
 import { canonicalCharterText, communityRejections, holdsRole, isInForce, isMember } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { charterChangeSince } from '../proposal-state/charter-changes.ts';
@@ -23,7 +23,7 @@ import type {
   WithdrawProposal,
 } from './proposal.commands.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
-import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { type ExistingProposal, type Proposal, proposalFold } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { checkProposedText, type TextReferences } from './text-checks.ts';
@@ -117,6 +117,18 @@ function decideRebase(command: RebaseProposal, state: Proposal, context: Context
   });
 }
 
+export function whyCannotAdmit(
+  read: { readonly textRevision: number },
+  { proposer, text, textRevision }: ExistingProposal,
+  { charter, membership, representatives = [], actor }: FreezeContext & Act,
+): Rejection | undefined {
+  if (!holdsRole(membership, 'steward')) return communityRejections.StewardRequired();
+  if (proposer === actor) return proposalRejections.OwnProposal();
+  const isExempt = isInForce(charter) && candidatesMayCall(text, charter.rules);
+  if (measureConcerns(text.measure, actor, representatives) && !isExempt) return proposalRejections.OwnCase();
+  return read.textRevision === textRevision ? undefined : proposalRejections.TextChanged({ textRevision });
+}
+
 export const proposalDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
@@ -131,19 +143,11 @@ export const proposalDecider = decider<ProposalEvent, Proposal>()({
       });
     },
 
-    AdmitProposal(
-      { textRevision: revisionRead }: AdmitProposal,
-      state,
-      { charter, membership, representatives = [], actor }: Context,
-    ): Decision<ProposalEvent> {
-      return withProposalInPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
-        if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
-        if (proposer === actor) return refuse(proposalRejections.OwnProposal());
-        const isExempt = isInForce(charter) && candidatesMayCall(text, charter.rules);
-        if (measureConcerns(text.measure, actor, representatives) && !isExempt)
-          return refuse(proposalRejections.OwnCase());
-        if (revisionRead !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
-        return accept({ type: 'ProposalAdmitted', data: { proposal: id, by: actor } });
+    AdmitProposal(command: AdmitProposal, state, context: Context): Decision<ProposalEvent> {
+      return withProposalInPhase(state, 'submitted', (present) => {
+        const fault = whyCannotAdmit(command, present, context);
+        if (fault) return refuse(fault);
+        return accept({ type: 'ProposalAdmitted', data: { proposal: present.proposal, by: context.actor } });
       });
     },
 

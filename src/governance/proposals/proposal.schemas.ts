@@ -28,6 +28,7 @@ import { StatedFraction } from '#community/charter/rule-values.commands.ts';
 import { Doc, DocsFrom, IsText, Optional } from '#validation';
 import type { EarlyClose, FrozenDelegation, FrozenEmergency, EnactmentDelays } from '../proposal-state/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from '../proposal-state/machine.ts';
+import { SecondRound } from './runoff.schemas.ts';
 
 @DocsFrom(Paging, PeriodQuery)
 export class ProposalFilter extends IntersectionType(Paging, PeriodQuery) {
@@ -127,7 +128,7 @@ export const proposalPage = rowOf(
       description: 'How many votes it has been put to, including one that is frozen but not yet open.',
     },
     measure: {
-      oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne],
+      oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne, SecondRound],
       description: 'What happens if the proposal passes.',
     },
     touched:

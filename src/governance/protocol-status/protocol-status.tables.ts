@@ -21,6 +21,7 @@ import { charterChangeTables } from './charter-changes.rows.ts';
 import { courseTables } from './courses.rows.ts';
 import { queueTables } from './queue.rows.ts';
 import type { Veto, Shown } from '../proposal-state/proposal.events.ts';
+import { runoffTables } from './runoffs.rows.ts';
 import { voteTables } from './votes.rows.ts';
 import { presenceTables } from '../voting/presence.rows.ts';
 
@@ -174,6 +175,7 @@ export const tables = {
   ...charterChangeTables,
   ...queueTables,
   ...presenceTables,
+  ...runoffTables,
 };
 
 export type Milestone = 'vote-decided' | 'protocol-enacted' | 'protocol-ended' | 'barrier-raised';

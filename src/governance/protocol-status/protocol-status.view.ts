@@ -2,6 +2,7 @@
 import { instantOf, msOf, type Instant } from '#kernel';
 import type { CharterEvent, MembershipEvent } from '#community';
 import { view, type RowsOf } from '#runtime';
+import type { RunoffEvent } from '../proposal-state/runoff.events.ts';
 import type { EntryEvent, MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
@@ -25,6 +26,7 @@ import { presenceProjection } from '../voting/presence.rows.ts';
 import type { PresenceEvent } from '../voting/presence.ts';
 import type { AboutProposal } from '../proposal-state/proposal-id.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
+import { runoffProjection } from './runoffs.rows.ts';
 import { recordVote } from './votes.rows.ts';
 import { addExtensionReason } from '../proposal-state/extensions.ts';
 
@@ -145,11 +147,12 @@ export const protocolStatusView = view<
   | DisputeEvent
   | UnsealingEvent
   | PresenceEvent
+  | RunoffEvent
 >()({
   name: 'protocol-status',
   version: 36,
   tables,
-  parts: [charterProjection, ballotProjection, presenceProjection],
+  parts: [charterProjection, ballotProjection, presenceProjection, runoffProjection],
   project: {
     ProposalDrafted({ data, time }, rows) {
       const { proposal, proposer, writtenAgainst, renews = null, corrects = null } = data;

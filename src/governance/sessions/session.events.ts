@@ -69,7 +69,16 @@ export type SessionEvent =
     >
   /** No session follows this one. Without `by`, the series stopped because nobody came. */
   | Event<'RepeatingStopped', { readonly session: string; readonly by?: string }>
-  | Event<'AgendaRevised', { readonly session: string; readonly by: string; readonly agenda: readonly AgendaItem[] }>
+  | Event<
+      'AgendaRevised',
+      {
+        readonly session: string;
+        readonly by: string;
+        readonly agenda: readonly AgendaItem[];
+        /** Ids of the proposals that a steward added, if the charter has votes in the room. Members are told of them. */
+        readonly added?: readonly string[];
+      }
+    >
   /** The event repeats the session's title and times, so that invitees can be told what was cancelled. */
   | Event<
       'SessionCalledOff',

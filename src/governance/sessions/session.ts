@@ -27,7 +27,7 @@ import {
 import { commandToRun, process } from '#runtime';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
-import { buildAgenda, withId } from './agenda.ts';
+import { buildAgenda, itemIdOf, withId } from './agenda.ts';
 import type {
   CallOffSession,
   CloseSession,
@@ -237,7 +237,9 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
         if (isRejection(agenda)) return refuse(agenda);
         if (contentHash(agenda) === contentHash(session.agenda.map(withId)))
           return refuse(sessionRejections.AgendaUnchanged());
-        return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda } });
+        const added = command.proposals.filter((one) => !session.agenda.some((item) => itemIdOf(item) === one));
+        const news = charter.rules.roomVotes && added.length > 0 && { added };
+        return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda, ...news } });
       });
     },
 

@@ -49,8 +49,10 @@ export const sessionTables = {
       ['session', 'isListed', 'apologisedFor'],
     ],
   ),
-  /** The agendas' items, for searching. Keyed by `noteKey`. */
-  item: temporal({ session: 'text', proposal: 'text?', words: 'text?' }, [['proposal']], { text: ['words'] }),
+  /** The agendas' items, and since when each has been on its agenda. Keyed by `noteKey`. */
+  item: temporal({ session: 'text', proposal: 'text?', words: 'text?', listedAt: 'instant' }, [['proposal']], {
+    text: ['words'],
+  }),
 };
 
 export const noteKey = (session: string, item: AgendaItem): string => `${session}/${itemIdOf(item)}`;

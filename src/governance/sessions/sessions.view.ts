@@ -12,7 +12,7 @@ import { noteKey, sessionTables } from './sessions.tables.ts';
 const tables = { ...sessionTables, ...minutesTables };
 
 /** Replaces a session's rows in `item`. Call it before changing the session's own row. */
-function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: readonly AgendaItem[]): void {
+function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: readonly AgendaItem[], time: number): void {
   const before = rows.session.cell(session, 'agenda') ?? [];
   const items = new Map(agenda.map((item) => [noteKey(session, item), item]));
   for (const key of new Set(before.map((item) => noteKey(session, item)))) if (!items.has(key)) rows.item.close(key);
@@ -21,6 +21,7 @@ function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: read
       session,
       proposal: 'proposal' in item ? item.proposal : null,
       words: 'words' in item ? item.words : null,
+      listedAt: rows.item.current(key)?.listedAt ?? instantOf(time),
     });
 }
 
@@ -56,13 +57,13 @@ const NOTHING_YET = {
 
 export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent>()({
   name: 'sessions',
-  version: 6,
+  version: 7,
   tables,
   parts: [textProjection, minutesProjection],
   project: {
     SessionConvened({ data, time }, rows) {
       const { session, by, kind, title, place, reasons, beginsAt, endsAt, agenda, series, follows, secretary } = data;
-      replaceItems(rows, session, agenda);
+      replaceItems(rows, session, agenda, time);
       rows.session.open(session, {
         ...NOTHING_YET,
         ...defined({ reasons, series, secretary }),
@@ -104,8 +105,8 @@ export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | C
       }),
     RepeatingStopped: ({ data: { session, by } }, rows) =>
       rows.session.change(session, { series: null, seriesEnded: by === undefined ? 'abandoned' : 'stopped' }),
-    AgendaRevised({ data: { session, agenda } }, rows) {
-      replaceItems(rows, session, agenda);
+    AgendaRevised({ data: { session, agenda }, time }, rows) {
+      replaceItems(rows, session, agenda, time);
       rows.session.change(session, { agenda });
     },
     SessionCalledOff: ({ data: { session, reason } }, rows) =>

@@ -269,6 +269,9 @@ export const sessions = {
     notOpen: 'They can enter their counts once the meeting is open.',
     awaited: message<{ names: string }>('Waiting for the count from {names}.'),
     differ: 'The tellers’ figures or lists of people differ. Count again, and enter the new count.',
+    means: message<{ verdict: string; yes: number; no: number; abstain: number }>(
+      '{verdict}: {yes} for, {no} against, {abstain, plural, =1 {1 abstention} other {{abstain} abstentions}}.',
+    ),
     countAgain: 'Enter a new count',
     nameTask: message<{ title: string }>('“{title}” needs two tellers'),
     countTask: message<{ title: string }>('Count the hands on “{title}”'),

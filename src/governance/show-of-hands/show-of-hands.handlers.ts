@@ -1,24 +1,14 @@
 // Command handlers for a show of hands.
 import { CommandHandler } from '@nestjs/cqrs';
-import {
-  charter,
-  CHARTER_STREAM,
-  membership,
-  memberStream,
-  officeDecider,
-  officeStream,
-  REGISTER_STREAM,
-  registerFold,
-} from '#community';
+import { membership, memberStream, officeDecider, officeStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type Load } from '#runtime';
-import { objections, objectionsStream } from '../paper-votes/objections.ts';
 import { pollingStream } from '../paper-votes/paper-votes.events.ts';
 import { isStillOnRoll } from '../paper-votes/paper-votes.context.ts';
 import { officersOf, polling } from '../paper-votes/paper-votes.ts';
 import { proposalFold, proposalStream, type Proposal } from '../proposal-state/proposal.ts';
 import { loadRepresentatives } from '../proposal-state/representatives.ts';
-import { loadDirectRequirements } from '../enactment/requirements.ts';
+import { loadFreezeContext } from '../proposals/proposal.context.ts';
 import { isPresent, presence, presenceStream } from '../voting/presence.ts';
 import { sessions, SESSIONS_STREAM } from '../sessions/session.events.ts';
 import { CallShowOfHands, ConcludeShowOfHands, CountHands, NameTellers } from './show-of-hands.commands.ts';
@@ -29,13 +19,8 @@ import { areHandsCounted, countHandsDecider, nameTellersDecider, TELLERS } from 
 @CommandHandler(CallShowOfHands)
 export class CallShowOfHandsHandler extends DeciderHandler(showOfHandsDecider, CallShowOfHands, {
   stream: (command) => proposalStream(command.proposal),
-  context: (command, load, { actor, now }, state) => ({
-    charter: load(charter, CHARTER_STREAM),
-    membership: load(membership, memberStream(actor)),
-    register: load(registerFold, REGISTER_STREAM),
-    objections: load(objections, objectionsStream(command.proposal)),
-    representatives: loadRepresentatives(state, load, now),
-    required: state.status === 'absent' ? {} : loadDirectRequirements(state.text, load),
+  context: (command, load, act, state) => ({
+    ...loadFreezeContext(command.proposal, load, act, state),
     sessions: load(sessions, SESSIONS_STREAM),
   }),
 }) {}

@@ -35,3 +35,7 @@ export function tellersOf({ station, proposedStation, counting }: PollingTables,
     entered: entered.filter((one) => tellers.includes(one)),
   };
 }
+
+/** Who counted the hands last time. */
+export const findLastTellers = ({ station }: PollingTables): readonly string[] =>
+  station.list({ order: 'newest' }).rows.find((row) => row.station === TELLERS.station)?.officers ?? [];

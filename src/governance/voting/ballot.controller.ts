@@ -95,7 +95,7 @@ export class BallotController {
       'sent by email and push message to those who get such notices, but not to webhooks. If it is too soon, ' +
       '`from` in the refusal `RemindedRecently` says when you can send the next.',
   )
-  @Rejects('NoSuchProposal', 'NotYoursToRemind', 'VotingNotOpen', 'RemindedRecently')
+  @Rejects('NoSuchProposal', 'NotYoursToRemind', 'VotingNotOpen', 'NoRemindersInRoom', 'RemindedRecently')
   remind(@Command(RemindVoters) command: RemindVoters, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

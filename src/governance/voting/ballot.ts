@@ -1,16 +1,16 @@
 // One member's ballot on one proposal: cast, replaced and withdrawn until the polls close.
 import {
   accept,
+  type Act,
   decider,
+  type Decision,
   defineRejections,
   describeEvents,
-  ignoreUnknown,
-  refuse,
-  type Act,
-  type Decision,
   type Event,
+  ignoreUnknown,
   type Instant,
   type Recorded,
+  refuse,
   type Rejection,
 } from '#kernel';
 import type { Membership } from '#community';
@@ -31,6 +31,8 @@ export type BallotEvent =
 type InRound = {
   /** The round of voting, from 1. A proposal can be voted on more than once. */
   readonly round: number;
+  /** Set in a meeting's vote, which this ballot may complete: when that vote opened. */
+  readonly inRoomSince?: Instant;
 };
 type Entered = {
   /** Set if the voter has no sign-in: the steward who entered the ballot, and the one who confirmed it. */
@@ -181,6 +183,9 @@ function whyCannotVote({ proposal, membership, votedAt, presence = [], actor, no
   return votedAt === undefined ? undefined : ballotRejections.HasVotedOnPaper({ station: votedAt });
 }
 
+const inRound = ({ round, frozen }: ExistingProposal): InRound =>
+  frozen?.room ? { round, inRoomSince: frozen.opensAt } : { round };
+
 /** The voter's ballot in this round. Ballots from earlier rounds no longer count. */
 export const ballotInRound = (state: Ballot, round: number) =>
   state.status === 'cast' && state.round === round ? state : undefined;
@@ -228,7 +233,8 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
       if (choice === undefined)
         return refuse(ballotRejections.InvalidChoice({ choice: submitted, ...allowedChoicesFor(election) }));
       const { conceal } = context;
-      const data = { proposal, round, voter: context.actor, choice: conceal ? conceal(choice) : choice };
+      const stored = conceal ? conceal(choice) : choice;
+      const data = { proposal, ...inRound(voted), voter: context.actor, choice: stored };
       if (!before) return accept({ type: 'BallotCast', data });
       // Refuse a repeat of the same choice. This never triggers in a secret vote, where each ballot is encrypted
       // differently. That is intended: the refusal would reveal the earlier choice.
@@ -239,13 +245,13 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
     WithdrawBallot({ proposal }: WithdrawBallot, state, context: Context): Decision<BallotEvent> {
       const rejection = whyCannotVote(context);
       if (rejection) return refuse(rejection);
-      const { round } = context.proposal as ExistingProposal;
-      const before = ballotInRound(state, round);
+      const voted = context.proposal as ExistingProposal;
+      const before = ballotInRound(state, voted.round);
       if (!before) return refuse(ballotRejections.NoBallot());
       if (isBallotFixed(before.position, context.ballotsFixedAt)) return refuse(ballotRejections.BallotFixed());
       return accept({
         type: 'BallotWithdrawn',
-        data: { proposal, round, voter: context.actor, choice: before.choice },
+        data: { proposal, ...inRound(voted), voter: context.actor, choice: before.choice },
       });
     },
   },

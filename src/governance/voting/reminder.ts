@@ -28,6 +28,11 @@ export const reminderEvents = describeEvents<ReminderEvent>({
 
 const reminderRejections = defineRejections({
   NotYoursToRemind: [403, 'only a steward or the proposer can send a reminder', 'Ask one of them, or share the vote.'],
+  NoRemindersInRoom: [
+    409,
+    'a vote in the room is over within minutes, so it sends no reminders',
+    'Remind people aloud.',
+  ],
   RemindedRecently: [
     409,
     'a reminder of this vote was sent less than a day ago',
@@ -71,6 +76,7 @@ export const reminderDecider = decider<ReminderEvent, Instant | null>()({
         return refuse(reminderRejections.NotYoursToRemind());
       if (!VOTING_STATES.includes(status) || !frozen || now >= frozen.closesAt)
         return refuse(ballotRejections.VotingNotOpen());
+      if (frozen.room) return refuse(reminderRejections.NoRemindersInRoom());
       if (last !== null && now < nextReminderFrom(last))
         return refuse(reminderRejections.RemindedRecently({ from: nextReminderFrom(last) }));
       return accept({ type: 'VotersReminded', data: { proposal: proposal.proposal, by: actor } });

@@ -1,6 +1,9 @@
 // Response schemas for the results of votes: counts, elections and certificates.
+import { Equals } from 'class-validator';
 import { OUTCOMES } from '#community';
+import { StatedDecisionRule } from '#community/charter/rule-values.commands.ts';
 import { count, logPosition, objectOf } from '#http';
+import { Doc } from '#validation';
 import type { MarkedCounts, UnreadCounts } from '../protocol-status/protocol-status.queries.ts';
 import type { Election } from './election.ts';
 import {
@@ -16,8 +19,14 @@ import {
   type ShowOfHands,
 } from '../proposal-state/certificate.ts';
 
+class RuleOfAllMembers extends StatedDecisionRule {
+  @Doc('For a meeting’s vote on a text that was not announced. It must pass even if all who did not say yes said no.')
+  @Equals(true)
+  readonly ofAllMembers!: true;
+}
+
 /** `rule` and `duration` refer to the schemas that the command for founding a community also uses. */
-export const rule = { $ref: '#/components/schemas/StatedDecisionRule' };
+export const rule = { oneOf: [{ $ref: '#/components/schemas/StatedDecisionRule' }, RuleOfAllMembers] };
 export const duration = { $ref: '#/components/schemas/StatedDuration' };
 export const root = { type: 'string', description: 'Merkle root of the roll.' };
 export const outcome = { type: 'string', enum: OUTCOMES };

@@ -61,7 +61,8 @@ export const alertingProcess = process<
       scheduleFirstRound(scheduleEnding(event, 'gathering-cancelled', event.data.gathering), event),
     CallForHelpEnded: (event) => scheduleFirstRound(scheduleEnding(event, 'call-ended', event.data.call), event),
     EmergencyAnnulled: (event) => scheduleFirstRound(scheduleEnding(event, 'call-ended', event.data.proposal), event),
-    VotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
+    VotingOpened: (event) =>
+      event.data.inRoom ? undefined : scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     VotingExtended: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     OverrideVotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     VotersReminded: (event) => scheduleFirstRound(scheduleReminder(event), event),

@@ -13,6 +13,8 @@ export interface Facts {
   readonly certificate?: Certificate;
   /** Set if the vote is a show of hands. `at` is then the start of the session. */
   readonly byHands?: true;
+  /** The titles of the proposals that a session can decide in the room. */
+  readonly decides?: readonly string[];
   /** Set if a session was moved: its place from now on. */
   readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */

@@ -41,7 +41,7 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue, movedTo }: Facts,
+  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue, movedTo, decides }: Facts,
   language: Language,
   timeZone: string,
   code = '',
@@ -62,7 +62,8 @@ export function composeNoticeText(
     place: toSubjectLine(movedTo ?? ''),
     alarm: [phrases.alarms[alarm ?? 'other'], title].filter(Boolean).join(' – '),
   });
-  return [toSubjectLine(subject), text];
+  const agenda = decides ? ['', '', phrases.decides, ...decides.map((one) => `- ${toSubjectLine(one)}`)] : [];
+  return [toSubjectLine(subject), text + agenda.join('\n')];
 }
 
 export function composeNoticeEmail(

@@ -162,6 +162,7 @@ export const letterWordsIn = translatable('letters', {
     'False alarm: {alarm}',
     'The incident was closed as a false alarm on {at}. You do not need to come.',
   ),
+  decides: 'The meeting can decide these proposals, in votes that last only minutes. Come if you want a say:',
   movedSession: pair<{ title: string; at: string; place: string }>(
     'Meeting moved: {title}',
     'The meeting “{title}” has moved. It will be held on {at}. Place: {place}',

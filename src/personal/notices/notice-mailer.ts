@@ -9,7 +9,7 @@ import { callsView } from '#defence/calls-for-help';
 import { gatheringsView } from '#defence/gatherings';
 import { incidentsView } from '#defence/incidents';
 import { responseView } from '#defence/response';
-import { delegationsView, disputesView, protocolStatusView, withNamesInTitles } from '#governance';
+import { delegationsView, disputesView, protocolStatusView, sessionsView, withNamesInTitles } from '#governance';
 import { after, derivedId, instantOf, msOf, SYSTEM_ACTOR, type Clock, type Duration, type Instant } from '#kernel';
 import {
   MailUnavailable,
@@ -182,6 +182,7 @@ export class NoticeMailer {
       calls,
       gatherings,
       notices,
+      sessions,
     ] = await Promise.all([
       views.read(communityView, at),
       views.read(protocolStatusView, at),
@@ -195,6 +196,7 @@ export class NoticeMailer {
       views.read(callsView, at),
       views.read(gatheringsView, at),
       views.read(noticesView, at),
+      views.read(sessionsView, at),
     ]);
     return {
       community: community.tables,
@@ -213,6 +215,7 @@ export class NoticeMailer {
       calls: calls.tables,
       gatherings: gatherings.tables,
       notices: notices.tables,
+      sessions: sessions.tables,
     };
   }
 

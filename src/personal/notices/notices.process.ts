@@ -110,6 +110,12 @@ function scheduleMoveNotice(event: Happened & Extract<SessionEvent, { type: 'Ses
   };
 }
 
+const announcementKey = ({ data: { proposal } }: Naming<'proposal'>): string => noticeKey('session', proposal);
+
+/** For a proposal that joins an agenda, or is admitted, after the invitation. It is sent only if a meeting can decide it. */
+const scheduleAnnouncement = (event: Happened, proposal: string): Scheduled =>
+  scheduleNotice(event, 'session', proposal, { facts: { proposal } });
+
 const voteNoticeKeys = ({ data: { proposal } }: Naming<'proposal'>): string[] => [
   noticeKey('vote-opens', proposal),
   noticeKey('vote-closes', proposal),
@@ -178,7 +184,7 @@ export const noticesProcess = process<
   PendingNotice
 >()({
   name: 'telling',
-  version: 13,
+  version: 14,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -191,8 +197,13 @@ export const noticesProcess = process<
         : undefined,
     // A vote by show of hands has no `VotingOpened` event, so send its "vote opens" notice as soon as the proposal is
     // frozen.
-    ProposalFrozen: (event) => scheduleNotice(event, event.data.meeting ? 'vote-opens' : 'freeze', event.data.proposal),
-    VotingOpened: scheduleVoteNotices,
+    ProposalFrozen(event) {
+      const { proposal, meeting, room } = event.data;
+      return room ? undefined : scheduleNotice(event, meeting ? 'vote-opens' : 'freeze', proposal);
+    },
+    VotingOpened: (event) => (event.data.inRoom ? undefined : scheduleVoteNotices(event)),
+    ProposalAdmitted: (event) => scheduleAnnouncement(event, event.data.proposal),
+    AgendaRevised: (event) => event.data.added?.map((proposal) => scheduleAnnouncement(event, proposal)),
     VotingExtended: scheduleVoteNotices,
     OverrideVotingOpened: scheduleVoteNotices,
     VotersReminded: scheduleReminder,
@@ -320,12 +331,14 @@ export const noticesProcess = process<
   discharges: {
     NoticesSent: ({ data }) => data.notice,
     ContactWithdrawn: confirmationNoticeKey,
+    ProposalFrozen: announcementKey,
     VotingOpened: freezeNoticeKey,
     ProposalAdmitted: ({ data: { proposal } }) => noticeKey('inadmissible', proposal),
     ProposalWithdrawn: (event) => [
       noticeKey('inadmissible', event.data.proposal),
       noticeKey('rebase', event.data.proposal),
       freezeNoticeKey(event),
+      announcementKey(event),
       ...voteNoticeKeys(event),
     ],
     ProposalRebased: ({ data: { proposal } }) => noticeKey('rebase', proposal),

@@ -104,13 +104,14 @@ export function Document({
     isPast,
     community,
   } = visit;
-  const { marks = [], alone = false, replay, main } = shown;
+  const { marks = [], alone = false, isBare = false, replay, main } = shown;
   const { strata, asset, top } = around;
   const current = shown.tab ?? tabOfPath(visit.path);
   const tabs = { current, offered: TAB_NAMES.filter((tab) => tab === shown.tab || around.tabs.includes(tab)) };
   const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
+  const classes = [isPast && 'then', alone && 'alone', isBare && 'bare'];
   return (
-    <html lang={say.language} class={[isPast && 'then', alone && 'alone'].filter(Boolean).join(' ') || undefined}>
+    <html lang={say.language} class={classes.filter(Boolean).join(' ') || undefined}>
       <Head visit={visit} shown={shown} asset={asset} />
       <body
         data-position={around.newsAfter}
@@ -119,28 +120,34 @@ export function Document({
         data-news={frame.showNews}
       >
         <PhoneContext.Provider value={visit.phone}>
-          <a class="skip" href="#main">
-            {frame.skip}
-          </a>
-          <Patterns />
-          {top}
-          <Header visit={visit} {...tabs} />
-          <PhoneBar visit={visit} />
-          {community && <Tabs visit={visit} {...tabs} replay={replay} />}
-          <div class={strata ? 'frame with-core' : 'frame'}>
-            {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
-            <div class="page">
-              {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
-              <main id="main" tabindex={-1}>
-                {main}
-              </main>
-              {replay && (
-                <a class="on-phone to-history" href={replay.path}>
-                  {frame.showHistory}
-                </a>
-              )}
-            </div>
-          </div>
+          {isBare ? (
+            [<Patterns />, <main id="main">{main}</main>]
+          ) : (
+            <>
+              <a class="skip" href="#main">
+                {frame.skip}
+              </a>
+              <Patterns />
+              {top}
+              <Header visit={visit} {...tabs} />
+              <PhoneBar visit={visit} />
+              {community && <Tabs visit={visit} {...tabs} replay={replay} />}
+              <div class={strata ? 'frame with-core' : 'frame'}>
+                {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
+                <div class="page">
+                  {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
+                  <main id="main" tabindex={-1}>
+                    {main}
+                  </main>
+                  {replay && (
+                    <a class="on-phone to-history" href={replay.path}>
+                      {frame.showHistory}
+                    </a>
+                  )}
+                </div>
+              </div>
+            </>
+          )}
         </PhoneContext.Provider>
       </body>
     </html>

@@ -81,6 +81,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'SessionController.list',
         'SessionController.one',
         'SessionController',
+        'RoomController',
         'MeetingController',
       ],
     },

@@ -1,4 +1,5 @@
 // A member's Today.
+import type { RoomOnToday } from '#governance/room/pages/lead.tsx';
 import type { BackupStatus } from '#http';
 import type { ComponentChildren } from 'preact';
 import { renderAnnouncedRelinkings, renderOwnRelinking } from '#community/people/pages/announcement.page.tsx';
@@ -20,6 +21,7 @@ import { Greeting, ToDoList } from './to-do.page.tsx';
 interface Props {
   readonly visit: Visit;
   readonly shown: ForYouShown;
+  readonly room: RoomOnToday;
   readonly steps: readonly NextStep[];
   /** The live pages that are running. */
   readonly live: ComponentChildren;
@@ -30,7 +32,7 @@ interface Props {
   readonly backup: BackupStatus | undefined;
 }
 
-export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup }: Props) {
+export function ForYou({ visit, shown, room, steps, live, noEmail, unconfirmed, backup }: Props) {
   const { today, decisions, incidents, polls } = visit.words;
   const { toDos, allClear, notes, news, lately, comingUp } = shown;
   const ownRelinking = renderOwnRelinking(visit);
@@ -52,8 +54,9 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
       {polls.ask}
     </ButtonLink>
   );
-  return (
+  const page = (
     <>
+      {room.isLive && <div>{!hasAlarm && room.lead}</div>}
       <Headline actions={ask && count === 0 && [propose, ask]}>
         {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
       </Headline>
@@ -64,6 +67,7 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
           !hasAlarm && allClearSection,
           toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} notes={notes} />,
           hasAlarm && allClearSection,
+          ...room.announced,
           ask && count > 0 && <p class="ask-the-group">{ask}</p>,
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
@@ -83,4 +87,5 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
       />
     </>
   );
+  return room.isLive && !visit.refused ? <div data-live="in-place">{page}</div> : page;
 }

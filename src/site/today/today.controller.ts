@@ -3,6 +3,7 @@ import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { NoCommunity } from '#community/founding/pages/no-community.tsx';
+import { renderRoomOnToday, type RoomOnToday } from '#governance/room/pages/lead.tsx';
 import { maySee } from '#kernel';
 import { DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
 import { protocolStatusView } from '#governance';
@@ -68,7 +69,10 @@ export class TodayPages {
     // Nothing waits for a member in the past, so they see how things stood then.
     if (visit.isPast && isInside(visit)) return new SeeOther(dashboardAt(visit));
     const { title } = visit.words.today;
-    if (isInside(visit)) return this.show(visit, title, await this.forMember(visit));
+    if (isInside(visit)) {
+      const room = await renderRoomOnToday(visit);
+      return this.show(visit, title, await this.forMember(visit, room), room.isLive ? ['time-left'] : []);
+    }
     if (visit.viewer.parties.length > 0) return this.show(visit, title, await this.forOutsider(visit));
     return this.show(visit, '', await this.forVisitor(visit));
   }
@@ -88,18 +92,19 @@ export class TodayPages {
     return new SeeOther('/', hidingCookie(request, hint));
   }
 
-  private async show(visit: Visit, title: string, main: VNode): Promise<Html> {
+  private async show(visit: Visit, title: string, main: VNode, scripts: readonly string[] = []): Promise<Html> {
     // The core, which has the marks, is shown only in the past.
     const marks = visit.isPast ? marksOf(visit, await visit.read(protocolStatusView)) : [];
-    return this.pages.show(visit, { title, marks, main });
+    return this.pages.show(visit, { title, marks, main, scripts });
   }
 
-  private async forMember(visit: Visit): Promise<VNode> {
+  private async forMember(visit: Visit, room: RoomOnToday): Promise<VNode> {
     const { viewer } = visit;
     const tables = await readOwnTables(visit);
     return ForYou({
       visit,
       shown: await loadForYou(visit, tables, this.tasks.read, (moment) => this.lookups.peopleAt(moment)),
+      room,
       steps: nextSteps(visit, tables),
       live: await renderRunningLivePages(visit),
       noEmail: this.example === undefined && shouldWarnOfNoMail(this.post.means, viewer),

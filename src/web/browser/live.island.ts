@@ -3,7 +3,7 @@
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
-import { findLivePart, updateInPlace } from './update-in-place.ts';
+import { findLiveParts, updateInPlace } from './update-in-place.ts';
 import { workerAddress } from './worker-address.ts';
 import { isSharedPhone } from './phone/requests.ts';
 import { leaveOnceShared } from './phone/leave-once-shared.ts';
@@ -40,7 +40,7 @@ function announceNewEvents(): void {
 function onLogPosition(position: number): void {
   if (!(position > head)) return;
   head = position;
-  if (findLivePart(document)) return void updateInPlace();
+  if (findLiveParts(document).length > 0) return void updateInPlace();
   clearTimeout(timer);
   timer = setTimeout(announceNewEvents, DEBOUNCE_MS);
 }

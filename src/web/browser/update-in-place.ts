@@ -1,4 +1,4 @@
-// Brings the part of a page marked `data-live="in-place"` up to date, without disturbing its reader.
+// Brings the parts of a page marked `data-live="in-place"` up to date, without disturbing its reader.
 import { fetchPage, isUpgraded } from './fetch-page.ts';
 
 /** The shortest time between two updates. */
@@ -7,15 +7,22 @@ const PAUSE_MS = 5_000;
 let isStale = false;
 let isRunning = false;
 
-export const findLivePart = (page: Document): Element | null => page.querySelector('[data-live="in-place"]');
+export const findLiveParts = (page: Document): Element[] => [...page.querySelectorAll('[data-live="in-place"]')];
 
-/** Replaces only what differs, so that focus, selections and scroll positions survive. */
+const isWrittenIn = (node: Node): boolean =>
+  node instanceof Element &&
+  [...node.querySelectorAll<HTMLInputElement>('textarea, input.f')].some(
+    (field) => field.value !== field.defaultValue || field === document.activeElement,
+  );
+
+/** Replaces only what differs, so that focus, selections and scroll positions survive. Nothing typed is replaced. */
 function patch(shown: ChildNode, fresh: ChildNode): void {
-  if (shown.isEqualNode(fresh)) return;
+  if (shown.isEqualNode(fresh) || (shown instanceof HTMLFormElement && isWrittenIn(shown))) return;
   const before = [...shown.childNodes];
   const after = [...fresh.childNodes];
-  if (before.length !== after.length || !shown.cloneNode().isEqualNode(fresh.cloneNode())) shown.replaceWith(fresh);
-  else for (const [index, child] of before.entries()) patch(child, after[index] as ChildNode);
+  if (before.length === after.length && shown.cloneNode().isEqualNode(fresh.cloneNode()))
+    for (const [index, child] of before.entries()) patch(child, after[index] as ChildNode);
+  else if (!isWrittenIn(shown)) shown.replaceWith(fresh);
 }
 
 const nameOf = (fold: Element): string => fold.id || fold.className;
@@ -25,20 +32,25 @@ function keepFoldsOpen(shown: Element, fresh: Element): void {
   for (const fold of fresh.querySelectorAll('details')) fold.open = open.includes(nameOf(fold));
 }
 
-const mustWait = (): boolean => document.hidden || document.activeElement instanceof HTMLInputElement;
+const mustWait = (): boolean => document.hidden || document.activeElement?.matches('input.f') === true;
 
 /** Returns false if it has to be tried again. */
 async function update(): Promise<boolean> {
   if (mustWait()) return false;
   const { status, responseXML: page } = await fetchPage(location.href);
-  const shown = findLivePart(document);
-  const fresh = status === 200 && page && findLivePart(page);
-  if (!page || !shown || !fresh || mustWait()) return false;
+  if (status !== 200 || !page || mustWait()) return false;
+  const shown = findLiveParts(document);
+  const fresh = findLiveParts(page);
   // If the sign-in has ended, the frame is out of date too.
-  if (isUpgraded(page) || page.body.dataset['reader'] !== document.body.dataset['reader']) location.reload();
-  else {
-    keepFoldsOpen(shown, fresh);
-    patch(shown, fresh);
+  const isOtherReader = page.body.dataset['reader'] !== document.body.dataset['reader'];
+  if (isUpgraded(page) || isOtherReader || fresh.length !== shown.length) {
+    if (isWrittenIn(document.body)) return false;
+    location.reload();
+    return true;
+  }
+  for (const [index, part] of shown.entries()) {
+    keepFoldsOpen(part, fresh[index] as Element);
+    patch(part, fresh[index] as Element);
   }
   return true;
 }

@@ -31,7 +31,16 @@ import {
   type FieldKind,
   type TypedValues,
 } from './fields.tsx';
-import { FormPage, HIDDEN, isPreviewing, PREVIEW_BUTTON, type FormText, type Subject } from './form.page.tsx';
+import {
+  CONFIRMED,
+  FormPage,
+  type FormText,
+  HIDDEN,
+  isPreviewing,
+  isShownAgain,
+  PREVIEW_BUTTON,
+  type Subject,
+} from './form.page.tsx';
 
 type PathParams<P> = P extends `${string}:${infer Name}/${infer Rest}`
   ? Name | PathParams<Rest>
@@ -90,6 +99,8 @@ interface FormSpec<C, P extends string, S, H> {
   readonly check?: (filled: C, subject: S, visit: Visit) => Promise<void>;
   /** Renders what the command would publish. The form then has a button that shows this above it. */
   readonly preview?: (filled: C, subject: S, visit: Visit, providers: ModuleRef) => Promise<VNode>;
+  /** Says what the filled form means. It takes effect only once the sender has read that, and sends it again. */
+  readonly meaning?: (filled: C, subject: S, visit: Visit) => string;
   /** Where to go afterwards. By default, back to the subject. */
   readonly next?: (command: C, done: Acknowledgement) => string;
 }
@@ -163,12 +174,16 @@ export function commandForm<
       const preview = isPreviewing(visit)
         ? await spec.preview?.(await readCommand(visit, visit.refused.typed, hidden), subject, visit, this.providers)
         : undefined;
+      const meaning =
+        spec.meaning && !preview && isShownAgain(visit)
+          ? spec.meaning(await readCommand(visit, visit.refused.typed, hidden), subject, visit)
+          : undefined;
       const shown = { visit, subject, text, fields, initial, saved, hidden, picked, obstacle, needsSignIn };
-      const main = FormPage({ ...shown, preview, hasPreview: spec.preview !== undefined });
+      const main = FormPage({ ...shown, meaning, preview, hasPreview: spec.preview !== undefined });
       return this.pages.show(visit, {
         title: text.title,
         main,
-        ...((isSearching(visit) || preview) && { status: 200 }),
+        ...((isSearching(visit) || preview || meaning) && { status: 200 }),
         ...(obstacle && { status: obstacle.status }),
       });
     }
@@ -185,7 +200,8 @@ export function commandForm<
       const typed = new Map(submittedFieldsOf(request));
       if (typed.has(SEARCH_BUTTON)) throw showAgain();
       const filled = await readCommand(visit, typed, hidden);
-      if (typed.has(PREVIEW_BUTTON))
+      const isUnconfirmed = spec.meaning && typed.get(CONFIRMED) !== spec.meaning(filled, subject, visit);
+      if (typed.has(PREVIEW_BUTTON) || isUnconfirmed)
         throw (await this.commands.previewRejection(sends(filled, subject), acting.actor)) ?? showAgain();
       if (!this.forms.isRepeat(acting)) await spec.check?.(filled, subject, visit);
       const redirectTargetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;

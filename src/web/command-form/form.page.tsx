@@ -19,6 +19,8 @@ export interface Subject {
   readonly href: string;
   /** Shown above the fields. */
   readonly details?: ComponentChildren;
+  /** Shown instead of the form if the reader cannot use it, such as who can. */
+  readonly remedy?: ComponentChildren;
   /** True if what is typed about it stays with the members, although the command's texts are usually public. */
   readonly isForMembers?: boolean;
 }
@@ -45,6 +47,8 @@ interface Props {
   /** Why the reader cannot use the form. */
   readonly obstacle: Rejection | undefined;
   readonly needsSignIn?: SignInNeed | undefined;
+  /** What the filled form means, for the sender to confirm. */
+  readonly meaning?: string | undefined;
   readonly hasPreview?: boolean;
   readonly preview?: ComponentChildren;
 }
@@ -53,12 +57,19 @@ interface Props {
 export const HIDDEN = 'hidden';
 export const PREVIEW_BUTTON = 'preview';
 
-/** Whether a preview was asked for, and nothing was wrong with the form. */
-export const isPreviewing = (visit: Visit): visit is Visit & { readonly refused: RefusedForm } =>
-  visit.refused?.typed.has(PREVIEW_BUTTON) === true &&
+/** Carries the sentence that the sender has read. */
+export const CONFIRMED = 'confirmed';
+
+type Refused = Visit & { readonly refused: RefusedForm };
+
+/** Whether a form has come back although nothing was wrong with it. */
+export const isShownAgain = (visit: Visit): visit is Refused =>
+  visit.refused?.rejection.name === 'MalformedRequest' &&
   !isSearching(visit) &&
-  visit.refused.rejection.name === 'MalformedRequest' &&
   validationProblemsOf(visit).length === 0;
+
+export const isPreviewing = (visit: Visit): visit is Refused =>
+  isShownAgain(visit) && visit.refused.typed.has(PREVIEW_BUTTON);
 
 function CommandFields({ visit, subject, text, fields, initial, hidden, picked }: Props) {
   const ofAll = subject.isForMembers ? undefined : publicWhenOfAll(fields);
@@ -117,7 +128,7 @@ function SavedValues({ visit, text, fields, picked, saved }: Props) {
 }
 
 export function FormPage(props: Props) {
-  const { visit, subject, text, obstacle, preview } = props;
+  const { visit, subject, text, obstacle, preview, meaning } = props;
   const labels = Object.entries(text.fields).flatMap(([name, { label, columns }]) => [
     ...rowErrorLabels(visit, name, columns),
     [name, label],
@@ -131,13 +142,26 @@ export function FormPage(props: Props) {
       <Headline detail={obstacle && refusalText(visit, obstacle)}>
         <b>{text.title}</b>
       </Headline>
+      {obstacle && subject.remedy}
       {!obstacle && (
         <PostForm action={visit.path}>
           {/* The Enter key triggers the first button. This hidden one submits the form, rather than a list's Search. */}
           {Object.entries(props.picked).some(([name, options]) => isPartialList(visit, name, options)) && (
             <button class="unseen" tabindex={-1} aria-hidden="true" />
           )}
-          {!isSearching(visit) && !preview && <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />}
+          {!isSearching(visit) && !preview && !meaning && (
+            <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />
+          )}
+          {meaning && (
+            <div class="yours" role="status">
+              <input type="hidden" name={CONFIRMED} value={meaning} />
+              <h2>{meaning}</h2>
+              <p>{visit.words.form.confirm.note}</p>
+              <div class="acts">
+                <button class="btn">{visit.words.form.confirm.act}</button>
+              </div>
+            </div>
+          )}
           {subject.details}
           <SavedValues {...props} />
           <CommandFields {...props} />

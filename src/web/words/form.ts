@@ -10,6 +10,7 @@ export const form = {
   find: 'Search',
   cancel: 'Cancel',
   preview: { show: 'Preview', note: 'This is a preview. Nothing is published yet.', toForm: 'Change it or publish it' },
+  confirm: { note: 'Nothing is saved yet. If this is not right, change it below.', act: 'That is right' },
   dropRow: 'Remove this one',
   min: message<{ limit: string }>('Enter {limit} or more.'),
   max: message<{ limit: string }>('Enter {limit} or less.'),

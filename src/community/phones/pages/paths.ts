@@ -4,4 +4,4 @@ import { returnToQuery } from '../../people/pages/account.ts';
 export const namesPath = (to: string | undefined): string => `/phone${returnToQuery(to)}`;
 
 /** A ballot locks a shared phone, which then shows the names for the next voter. */
-export const nextVoterPath = (proposal: string): string => `${namesPath(`/proposals/${proposal}`)}&voted`;
+export const nextVoterPath = (ballotPage: string): string => `${namesPath(ballotPage)}&voted`;

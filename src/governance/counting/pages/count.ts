@@ -2,6 +2,7 @@
 // Pure.
 import { ballotsNeededForQuorum, type DecisionRule, type Fraction } from '#community';
 import type { Visit } from '#web/visit.ts';
+import { describeMajorityOfAll } from '../../room/pages/room.ts';
 import type { RecountedVote } from '../recount.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import { isElection, replacedRoleOf, type Measure } from '../../proposal-state/measure.ts';
@@ -128,18 +129,24 @@ export function explainCount(
     say,
   } = visit;
   const found = ruleTotalsOf(vote);
+  const ofAll = certificate.rule.ofAllMembers ? [describeMajorityOfAll(visit, row)] : [];
   return [
     {
       title: words.roll,
       sentences: [
         words.onRoll({ count: say.number(vote.roll) }),
         ...(certificate.extended === undefined ? [] : [words.extended[certificate.extended]]),
-        ...(certificate.closedEarly ? [words.closedEarly] : []),
+        ...(certificate.closedEarly ? [row.room === null ? words.closedEarly : visit.words.room.closedSooner] : []),
       ],
     },
     { title: words.cast, sentences: [...describeVotesCast(visit, vote), ...describeShowOfHands(visit, certificate)] },
     ...(found
-      ? [{ title: words.takes, sentences: describeRequirements(visit, certificate.rule, vote.roll, found) }]
+      ? [
+          {
+            title: words.takes,
+            sentences: [...describeRequirements(visit, certificate.rule, vote.roll, found), ...ofAll],
+          },
+        ]
       : []),
     { title: words.result, sentences: [describeOutcome(visit, row, vote)] },
   ];

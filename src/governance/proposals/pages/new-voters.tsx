@@ -9,7 +9,14 @@ import type { GovernanceTables, ProposalRow } from '../../protocol-status/protoc
 const MAX_VOTES = 50;
 
 /** Makes a test for the roll of a vote. Until it is called, that is the roll that it would get now. */
-function createRollTest(visit: Visit, { frozenAt, frozenTime, membershipBeforeFreeze }: ProposalRow) {
+export function createRollTest(
+  visit: Visit,
+  {
+    frozenAt,
+    frozenTime,
+    membershipBeforeFreeze,
+  }: Pick<ProposalRow, 'frozenAt' | 'frozenTime' | 'membershipBeforeFreeze'>,
+) {
   const freeze = { position: frozenAt ?? visit.position, time: msOf(frozenTime ?? visit.now) };
   const wait = membershipBeforeFreeze ?? visit.community?.rules.membershipBeforeFreeze ?? {};
   return (person: string): boolean => isOnRoll({ admissions: admissionsOf(visit.people, person) }, freeze, wait);

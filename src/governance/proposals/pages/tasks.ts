@@ -4,16 +4,17 @@ import type { Task } from '#web/task.ts';
 import { createTaskListMapper } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { findAwaitedMeeting } from '../../room/pages/on-proposal.page.tsx';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
 import { listTermTasks } from './term-tasks.ts';
 
-/** Leaves out what an emergency meeting is called to decide, because an ordinary vote would take it from the meeting. */
-async function withoutEmergencies<Row extends { readonly proposal: string }>(visit: Visit, rows: readonly Row[]) {
+/** Leaves out what a meeting is to decide, because an ordinary vote would take it from the meeting. */
+async function withoutMeetingBusiness<Row extends { readonly proposal: string }>(visit: Visit, rows: readonly Row[]) {
   const { proposal: proposals } = await visit.read(protocolStatusView);
   const isTaken = await Promise.all(
     rows.map(async ({ proposal }) => {
       const row = proposals.get(proposal);
-      return row !== undefined && isCalledToDecide(visit, row);
+      return row !== undefined && ((await isCalledToDecide(visit, row)) || (await findAwaitedMeeting(visit, row)));
     }),
   );
   return rows.filter((_, at) => !isTaken[at]);
@@ -23,8 +24,8 @@ export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Ta
   const { waits } = visit.words.today;
   const from = createTaskListMapper(visit, {
     ...waiting,
-    freezes: await withoutEmergencies(visit, waiting.freezes),
-    ownFreezes: await withoutEmergencies(visit, waiting.ownFreezes),
+    freezes: await withoutMeetingBusiness(visit, waiting.freezes),
+    ownFreezes: await withoutMeetingBusiness(visit, waiting.ownFreezes),
   });
   return [
     ...from('ballots', 'high', ({ proposal, title, closesAt }) => ({

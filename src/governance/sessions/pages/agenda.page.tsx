@@ -1,4 +1,5 @@
 // The agenda on a session's page, where members add items and the chair takes the minutes.
+import type { ComponentChildren } from 'preact';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
@@ -7,6 +8,9 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { MotionOffer } from '../../room/pages/floor.tsx';
+import { ItemInRoom } from '../../room/pages/item.tsx';
+import type { RoomProps } from '../../room/pages/room.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { writtenOf } from '../minutes/minutes.queries.ts';
@@ -22,6 +26,9 @@ export interface SessionPageData {
   readonly tables: SessionTables;
   readonly governance: GovernanceTables;
   readonly present: number;
+  readonly room: RoomProps;
+  /** The vote that is under way in the room, or its last result. */
+  readonly lead: ComponentChildren;
   readonly items: readonly AgendaItemOnPage[];
   readonly possible: AllowedSessionActions;
   /** This page's public URL. */
@@ -61,7 +68,7 @@ function NoteForm({ visit, seen: { row }, item: { id: itemId, note, proposal } }
   // The error summary links to a field by its name, so the field in a refused form gets the id `note`.
   const id = typed === undefined ? `note-${itemId}` : 'note';
   return (
-    <details class="reply no-print" open={typed !== undefined}>
+    <details class="reply no-print" id={`noting-${itemId}`} open={typed !== undefined}>
       <summary>{note === undefined ? words.write : words.change}</summary>
       <PostForm action={`/sessions/${row.key}/notes`}>
         <input type="hidden" name="itemId" value={itemId} />
@@ -148,6 +155,7 @@ function AgendaListItem({ visit, seen, item }: ItemProps) {
         </ButtonLink>
       )}
       <ItemShowOfHandsStatus visit={visit} seen={seen} item={item} />
+      {!item.isTakenOff && (proposal || words !== undefined) && <ItemInRoom {...seen.room} row={proposal} />}
       <Lines visit={visit} session={row.key} lines={lines} />
       {!isPast && proposal && isAwaited && (
         <p class="no-print">
@@ -211,6 +219,7 @@ export function AgendaSection({ visit, seen }: SessionProps) {
           )}
         </ol>
       )}
+      <div>{MotionOffer(seen.room)}</div>
       {possible.addItem && !isPast && <AddItemForm visit={visit} seen={seen} />}
     </Section>
   );

@@ -12,6 +12,7 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
+import { whyMeetingCannotVote } from '../../room/notice.ts';
 import { findItemTitle, writtenOf } from '../minutes/minutes.queries.ts';
 import { hasOutcome, itemsInMinutes } from '../minutes/text.ts';
 import type { Line } from '../paper/line.ts';
@@ -78,7 +79,9 @@ async function proposalStatusAtSession(
   governance: GovernanceTables,
 ): Promise<Partial<AgendaItemOnPage>> {
   if (awaitsShowOfHands(proposal))
-    return proposal.meeting === row.key ? { hands: await loadShowOfHands(visit, proposal) } : {};
+    return proposal.meeting === row.key && proposal.room === null
+      ? { hands: await loadShowOfHands(visit, proposal) }
+      : {};
   if (row.kind === 'emergency' && proposal.state === 'enacted')
     return { isUnratified: (await visit.read(mandatesView)).decision.get(proposal.key)?.ratified === false };
   if (proposal.state !== 'deliberation') return {};
@@ -93,7 +96,9 @@ async function proposalStatusAtSession(
     };
   }
   const isAhead = row.state === 'convened' || row.state === 'open';
-  return isAhead && canDecideByShowOfHands(visit, proposal)
+  // A meeting that can vote in the room can start a show of hands there.
+  const votesInRoom = visit.community && !whyMeetingCannotVote(row, visit.community.rules, visit.now);
+  return isAhead && !votesInRoom && canDecideByShowOfHands(visit, proposal)
     ? { handsCallable: hasEnoughNoticeForHands(visit, row) }
     : {};
 }

@@ -1,6 +1,7 @@
 // The form that confirms closing a session, and lists what would be left undone.
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
+import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
 import { CloseSession } from '../session.commands.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -13,8 +14,9 @@ async function loadSessionToClose(visit: Visit) {
   const { close } = visit.words.sessions;
   const governance = await visit.read(protocolStatusView);
   const items = await loadAgendaItems(visit, row, sessions, governance);
-  const undone = items.flatMap(({ hands, proposal, words, hasOutcome, isTakenOff, isUnput }) => {
-    if (proposal && (hands || isUnput)) return close.undecided({ title: proposal.title });
+  const undone = items.flatMap(({ proposal, words, hasOutcome, isTakenOff, isUnput }) => {
+    if (proposal && (isUnput || (awaitsShowOfHands(proposal) && proposal.meeting === id)))
+      return close.undecided({ title: proposal.title });
     return words !== undefined && !hasOutcome && !isTakenOff ? close.unnoted({ item: words }) : [];
   });
   if (sessions.attendee.count({ session: id, isListed: true }) === 0) undone.push(close.nobody);

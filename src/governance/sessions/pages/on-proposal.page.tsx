@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Visit } from '#web/visit.ts';
 import type { AllowedProposalActions } from '../../proposals/possible.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { renderMeetingOffer } from '../../room/pages/on-proposal.page.tsx';
 import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { renderPendingShowOfHands, renderShowOfHandsOffer } from '../../show-of-hands/pages/hands.page.tsx';
 import { canDecideByShowOfHands } from '../../show-of-hands/pages/hands.ts';
@@ -15,6 +16,7 @@ export function renderWaysToDecide(
 ): Promise<ComponentChildren> {
   if (awaitsShowOfHands(row)) return renderPendingShowOfHands(visit, row);
   const mayCall = possible.freeze && visit.actsAs('steward');
+  if (mayCall && visit.community?.rules.roomVotes) return renderMeetingOffer(visit, row);
   return mayCall && canDecideByShowOfHands(visit, row)
     ? renderShowOfHandsOffer(visit, row)
     : renderEarlyCloseOffer(visit, row);

@@ -3,6 +3,7 @@ import { after } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { lineKind, type FieldKind } from '#web/command-form/fields.tsx';
 import { Radios } from '#web/kit/form.tsx';
+import { describeNotice } from '../../room/pages/room.ts';
 import { MoveSession, StopRepeating } from '../session.commands.ts';
 import { loadSession } from './subject.ts';
 
@@ -18,7 +19,10 @@ export const whichMeetingsKind: FieldKind = {
 
 export const moveForm = commandForm(MoveSession, {
   path: 'sessions/:session/move',
-  subject: loadSession,
+  subject: async (visit) => ({
+    ...(await loadSession(visit)),
+    details: visit.community?.rules.roomVotes && <p>{visit.words.room.needsNotice(describeNotice(visit))}</p>,
+  }),
   text: (words) => words.sessions.move.form,
   lists: { place: lineKind, following: whichMeetingsKind },
   initial: ({ row: { beginsAt, place, series } }) => ({ beginsAt, place, ...(series && { following: false }) }),

@@ -7,6 +7,9 @@ import { UserText } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
+import { whyMeetingCannotVote } from '../../room/notice.ts';
+import { RoomStatus } from '../../room/pages/floor.tsx';
+import { isAboutToBegin, isSitting } from '../../room/pages/room.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
 import { textOf } from '../minutes/minutes.queries.ts';
 import { announcedEndOf } from '../session.ts';
@@ -25,11 +28,13 @@ export function describeRunningSince({ words: { sessions }, say }: Visit, { open
 }
 
 /** Says whether the session is under way, and how many people are present. */
-function describeStateAndAttendance(visit: Visit, { row, tables, present }: SessionPageData): string | undefined {
+function describeStateAndAttendance(visit: Visit, { row, tables, present, room }: SessionPageData): string | undefined {
   const { say, now } = visit;
   const { sessions } = visit.words;
   const { key: session, state, beginsAt } = row;
   const shown = say.number(present);
+  // The room's own line says how many are present.
+  if (state === 'open' && isSitting(room)) return `${describeRunningSince(visit, row)}.`;
   if (state === 'open')
     return `${describeRunningSince(visit, row)}. ${sessions.there({ count: present, formatted: shown })}`;
   if (state === 'closed') {
@@ -76,6 +81,12 @@ function Apologies({ visit, seen }: Props) {
       )}
     </div>
   );
+}
+
+/** Marks the parts of the page that update by themselves while the meeting votes, or is about to. */
+function liveMarkOf(visit: Visit, { row, room, lead }: SessionPageData): 'in-place' | undefined {
+  const canVote = isAboutToBegin(row, visit.now) && !whyMeetingCannotVote(row, room.tables.rules, visit.now);
+  return (canVote || lead) && !visit.isPast && !visit.refused ? 'in-place' : undefined;
 }
 
 function SessionHeader({ visit, seen }: Props) {
@@ -135,11 +146,14 @@ function SessionHeader({ visit, seen }: Props) {
         <br />
         {row.place}
       </p>
-      {status !== undefined && (
-        <p class={row.state === 'called-off' ? undefined : 'no-print'}>
-          <b>{status}</b> {row.calledOffBecause}
-        </p>
-      )}
+      <div data-live={liveMarkOf(visit, seen)}>
+        {status !== undefined && (
+          <p class={row.state === 'called-off' ? undefined : 'no-print'}>
+            <b>{status}</b> {row.calledOffBecause}
+          </p>
+        )}
+        <RoomStatus {...seen.room} />
+      </div>
       {row.state === 'convened' && row.movedAt !== null && (
         <p>
           <b>{sessions.move.done({ name: visit.capitalisedName(row.movedBy ?? ''), day: say.day(row.movedAt) })}</b>
@@ -250,31 +264,34 @@ export function SessionPage({ visit, seen }: Props) {
   return (
     <div class="paper">
       <PaperHead visit={visit} what={sessions.agenda} />
+      <div data-live={liveMarkOf(visit, seen)}>{seen.lead}</div>
       <SessionHeader visit={visit} seen={seen} />
       <ErrorSummary
         visit={visit}
         labels={{ note: sessions.note.label, words: sessions.item.label, reason: sessions.callOff.reason }}
       />
       {sharesFirst && <ShareSection visit={visit} message={message} isMain isOnlyNotice={!seen.isPosted} />}
-      <div class={hasActions ? 'two asks' : 'lead'}>
-        {hasActions && (
-          <div class="aside">
-            <SessionActions visit={visit} seen={seen} />
+      <div data-live={liveMarkOf(visit, seen)}>
+        <div class={hasActions ? 'two asks' : 'lead'}>
+          {hasActions && (
+            <div class="aside">
+              <SessionActions visit={visit} seen={seen} />
+            </div>
+          )}
+          <div>
+            {isAhead && row.kind === 'ordinary' && (
+              <LastTime visit={visit} tables={tables} row={row} isPresent={possible.checkOut} />
+            )}
+            <AgendaSection visit={visit} seen={seen} />
+            <NotReached visit={visit} {...seen} />
+            {possible.close && !isPast && (
+              <section class="no-print">
+                <ButtonLink variant="secondary" href={`/sessions/${row.key}/close`}>
+                  {sessions.close.act}
+                </ButtonLink>
+              </section>
+            )}
           </div>
-        )}
-        <div>
-          {isAhead && row.kind === 'ordinary' && (
-            <LastTime visit={visit} tables={tables} row={row} isPresent={possible.checkOut} />
-          )}
-          <AgendaSection visit={visit} seen={seen} />
-          <NotReached visit={visit} {...seen} />
-          {possible.close && !isPast && (
-            <section class="no-print">
-              <ButtonLink variant="secondary" href={`/sessions/${row.key}/close`}>
-                {sessions.close.act}
-              </ButtonLink>
-            </section>
-          )}
         </div>
       </div>
       {!sharesFirst && <ShareSection visit={visit} message={message} />}

@@ -8,6 +8,7 @@ import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { renderLeadingVote } from '../../room/pages/lead.tsx';
 import { NoteItem } from '../minutes/minutes.commands.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
 import { upcomingSessions, pastSessions } from '../sessions.queries.ts';
@@ -68,8 +69,11 @@ export class SessionPages {
     if (row.enteredAt !== null) return new SeeOther(visit.to(`/sessions/${row.key}/minutes`));
     const { rules } = community ?? notFound('community', 'self');
     const admissions = viewer.person === undefined ? [] : admissionsOf(visit.people, viewer.person);
+    const room = { visit, tables: { sessions, governance, rules }, meeting: row };
     const seen = {
       row,
+      room,
+      lead: await renderLeadingVote(room),
       tables: sessions,
       governance,
       present: sessions.attendance.get(row.key)?.present ?? 0,
@@ -80,7 +84,7 @@ export class SessionPages {
     };
     return this.pages.show(visit, {
       title: row.title,
-      scripts: SHARE_SCRIPTS,
+      scripts: [...SHARE_SCRIPTS, ...(rules.roomVotes ? ['time-left'] : [])],
       marks: timelineMarksOf(visit, row, this.log),
       main: SessionPage({ visit, seen }),
     });

@@ -1,15 +1,17 @@
 // The forms of a show of hands: calling it, naming its tellers, and entering their counts.
+import { decideVoteOutcome } from '#community';
 import { isolate } from '#messages';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { CallShowOfHands, CountHands, NameTellers } from '../show-of-hands.commands.ts';
 import { pollingView } from '../../paper-votes/paper-votes.view.ts';
 import { upcomingSessions } from '../../sessions/sessions.queries.ts';
 import { sessionsView } from '../../sessions/sessions.view.ts';
-import { tellersOf } from '../show-of-hands.queries.ts';
+import { findLastTellers, tellersOf } from '../show-of-hands.queries.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, listVotersPresent } from './hands.ts';
 
@@ -39,8 +41,15 @@ const callForm = commandForm(CallShowOfHands, {
 async function loadProposalWithTellers(visit: Visit) {
   const subject = await loadProposalSubject(visit);
   const barred = ineligibleTellersFor(visit, subject.row, visit.viewer.person ?? '');
-  const { proposed, tellers } = tellersOf(await visit.read(pollingView), subject.row);
-  return { ...subject, barred, named: (proposed?.officers ?? tellers).filter((one) => !barred.has(one)) };
+  const polling = await visit.read(pollingView);
+  const { proposed, tellers } = tellersOf(polling, subject.row);
+  const named = proposed?.officers ?? (tellers.length > 0 ? tellers : findLastTellers(polling));
+  return {
+    ...subject,
+    ...(subject.row.room !== null && { href: `/sessions/${subject.row.room}` }),
+    barred,
+    named: named.filter((one) => !barred.has(one)),
+  };
 }
 
 const tellersForm = commandForm(NameTellers, {
@@ -70,11 +79,24 @@ async function loadProposalWithVoters(visit: Visit) {
   };
 }
 
+function describeCount({ yes, no, abstain }: CountHands, { row }: { readonly row: ProposalRow }, { words }: Visit) {
+  const outcome = row.rule ? decideVoteOutcome(row.rule, { yes, no, abstain, roll: row.rollSize ?? 0 }) : 'NoQuorum';
+  const { carried, notCarried } = words.room.result;
+  const figures = words.sessions.hands.means({
+    verdict: outcome === 'passed' ? carried : notCarried,
+    yes,
+    no,
+    abstain,
+  });
+  return outcome === 'passed' || outcome === 'NotApproved' ? figures : `${figures} ${words.decisions.outcome[outcome]}`;
+}
+
 const countForm = commandForm(CountHands, {
   path: 'proposals/:proposal/hands',
   subject: loadProposalWithVoters,
   text: (words) => words.sessions.hands.count,
   pickers: { present: (_, search, { voters }) => filterByName(voters, search) },
+  meaning: describeCount,
   initial: ({ voters }) => ({ present: voters.map(({ id }) => id) }),
   sample: ({ voters }) => ({ present: voters.map(({ id }) => id), yes: 0, no: 0, abstain: 1 }),
 });

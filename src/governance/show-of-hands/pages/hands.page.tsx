@@ -5,6 +5,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { describeRoomTerms } from '../../room/pages/room.ts';
 import { upcomingSessions, type SessionRow } from '../../sessions/sessions.queries.ts';
 import { sessionsView } from '../../sessions/sessions.view.ts';
 import { earliestShowOfHandsTime } from '../show-of-hands.ts';
@@ -121,7 +122,9 @@ export async function renderPendingShowOfHands(visit: Visit, row: ProposalRow) {
         {seesAllDecisions(visit.viewer) ? <a href={visit.to(`/sessions/${key}`)}>{title}</a> : title},{' '}
         {visit.formatDayAndTime(beginsAt)}, {place}
       </p>
-      <p>{hands.noBallots}</p>
+      <p>
+        {hands.noBallots} {describeRoomTerms(visit, row)}
+      </p>
       <HandsProgress visit={visit} seen={seen} />
     </Section>
   );

@@ -13,6 +13,7 @@ import {
   electionOf,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
+import { describeRoomTerms } from '../../room/pages/room.ts';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
@@ -197,6 +198,7 @@ export function BallotForm({ visit, row, possible }: Props) {
         </p>
       )}
       <p>{decisions.seen[privacy]({ until: row.closesAt === null ? '' : visit.formatDeadline(row.closesAt) })}</p>
+      {row.room !== null && <p>{describeRoomTerms(visit, row)}</p>}
       {hasVoted && visit.phone && (
         <p>
           <a href={`/proposals/${row.key}/receipt`}>{decisions.fixedReceipt}</a>

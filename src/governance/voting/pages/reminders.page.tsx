@@ -37,7 +37,10 @@ interface Props {
 }
 
 export const mayRemind = ({ viewer }: Visit, row: ProposalRow): boolean =>
-  isVotingOpen(row) && viewer.member && (viewer.roles.includes('steward') || viewer.person === row.proposer);
+  isVotingOpen(row) &&
+  row.room === null &&
+  viewer.member &&
+  (viewer.roles.includes('steward') || viewer.person === row.proposer);
 
 /** The way here from the proposal's page. */
 export function renderReminderOffer(visit: Visit, tables: GovernanceTables, row: ProposalRow) {

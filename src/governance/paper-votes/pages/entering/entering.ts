@@ -17,6 +17,7 @@ import {
   type GovernanceTables,
   type ProposalRow,
 } from '../../../protocol-status/protocol-status.queries.ts';
+import { wasAtSession } from '../../../voting/presence.rows.ts';
 
 /** The most members without a sign-in that a proposal's page lists. */
 export const MAX_NAMED = 50;
@@ -54,12 +55,18 @@ export function mayEnterBallots(visit: Visit, row: ProposalRow): boolean {
 }
 
 /** Whether a person is on the roll, had no sign-in when the vote was called, and has not voted on paper. */
-export function dependsOnStewards({ people }: Visit, tables: GovernanceTables, row: ProposalRow, person: string) {
+export function dependsOnStewards(
+  { people, position }: Visit,
+  tables: GovernanceTables,
+  row: ProposalRow,
+  person: string,
+) {
   const admissions = admissionsOf(people, person);
   return (
     (awaitsFirstIdentity(people, person) || !mayVoteOnline(row.frozenAt ?? 0, admissions)) &&
     isOnProposalRoll(row, person, admissions) &&
     meetsPresenceRule(tables, row, person) &&
+    (row.room === null || wasAtSession(tables, row.room, person, position)) &&
     !hasVotedOnPaper(tables, row, person)
   );
 }

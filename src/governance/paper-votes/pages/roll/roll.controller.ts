@@ -77,6 +77,10 @@ export class RollPages {
     // Keep the choice, so that a refused form shows the same options ticked or ranked.
     if (choice) applyFormToRequest(request, [...submittedFieldsOf(request), ['choice', choice]]);
     const command = await toValidatedCommand(CastProvisionalBallot, { proposal, choice, grounds });
-    return this.forms.carryOut(command, acting, acting.phone ? nextVoterPath(proposal) : `/proposals/${proposal}`);
+    return this.forms.carryOut(
+      command,
+      acting,
+      acting.phone ? nextVoterPath(`/proposals/${proposal}`) : `/proposals/${proposal}`,
+    );
   }
 }

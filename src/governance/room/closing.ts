@@ -1,0 +1,62 @@
+// Closes a vote in the room before its time is up, once everybody there has voted. No person can do that.
+import {
+  accept,
+  type Act,
+  after,
+  decider,
+  type Decision,
+  type Instant,
+  instantOf,
+  type Recorded,
+  refuse,
+} from '#kernel';
+import { commandToRun, process } from '#runtime';
+import { proposalIdOf } from '../proposal-state/proposal-id.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import { frozenTermsOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
+import { proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
+import { type BallotEvent } from '../voting/ballot.ts';
+import type { LastBallot } from '../voting/early-close.ts';
+import type { CloseOnceAllVoted } from './room.commands.ts';
+
+/** A vote is open for at least two minutes, and for 30 seconds after the last change of a ballot. */
+function earliestCloseOf(openedAt: Instant, changedAt: Instant): Instant {
+  const shortest = after(openedAt, { minutes: 2 });
+  const quiet = after(changedAt, { seconds: 30 });
+  return quiet > shortest ? quiet : shortest;
+}
+
+interface Context extends Act {
+  /** For each person on the roll who was ever recorded as present: their ballot, if they have one. */
+  readonly inRoom: readonly (LastBallot | undefined)[];
+  /** When the latest ballot was cast, in the room or elsewhere. */
+  readonly lastCastAt: Instant;
+}
+
+export const roomClosingDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
+  decide: {
+    CloseOnceAllVoted(_: CloseOnceAllVoted, state, { inRoom, lastCastAt, now }: Context): Decision<ProposalEvent> {
+      return withProposalInPhase(state, 'voting', (vote) => {
+        const frozen = frozenTermsOf(vote);
+        const haveAllVoted = inRoom.length > 0 && inRoom.every((ballot) => ballot && !ballot.isEntered);
+        // The next ballot asks again, and the ordinary close takes over at the deadline.
+        if (!haveAllVoted || now >= frozen.closesAt) return accept();
+        const due = earliestCloseOf(frozen.opensAt, lastCastAt);
+        if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
+        return accept({ type: 'PollsClosed', data: { proposal: vote.proposal, early: true } });
+      });
+    },
+  },
+});
+
+const dueOnceQuiet = ({ data: { proposal, inRoomSince }, time }: Recorded<BallotEvent>) =>
+  inRoomSince === undefined ? undefined : { key: proposal, due: earliestCloseOf(inRoomSince, instantOf(time)) };
+
+export const roomClosingProcess = process<BallotEvent | ProposalEvent>()({
+  name: 'room-closing',
+  version: 1,
+  opens: { BallotCast: dueOnceQuiet, BallotWithdrawn: dueOnceQuiet },
+  discharges: { PollsClosed: proposalIdOf },
+  run: ({ key }) => commandToRun<CloseOnceAllVoted>('CloseOnceAllVoted', { proposal: key }),
+});

@@ -1,0 +1,55 @@
+// What a meeting's page says about the room as a whole, and the form for a motion from the floor.
+import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { SessionRow } from '../../sessions/sessions.queries.ts';
+import { whyMeetingCannotVote } from '../notice.ts';
+import { describeAttendance, describeNotice, isReaderPresent, isSitting, type RoomProps } from './room.ts';
+
+/** Whether those present are enough, or why the meeting cannot vote. */
+export function RoomStatus(props: RoomProps) {
+  const { visit, tables, meeting } = props;
+  const { room: words } = visit.words;
+  const obstacle = whyMeetingCannotVote(meeting, tables.rules, visit.now)?.name;
+  if (obstacle === 'CalledTooLate') return <p class="soft">{words.calledTooLate(describeNotice(visit))}</p>;
+  if (obstacle === 'TimeToVoteOver') return <p class="soft no-print">{words.timeOver}</p>;
+  if (obstacle === 'NoRoomVotes' && meeting.kind === 'ordinary' && visit.viewer.member && !visit.isPast)
+    return (
+      <p class="soft no-print">
+        {words.off} <a href="/charter/rules/roomVotes">{words.allow}</a>
+      </p>
+    );
+  if (obstacle || visit.now < meeting.beginsAt) return null;
+  return (
+    <p class="no-print">
+      {describeAttendance(props)} <a href={visit.to(`/sessions/${meeting.key}/screen`)}>{words.screen.link}</a>
+    </p>
+  );
+}
+
+function MotionForm({ visit, meeting }: { readonly visit: Visit; readonly meeting: SessionRow }) {
+  const { motion: words } = visit.words.room;
+  return (
+    <PostForm action={`/sessions/${meeting.key}/motions`} class="motion no-print">
+      <h2>{words.title}</h2>
+      <Field visit={visit} name="text" label={words.label} publicWhen="decision" rows={2} required />
+      <div class="acts">
+        <button class="btn line">{words.act}</button>
+        <a href="/proposals/new">{words.kinds}</a>
+      </div>
+    </PostForm>
+  );
+}
+
+export const MotionOffer = (props: RoomProps) =>
+  isSitting(props) && isReaderPresent(props) ? <MotionForm {...props} /> : null;
+
+/** Shows a motion that was refused, so that its words are not lost. */
+export const MotionPage = ({ visit, meeting }: RoomProps) => (
+  <div class="slim">
+    <h1>
+      <a href={`/sessions/${meeting.key}`}>{meeting.title}</a>
+    </h1>
+    <ErrorSummary visit={visit} labels={{ text: visit.words.room.motion.label }} />
+    <MotionForm visit={visit} meeting={meeting} />
+  </div>
+);

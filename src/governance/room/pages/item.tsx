@@ -1,0 +1,99 @@
+// What an agenda says about an item: whether the meeting can decide it, who can start the vote, and how that went.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
+import { admittersOf, impartialStewardsOf } from '../../proposals/pages/admitters.ts';
+import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { announceBy, whyMeetingCannotVote, whyNotForTheRoom } from '../notice.ts';
+import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound } from '../room.queries.ts';
+import { chooseLeadingVote } from './lead.tsx';
+import { describeMajorityOfAll, isSitting, type RoomProps } from './room.ts';
+import { RunoffOffer } from './runoff.tsx';
+import { describeConsequence } from './vote.tsx';
+
+type Props = RoomProps & { readonly row: ProposalRow };
+
+/** Whether the meeting can decide a proposal that waits for its vote, and a sentence that says so. */
+export function assessItem({ visit, tables, meeting, row }: Props): { isDecidable: boolean; text: string } {
+  const { item: words } = visit.words.room;
+  const deadline = announceBy(meeting, tables.rules);
+  const announcement = findAnnouncement(tables, meeting, row);
+  if (expectedPrivacyOf(row, tables.rules) === 'sealed') return { isDecidable: false, text: words.sealed };
+  if (announcement === 'announced') return { isDecidable: true, text: words.announced };
+  if (visit.now < deadline)
+    return { isDecidable: true, text: words.admitBy({ when: visit.formatDayAndTime(deadline) }) };
+  if (whyNotForTheRoom(row.measure, announcement)) return { isDecidable: false, text: words.undecidable };
+  return { isDecidable: true, text: `${words[announcement]} ${describeMajorityOfAll(visit, row)}` };
+}
+
+const listStarters = (visit: Visit, row: ProposalRow): string[] =>
+  row.state === 'submitted' ? admittersOf(visit, row) : impartialStewardsOf(visit, row);
+
+/** Who can start the vote, for a reader who cannot. */
+export function describeStarters(visit: Visit, row: ProposalRow): string {
+  const { room, decisions } = visit.words;
+  const others = listStarters(visit, row).filter((one) => one !== visit.viewer.person);
+  const names = visit.say.list(others.map((one) => visit.name(one)).toSorted(), 'disjunction');
+  const isOwn = row.state === 'submitted' && row.proposer === visit.viewer.person && visit.actsAs('steward');
+  const who = others.length > 0 ? room.starters({ names }) : row.state === 'submitted' && decisions.whoCan.nobody;
+  return [isOwn && decisions.whoCan.notOwn, who].filter(Boolean).join(' ');
+}
+
+export function VoteNowOffer(props: Props) {
+  const { visit, row } = props;
+  const { isDecidable, text } = assessItem(props);
+  const isDue = isDecidable && isSitting(props) && visit.viewer.member;
+  const mayStart = listStarters(visit, row).includes(visit.viewer.person ?? '');
+  return (
+    <>
+      <p class="soft">
+        {text} {isDue && !mayStart && <span class="no-print">{describeStarters(visit, row)}</span>}
+      </p>
+      {isDue && mayStart && (
+        <p class="no-print">
+          <ButtonLink href={`/proposals/${row.key}/room-vote`}>
+            {visit.words.room.voteNow.title}
+            <span class="unseen">: {row.title}</span>
+          </ButtonLink>
+        </p>
+      )}
+    </>
+  );
+}
+
+function describePlainItem(props: RoomProps): string | undefined {
+  const { visit, tables, meeting } = props;
+  const { item: words } = visit.words.room;
+  const deadline = announceBy(meeting, tables.rules);
+  return visit.now < deadline ? words.plain({ when: visit.formatDayAndTime(deadline) }) : words.plainNow;
+}
+
+/** `row` is undefined for an item that is no proposal. */
+export function ItemInRoom({ row, ...room }: RoomProps & { readonly row: ProposalRow | undefined }) {
+  const { visit, tables, meeting } = room;
+  const canVote = !whyMeetingCannotVote(meeting, tables.rules, visit.now);
+  if (!row) return canVote ? <p class="soft">{describePlainItem(room)}</p> : null;
+  const vote = findRoomVote(tables.governance, row);
+  const consequence = vote?.room === meeting.key && describeConsequence(visit, vote);
+  const second = findSecondRound(tables.governance, row.key);
+  return (
+    <>
+      {consequence && (
+        <p>
+          {awaitsVote(row) && vote.outcome && visit.words.decisions.outcome[vote.outcome]} {consequence}
+        </p>
+      )}
+      {second && (
+        <p>
+          <a href={visit.to(`/proposals/${second.key}`)}>{second.title}</a>
+          <span>{describeProposalStatus(visit, second, tables.governance)}</span>
+        </p>
+      )}
+      {canVote && awaitsVote(row) && <VoteNowOffer {...room} row={row} />}
+      {row.room === meeting.key && row.key !== chooseLeadingVote(room)?.key && (
+        <RunoffOffer visit={visit} tables={tables} row={row} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,124 @@
+// What a meeting's page and Today lead with: the vote that is under way, or else the last result.
+import type { ComponentChildren } from 'preact';
+import { admissionsOf, ballotsFixedAtOf } from '#community';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { EnteredBallotsSection } from '../../paper-votes/pages/entering/entering.page.tsx';
+import { proposalActionsFor } from '../../proposals/possible.ts';
+import { hasVoted } from '../../protocol-status/awaiting.queries.ts';
+import { isVotingOpen, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
+import { loadShowOfHands } from '../../show-of-hands/pages/hands.ts';
+import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
+import { BallotForm } from '../../voting/pages/ballot.tsx';
+import { listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
+import { describeRoomTerms, isAboutToBegin, readRoomTables, type RoomProps } from './room.ts';
+import { RunoffOffer } from './runoff.tsx';
+import { Result, Turnout, verdictOf, Wording, type VoteProps } from './vote.tsx';
+
+const isUnderWay = ({ certificate }: ProposalRow): boolean => certificate === null;
+
+/** Of several votes under way, the first in which the reader has yet to vote. */
+export function chooseLeadingVote({ visit, tables, meeting }: RoomProps, reader = ''): ProposalRow | undefined {
+  const votes = listRoomVotes(tables, meeting.key);
+  const underWay = votes.filter(isUnderWay);
+  const awaited = underWay.find((row) => isVotingOpen(row) && !hasVoted(tables.governance, row, reader));
+  return awaited ?? underWay.at(-1) ?? (meeting.state === 'open' && !visit.isPast ? votes.at(-1) : undefined);
+}
+
+function OpenVote(props: VoteProps) {
+  const { visit, tables, row } = props;
+  const { viewer, people, now, words } = visit;
+  const admissions = admissionsOf(people, viewer.person ?? '');
+  const fixedAt = ballotsFixedAtOf(people, viewer.person);
+  const possible = proposalActionsFor(tables.governance, viewer, row, admissions, now, fixedAt);
+  return (
+    <>
+      {possible.ballot?.castAt ? (
+        <p>
+          <b>{words.room.voted}</b> {possible.vote && <a href={`/proposals/${row.key}`}>{words.decisions.change}</a>}
+        </p>
+      ) : (
+        !visit.isPast && <BallotForm visit={visit} row={row} possible={possible} />
+      )}
+      <Turnout {...props} />
+      <EnteredBallotsSection visit={visit} tables={tables.governance} row={row} />
+    </>
+  );
+}
+
+async function renderProgress(props: VoteProps) {
+  const { visit, row } = props;
+  if (isVotingOpen(row)) return <OpenVote {...props} />;
+  if (!awaitsShowOfHands(row)) return <p>{visit.words.room.counting}</p>;
+  return (
+    <div class="hands">
+      <p>{describeRoomTerms(visit, row)}</p>
+      <HandsProgress visit={visit} seen={await loadShowOfHands(visit, row)} />
+    </div>
+  );
+}
+
+export function describeStage(visit: Visit, row: ProposalRow): string {
+  if (!isUnderWay(row)) return verdictOf(visit, row);
+  return row.meeting === null ? visit.words.room.open : visit.words.room.byHands;
+}
+
+export async function renderLeadingVote(room: RoomProps) {
+  const { visit, tables } = room;
+  const row = chooseLeadingVote(room, visit.viewer.person);
+  if (!row) return undefined;
+  const props = { visit, tables, row };
+  return (
+    <section class="in-room no-print" id={`vote-${row.key}`}>
+      <p class="stage">{describeStage(visit, row)}</p>
+      <h2>
+        <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
+      </h2>
+      {isUnderWay(row)
+        ? [<Wording {...props} />, await renderProgress(props)]
+        : [<Result {...props} />, <RunoffOffer {...props} />]}
+    </section>
+  );
+}
+
+function Announced({ visit, tables, meeting }: RoomProps) {
+  const rows = listAnnounced(tables, meeting);
+  if (rows.length === 0) return null;
+  return (
+    <Section
+      title={visit.words.room.toDecide({ title: meeting.title, when: visit.formatDayAndTime(meeting.beginsAt) })}
+    >
+      <List>
+        {rows.map(({ key, title }) => (
+          <ListItem title={title} href={`/proposals/${key}`} />
+        ))}
+      </List>
+    </Section>
+  );
+}
+
+export interface RoomOnToday {
+  /** Whether the page must update by itself, because a vote may open at any moment. */
+  readonly isLive: boolean;
+  readonly lead?: ComponentChildren;
+  /** What the coming meetings can decide. */
+  readonly announced: readonly ComponentChildren[];
+}
+
+export async function renderRoomOnToday(visit: Visit): Promise<RoomOnToday> {
+  if (!visit.community?.rules.roomVotes) return { isLive: false, announced: [] };
+  const tables = await readRoomTables(visit);
+  const coming = listVotingMeetings(tables, visit.now);
+  // A vote outlasts its meeting's close.
+  const voting = tables.governance.proposal
+    .list({ where: { state: 'voting' }, order: 'newest' })
+    .rows.flatMap(({ room }) => tables.sessions.session.get(room ?? '') ?? []);
+  const meeting = voting[0] ?? coming.find((one) => one.state === 'open') ?? coming[0];
+  return {
+    isLive: meeting !== undefined && isAboutToBegin(meeting, visit.now),
+    lead: meeting && (await renderLeadingVote({ visit, tables, meeting })),
+    announced: coming.map((one) => Announced({ visit, tables, meeting: one })).filter(Boolean),
+  };
+}

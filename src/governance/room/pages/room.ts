@@ -1,0 +1,77 @@
+// What the room's pages share: the views, who is present, and the sentences about a meeting's votes.
+import { ballotsNeededForQuorum, FOUNDING_RULES, votesNeededAgainstAllOthers, type DecisionRule } from '#community';
+import { after, type Instant } from '#kernel';
+import { formatDuration } from '#web/kit/clause.ts';
+import type { Visit } from '#web/visit.ts';
+import { decisionRuleFor } from '../../proposal-state/measure.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { countMembers } from '../../sessions/minutes/minutes.queries.ts';
+import type { SessionRow } from '../../sessions/sessions.queries.ts';
+import { sessionsView } from '../../sessions/sessions.view.ts';
+import { wasAtSession } from '../../voting/presence.rows.ts';
+import { noticeOf, whyMeetingCannotVoteNow } from '../notice.ts';
+import { listVotingMeetings, type RoomTables } from '../room.queries.ts';
+
+export interface RoomProps {
+  readonly visit: Visit;
+  readonly tables: RoomTables;
+  readonly meeting: SessionRow;
+}
+
+export const readRoomTables = async (visit: Visit): Promise<RoomTables> => ({
+  sessions: await visit.read(sessionsView),
+  governance: await visit.read(protocolStatusView),
+  rules: visit.community?.rules ?? FOUNDING_RULES,
+});
+
+/** Whether the meeting can start a vote at this moment. */
+export const isSitting = ({ visit, tables, meeting }: RoomProps): boolean =>
+  !visit.isPast && !whyMeetingCannotVoteNow(meeting, tables.rules, visit.now);
+
+export const isReaderPresent = ({ visit: { viewer, position }, tables, meeting }: RoomProps): boolean =>
+  viewer.member && wasAtSession(tables.governance, meeting.key, viewer.person ?? '', position);
+
+/** The meeting at which the reader could move a motion now. */
+export const findMeetingToMoveAt = (visit: Visit, tables: RoomTables): SessionRow | undefined =>
+  listVotingMeetings(tables, visit.now).find(
+    (meeting) => isSitting({ visit, tables, meeting }) && isReaderPresent({ visit, tables, meeting }),
+  );
+
+/** From shortly before a meeting, its pages update by themselves. */
+export const isAboutToBegin = ({ beginsAt }: SessionRow, now: Instant): boolean => after(now, { hours: 1 }) >= beginsAt;
+
+export const countPresent = ({ sessions }: RoomTables, session: string): number =>
+  sessions.attendance.get(session)?.present ?? 0;
+
+export const describeNotice = (visit: Visit) => ({
+  notice: formatDuration(visit, noticeOf(visit.community?.rules ?? FOUNDING_RULES)),
+});
+
+const fewestVoters = ({ quorum, turnout = quorum, floor }: DecisionRule, roll: number): number =>
+  Math.max(1, ...[quorum, turnout, floor].map((share) => ballotsNeededForQuorum({ quorum: share }, roll)));
+
+/** How many are present, and what they can decide if they all vote. */
+export function describeAttendance({ visit, tables, meeting }: RoomProps): string {
+  const { present, enough } = visit.words.room;
+  const count = countPresent(tables, meeting.key);
+  const members = Math.max(count, countMembers(visit.people));
+  const ordinary = fewestVoters(tables.rules.decision.ordinary, members);
+  const charter = Math.max(ordinary, fewestVoters(tables.rules.decision.charter, members));
+  const lacking = count >= ordinary ? enough.ordinary({ charter }) : enough.neither({ ordinary, charter });
+  return `${present({ count, members })} ${count >= charter ? enough.both : lacking}`;
+}
+
+/** Says how many yes votes are the majority of all members. Until the vote is called, that is by today's numbers. */
+export function describeMajorityOfAll({ community, people, words }: Visit, row: ProposalRow): string {
+  const rule = row.rule ?? decisionRuleFor(row.measure, community?.rules ?? FOUNDING_RULES);
+  const roll = row.rollSize ?? countMembers(people);
+  return words.room.ofAll({ needed: votesNeededAgainstAllOthers(rule, roll), roll });
+}
+
+/** What a voter must know of a vote in the room. Empty for any other vote. */
+export function describeRoomTerms(visit: Visit, row: ProposalRow): string {
+  const majority = row.rule?.ofAllMembers && describeMajorityOfAll(visit, row);
+  const closing = row.room !== null && row.meeting === null && visit.words.room.closesSooner;
+  return [majority, closing].filter(Boolean).join(' ');
+}

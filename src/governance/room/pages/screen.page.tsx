@@ -1,0 +1,55 @@
+// A meeting's page for a projector. It shows no running count, and nothing about whoever is signed in there.
+import { QrCode } from '#web/kit/qr.tsx';
+import { isVotingOpen } from '../../protocol-status/protocol-status.queries.ts';
+import { listAgendaTitles } from '../../sessions/minutes/minutes.queries.ts';
+import { chooseLeadingVote, describeStage } from './lead.tsx';
+import { describeAttendance, describeMajorityOfAll, type RoomProps } from './room.ts';
+import { Result, Turnout, Wording, type VoteProps } from './vote.tsx';
+
+function VoteOnScreen(props: VoteProps) {
+  const { visit, row } = props;
+  return (
+    <div class="in-room" id={`vote-${row.key}`}>
+      <p class="stage">{describeStage(visit, row)}</p>
+      <h2>{row.title}</h2>
+      {row.certificate ? <Result {...props} /> : <Wording {...props} />}
+      {!row.certificate && row.rule?.ofAllMembers && <p>{describeMajorityOfAll(visit, row)}</p>}
+      {isVotingOpen(row) && <Turnout {...props} />}
+    </div>
+  );
+}
+
+function AgendaOnScreen({ visit, tables, meeting }: RoomProps) {
+  const { agenda, unseen } = visit.words.sessions;
+  return (
+    <div class="in-room">
+      <h2>{agenda}</h2>
+      <ol>
+        {listAgendaTitles(tables.sessions, tables.governance, visit.viewer, meeting.key).map((title) => (
+          <li>{title ?? unseen}</li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+/** @param address the public URL of the meeting's page, which leads with the ballot */
+export function ScreenPage({ address, ...room }: RoomProps & { readonly address: string }) {
+  const { visit, tables, meeting } = room;
+  const { screen } = visit.words.room;
+  const row = chooseLeadingVote(room);
+  const caption = row && isVotingOpen(row) ? screen.scan : screen.join;
+  return (
+    <div class="room-screen" data-live={visit.isPast ? undefined : 'in-place'}>
+      <h1>{meeting.title}</h1>
+      {row ? <VoteOnScreen visit={visit} tables={tables} row={row} /> : <AgendaOnScreen {...room} />}
+      <div class="way-in">
+        <QrCode text={address} label={caption} isLasting />
+        <p>
+          <b>{caption}</b>
+        </p>
+        <p>{describeAttendance(room)}</p>
+      </div>
+    </div>
+  );
+}

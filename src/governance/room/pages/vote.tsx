@@ -1,0 +1,95 @@
+// A vote in the room, as the meeting's page, Today and the screen show it: the motion, the turnout and the result.
+import { CharterTextChange } from '#community/charter/pages/text-change.tsx';
+import { msOf } from '#kernel';
+import { formatTimeLeft } from '#web/kit/time-left.ts';
+import { UserText } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { earliestEnactment } from '../../counting/enactment-delays.ts';
+import { describeMeasureEffects, writtenProseOf } from '../../proposals/pages/effect.ts';
+import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
+import { VoteFigures } from '../../proposals/pages/standing.page.tsx';
+import { describeProposalState } from '../../proposals/pages/state.ts';
+import { runoffOf } from '../../proposal-state/measure.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { countMissingBallots } from '../../voting/early-close.queries.ts';
+import type { RoomTables } from '../room.queries.ts';
+import { countPresent, describeMajorityOfAll } from './room.ts';
+
+export interface VoteProps {
+  readonly visit: Visit;
+  readonly tables: RoomTables;
+  readonly row: ProposalRow;
+}
+
+/** What is voted on, apart from its title. */
+export function Wording({ visit, tables, row }: VoteProps) {
+  const { measure } = row;
+  const prose = writtenProseOf(visit, row);
+  const effects = describeMeasureEffects(visit, measure, tables.governance, row);
+  return (
+    <div class="wording">
+      {prose !== undefined && <UserText>{prose}</UserText>}
+      {measure.kind === 'change-charter-text' ? (
+        <CharterTextChange visit={visit} change={measure} />
+      ) : (
+        effects.length > 0 && <p>{effects.join(' ')}</p>
+      )}
+    </div>
+  );
+}
+
+/** How many have voted, but never how. */
+export function Turnout({ visit, tables, row }: VoteProps) {
+  const { turnout, timeLeft } = visit.words.room;
+  const cast = (row.rollSize ?? 0) - countMissingBallots(tables.governance, row);
+  const left = Math.max(0, msOf(row.closesAt ?? visit.now) - msOf(visit.now));
+  return (
+    <p class="turnout">
+      {visit.viewer.member && <span>{turnout({ cast, present: countPresent(tables, row.room ?? '') })} </span>}
+      <span>
+        {timeLeft}:{' '}
+        <b role="timer" data-seconds-left={Math.ceil(left / 1_000)}>
+          {formatTimeLeft(left / 1_000)}
+        </b>
+      </span>
+    </p>
+  );
+}
+
+const isReturned = ({ outcome }: ProposalRow): boolean => outcome === 'NoQuorum' || outcome === 'NoMajorityOfAll';
+
+/** The result in a word or two. */
+export function verdictOf(visit: Visit, row: ProposalRow): string {
+  const { result } = visit.words.room;
+  if (isReturned(row)) return result.undecided;
+  if (!['failed', 'contestable', 'timelocked', 'passed', 'enacted'].includes(row.state))
+    return describeProposalState(visit, row);
+  if (row.kind === 'choose-one') return result.elected;
+  return row.outcome === 'passed' ? result.carried : result.notCarried;
+}
+
+/** What follows from a result, unless it is in effect already. */
+export function describeConsequence(visit: Visit, row: ProposalRow): string | undefined {
+  const { result } = visit.words.room;
+  const { state, outcome, contestableUntil, timelockedUntil, aftermath } = row;
+  if (outcome === 'NoMajorityOfAll') return `${describeMajorityOfAll(visit, row)} ${result.returned}`;
+  if (outcome === 'NoQuorum') return result.returned;
+  if (state === 'passed' && runoffOf(row.measure)) return result.withFirstRound;
+  const { contest: _, close: __, ...afterDisputes } = aftermath ?? {};
+  const from = state === 'contestable' && contestableUntil && earliestEnactment(contestableUntil, afterDisputes);
+  const when = state === 'timelocked' ? timelockedUntil : from;
+  return when ? result.takesEffect({ when: visit.formatDayAndTime(when) }) : undefined;
+}
+
+export function Result({ visit, tables, row }: VoteProps) {
+  const standing = describeVoteStanding(visit, tables.governance, row);
+  const consequence = describeConsequence(visit, row);
+  // The verdict above says so already.
+  const isPlain = row.kind !== 'choose-one' && (row.outcome === 'passed' || row.outcome === 'NotApproved');
+  return (
+    <>
+      {standing && <VoteFigures visit={visit} standing={isPlain ? { ...standing, sentences: [] } : standing} />}
+      {consequence && <p>{consequence}</p>}
+    </>
+  );
+}

@@ -1,0 +1,60 @@
+// Loads the state that the decisions in room.handlers.ts need.
+import { charter, CHARTER_STREAM, isInForce, isMemberOrSuspended, membership, memberStream } from '#community';
+import { instantOf, type Instant } from '#kernel';
+import type { Load } from '#runtime';
+import { personsConcernedBy } from '../proposal-state/measure.ts';
+import { proposalFold, proposalStream, type Proposal } from '../proposal-state/proposal.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { lastPosition } from '../sessions/minutes/minutes.ts';
+import { SESSIONS_STREAM } from '../sessions/session.events.ts';
+import type { SessionTables } from '../sessions/sessions.queries.ts';
+import { sessionsView } from '../sessions/sessions.view.ts';
+import { ballotStream } from '../voting/ballot.ts';
+import { lastBallotFold } from '../voting/early-close.ts';
+import { voteKey } from '../voting/vote-key.ts';
+import { loadVoters } from '../voting/voting.context.ts';
+import { announceBy, announcementOf, findListingTime } from './notice.ts';
+
+/** Reads the view as of the last event of any session, and guards the append against later ones. */
+const readSessions = <R>(load: Load, read: (tables: SessionTables) => R): Promise<R> =>
+  load.closedSet(sessionsView, load(lastPosition, SESSIONS_STREAM), read);
+
+export const loadMeeting = (id: string | undefined, load: Load) =>
+  readSessions(load, ({ session }) => (id === undefined ? undefined : session.get(id)));
+
+/** Undefined if the proposal is not on the meeting's agenda. */
+export async function loadAnnouncement(session: string, proposal: string, load: Load) {
+  const self = load(charter, CHARTER_STREAM);
+  const meeting = await loadMeeting(session, load);
+  const listedAt = await readSessions(load, (tables) => findListingTime(tables, session, proposal));
+  if (!meeting || listedAt === undefined || !isInForce(self)) return undefined;
+  return load.closedSet(protocolStatusView, load(lastPosition, proposalStream(proposal)), (tables) =>
+    announcementOf(tables, tables.proposal.require(proposal), listedAt, announceBy(meeting, self.rules)),
+  );
+}
+
+export function loadFirstRound(proposal: string, load: Load) {
+  const first = load(proposalFold, proposalStream(proposal));
+  const candidates = first.status === 'absent' ? [] : personsConcernedBy(first.text.measure);
+  return { first, gone: candidates.filter((one) => !isMemberOrSuspended(load(membership, memberStream(one)))) };
+}
+
+/**
+ * The ballots of those in the room guard the append. An arrival, or a ballot from outside, in the very instant of the
+ * close does not: it is as if it had come just after.
+ */
+export async function loadBallotsInRoom(vote: Proposal, load: Load, now: Instant) {
+  if (vote.status !== 'voting' || !vote.frozen?.room) return { inRoom: [], lastCastAt: now };
+  const { proposal, round, frozen } = vote;
+  const { attendees, castTimes } = await load.closedSet(protocolStatusView, load.positionAt(now), (tables) => ({
+    attendees: new Set([...tables.presence.scan({ session: frozen.room ?? '' })].map(({ person }) => person)),
+    castTimes: [...tables.ballot.scan({ vote: voteKey(proposal, round) })].map(({ castAt }) => castAt),
+  }));
+  const { voters } = await loadVoters(frozen, load);
+  const inRoom = voters
+    .filter((voter) => attendees.has(voter))
+    .map((voter) => load(lastBallotFold, ballotStream(proposal, voter)))
+    .map((ballot) => (ballot?.round === round ? ballot : undefined));
+  const times = [...castTimes, ...inRoom.flatMap((ballot) => ballot?.castAt ?? [])];
+  return { inRoom, lastCastAt: times.reduce((last, time) => (time > last ? time : last), instantOf(0)) };
+}

@@ -1,0 +1,93 @@
+// Routes for deciding in the room.
+import { Controller, Post } from '@nestjs/common';
+import { Acting, Command, Commands, Creates, Describes, ForLinkedPersons, Rejects } from '#http';
+import { MoveMotion, RunAgain, VoteNow, WithdrawCandidacy } from './room.commands.ts';
+
+const OF_THE_MEETING = ['NoSuchSession', 'NoRoomVotes', 'CalledTooLate', 'TimeToVoteOver', 'SessionNotOpen'] as const;
+
+const OF_A_FREEZE = [
+  'NoSuchProposal',
+  'CommunityNotInForce',
+  'StewardRequired',
+  'OwnCase',
+  'NotSealedInRoom',
+  'RegisterBeingEntered',
+  'SunsetTooEarly',
+  'CannotBeRequired',
+  'PrivacyNotAllowed',
+  'RollNotLaidOpen',
+  'ObjectionsOpen',
+] as const;
+
+@Controller()
+export class RoomController {
+  constructor(private readonly commands: Commands) {}
+
+  @Post('proposals/:proposal/room-vote')
+  @ForLinkedPersons()
+  @Describes(
+    'Start a vote in the room',
+    'For stewards, if the charter has `roomVotes`, in the first four hours of a session that was called three days ' +
+      'ahead. It admits the proposal if need be, and opens an ordinary vote that lasts minutes. A text that was ' +
+      'not announced needs the majority of all members (`rule.ofAllMembers`). The vote closes sooner once everybody ' +
+      'present has voted. Without a quorum or that majority, the proposal returns to deliberation.',
+  )
+  @Rejects(
+    ...OF_THE_MEETING,
+    ...OF_A_FREEZE,
+    'WrongPhase',
+    'OwnProposal',
+    'TextChanged',
+    'NeedsRebase',
+    'NotOnSessionAgenda',
+    'NotFromTheFloor',
+    'ChoicesChanged',
+    'NoShowOfHands',
+    'NotForShowOfHands',
+  )
+  voteNow(@Command(VoteNow) command: VoteNow, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('sessions/:session/motions')
+  @ForLinkedPersons()
+  @Describes(
+    'Move a motion from the floor',
+    'For any member who is present, while the session can vote. The proposal joins the end of the agenda.',
+  )
+  @Rejects(
+    ...OF_THE_MEETING,
+    'CommunityNotInForce',
+    'MembersOnly',
+    'MoverNotPresent',
+    'NoSuchProposal',
+    'WrongPhase',
+    'AlreadyOnAgenda',
+    'AgendaIsFull',
+    'NotFromTheFloor',
+  )
+  move(@Command(MoveMotion) command: MoveMotion, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('proposals/:proposal/runoff')
+  @ForLinkedPersons()
+  @Describes(
+    'Run a meeting’s election again',
+    'For any steward, once, while that session can vote. The second round is a new proposal, for the seats that ' +
+      'stayed empty, among all the unelected who have not withdrawn.',
+  )
+  @Creates()
+  @Rejects(...OF_THE_MEETING, ...OF_A_FREEZE, 'NoSeatToFill', 'NoCandidateLeft')
+  runAgain(@Command(RunAgain) command: RunAgain, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('proposals/:proposal/candidacy/withdrawal')
+  @ForLinkedPersons()
+  @Describes('Withdraw from the second round of an election', 'For a candidate who was not elected, until it starts.')
+  @Rejects('NoSuchProposal', 'NoSeatToFill', 'NoCandidateLeft', 'NotACandidate')
+  withdrawCandidacy(@Command(WithdrawCandidacy) command: WithdrawCandidacy, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+}

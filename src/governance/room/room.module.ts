@@ -1,0 +1,17 @@
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { roomRegistry } from './index.ts';
+import { roomForms } from './pages/room.forms.tsx';
+import { RoomPages } from './pages/room.controller.ts';
+import { RoomController } from './room.controller.ts';
+import * as handlers from './room.handlers.ts';
+
+@Module(
+  featureModule({
+    registry: roomRegistry,
+    handlers: [handlers],
+    controllers: [RoomController],
+    pages: [RoomPages, ...roomForms],
+  }),
+)
+export class RoomModule {}

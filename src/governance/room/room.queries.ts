@@ -1,0 +1,51 @@
+// What a meeting can decide in the room, and the votes that it has held there.
+import type { Rules } from '#community';
+import type { Instant } from '#kernel';
+import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
+import { listCertifiedRounds } from '../protocol-status/votes.queries.ts';
+import { upcomingSessions, type SessionRow, type SessionTables } from '../sessions/sessions.queries.ts';
+import { announceBy, announcementOf, findListingTime, whyMeetingCannotVote, type Announcement } from './notice.ts';
+
+export interface RoomTables {
+  readonly sessions: SessionTables;
+  readonly governance: GovernanceTables;
+  readonly rules: Rules;
+}
+
+/** The upcoming and open meetings that can vote, soonest first. */
+export const listVotingMeetings = ({ sessions, rules }: RoomTables, now: Instant): SessionRow[] =>
+  rules.roomVotes ? upcomingSessions(sessions).filter((meeting) => !whyMeetingCannotVote(meeting, rules, now)) : [];
+
+/** The first of them that has a proposal on its agenda. */
+export const findMeetingFor = (tables: RoomTables, proposal: string, now: Instant): SessionRow | undefined =>
+  listVotingMeetings(tables, now).find(({ key }) => findListingTime(tables.sessions, key, proposal));
+
+export const awaitsVote = ({ state }: ProposalRow): boolean => state === 'submitted' || state === 'deliberation';
+
+export function findAnnouncement(tables: RoomTables, meeting: SessionRow, row: ProposalRow): Announcement {
+  const listedAt = findListingTime(tables.sessions, meeting.key, row.key);
+  return listedAt ? announcementOf(tables.governance, row, listedAt, announceBy(meeting, tables.rules)) : 'floor';
+}
+
+/** The proposals that were announced for a meeting and still wait for their vote, in the agenda's order. */
+export const listAnnounced = (tables: RoomTables, meeting: SessionRow): ProposalRow[] =>
+  meeting.agenda
+    .flatMap((item) => ('proposal' in item && tables.governance.proposal.get(item.proposal)) || [])
+    .filter((row) => awaitsVote(row) && findAnnouncement(tables, meeting, row) !== 'floor');
+
+/** A proposal's row during its latest vote, if that was in a room. It may have gone back to discussion since. */
+export function findRoomVote(governance: GovernanceTables, row: ProposalRow): ProposalRow | undefined {
+  const latest = row.frozenAt === null && row.round > 0 ? listCertifiedRounds(governance, row.key).at(-1) : row;
+  return latest?.room && latest.round === row.round ? latest : undefined;
+}
+
+export const findSecondRound = ({ proposal, runoff }: GovernanceTables, first: string): ProposalRow | undefined =>
+  proposal.get(runoff.get(first)?.second ?? '');
+
+/** A meeting's votes, one for each proposal, in the order in which they were called. */
+export const listRoomVotes = ({ sessions, governance }: RoomTables, session: string): ProposalRow[] =>
+  (sessions.text.get(session)?.text.items ?? [])
+    .flatMap(({ id }) => [governance.proposal.get(id), findSecondRound(governance, id)])
+    .flatMap((row) => (row && findRoomVote(governance, row)) ?? [])
+    .filter(({ room }) => room === session)
+    .toSorted((a, b) => (a.frozenAt ?? 0) - (b.frozenAt ?? 0));

@@ -1,0 +1,111 @@
+// Texts for deciding in the room.
+import { message } from '#messages';
+import { roomEvents } from './event.texts.ts';
+
+export const room = {
+  ...roomEvents,
+  off: 'The charter does not let a meeting vote in the room.',
+  allow: 'Propose allowing it',
+  calledTooLate: message<{ notice: string }>(
+    'This meeting cannot vote, because it was called or moved less than {notice} before it begins.',
+  ),
+  timeOver: 'This meeting can start no more votes, because it began over four hours ago.',
+  needsNotice: message<{ notice: string }>(
+    'A meeting can vote in the room only if it is called, and last moved, at least {notice} before it begins.',
+  ),
+  proposalsHint: message<{ notice: string }>(
+    'The meeting can decide those that are admitted and on its agenda {notice} before it begins.',
+  ),
+  present: message<{ count: number; members: number }>(
+    '{count} of {members, plural, =1 {1 member} other {{members} members}} {count, plural, =1 {is} other {are}} present.',
+  ),
+  enough: {
+    both: 'That is enough for an ordinary vote, and for a change of the charter.',
+    ordinary: message<{ charter: number }>(
+      'That is enough for an ordinary vote. A change of the charter takes {charter}.',
+    ),
+    neither: message<{ ordinary: number; charter: number }>(
+      'That is too few: an ordinary vote takes {ordinary}, and a change of the charter {charter}.',
+    ),
+  },
+  item: {
+    announced: 'This meeting can decide it.',
+    admitBy: message<{ when: string }>('To count as announced, it must be admitted by {when}.'),
+    amended: 'Its text was changed after the notice.',
+    floor: 'It was not announced.',
+    undecidable: 'For discussion only: it was not announced in time as it now stands.',
+    sealed: 'For discussion only: its ballots would be sealed.',
+    plain: message<{ when: string }>('For discussion: make it a proposal by {when} if the meeting is to decide it.'),
+    plainNow: 'For discussion. To decide something, move a motion.',
+  },
+  ofAll: message<{ needed: number; roll: number }>(
+    'It needs {needed, plural, =1 {1 yes vote} other {{needed} yes votes}}, the majority of all {roll} members.',
+  ),
+  closesSooner:
+    'The vote closes sooner once everybody present has cast their own ballot: after at least two minutes, and 30 seconds after the last change.',
+  closedSooner: 'The vote closed before its time was up, because everybody present had voted.',
+  starters: message<{ names: string }>('{names} can start the vote.'),
+  voteNow: {
+    title: 'Vote now',
+    fields: { byHands: { label: 'How do people vote?' }, minutes: { label: 'How many minutes at most?' } },
+    consequence:
+      'The vote opens at once, for every member on the roll. Nobody can then change the text, or lengthen or shorten the vote.',
+    submit: 'Open the vote',
+  },
+  onPhones: 'On their phones',
+  byHands: 'By a show of hands',
+  minutesHint: 'From 2 to 60. A vote on phones closes sooner once everybody present has voted.',
+  privacy: { open: 'Members can see how each person voted.', secret: 'The ballot is secret.' },
+  unable: {
+    noSignIn: message<{ names: string }>('{names} cannot vote without a sign-in.'),
+    entered: message<{ names: string }>(
+      '{names} cannot vote on a phone. Two stewards can enter their ballots if they are present, and the vote then runs its full time.',
+    ),
+    tooNew: message<{ names: string }>('{names} joined too recently to vote.'),
+  },
+  open: 'The vote is open',
+  counting: 'The votes are being counted.',
+  turnout: message<{ cast: number; present: number }>(
+    '{cast, plural, =0 {Nobody has} =1 {1 member has} other {{cast} members have}} voted. {present} {present, plural, =1 {is} other {are}} present.',
+  ),
+  timeLeft: 'Time left',
+  voted: 'You have voted.',
+  result: {
+    carried: 'Carried',
+    notCarried: 'Not carried',
+    undecided: 'Not decided',
+    elected: 'The result',
+    returned: 'It goes back to discussion, and can be put to the vote again.',
+    takesEffect: message<{ when: string }>('It takes effect {when}, unless it is stopped before then.'),
+    withFirstRound: 'It takes effect together with the first round.',
+  },
+  motion: {
+    title: 'Move a motion',
+    label: 'I move that…',
+    act: 'Move it',
+    kinds: 'Or start from a kind of proposal',
+    atMeeting: message<{ title: string }>('“{title}” is under way, and can decide this at once.'),
+    move: 'Move it at the meeting',
+  },
+  runAgain: {
+    title: 'Run it again',
+    fields: { minutes: { label: 'How many minutes at most?' } },
+    consequence: 'There is only one second round. Those who were elected in the first stay elected.',
+    submit: 'Open the second round',
+  },
+  runoff: message<{ seats: number; names: string }>(
+    'A second round can fill {seats, plural, =1 {the empty seat} other {the {seats} empty seats}}. Standing: {names}.',
+  ),
+  bySteward: 'Any steward can start it.',
+  standDown: {
+    title: 'Withdraw from the second round',
+    fields: {},
+    consequence: 'Your name will not be on its ballot. You cannot undo this.',
+    submit: 'Yes, I withdraw',
+  },
+  screen: { link: 'Show on a screen', scan: 'Scan this to vote', join: 'Scan this to check in and vote' },
+  toDecide: message<{ title: string; when: string }>('To be decided at “{title}”, {when}'),
+  onAgenda: 'On a meeting’s agenda',
+  leavesMeeting: 'The meeting can then no longer decide it.',
+  canDecide: message<{ when: string }>('A meeting can decide it in the room, if it begins after {when}.'),
+};
