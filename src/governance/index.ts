@@ -97,6 +97,7 @@ export {
 } from './paper-votes/paper-votes.queries.ts';
 export { pollingView, type ClaimState, type PollingTables } from './paper-votes/paper-votes.view.ts';
 export { pollsRegistry } from './polls/index.ts';
+export type { PollTables } from './polls/polls.queries.ts';
 export { pollsView } from './polls/polls.view.ts';
 export { privacyRegistry } from './privacy/index.ts';
 export { trusteesView, votesAwaitingKey, type AwaitedKey, type TrusteeTables } from './privacy/trustees.view.ts';

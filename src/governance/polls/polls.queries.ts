@@ -1,4 +1,5 @@
 // Reads polls with their totals. Callers must check that the reader is a member.
+import { hasLeft, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
 import type { pollsView } from './polls.view.ts';
@@ -12,6 +13,12 @@ export type TalliedPoll = PollRow & { readonly replies: number; readonly ticks: 
 export function withTally({ tally }: PollTables, row: PollRow): TalliedPoll {
   const { replies, ticks, since } = tally.require(row.key);
   return { ...row, replies, ticks, since: Math.max(row.since, since) };
+}
+
+/** The poll's totals without the ticks of people who have left since. */
+export function ticksOfMembers({ reply }: PollTables, people: CommunityTables, poll: TalliedPoll): number[] {
+  const ofLeavers = [...reply.scan({ poll: poll.key })].filter(({ person }) => hasLeft(people, person));
+  return poll.ticks.map((count, i) => count - ofLeavers.filter(({ ticked }) => ticked.includes(i)).length);
 }
 
 /** The dates with the most ticks, among those still ahead. A date that suits nobody is never the best. */

@@ -41,6 +41,7 @@ export const polls = {
   noneSuits: message<{ names: string }>('None of these suits {names}.'),
   moreNames: 'Show the next names',
   bestDates: message<{ count: number }>('{count, plural, =1 {The best date} other {The best dates}}'),
+  withoutLeavers: 'People who have left are not counted here.',
   callMeeting: message<{ when: string }>('Call a meeting for {when}'),
   close: 'Close the poll',
   closeHint: 'Nobody can answer after that. You cannot undo this.',

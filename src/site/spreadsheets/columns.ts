@@ -1,6 +1,6 @@
 // Builds spreadsheet columns from the rows that the API returns to the viewer.
 import { lotNumberOf, type CustodyTables, type HeapTables, type LoanTables, type MaterialRow } from '#custody';
-import type { CountedMinutes, GovernanceTables, SessionTables } from '#governance';
+import type { CountedMinutes, GovernanceTables, PollTables, SessionTables } from '#governance';
 import type { Row } from '#http';
 import { dimensionOf, inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
 import { formatLotNumber } from '#custody/lots/pages/naming.ts';
@@ -28,6 +28,7 @@ export interface Lookups {
   readonly loans: LoanTables;
   readonly governance: GovernanceTables;
   readonly sessions: SessionTables;
+  readonly polls: PollTables;
   /** By session. Empty except in a workbook that needs them. */
   readonly minutes: ReadonlyMap<string, CountedMinutes>;
 }

@@ -35,11 +35,20 @@ const clauseColumn = ({ text, visit, lookups }: Columns): Column =>
     ).join(' '),
   );
 
+const formatPollAnswer = ({ visit }: Columns, answer = ''): string =>
+  INSTANT.test(answer) ? visit.say.dayAndTime(answer) : answer;
+
 const pollAnswerColumn = (make: Columns): Column =>
   make.joined<string>(
     'answers',
-    (answer, i, { ticks }) =>
-      `${INSTANT.test(answer) ? make.visit.say.dayAndTime(answer) : answer} (${(ticks as number[])[i]})`,
+    (answer, i, { ticks }) => `${formatPollAnswer(make, answer)} (${(ticks as number[])[i]})`,
+  );
+
+const tickedAnswerColumn = (make: Columns): Column =>
+  make.joined<number>(
+    'answers',
+    (index, _, { poll }) => formatPollAnswer(make, make.lookups.polls.poll.require(String(poll)).answers[index]),
+    'ticked',
   );
 
 const proposalColumns = (make: Columns): Column[] => [
@@ -126,6 +135,7 @@ export const COMMUNITY_LISTS: ListSheets = {
     nested: (make) => [clauseColumn(make)],
   },
   '/polls': { nested: (make) => [pollAnswerColumn(make)] },
+  '/polls/:poll/replies': { nested: (make) => [tickedAnswerColumn(make)] },
   '/emergency-decisions': {
     nested: ({ text, lookups, visit }) => [
       text('title', ({ key }) => findVisibleProposal(lookups.governance, visit.viewer, String(key))?.title),

@@ -1,6 +1,6 @@
 // Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
 import { heapsView, loansView, materialCustodyView } from '#custody';
-import { protocolStatusView, sessionsView, type CountedMinutes } from '#governance';
+import { pollsView, protocolStatusView, sessionsView, type CountedMinutes } from '#governance';
 import type { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { compressFile, type SheetFile, type WholeList } from '#http';
 import { baseOfLanguage } from '#messages';
@@ -62,14 +62,15 @@ async function createColumnBuilder(
   headings: Words,
   minutes: Lookups['minutes'] = new Map(),
 ): Promise<Columns> {
-  const [custody, heaps, loans, governance, sessions] = await Promise.all([
+  const [custody, heaps, loans, governance, sessions, polls] = await Promise.all([
     visit.read(materialCustodyView),
     visit.read(heapsView),
     visit.read(loansView),
     visit.read(protocolStatusView),
     visit.read(sessionsView),
+    visit.read(pollsView),
   ]);
-  return new Columns(visit, { custody, heaps, loans, governance, sessions, minutes }, samples, headings);
+  return new Columns(visit, { custody, heaps, loans, governance, sessions, polls, minutes }, samples, headings);
 }
 
 function layOutList(make: Columns, { route, pages }: WholeList): Workbook {

@@ -9,11 +9,12 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { ShareSection, type ChatMessage } from '../../proposals/pages/share.tsx';
 import { isPollOpen } from '../poll.ts';
-import { bestDatesOf, type ReplyRow, type TalliedPoll } from '../polls.queries.ts';
+import { bestDatesOf, ticksOfMembers, type PollTables, type ReplyRow, type TalliedPoll } from '../polls.queries.ts';
 import { describePollState, mayTakePart } from './list.page.tsx';
 
 interface Props {
   readonly visit: Visit;
+  readonly tables: PollTables;
   readonly poll: TalliedPoll;
   /** The replies whose names are shown. The totals always cover all of them. */
   readonly replies: Page<ReplyRow>;
@@ -79,13 +80,15 @@ function ReplyForm(props: Props & { readonly isMain: boolean }) {
   );
 }
 
-function BestDates({ visit, poll, isMain }: Props & { readonly isMain: boolean }) {
+function BestDates({ visit, tables, poll, isMain }: Props & { readonly isMain: boolean }) {
   const { say, words } = visit;
-  const dates = bestDatesOf(poll, visit.now);
+  const ticks = ticksOfMembers(tables, visit.people, poll);
+  const dates = bestDatesOf({ ...poll, ticks }, visit.now);
   if (dates.length === 0) return null;
   const variant = isMain && dates.length === 1 ? 'primary' : 'secondary';
   return (
     <Section title={words.polls.bestDates({ count: dates.length })} class="no-print">
+      {ticks.some((count, i) => count !== poll.ticks[i]) && <p class="hint">{words.polls.withoutLeavers}</p>}
       <div class="acts">
         {dates.map((date) => (
           <ButtonLink variant={variant} href={`/sessions/new?beginsAt=${say.local(date)}&poll=${poll.key}`}>
@@ -136,7 +139,9 @@ export function PollPage(props: Props) {
           <Answers {...props} canTick={false} />
         </Section>
       )}
-      {isSteward && <BestDates {...props} isMain={!canReply || (own !== undefined && !isUnheard)} />}
+      {isSteward && poll.kind === 'dates' && (
+        <BestDates {...props} isMain={!canReply || (own !== undefined && !isUnheard)} />
+      )}
       <ShareSection visit={visit} message={message} isMain={isUnheard} />
       {canReply && (isAuthor || isSteward) && <CloseForm {...props} />}
     </div>

@@ -67,6 +67,7 @@ export class PollPages {
     const poll = withTally(tables, tables.poll.get(id) ?? notFound('poll', id));
     const main = PollPage({
       visit,
+      tables,
       poll,
       replies: tables.reply.list({
         where: { poll: id },

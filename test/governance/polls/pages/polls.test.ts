@@ -115,6 +115,26 @@ test('a poll of dates leads a steward to calling the meeting, on each of the bes
   expect(meetingLinks(await mira.open(poll))).toEqual([]);
 });
 
+test('the best date is the one that suits most of those who are still members', async () => {
+  const [first, second] = ['2147-08-03T19:00', '2147-08-04T19:00'];
+  const poll = await asks('When do we dig?', { 'dates.0': first, 'dates.1': second });
+  const leaver = await town.member('Dora');
+  ledTo(await ticks(await browserOf(town.service, leaver.id), poll, [0]));
+  ledTo(await ticks(kaito, poll, [1]));
+  await town.does(leaver, 'POST /membership/resignation');
+  const page = await zara.open(poll);
+  expect(meetingLinks(page)).toEqual([second]);
+  expect(page.text).toContain('People who have left are not counted here.');
+});
+
+test('the download of a poll’s replies says what each member ticked', async () => {
+  const poll = await asks('Which broth?');
+  ledTo(await ticks(kaito, poll, [0, 1]));
+  ledTo(await ticks(mira, poll, [1]));
+  const { html: csv } = await zara.open(`${poll}/replies.csv`);
+  expect(csv).toMatch(/,Answers\r\n.*Kaitolin Marsh.*,Leek; Lentil\r\n.*Mirabel Ashgrove.*,Lentil\r\n/);
+});
+
 test.each([
   ['one answer', { answers: 'Leek' }, 'Give 2 to 20 answers'],
   ['21 answers', { answers: Array.from({ length: 21 }, (_, i) => i).join('\n') }, 'Enter at most 20 answers'],
