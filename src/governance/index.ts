@@ -9,6 +9,7 @@ export { recountInquiry, type Recount, type RecountQuery } from './counting/reco
 export {
   delegationsOf,
   delegatorsLeftWithout,
+  ignoresDelegations,
   listLostDelegations,
   type DelegationShown,
   type DelegationTables,

@@ -313,6 +313,9 @@ export const sessions = {
     missing: message<{ count: number; formatted: string }>(
       '{formatted} {count, plural, =1 {person has} other {people have}} not voted yet. Once everybody has, a steward can close the vote early.',
     ),
+    missingOwn: message<{ count: number; formatted: string }>(
+      '{formatted} {count, plural, =1 {person has} other {people have}} not cast a ballot of their own yet. A steward can close the vote early only once everybody has, even those with a delegate.',
+    ),
     quiet: message<{ time: string; isOpen: boolean }>(
       '{isOpen, select, true {Unless all agree, the} other {The}} ballots must first stay unchanged for {time}.',
     ),

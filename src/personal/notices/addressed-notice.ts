@@ -15,6 +15,8 @@ export interface Facts {
   readonly byHands?: true;
   /** The titles of the proposals that a session can decide in the room. */
   readonly decides?: readonly string[];
+  /** Adds a sentence to the text. */
+  readonly note?: 'noDelegation' | undefined;
   /** Set if a session was moved: its place from now on. */
   readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */

@@ -41,7 +41,7 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue, movedTo, decides }: Facts,
+  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue, movedTo, note, decides }: Facts,
   language: Language,
   timeZone: string,
   code = '',
@@ -62,8 +62,9 @@ export function composeNoticeText(
     place: toSubjectLine(movedTo ?? ''),
     alarm: [phrases.alarms[alarm ?? 'other'], title].filter(Boolean).join(' – '),
   });
-  const agenda = decides ? ['', '', phrases.decides, ...decides.map((one) => `- ${toSubjectLine(one)}`)] : [];
-  return [toSubjectLine(subject), text + agenda.join('\n')];
+  const body = note ? `${text} ${phrases.notes[note]}` : text;
+  const agenda = decides ? ['', phrases.decides, ...decides.map((one) => `- ${toSubjectLine(one)}`)] : [];
+  return [toSubjectLine(subject), [body, ...agenda].join('\n')];
 }
 
 export function composeNoticeEmail(

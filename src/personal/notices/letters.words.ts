@@ -152,6 +152,10 @@ export const letterWordsIn = translatable('letters', {
       'An API token was created on {at}. Anybody who has it can act in your name. If you did not ask for it, end your tokens on My page, sign out any device there that you do not know, and tell whoever runs the service.',
     ),
   } satisfies Record<NoticeKind, unknown>,
+  notes: {
+    noDelegation:
+      'This vote is secret, so delegations do not count. If you usually vote for somebody, tell them to vote.',
+  },
   /** Replaces `vote-opens` for a vote by show of hands. */
   showOfHands: pair<{ title: string; at: string }>(
     'To be decided at a meeting: {title}',

@@ -1,3 +1,4 @@
+import { USUAL_PRIVACY } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -117,6 +118,7 @@ export function DelegationPage(seen: DelegationPageProps) {
     isPast,
   } = visit;
   const isOff = !community?.rules.delegation?.allowed;
+  const areElectionsSecret = (community?.rules.privacy ?? USUAL_PRIVACY).persons === 'secret';
   return (
     <div class="slim">
       {proposal === undefined ? (
@@ -133,6 +135,7 @@ export function DelegationPage(seen: DelegationPageProps) {
       </Headline>
       <ErrorSummary visit={visit} labels={{ to: words.to, scope: words.about }} />
       {rows.length > 0 && <DelegationList {...seen} />}
+      {viewer.member && !isOff && <p>{words.notInSecret({ areElectionsSecret })}</p>}
       {viewer.member && !isPast && (isOff ? <p>{words.off}</p> : <DelegationForm {...seen} />)}
     </div>
   );

@@ -3,6 +3,8 @@ import type { Waiting } from '#personal/my-page';
 import type { Task } from '#web/task.ts';
 import { createTaskListMapper } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
+import { findChosenDelegate, ignoresDelegations } from '../../delegation/delegation.queries.ts';
+import { delegationsView } from '../../delegation/delegation.view.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { findAwaitedMeeting } from '../../room/pages/on-proposal.page.tsx';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
@@ -20,10 +22,26 @@ async function withoutMeetingBusiness<Row extends { readonly proposal: string }>
   return rows.filter((_, at) => !isTaken[at]);
 }
 
+/** Says in a vote's title if the reader's delegate cannot vote for them, since they may not open it otherwise. */
+async function withDelegationWarnings(visit: Visit, ballots: Waiting['ballots']): Promise<Waiting['ballots']> {
+  const [{ proposal: proposals }, delegations] = await Promise.all([
+    visit.read(protocolStatusView),
+    visit.read(delegationsView),
+  ]);
+  const { voteYourself } = visit.words.decisions.delegating;
+  return ballots.map((ballot) => {
+    const row = proposals.get(ballot.proposal);
+    if (!row || !ignoresDelegations(row, visit.community?.rules)) return ballot;
+    const delegate = findChosenDelegate(delegations, row, visit.viewer.person ?? '');
+    return delegate ? { ...ballot, title: voteYourself({ title: ballot.title, name: visit.name(delegate) }) } : ballot;
+  });
+}
+
 export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const { waits } = visit.words.today;
   const from = createTaskListMapper(visit, {
     ...waiting,
+    ballots: await withDelegationWarnings(visit, waiting.ballots),
     freezes: await withoutMeetingBusiness(visit, waiting.freezes),
     ownFreezes: await withoutMeetingBusiness(visit, waiting.ownFreezes),
   });

@@ -33,10 +33,12 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
   if (fullTime) return <p class="soft">{fullTime}</p>;
   const outlook = earlyCloseOutlookOf(tables, row);
   if (!outlook || ('missing' in outlook && isTooLateToCloseEarly(tables, row, now))) return null;
+  // The running count includes delegated votes, but closing early waits for everybody's own ballot.
+  const describeMissing = row.delegation === null ? words.missing : words.missingOwn;
   if ('missing' in outlook)
     return (
       <p class="soft">
-        {words.missing({ count: outlook.missing, formatted: say.number(outlook.missing) })}{' '}
+        {describeMissing({ count: outlook.missing, formatted: say.number(outlook.missing) })}{' '}
         {words.quiet({ time: describeQuietPeriod(visit, row), isOpen: row.privacy === 'open' })}
       </p>
     );

@@ -3,6 +3,7 @@
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { ignoresDelegations } from '../../delegation/delegation.queries.ts';
 import type { ChooseOne, Option } from '../../proposal-state/measure.ts';
 import { labelOptions } from '../../proposals/pages/candidates.ts';
 import { noteIfCandidateLeft } from '../../proposals/pages/seating.ts';
@@ -204,6 +205,8 @@ export function BallotForm({ visit, row, possible }: Props) {
           <a href={`/proposals/${row.key}/receipt`}>{decisions.fixedReceipt}</a>
         </p>
       )}
+      {/* Every voter reads this, because delegates must not learn whether anybody has chosen them. */}
+      {ignoresDelegations(row, visit.community?.rules) && <p>{decisions.delegating.isSecret}</p>}
       {!hasVoted && row.delegation !== null && (
         <p>
           <a href={`/delegations?proposal=${row.key}`}>{decisions.delegating.link}</a>
