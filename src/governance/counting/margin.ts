@@ -123,6 +123,12 @@ function countAttestedVotes(
   return onPaper + entered + (hands?.present ?? 0) + (provisional?.claimed ?? 0) + added.length + struck.length;
 }
 
+/** 5% of the roll, and at least one ballot. */
+const closeMarginOf = ({ roll }: Judgement): number => Math.max(1, Math.floor(roll / 20));
+
+/** Whether the figures themselves are close, whoever vouches for them. */
+export const hasNarrowMargin = (counted: Judgement): boolean => couldChangeOutcome(counted, closeMarginOf(counted));
+
 /**
  * Whether the result is close enough to be flipped by 5% of the roll (at least one ballot) plus every vote that only
  * officials vouch for. Including those votes stops officials from faking a margin too wide to dispute.
@@ -130,8 +136,7 @@ function countAttestedVotes(
 export const isCloseResult = (
   counted: Judgement & Pick<Certified, 'paper' | 'entered' | 'hands' | 'provisional'>,
   corrections: RollCorrections = { added: [], struck: [] },
-): boolean =>
-  couldChangeOutcome(counted, Math.max(1, Math.floor(counted.roll / 20)) + countAttestedVotes(counted, corrections));
+): boolean => couldChangeOutcome(counted, closeMarginOf(counted) + countAttestedVotes(counted, corrections));
 
 /** The fewest affected ballots that could change the outcome; undefined if not even all of them could. */
 export function fewestBallotsToChangeOutcome(counted: Judgement): number | undefined {

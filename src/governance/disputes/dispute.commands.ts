@@ -37,7 +37,7 @@ export class OpenDispute extends Claiming {
   @IsIn(IRREGULARITIES)
   readonly irregularity!: Irregularity;
 
-  @Doc('The remedy requested.')
+  @Doc('The remedy requested. For a show of hands, which cannot be counted again, `recount` is taken as `annul`.')
   @IsIn(REMEDIES)
   readonly remedy!: Remedy;
 

@@ -281,7 +281,9 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
         return refuse(disputeRejections.NoStanding());
       const onVote = state.filter((one) => one.round === round);
       if (onVote.some((one) => isDisputedBy(one, actor))) return refuse(disputeRejections.DisputedAlready());
-      const { irregularity, affected, remedy, reasons } = command;
+      const { irregularity, affected, reasons } = command;
+      // Hands cannot be counted again. A recount would only repeat the tellers' figures, and let a wrong result stand.
+      const remedy = certificate.hands ? 'annul' : command.remedy;
       if (
         remedy === 'recount' &&
         onVote.some((one) => one.remedy === 'recount' && (one.recounted || one.status === 'upheld'))

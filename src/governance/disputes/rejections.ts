@@ -30,7 +30,7 @@ export const disputeRejections = defineRejections({
   CouldNotChangeOutcome: [
     422,
     'too few ballots are affected to change the outcome',
-    'The vote cannot be annulled for that. Check the number, or ask for a recount.',
+    'The vote cannot be annulled for that. Check the number, or ask for a recount unless it was a show of hands.',
   ],
   NoSuchDispute: [
     404,

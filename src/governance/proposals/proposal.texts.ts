@@ -19,6 +19,9 @@ export const proposal = {
       'The text is final. A show of hands decides it at the meeting that begins {when}.',
     ),
     close: 'The result was close, so there is a waiting period before it takes effect.',
+    tellers: 'Only the tellers vouch for a show of hands, so even a clear result waits before it takes effect.',
+    attested:
+      'Only those who ran the vote vouch for some of its votes, such as those on paper. These could have changed the result, so it waits before it takes effect.',
     contest: 'The charter requires a waiting period, in case somebody disputes the vote.',
     disputable: message<{ until: string }>('The vote can be disputed until {until}.'),
     disputed: 'The vote is disputed, and the judges have yet to rule.',

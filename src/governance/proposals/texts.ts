@@ -323,6 +323,7 @@ export const decisions = {
     wrong: ['We have counted again:', 'the result differs from the announced one.'],
     told: ['This is how', 'it was counted.'],
     how: 'Recounted just now from the original ballots in the record.',
+    tellersWord: 'Hands cannot be counted again. The figures are those that the tellers entered.',
     notYet: ['It is counted', 'when the vote closes.'],
     membersOnly: 'Members can have it recounted here.',
     steps: 'Step by step',

@@ -20,6 +20,12 @@ export interface VoteCountPageProps {
   readonly standing: VoteStanding | undefined;
 }
 
+/** A recount of a show of hands only repeats the tellers' figures, so it is shown only if it differs. */
+export const recountToShow = (
+  certificate: Certificate | undefined,
+  recount: Recount | undefined,
+): Recount | undefined => (certificate?.hands && recount?.agrees ? undefined : recount);
+
 export function CountTable({
   visit,
   row,
@@ -173,8 +179,10 @@ function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certifi
 }
 
 export function CountPage(seen: VoteCountPageProps) {
-  const { visit, row, certificate, recount } = seen;
+  const { visit, row, certificate } = seen;
   const { count: words } = visit.words.decisions;
+  const recount = recountToShow(certificate, seen.recount);
+  const source = recount ? words.how : words.membersOnly;
   const [first, rest] =
     certificate === undefined
       ? words.notYet
@@ -188,10 +196,10 @@ export function CountPage(seen: VoteCountPageProps) {
       <p class="when">
         <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
       </p>
-      <Headline detail={certificate && (recount ? words.how : words.membersOnly)}>
+      <Headline detail={certificate && (certificate.hands ? words.tellersWord : source)}>
         {first} <b>{rest}</b>
       </Headline>
-      {certificate && <CountDetails {...seen} certificate={certificate} />}
+      {certificate && <CountDetails {...seen} certificate={certificate} recount={recount} />}
     </>
   );
 }

@@ -13,14 +13,17 @@ import { fewestBallotsToChangeOutcome } from '../../counting/margin.ts';
 import { REMEDIES, type Remedy } from '../dispute.events.ts';
 import { disputesView, findDispute, type DisputeRow } from '../dispute.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { Claim } from './dispute.page.tsx';
 import { disputesAbout, disputePathOf } from './dispute.ts';
 import { listPeopleToName, namingKind } from './naming.tsx';
 import { WhoWouldRule } from './on-proposal.page.tsx';
 
-/** The remedies that can still be requested. A vote is recounted only once. */
-const remediesLeft = (disputes: readonly DisputeRow[]): readonly Remedy[] =>
-  disputes.some(({ remedy, state }) => remedy === 'recount' && state === 'upheld') ? ['annul'] : REMEDIES;
+/** The remedies that can still be requested. A vote is recounted only once, and a show of hands never. */
+function remediesLeft({ certificate }: ProposalRow, disputes: readonly DisputeRow[]): readonly Remedy[] {
+  const isRecounted = disputes.some(({ remedy, state }) => remedy === 'recount' && state === 'upheld');
+  return isRecounted || certificate?.hands ? ['annul'] : REMEDIES;
+}
 
 async function loadDisputedVote(visit: Visit) {
   const subject = await loadProposalSubject(visit);
@@ -37,10 +40,11 @@ async function loadDisputedVote(visit: Visit) {
       ) : (
         <WhoWouldRule visit={visit} tables={tables} vote={row} />
       )}
+      {row.certificate?.hands && <p>{visit.words.decisions.count.tellersWord}</p>}
       {least !== undefined && <p>{words.margin({ count: least, formatted: visit.say.number(least) })}</p>}
     </>
   );
-  return { ...subject, details, joined, least: least ?? 1, remedies: remediesLeft(disputes) };
+  return { ...subject, details, joined, least: least ?? 1, remedies: remediesLeft(row, disputes) };
 }
 
 export const disputeForm = commandForm(OpenDispute, {

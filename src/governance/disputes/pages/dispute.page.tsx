@@ -18,7 +18,7 @@ import {
 import { roleRequiredOf } from '../panel.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
-import { CountTable } from '../../counting/pages/count.page.tsx';
+import { CountTable, recountToShow } from '../../counting/pages/count.page.tsx';
 import { disputePathOf, remedyOutcomeOf, summariseVoteDispute, type DisputeStage } from './dispute.ts';
 import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from './layout.tsx';
 
@@ -182,8 +182,9 @@ function Statements(seen: Props) {
   );
 }
 
-function DisputedCount({ visit, vote, dispute, disputed, certificate, recount, opened }: Props) {
+function DisputedCount({ visit, vote, dispute, disputed, certificate, recount: found, opened }: Props) {
   const { disputes: words, decisions } = visit.words;
+  const recount = recountToShow(certificate, found);
   const least = fewestBallotsToChangeOutcome(certificate);
   const isLatest = vote.round === dispute.round;
   const steps = `/proposals/${vote.key}/recount`;
@@ -195,6 +196,7 @@ function DisputedCount({ visit, vote, dispute, disputed, certificate, recount, o
         {least !== undefined && words.margin({ count: least, formatted: visit.say.number(least) })}
       </p>
       <CountTable visit={visit} row={disputed} certificate={certificate} recount={recount} />
+      {certificate.hands && <p>{decisions.count.tellersWord}</p>}
       {recount && (
         <p>
           <b>{recount.agrees ? words.agrees : words.differs}</b>

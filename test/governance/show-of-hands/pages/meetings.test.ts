@@ -192,11 +192,39 @@ describe('a show of hands', () => {
     const hands = { session: idOf(session), present: 3, tellers: [town.iva.id, town.zara.id] };
     expect(await settled(at)).toMatchObject({ state: 'contestable', certificate: { yes: 3, no: 0, roll: 3, hands } });
     expect(await settled(`${at}/recount`)).toMatchObject({ agrees: true, recounted: { yes: 3, hands } });
+    const { text } = await iva.open(at);
+    expect(text).toContain('Only the tellers vouch for a show of hands, so even a clear result waits');
+    expect(text).not.toContain('was close');
 
     await town.passes({ days: 2 });
     expect((await oren.open(`${session}/minutes`)).text).toMatch(
       /Result: passed \(by a show of hands: 3 yes, 0 no, 0 abstentions; 3 present; 3 on the roll\)\. Tellers: Iva, Zara\..* Enacted/,
     );
+  });
+
+  test('cannot be counted again, so judges who uphold a complaint about the count annul it', async () => {
+    const proposal = await admitted('A fence');
+    const meeting = await convened(proposal, 3);
+    await calls(proposal, meeting);
+    await town.passes({ days: 3, hours: 1 });
+    await oren.send(`${proposal}/tellers`, ticks('tellers', [town.zara, town.iva]));
+    await zara.send(`${meeting}/opening`);
+    await zara.send(`${meeting}/attendance`, ticks('present', founders(), ':boolean'));
+    for (const teller of [zara, iva]) await teller.send(`${proposal}/hands`, count(2, 1));
+    await zara.send(`${meeting}/close`);
+    expect((await settled(proposal)).state).toBe('contestable');
+    expect((await oren.open(`${proposal}/recount`)).text).not.toMatch(/counted again:|Recounted/);
+    expect((await oren.open(`${proposal}/dispute`)).text).toMatch(/^(?!.*Count again).*Annul the vote/);
+
+    const complaint = { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'It was 1 to 2.' };
+    const dispute = `${proposal}/disputes/${await town.makes(town.oren, `POST ${proposal}/disputes`, complaint)}`;
+    await settled(dispute);
+    const { text } = await iva.open(dispute);
+    expect(text).toContain('Uphold it: annul the vote');
+    expect(text).toMatch(/^(?!.*Counted again just now).*Hands cannot be counted again\./);
+    for (const judge of [zara, iva])
+      await judge.send(`${dispute}/opinions`, { finding: 'upheld', reasons: 'So it was.' });
+    expect((await settled(proposal)).state).toBe('annulled');
   });
 
   test('goes back to discussion if its session is called off or never held', async () => {
