@@ -112,7 +112,7 @@ export const charter = {
       close: message<{ time: string }>('A close result waits {time}, so that it can be disputed.'),
       ordinary: message<{ time: string }>('Every ordinary result can be disputed for {time}.'),
       charter: message<{ time: string }>('A charter change or an expulsion can be disputed for {time}.'),
-      none: 'No result waits for disputes.',
+      none: 'No result waits, and no vote can be disputed.',
     },
     disputes: message<{ count: number; time: string }>(
       'A dispute is heard by <spelled>{count}</spelled> {count, plural, =1 {judge} other {judges}}, drawn at random, with {time} to decide.',

@@ -15,7 +15,10 @@ export function describeRuleChanges(visit: Visit, measure: Measure): readonly Ru
   if (measure.kind !== 'change-rules') return [];
   const present = visit.community?.rules ?? FOUNDING_RULES;
   const proposed = applyRulesChange(present, measure.rules);
-  return Object.keys(measure.rules)
+  // The wait after a close result depends on other rules, such as the length of a vote.
+  const altersDisputes =
+    describeCharterRule(visit, present, 'contest') !== describeCharterRule(visit, proposed, 'contest');
+  return [...new Set([...Object.keys(measure.rules), ...(altersDisputes ? ['contest'] : [])])]
     .filter(isRule)
     .map((rule) => ({
       rule: visit.words.charter.rules[rule],

@@ -138,7 +138,23 @@ test.each([
 test('a wait after narrow results is promised only if voting lasts at least as long', () => {
   const told = (voting: Duration) => describeCharterRule(reader(), { ...FOUNDING_RULES, voting }, 'contest');
   expect(told({ days: 2 })).toBe('A close result waits 2 days, so that it can be disputed.');
-  expect(told({ minutes: 2 })).toMatch(/^No result waits for disputes\. .* if voting lasts at least 2 days\.$/);
+  expect(told({ minutes: 2 })).toMatch(/^No result waits, .* if voting lasts at least 2 days\.$/);
+});
+
+test('a proposal to shorten votes says so if that switches disputes off', async () => {
+  const wary = await openTown({ rules: { contest: { close: { days: 2 } } } });
+  try {
+    const proposer = await browserOf(wary.service, wary.iva.id);
+    const textFor = async (days: string) => {
+      const path = '/charter/rules/voting';
+      const fields = { ...fieldsOn((await proposer.open(path)).html, path), 'rules.voting': days, prose: 'Sooner.' };
+      return (await proposer.open((await proposer.send(path, fields)).location as string)).text;
+    };
+    expect(await textFor('1')).toContain('If this passes: No result waits, and no vote can be disputed.');
+    expect(await textFor('2')).not.toContain('Time to dispute a vote');
+  } finally {
+    await wary.close();
+  }
 });
 
 describe('the charter’s text', () => {
