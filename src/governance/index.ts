@@ -196,6 +196,7 @@ export { createSourceReader } from './sessions/minutes/minutes.inquiry.ts';
 export { countMembers, listAgendaTitles } from './sessions/minutes/minutes.queries.ts';
 export { createVoice, lineAsText } from './sessions/paper/line.ts';
 export { composePaper, titleOfPassage, type CountedMinutes } from './sessions/paper/paper.ts';
+export { grantsTo } from './proposal-state/seats.ts';
 export { describeVoteResult } from './sessions/paper/results.ts';
 export { sessionDeadlines } from './sessions/session.deadlines.ts';
 export { SESSION_KINDS, SESSIONS_STREAM, type SessionEvent } from './sessions/session.events.ts';

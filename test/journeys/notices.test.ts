@@ -205,6 +205,36 @@ describe('given a delegated vote', () => {
   });
 });
 
+describe('given a secret election', () => {
+  test('when it opens, then the email warns that delegations do not count; its result says that the winner has left', async () => {
+    const [edda, finn] = [await town.member('Edda'), await town.member('Finn')];
+    await enters(edda, 'edda@quay.example');
+    const options = Object.entries({ edda, finn }).map(([option, { id }]) => ({
+      option,
+      title: option,
+      prose: option,
+      measure: { kind: 'grant-role', role: 'auditor', person: id },
+    }));
+    const text = {
+      title: 'An auditor',
+      prose: 'We need one.',
+      measure: { kind: 'choose-one', method: 'approval', options },
+    };
+    const path = `/proposals/${await town.makes(town.oren, 'POST /proposals', text)}`;
+    await town.does(town.oren, `POST ${path}/submission`);
+    for (const step of ['admission', 'freeze']) await town.does(town.zara, `POST ${path}/${step}`);
+    await town.passes({ days: 3 });
+    const textOf = (kind: string) => letters('edda@quay.example').find(({ file }) => file.startsWith(kind))?.text;
+    expect(textOf('vote-opens')).toContain('This vote is secret, so delegations do not count.');
+
+    for (const voter of [town.zara, town.oren, town.iva, edda])
+      await town.does(voter, `PUT ${path}/ballot`, { choice: 'finn' });
+    await town.does(finn, 'POST /membership/resignation');
+    await town.passes({ days: 7 });
+    expect(textOf('result')).toContain('Somebody who won a seat has left the community');
+  });
+});
+
 describe('given a protocol that ends by itself', () => {
   test('when its end is near, then members are told, and so are representatives of the parties it binds', async () => {
     const yard = await town.representative(await town.party('external', 'Boatyard'), 'Yard');

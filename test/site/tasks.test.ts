@@ -45,6 +45,11 @@ test('a change of office is news once, as the change and not as its vote', async
   expect(granted).toMatch(/Since your last visit .*Mara is now a chronicler/);
   expect(granted).not.toContain('As told');
 
+  await town.makes(town.kim, 'POST /places', { name: 'East yard', party: town.community });
+  await town.decides({ kind: 'grant-role', ...office, until: town.in({ days: 300 }) });
+  await town.passes({ days: 9 });
+  expect(await todayOf(town.kim)).toContain('Mara is re-elected as chronicler');
+
   await town.decides({ kind: 'recall-role', ...office });
   await town.passes({ days: 9 });
   const recalled = await todayOf(town.kim);

@@ -36,6 +36,8 @@ export const elections = {
     'Tick every candidate you would accept, as many as you like. The <spelled>{seats}</spelled> with the most ticks are elected, if enough voters tick them.',
   ),
   elected: message<{ names: string }>('Elected: {names}.'),
+  reElected: message<{ name: string; role: string }>('{name} is re-elected as {role}'),
+  wonButLeft: message<{ name: string }>('{name} won a seat, but left the community.'),
   tied: message<{ names: string }>('{names} were tied.'),
   drawn: message<{ names: string }>('A random draw decided between {names}.'),
   hasLeft: message<{ name: string }>('{name} has left the community, and cannot take the role.'),
@@ -60,6 +62,11 @@ export const elections = {
     see: 'See the election',
   },
   tooLittleSupport: 'No other candidate had enough support.',
+  noWinner: message<{ isOfPeople: boolean }>(
+    'No {isOfPeople, select, true {candidate} other {option}} had enough support.',
+  ),
+  noDraw: 'There was no random draw, because that only settles a tie between those with enough support.',
+  tryAgain: 'You can propose it again, and ask voters to support every choice that they could accept.',
   empty: message<{ count: number; isReplacing: boolean }>(
     '{count, plural, =1 {One seat stays} other {<capital><spelled>{count}</spelled></capital> seats stay}} empty{isReplacing, select, true {, so nobody loses the role} other {}}.',
   ),

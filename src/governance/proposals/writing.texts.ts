@@ -185,7 +185,12 @@ export const writing = {
         approval: told('Tick every option they accept', 'The option with the most ticks wins.'),
         ranked: told('Rank the options', 'The option that voters prefer to each of the others wins.'),
       },
-      tie: { label: 'What if there is a tie?', lot: 'A random draw decides', 'status-quo': 'Nothing changes' },
+      tie: {
+        label: 'What if there is a tie?',
+        hint: 'This applies only if those who are tied each have the majority needed. A split such as 2 to 2 usually gives that to neither, so nothing changes.',
+        lot: 'A random draw decides',
+        'status-quo': 'Nothing changes',
+      },
     },
     voting: {
       title: 'Settings for the vote',

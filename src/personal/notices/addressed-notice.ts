@@ -16,7 +16,7 @@ export interface Facts {
   /** The titles of the proposals that a session can decide in the room. */
   readonly decides?: readonly string[];
   /** Adds a sentence to the text. */
-  readonly note?: 'noDelegation' | undefined;
+  readonly note?: 'noDelegation' | 'noWinner' | 'winnerLeft' | undefined;
   /** Set if a session was moved: its place from now on. */
   readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */

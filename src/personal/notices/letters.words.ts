@@ -155,6 +155,8 @@ export const letterWordsIn = translatable('letters', {
   notes: {
     noDelegation:
       'This vote is secret, so delegations do not count. If you usually vote for somebody, tell them to vote.',
+    noWinner: 'No option had enough support. It can be proposed again.',
+    winnerLeft: 'Somebody who won a seat has left the community, and cannot take it.',
   },
   /** Replaces `vote-opens` for a vote by show of hands. */
   showOfHands: pair<{ title: string; at: string }>(

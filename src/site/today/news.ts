@@ -177,10 +177,14 @@ function listChangesOfOffice(
     const holders = ({ role: table }: CommunityTables) =>
       table.list({ where: { role }, order: 'newest', limit: MAX_OFFICERS }).rows;
     const named = (person: string) => ({ name: visit.capitalisedName(person), role: words.joining.mine.roles[role] });
+    const describeGrant = (key: string, person: string): string =>
+      before.role.get(key)
+        ? words.decisions.elections.reElected({ ...named(person), role: words.clauses.roles[role] })
+        : news.tookOffice(named(person));
     const began = holders(people)
       .filter(({ grantedAt, proposal }) => proposal !== null && grantedAt > since)
-      .map(({ person, proposal, grantedAt: at }) =>
-        entryAt(`/proposals/${proposal}`, at, news.tookOffice(named(person)), words.today.since({ day: say.day(at) })),
+      .map(({ key, person, proposal, grantedAt: at }) =>
+        entryAt(`/proposals/${proposal}`, at, describeGrant(key, person), words.today.since({ day: say.day(at) })),
       );
     const ended = holders(before)
       .filter(({ key }) => !people.role.get(key))

@@ -66,6 +66,49 @@ async function openVillage(rules: object = {}, guardians: readonly Name[] = []) 
 
 const BOARD = { seats: 3, replacesHolders: true };
 
+describe('the result of an election', () => {
+  test('says that a steward is re-elected, and that a newcomer becomes one', async () => {
+    const { textOf, votes, closes, textAt } = await openVillage();
+    const text = textOf(['zara', 'mara'], { seats: 2 });
+    for (const option of text.measure.options) Object.assign(option, { title: 'A member becomes a steward' });
+    const path = await votes(text, 'zara,mara');
+    await closes(path);
+    const page = await textAt(path);
+    expect(page).toMatch(/What it changes Zara is re-elected as steward.*Mara becomes a steward/);
+    expect(page).not.toContain('Zara becomes');
+  });
+
+  test('does not call its only winner elected if she has left', async () => {
+    const { town, pia, textOf, votes, closes, textAt } = await openVillage();
+    const path = await votes(textOf(['mara', 'pia'], {}), 'pia');
+    await town.does(pia, 'POST /membership/resignation');
+    await closes(path);
+    for (const page of [path, '/proposals?show=decided'])
+      expect(await textAt(page)).toMatch(/^(?!.*(Chosen|Elected)).*Pia won a seat, but left the community\./);
+  });
+
+  test('says why a split of 2 to 2 elects nobody and is not drawn, and what to do', async () => {
+    const { town, iva, nils, textOf, votes, closes, textAt } = await openVillage();
+    const path = await votes(textOf(['mara', 'pia'], { tie: 'lot' }), 'mara');
+    for (const voter of [iva, nils]) await town.does(voter, `PUT ${path}/ballot`, { choice: 'pia' });
+    expect(await closes(path)).toMatchObject({ outcome: 'NotApproved' });
+    const text = await textAt(path);
+    expect(text).toMatch(
+      /No candidate had enough support\. There was no random draw.*more than half.*propose it again/,
+    );
+    expect(text).not.toContain('It failed.');
+    expect(await textAt('/proposals?show=decided')).toContain('No candidate had enough support.');
+    expect(await textAt('/proposals/new?kind=choose-one')).toContain('A split such as 2 to 2');
+  });
+
+  test('says so if a draw decided its only seat', async () => {
+    const { textOf, votes, closes, textAt } = await openVillage();
+    const path = await votes(textOf(['mara', 'pia'], { tie: 'lot' }), 'mara,pia');
+    await closes(path);
+    expect(await textAt(path)).toMatch(/^(?!.*most ticks).*A random draw decided between mara and pia\./);
+  });
+});
+
 describe('an election that replaces the present holders', () => {
   test('is secret, seats the winners and then recalls the others, and can be checked afterwards', async () => {
     const { town, zara, textOf, votes, closes, holders, textAt } = await openVillage({ roleMinimum: { steward: 3 } });
@@ -110,6 +153,9 @@ describe('an election that replaces the present holders', () => {
     expect(text).toMatch(/Passed, and partly carried out.*Nils left the community, so that seat stays empty/);
     expect(text).toMatch(/What it changes Mara becomes a steward\. Pia becomes a steward\..*Oren is no longer/);
     expect(await textAt('/record')).toContain('was carried out only in part');
+    for (const page of [path, `${path}/recount`, '/proposals?show=decided'])
+      expect(await textAt(page)).toContain('Elected: Mara and Pia. Nils won a seat, but left the community.');
+    expect(text.match(/Chosen/g)).toHaveLength(2);
   });
 
   test('keeps as many holders as the charter requires if a winner has left, and says who stays', async () => {

@@ -5,11 +5,12 @@ import type { Visit } from '#web/visit.ts';
 import { describeMajorityOfAll } from '../../room/pages/room.ts';
 import type { RecountedVote } from '../recount.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
-import { isElection, replacedRoleOf, type Measure } from '../../proposal-state/measure.ts';
+import { isElection, replacedRoleOf, sharedTermOf, type Measure } from '../../proposal-state/measure.ts';
 import { grantsTo, winnersOf } from '../../proposal-state/seats.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { Election } from '../../voting/election.ts';
-import { optionLabelLookup } from '../../proposals/pages/candidates.ts';
+import { optionLabelLookup, optionTitleOf } from '../../proposals/pages/candidates.ts';
+import { hasMissedSeat } from '../../proposals/pages/seating.ts';
 
 export interface CountStep {
   readonly title: string;
@@ -75,24 +76,23 @@ function describeShowOfHands(visit: Visit, { hands }: Certificate): string[] {
   return [visit.words.decisions.count.hands({ present: visit.say.number(hands.present), tellers })];
 }
 
+function describeShare({ words }: Visit, { threshold: { n, d, strict } }: DecisionRule) {
+  const shares: Readonly<Record<string, string>> = words.decisions.count.shares;
+  return { share: shares[`${n}/${d}`] ?? `${n}/${d}`, isStrict: strict };
+}
+
 /** Compares each requirement of the decision rule with the actual figures. */
 function describeRequirements(
-  {
-    words: {
-      decisions: { count: words },
-    },
-    say,
-  }: Visit,
+  visit: Visit,
   rule: DecisionRule,
   roll: number,
   { decisive, all, yes }: RuleTotals,
 ): string[] {
-  const formatNumber = (of: number): string => say.number(of);
+  const { count: words } = visit.words.decisions;
+  const formatNumber = (of: number): string => visit.say.number(of);
   const minimumVotesFor = ({ n: part, d }: Fraction): number => Math.ceil((roll * part) / d);
-  const { turnout, threshold, floor } = rule;
-  const fraction = `${threshold.n}/${threshold.d}`;
-  const shares: Readonly<Record<string, string>> = words.shares;
-  const share = shares[fraction] ?? fraction;
+  const { turnout, floor } = rule;
+  const share = describeShare(visit, rule);
   return [
     words.quorum({
       minimum: formatNumber(ballotsNeededForQuorum(rule, roll)),
@@ -103,8 +103,8 @@ function describeRequirements(
       ? [words.turnout({ minimum: formatNumber(minimumVotesFor(turnout)), actual: formatNumber(all) })]
       : []),
     yes === undefined
-      ? words.each({ share, isStrict: threshold.strict })
-      : words.threshold({ share, isStrict: threshold.strict, yes: formatNumber(yes), total: formatNumber(decisive) }),
+      ? words.each(share)
+      : words.threshold({ ...share, yes: formatNumber(yes), total: formatNumber(decisive) }),
     ...(floor.n > 0
       ? [
           words.floor({
@@ -156,19 +156,51 @@ const namesOf = (visit: Visit, measure: Measure, codes: readonly string[]) => ({
   names: visit.say.list(grantsTo(measure, codes).map(({ person }) => visit.name(person))),
 });
 
-export const nameWinners = (visit: Visit, measure: Measure, winners: readonly string[]): string =>
-  visit.words.decisions.elections.elected(namesOf(visit, measure, winners));
+/** A winner who left before taking the seat is not called elected. */
+export function nameWinners(visit: Visit, row: ProposalRow, winners: readonly string[]): string {
+  const { elected, wonButLeft } = visit.words.decisions.elections;
+  const gone = winners.filter((code) => hasMissedSeat(visit, row, code));
+  const seated = winners.filter((code) => !gone.includes(code));
+  return [
+    ...(seated.length > 0 ? [elected(namesOf(visit, row.measure, seated))] : []),
+    ...grantsTo(row.measure, gone).map(({ person }) => wonButLeft({ name: visit.capitalisedName(person) })),
+  ].join(' ');
+}
+
+/** The result of a vote between options in which none reached the majority. */
+export function describeNoWinner({ words }: Visit, measure: Measure): string {
+  const { noWinner, noDraw } = words.decisions.elections;
+  const result = noWinner({ isOfPeople: isElection(measure) && sharedTermOf(measure) !== undefined });
+  return isElection(measure) && measure.tie === 'lot' ? `${result} ${noDraw}` : result;
+}
+
+/** Says why a vote failed. If no option reached the majority, it also says what that was, and what to do. */
+export function explainFailure(visit: Visit, { measure, certificate, outcome }: ProposalRow): string | undefined {
+  const { decisions } = visit.words;
+  if (outcome === null) return undefined;
+  if (outcome !== 'NotApproved' || !certificate || !('election' in certificate)) return decisions.outcome[outcome];
+  const { rule, roll } = certificate;
+  const floor = visit.say.number(ballotsNeededForQuorum({ quorum: rule.floor }, roll));
+  return [
+    describeNoWinner(visit, measure),
+    decisions.count.each(describeShare(visit, rule)),
+    ...(rule.floor.n > 0 ? [decisions.count.floor({ minimum: floor, yes: undefined })] : []),
+    decisions.elections.tryAgain,
+  ].join(' ');
+}
 
 /** The result of an election for several seats, in which somebody was elected. */
-function describeSeats(visit: Visit, measure: Measure, election: Election): string {
+function describeSeats(visit: Visit, row: ProposalRow, election: Election): string {
+  const { measure } = row;
   const { elections: words } = visit.words.decisions;
   const { tied, seats = 1 } = election;
   const winners = winnersOf(election);
   const count = seats - winners.length;
   const isDrawn = isElection(measure) && measure.tie === 'lot';
   return [
-    nameWinners(visit, measure, winners),
+    nameWinners(visit, row, winners),
     tied ? words[isDrawn ? 'drawn' : 'tied'](namesOf(visit, measure, tied)) : count > 0 && words.tooLittleSupport,
+    count > 0 && isDrawn && words.noDraw,
     count > 0 && words.empty({ count, isReplacing: replacedRoleOf(measure) !== undefined }),
   ]
     .filter(Boolean)
@@ -177,17 +209,29 @@ function describeSeats(visit: Visit, measure: Measure, election: Election): stri
 
 /** Says whether the vote passed, or who won it. */
 export function describeOutcome(visit: Visit, row: ProposalRow, vote: RecountedVote | Certificate): string {
-  const { outcome, elected } = visit.words.decisions;
-  if (!('election' in vote) || vote.election.elected === undefined) return outcome[vote.outcome];
-  return vote.election.winners
-    ? describeSeats(visit, row.measure, vote.election)
-    : elected[vote.election.method]({ title: optionTitleLookup(visit, row)(vote.election.elected) });
+  const { outcome, elected, winner, elections } = visit.words.decisions;
+  if (!('election' in vote)) return outcome[vote.outcome];
+  const { elected: code, winners, tied, method } = vote.election;
+  if (vote.outcome === 'NotApproved') return describeNoWinner(visit, row.measure);
+  if (code === undefined) return outcome[vote.outcome];
+  if (winners) return describeSeats(visit, row, vote.election);
+  if (hasMissedSeat(visit, row, code)) return nameWinners(visit, row, [code]);
+  const title = optionTitleLookup(visit, row)(code);
+  if (!tied) return elected[method]({ title });
+  const names = visit.say.list(tied.map(optionLabelLookup(visit, row.measure)));
+  return `${elections.drawn({ names })} ${winner({ title })}`;
 }
 
-/** Returns a function that gives an option's title for its code. Unknown codes get the title of the status quo. */
-export function optionTitleLookup({ words: { decisions } }: Visit, { measure }: ProposalRow): (code: string) => string {
-  const options = isElection(measure) ? measure.options : [];
-  return (code) => options.find(({ option }) => option === code)?.title ?? decisions.statusQuo;
+/** Returns a function that gives a winning option's title for its code. Unknown codes get that of the status quo. */
+export function optionTitleLookup(visit: Visit, row: ProposalRow): (code: string) => string {
+  const options = isElection(row.measure) ? row.measure.options : [];
+  return (code) => {
+    const found = options.find(({ option }) => option === code);
+    if (!found) return visit.words.decisions.statusQuo;
+    return hasMissedSeat(visit, row, code)
+      ? nameWinners(visit, row, [code])
+      : optionTitleOf(visit, found, row.frozenAt);
+  };
 }
 
 /** The rows of the table of results. An approval vote has a row for each option. */

@@ -19,8 +19,9 @@ import {
   type GovernanceTables,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
-import { nameWinners, optionTitleLookup } from '../../counting/pages/count.ts';
+import { describeNoWinner, nameWinners, optionTitleLookup } from '../../counting/pages/count.ts';
 import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type Group } from './board.ts';
+import { hasMissedSeat } from './seating.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState, proposalStageOf } from './state.ts';
 
 const describeProposer = (visit: Visit, { proposer, draftedAt }: ProposalRow): string =>
@@ -39,10 +40,11 @@ function describeResult(visit: Visit, row: ProposalRow): string {
   const counts = certifiedCountsOf(certificate);
   return [
     state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome],
+    outcome === 'NotApproved' && 'election' in certificate && describeNoWinner(visit, row.measure),
     'yes' in counts
       ? `${decisions.counted({ yes: say.number(counts.yes), no: say.number(counts.no) })}.`
-      : winners && winners.length > 1
-        ? nameWinners(visit, row.measure, winners)
+      : winners && (winners.length > 1 || winners.some((code) => hasMissedSeat(visit, row, code)))
+        ? nameWinners(visit, row, winners)
         : elected !== null && decisions.winner({ title: optionTitleLookup(visit, row)(elected) }),
     describeDisputeStatus(visit, row),
   ]

@@ -2,6 +2,7 @@
 import type { Visit } from '#web/visit.ts';
 import { generateTitle, regenerateTitles } from '../../proposal-state/generated-titles.ts';
 import { isElection, sharedTermOf, type ChooseOne, type Measure, type Option } from '../../proposal-state/measure.ts';
+import { describeReElection } from './seating.ts';
 
 /** A reader who may not see the name gets the candidate's number on the ballot. */
 export const nameCandidate = (visit: Visit, person: string, index: number): string =>
@@ -11,6 +12,10 @@ function hasGeneratedTitle({ say: { language } }: Visit, option: Option): boolea
   const { title, measure } = regenerateTitles(option, () => undefined, language);
   return 'person' in measure && title === generateTitle(measure, language);
 }
+
+/** An option's title, unless it was generated and says that somebody becomes what they are already. */
+export const optionTitleOf = (visit: Visit, option: Option, frozenAt?: number | null): string =>
+  (hasGeneratedTitle(visit, option) && describeReElection(visit, option.measure, frozenAt)) || option.title;
 
 /** The options as a ballot lists them. Titles that a person wrote are left alone, as is any other kind of choice. */
 export function labelOptions(visit: Visit, election: ChooseOne): readonly Option[] {

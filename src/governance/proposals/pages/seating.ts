@@ -1,8 +1,8 @@
-// Says which candidates have left, and what an election could not do. Pure.
+// Says which candidates have left or are re-elected, and what an election could not do. Pure.
 import { hasLeft } from '#community';
 import type { Visit } from '#web/visit.ts';
 import type { Measure } from '../../proposal-state/measure.ts';
-import type { SeatOrder } from '../../proposal-state/seats.ts';
+import { grantsTo, type SeatOrder } from '../../proposal-state/seats.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 
 /** Undefined unless the measure gives a role to somebody who has left. Visitors do not learn who is a member. */
@@ -10,6 +10,16 @@ export const noteIfCandidateLeft = (visit: Visit, measure: Measure): string | un
   measure.kind === 'grant-role' && visit.viewer.member && hasLeft(visit.people, measure.person)
     ? visit.words.decisions.elections.hasLeft({ name: visit.capitalisedName(measure.person) })
     : undefined;
+
+/** Calls somebody re-elected who held the role when the vote was called or, until then, holds it now. */
+export function describeReElection(visit: Visit, measure: Measure, frozenAt: number | null = null): string | undefined {
+  if (measure.kind !== 'grant-role') return undefined;
+  const { person, role } = measure;
+  const { decisions, clauses } = visit.words;
+  return visit.people.member.getAt(person, frozenAt ?? Infinity)?.roles.includes(role)
+    ? decisions.elections.reElected({ name: visit.capitalisedName(person), role: clauses.roles[role] })
+    : undefined;
+}
 
 export const isPartlyEnacted = ({ state, orders }: ProposalRow): boolean =>
   state !== 'enacted' && (orders ?? []).some(({ isDone }) => isDone);
@@ -24,6 +34,14 @@ function findObstacle({ people }: Visit, { state }: ProposalRow, { kind, person,
   if (cause === undefined) return undefined;
   if (kind === 'grant-role') return cause === 'NotAMember' ? 'left' : 'termOver';
   return cause === 'RoleMinimum' ? 'needed' : 'seatEmpty';
+}
+
+/** Whether the option's candidate left the community before they could take the seat. */
+export function hasMissedSeat(visit: Visit, row: ProposalRow, option: string): boolean {
+  const [grant] = grantsTo(row.measure, [option]);
+  if (!grant || row.state === 'enacted') return false;
+  const order = row.orders?.find(({ person }) => person === grant.person);
+  return order ? findObstacle(visit, row, order) === 'left' : noteIfCandidateLeft(visit, grant) !== undefined;
 }
 
 export const explainUndoneOrders = (visit: Visit, row: ProposalRow): string =>

@@ -73,7 +73,7 @@ function answersInput(sheet: Sheet): Input<Answers> {
       inputs: {
         until,
         method: radioInput(sheet, { label: options.method.label }, methods, 'approval'),
-        tie: radioInput(sheet, { label: words.tie.label }, ties, 'status-quo'),
+        tie: radioInput(sheet, { label: words.tie.label, hint: options.tie.hint }, ties, 'status-quo'),
       },
     },
   );

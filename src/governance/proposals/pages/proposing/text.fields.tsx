@@ -163,7 +163,7 @@ function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
   return groupInput(sheet, {
     options: { ...all, read: (at, before = []) => assignOptionCodes(all.read(at, before) ?? [], before) },
     method: radioInput(sheet, { label: words.method.label }, methods, 'approval'),
-    tie: radioInput(sheet, { label: words.tie.label }, ties, 'status-quo'),
+    tie: radioInput(sheet, { label: words.tie.label, hint: words.tie.hint }, ties, 'status-quo'),
   });
 }
 
