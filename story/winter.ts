@@ -40,6 +40,7 @@ export function founding(s: Script): void {
     invitation: { days: 30 },
     token: { days: 365 },
     corroborations: 3,
+    roomVotes: true,
     showOfHands: true,
     holds: true,
     publicity: { totals: true, outflows: true, names: true, pictures: true },

@@ -27,7 +27,7 @@ export async function openWatchedTown({ rules: changes, found }: Pick<CastTour, 
   const logged: string[] = [];
   const logger = createLogger('trace', { write: (line: string) => void logged.push(line) });
   const simulated = await SimulatedService.open({ data: data.path, logger });
-  const rules = { ...CAST_RULES, earlyClose: true, showOfHands: true, ...changes };
+  const rules = { ...CAST_RULES, earlyClose: true, showOfHands: true, roomVotes: true, ...changes };
   const cast = await addCast(await (found?.(simulated, rules) ?? foundTown(simulated, rules, FOUNDER_NAMES)));
   const { issuer, stores } = cast.service.service;
   const personalTexts = new Set<string>(Object.values(FULL_NAMES));

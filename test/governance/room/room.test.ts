@@ -133,7 +133,7 @@ describe('a meeting', () => {
     const loses = await a.admitted('Other board', election([zara, oren, iva, bea], 3));
     const session = await sitting(4, [text, gains, loses]);
     const revise = (proposal: string, title: string, measure: object) =>
-      a.town.does(rosa, `PUT /proposals/${proposal}`, { title, prose: title, measure });
+      a.town.does(rosa, `POST /proposals/${proposal}/revisions`, { title, prose: title, measure });
     await revise(text, 'Our words', newCharter('Two.'));
     await revise(gains, 'Board', election([bea, zara, oren, iva], 3));
     await revise(loses, 'Other board', election([zara, oren, iva], 3));

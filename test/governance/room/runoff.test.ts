@@ -27,8 +27,8 @@ async function runAgain(by = a.iva) {
 }
 
 async function stewards() {
-  const { rows } = await a.town.reads<{ rows: { key: string; roles: string[] }[] }>(a.zara, '/members');
-  return rows.flatMap(({ key, roles }) => (roles.includes('steward') ? key : [])).toSorted();
+  const { rows } = await a.town.reads<{ rows: { person: string; roles: string[] }[] }>(a.zara, '/members');
+  return rows.flatMap(({ person, roles }) => (roles.includes('steward') ? person : [])).toSorted();
 }
 
 const ids = (...people: { id: string }[]) => people.map(({ id }) => id).toSorted();
