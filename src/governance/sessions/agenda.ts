@@ -62,3 +62,13 @@ export function buildAgenda(
   const items = matchItems(stated, [...agenda, ...takenOff], newId);
   return items ? [...listed, ...items] : sessionRejections.NoSuchItem();
 }
+
+/** Puts the items that `order` names first, or returns a rejection if it names one that is not on the agenda. */
+export function orderAgenda(
+  agenda: readonly AgendaItem[],
+  order: readonly string[] = [],
+): readonly AgendaItem[] | Rejection {
+  const named = order.flatMap((id) => agenda.find((item) => itemIdOf(item) === id) ?? []);
+  if (named.length < order.length) return sessionRejections.NoSuchItem();
+  return [...named, ...agenda.filter((item) => !named.includes(item))];
+}

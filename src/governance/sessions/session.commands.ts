@@ -81,6 +81,14 @@ export class ConveneSession extends StatedAgenda {
 export class ReviseAgenda extends StatedAgenda {
   @IsUUID()
   readonly session!: string;
+
+  @Doc('Ids of proposals and items, in the order of the agenda. Those that it leaves out follow, proposals first.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(2 * MAX_ITEMS)
+  @ArrayUnique()
+  @IsUUID(undefined, { each: true })
+  readonly order?: readonly string[];
 }
 
 export class OnSession {

@@ -27,7 +27,7 @@ import {
 import { commandToRun, process } from '#runtime';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
-import { buildAgenda, itemIdOf, withId } from './agenda.ts';
+import { buildAgenda, itemIdOf, orderAgenda, withId } from './agenda.ts';
 import type {
   CallOffSession,
   CloseSession,
@@ -233,7 +233,8 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
         if (session.kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
         const { undecided } = proposalsAwaitingHands(id, dropped);
         if (undecided) return refuse(sessionRejections.AwaitsShowOfHands({ proposals: undecided }));
-        const agenda = buildAgenda(session, command.items, context, charter);
+        const items = buildAgenda(session, command.items, context, charter);
+        const agenda = isRejection(items) ? items : orderAgenda(items, command.order);
         if (isRejection(agenda)) return refuse(agenda);
         if (contentHash(agenda) === contentHash(session.agenda.map(withId)))
           return refuse(sessionRejections.AgendaUnchanged());

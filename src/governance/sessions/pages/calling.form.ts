@@ -31,7 +31,7 @@ export class FilledAgenda extends FilledItems {
   @IsObject()
   readonly words?: Readonly<Record<string, unknown>>;
 
-  /** Their places on the agenda. */
+  /** The places of those items and of its proposals, keyed by their ids. */
   @Optional()
   @IsObject()
   readonly places?: Readonly<Record<string, unknown>>;
@@ -100,24 +100,25 @@ export function toConveneSession(filled: FilledSession, timeZone: string, now: n
   });
 }
 
+/** Of two items that are given one place, the one that was moved there gets it. */
+function sortByPlace(ids: readonly string[], places: Readonly<Record<string, unknown>>): string[] {
+  const ranked = ids.map((id, index) => {
+    const place = Number(places[id]) || index + 1;
+    return { id, rank: place + Math.sign(place - index - 1) / 2 };
+  });
+  return ranked.toSorted((a, b) => a.rank - b.rank).map(({ id }) => id);
+}
+
 /**
- * Each item has a field of its own, so that a reworded one keeps its id. Of two that are given one place, the
- * one that was moved there gets it.
+ * Each item has a field of its own, so that a reworded one keeps its id. What is new goes to the end.
  * @throws Rejection MalformedRequest
  */
 export function toReviseAgenda({ session, words = {}, places = {}, ...filled }: FilledAgenda): Promise<ReviseAgenda> {
   const kept = Object.entries(words)
-    .map(([id, typed], index) => {
-      const place = Number(places[id]) || index + 1;
-      return {
-        id,
-        words: typeof typed === 'string' ? typed.trim() : '',
-        rank: place + Math.sign(place - index - 1) / 2,
-      };
-    })
-    .filter((item) => item.words !== '')
-    .toSorted((a, b) => a.rank - b.rank)
-    .map((item) => ({ id: item.id, words: item.words }));
+    .map(([id, typed]) => ({ id, words: typeof typed === 'string' ? typed.trim() : '' }))
+    .filter((item) => item.words !== '');
   const { proposals, items } = parseAgenda(filled);
-  return toValidatedCommand(ReviseAgenda, { session, proposals, items: [...kept, ...items] });
+  const staying = new Set([...proposals, ...kept.map(({ id }) => id)]);
+  const order = sortByPlace(Object.keys({ ...places, ...words }), places).filter((id) => staying.has(id));
+  return toValidatedCommand(ReviseAgenda, { session, proposals, items: [...kept, ...items], order });
 }

@@ -38,37 +38,44 @@ interface Props {
 
 const MINUTE = 60_000;
 
-/** A field for each item's words, and one for its place. */
-function ListedItems({
-  visit,
-  items,
-}: {
+interface ListedProps {
   readonly visit: Visit;
-  readonly items: readonly { id: string; words: string }[];
-}) {
+  readonly agenda: readonly AgendaItem[];
+  readonly proposals: readonly ProposalRow[];
+}
+
+const titleOfItem = (item: AgendaItem, proposals: readonly ProposalRow[]): string =>
+  'words' in item ? item.words : (proposals.find(({ key }) => key === item.proposal)?.title ?? '');
+
+/** A field for each item's place and, unless it is a proposal, one for its words. */
+function ListedItems({ visit, agenda, proposals }: ListedProps) {
   const { listed } = visit.words.sessions.calling;
   const typed = visit.refused?.typed;
-  return items.length === 0 ? null : (
+  return agenda.length === 0 ? null : (
     <fieldset class="field">
       <legend>{listed.legend}</legend>
       <p class="hint">{listed.hint}</p>
-      {items.map(({ id, words }, index) => (
+      {agenda.map(withId).map((item, index) => (
         <p class="listed-item">
           <input
             class="f"
-            name={`places.${id}`}
+            name={`places.${item.id}`}
             inputMode="numeric"
             pattern="[0-9]*"
-            aria-label={listed.place({ item: words })}
-            value={typed?.get(`places.${id}`) ?? index + 1}
+            aria-label={listed.place({ item: titleOfItem(item, proposals) })}
+            value={typed?.get(`places.${item.id}`) ?? index + 1}
           />
-          <input
-            class="f"
-            name={`words.${id}`}
-            aria-label={listed.words({ number: index + 1 })}
-            value={typed?.get(`words.${id}`) ?? words.replaceAll('\n', ' ')}
-            autocomplete="off"
-          />
+          {'words' in item ? (
+            <input
+              class="f"
+              name={`words.${item.id}`}
+              aria-label={listed.words({ number: index + 1 })}
+              value={typed?.get(`words.${item.id}`) ?? item.words.replaceAll('\n', ' ')}
+              autocomplete="off"
+            />
+          ) : (
+            <span>{titleOfItem(item, proposals)}</span>
+          )}
         </p>
       ))}
     </fieldset>
@@ -109,7 +116,7 @@ function AgendaFields({
           </div>
         </fieldset>
       )}
-      <ListedItems visit={visit} items={before.filter((item) => 'words' in item).map(withId)} />
+      <ListedItems visit={visit} agenda={before} proposals={proposals} />
       <Field visit={visit} name="items" label={words.items} hint={words.itemsHint} rows={4} />
     </>
   );
@@ -285,7 +292,8 @@ export function ReviseAgendaPage({
   const { calling: words } = visit.words.sessions;
   const at = `/sessions/${row.key}`;
   const { agenda } = row;
-  const itemLabels = agenda.map((_, index) => [`items.${index}.words`, words.listed.words({ number: index + 1 })]);
+  const numbers = agenda.flatMap((item, index) => ('words' in item ? index + 1 : []));
+  const itemLabels = numbers.map((number, index) => [`items.${index}.words`, words.listed.words({ number })]);
   return (
     <>
       <a class="back" href={at}>
@@ -302,7 +310,7 @@ export function ReviseAgendaPage({
           <ConcurrentEditGuard visit={visit} saved={agenda}>
             <ol>
               {agenda.map((item) => (
-                <li>{'words' in item ? item.words : proposals.find(({ key }) => key === item.proposal)?.title}</li>
+                <li>{titleOfItem(item, proposals)}</li>
               ))}
             </ol>
           </ConcurrentEditGuard>
