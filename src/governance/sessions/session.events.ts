@@ -102,6 +102,7 @@ export type SessionEvent =
         readonly following?: true;
       }
     >
+  | Event<'SessionTitleCorrected', { readonly session: string; readonly by: string; readonly title: string }>
   /** A session that nobody opened was held after all, and gets minutes. */
   | Event<
       'MinutesBegunAfterwards',
@@ -137,6 +138,7 @@ export const sessionEvents = describeEvents<SessionEvent>({
   SessionMoved: { wire: 'governance.session-moved.v1', visibility: sessionReaders },
   RepeatingStopped: { wire: 'governance.repeating-stopped.v1', visibility: sessionReaders },
   SecretaryNamed: { wire: 'governance.secretary-named.v1', visibility: sessionReaders },
+  SessionTitleCorrected: { wire: 'governance.session-title-corrected.v1', visibility: sessionReaders },
   MinutesBegunAfterwards: { wire: 'governance.minutes-begun-afterwards.v1', visibility: sessionReaders },
   SessionClosed: { wire: 'governance.session-closed.v1', visibility: sessionReaders },
 });
@@ -234,6 +236,8 @@ function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
       const { secretary, following } = event.data;
       return change(state, session, { secretary, ...(following && { regularSecretary: secretary }) });
     }
+    case 'SessionTitleCorrected':
+      return change(state, session, { title: event.data.title });
     case 'MinutesBegunAfterwards':
       return { ...state, present: state.present.map((one) => (one.follows === session ? { ...one, missed: 0 } : one)) };
     case 'SessionOpened':

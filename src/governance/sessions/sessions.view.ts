@@ -119,6 +119,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | C
         reason === 'NeverOpened' ? { state: 'never-opened' } : { state: 'closed', closedAt: instantOf(time), idle },
       ),
     SecretaryNamed: ({ data: { session, secretary = null } }, rows) => rows.session.change(session, { secretary }),
+    SessionTitleCorrected: ({ data: { session, title } }, rows) => rows.session.change(session, { title }),
     MinutesBegunAfterwards: ({ data: { session } }, rows) => rows.session.change(session, { state: 'closed' }),
     CheckedIn: projectAttendee(1),
     CheckedOut: projectAttendee(-1),

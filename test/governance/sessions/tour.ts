@@ -28,6 +28,7 @@ export const sessions: CastTour = {
     PastSessionEntered: DECISION_READERS,
     MinutesApproved: DECISION_READERS,
     SecretaryNamed: DECISION_READERS,
+    SessionTitleCorrected: DECISION_READERS,
     MinutesBegunAfterwards: DECISION_READERS,
     AttendanceCorrected: MEMBERS,
     MinutesObjectedTo: MEMBERS,
@@ -108,6 +109,9 @@ async function weekly(town: WatchedTown): Promise<void> {
   await refuses('NotAtSession', mira, `POST /sessions/${past}/approval`, { approvedIn: session, revision });
   await does(mira, `PUT ${path}/presence`);
   await does(mira, `POST /sessions/${past}/approval`, { approvedIn: session, revision });
+  await refuses('MinutesAreApproved', zara, `PUT /sessions/${past}/title`, { title: 'The very first' });
+  await refuses('MayNotConvene', mira, `PUT ${path}/title`, { title: 'Summer' });
+  await does(zara, `PUT ${path}/title`, { title: 'Summer' });
   await does(zara, `POST ${path}/close`);
   await town.passes({});
   const { followedBy } = await reads(anybody, path);

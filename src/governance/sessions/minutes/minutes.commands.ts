@@ -135,6 +135,13 @@ export class ApproveMinutes extends OnSession {
   readonly revision!: number;
 }
 
+export class CorrectSessionTitle extends OnSession {
+  @Doc('The session’s title.')
+  @IsText(200)
+  @PublicText('decision')
+  readonly title!: string;
+}
+
 export class CorrectAttendance extends OnAttendee {
   @Doc('Whether the minutes are to list the person as present.')
   @IsBoolean()

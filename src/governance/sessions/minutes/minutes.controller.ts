@@ -28,6 +28,7 @@ import {
   BeginMinutesAfterwards,
   CorrectAgreement,
   CorrectAttendance,
+  CorrectSessionTitle,
   EnterPastSession,
   NameSecretary,
   ObjectToMinutes,
@@ -124,6 +125,17 @@ export class MinutesController {
   )
   @Rejects('NoSuchSession', 'MayNotConvene', 'WasNotLeftUnopened')
   beginAfterwards(@Command(BeginMinutesAfterwards) command: BeginMinutesAfterwards, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('sessions/:session/title')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct a session’s title',
+    'For its chairs and its secretary, until the minutes are approved. Once there are minutes, they mark the change.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'MinutesAreApproved')
+  correctTitle(@Command(CorrectSessionTitle) command: CorrectSessionTitle, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

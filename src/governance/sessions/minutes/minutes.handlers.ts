@@ -9,6 +9,7 @@ import {
   BeginMinutesAfterwards,
   CorrectAgreement,
   CorrectAttendance,
+  CorrectSessionTitle,
   EnterPastSession,
   NameSecretary,
   NoteItem,
@@ -79,6 +80,13 @@ const secretaryStreams: StreamsOf<typeof secretaryDecider> = {
 
 @CommandHandler(NameSecretary)
 export class NameSecretaryHandler extends DeciderHandler(secretaryDecider, NameSecretary, secretaryStreams) {}
+
+@CommandHandler(CorrectSessionTitle)
+export class CorrectSessionTitleHandler extends DeciderHandler(
+  secretaryDecider,
+  CorrectSessionTitle,
+  secretaryStreams,
+) {}
 
 @CommandHandler(BeginMinutesAfterwards)
 export class BeginMinutesAfterwardsHandler extends DeciderHandler(

@@ -15,6 +15,7 @@ const OUTLINE: readonly TextEvent['type'][] = [
   'SessionConvened',
   'PastSessionEntered',
   'SessionMoved',
+  'SessionTitleCorrected',
   'SessionOpened',
   'MinutesApproved',
 ];

@@ -104,6 +104,7 @@ export const textProjection: Projection<TextEvent, Tables> = {
   SessionConvened: projectText,
   PastSessionEntered: projectText,
   SessionMoved: projectText,
+  SessionTitleCorrected: projectText,
   AgendaRevised: projectText,
   SessionOpened: projectText,
   SessionClosed: projectText,

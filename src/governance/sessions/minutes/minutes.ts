@@ -44,7 +44,7 @@ export interface MinutesContext extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
   readonly session?:
-    | Pick<SessionRow, 'state' | 'kind' | 'beginsAt' | 'series' | 'followedBy' | 'secretary'>
+    | Pick<SessionRow, 'state' | 'kind' | 'title' | 'beginsAt' | 'series' | 'followedBy' | 'secretary'>
     | undefined;
   /** The agenda, and what was taken off it. */
   readonly items?: readonly MinutesItem[] | undefined;

@@ -37,8 +37,8 @@ export interface Agreed {
 
 /** Without `before`, something was added. Without `after`, it was removed. */
 export interface Change extends Signed {
-  readonly of: 'item' | 'note' | 'agreement' | 'attendance';
-  /** The id of the item, agreement or person. */
+  readonly of: 'title' | 'item' | 'note' | 'agreement' | 'attendance';
+  /** The id of the session, item, agreement or person. */
   readonly subject: string;
   readonly before?: AgreementTerms;
   readonly after?: AgreementTerms;
@@ -195,6 +195,12 @@ function correctAgreement(text: MinutesText, event: Written, subject: string, te
   return withChange({ ...text, agreements }, event, { of: 'agreement', subject, ...defined({ before, after: terms }) });
 }
 
+/** Before a session has minutes, there is nothing to mark. */
+function correctTitle(text: MinutesText, event: Written, title: string): MinutesText {
+  const change = { of: 'title', subject: text.session, before: { text: text.title }, after: { text: title } } as const;
+  return text.began === undefined ? { ...text, title } : withChange({ ...text, title }, event, change);
+}
+
 /** Takes the events of one session. */
 export function evolveText(text: MinutesText, event: Recorded<TextEvent>): MinutesText {
   const { position, time } = event;
@@ -215,6 +221,8 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
     }
     case 'SessionMoved':
       return { ...text, place: event.data.place, beginsAt: event.data.beginsAt, moved: signed(event) };
+    case 'SessionTitleCorrected':
+      return correctTitle(text, event, event.data.title);
     case 'AgendaRevised':
       return reviseAgenda(text, event, event.data.agenda);
     case 'SessionOpened':

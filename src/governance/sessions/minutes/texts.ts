@@ -71,6 +71,12 @@ export const minutes = {
       submit: 'Record my objection',
     },
   },
+  retitle: {
+    title: 'Correct the title',
+    fields: { title: { label: 'What is the meeting called?' } },
+    consequence: 'If the meeting has begun, the minutes keep the earlier title, and say who changed it and when.',
+    submit: 'Save the correction',
+  },
   attendance: {
     title: 'Correct who was there',
     legend: 'Who was there?',

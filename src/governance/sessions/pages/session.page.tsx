@@ -129,6 +129,7 @@ function SessionHeader({ visit, seen }: Props) {
             )}
             <More visit={visit}>
               {mayRevise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
+              {(mayRevise || possible.note) && !visit.isPast && <a href={`${at}/title`}>{minutes.retitle.title}</a>}
               {possible.nameSecretary && !visit.isPast && <a href={`${at}/secretary`}>{minutes.secretary.act}</a>}
               {mayRevise && row.series && <a href={`${at}/last`}>{sessions.series.stop.submit}</a>}
               <PrintButton text={visit.words.sessions.print} />

@@ -21,7 +21,8 @@ function quoteTerms(voice: Voice, terms: AgreementTerms | undefined): string | u
 export function describeChange(voice: Voice, change: Change, isInPlace: boolean): Line {
   const { of, by, time, position, before, after } = change;
   const ofText = after ? (before ? 'changed' : 'added') : 'struck';
-  const how = of === 'item' ? (after ? 'reworded' : 'takenOff') : ofText;
+  const ofItem = after ? 'reworded' : 'takenOff';
+  const how = of === 'title' ? 'retitled' : of === 'item' ? ofItem : ofText;
   const said = {
     when: voice.when(time),
     name: voice.name(by),
@@ -54,10 +55,10 @@ export function describeObjections(voice: Voice, objections: readonly Objection[
   });
 }
 
-/** A change to an item changes what its note means, so it is marked even if it was made during the meeting. */
-export const isMarkedInPlace = ({ of, isLate }: Change): boolean => isLate || of === 'item';
+/** A new title or item changes what stands under it, so it is marked even if it was made during the meeting. */
+export const isMarkedInPlace = ({ of, isLate }: Change): boolean => isLate || of === 'item' || of === 'title';
 
-const marksOn = (voice: Voice, { changes }: MinutesText, of: Change['of'], id: string): Line[] =>
+export const marksOn = (voice: Voice, { changes }: MinutesText, of: Change['of'], id: string): Line[] =>
   changes
     .filter((one) => one.of === of && one.subject === id && isMarkedInPlace(one))
     .map((one) => describeChange(voice, one, true));

@@ -6,7 +6,14 @@ import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
 import { heldAtOf, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
 import { createVoice, fact, type Line, type Voice } from './line.ts';
-import { describeChange, describeObjections, describeOutcome, isInMinutes, isMarkedInPlace } from './outcomes.ts';
+import {
+  describeChange,
+  describeObjections,
+  describeOutcome,
+  isInMinutes,
+  isMarkedInPlace,
+  marksOn,
+} from './outcomes.ts';
 import { describeEntry, describeVote, withNames } from './results.ts';
 
 export interface Passage {
@@ -85,7 +92,7 @@ function describeCourse(voice: Voice, text: MinutesText): Line[] {
     written && fact(course.written({ names: written })),
     opened && !closed && fact(course.stillOpen),
   ];
-  return lines.filter((line) => typeof line === 'object');
+  return [...lines.filter((line) => typeof line === 'object'), ...marksOn(voice, text, 'title', text.session)];
 }
 
 /** Saving the list makes one change for each person, which read as one. */

@@ -73,6 +73,9 @@ export const paperWordsIn = translatable('papers', {
     reworded: message<{ when: string; name: string; before: string | undefined }>(
       'This item was reworded by {name} on {when}. Before, it read: “{before}”',
     ),
+    retitled: message<{ when: string; name: string; before: string | undefined }>(
+      'The title was changed by {name} on {when}. Before, it read: “{before}”',
+    ),
     takenOff: message<{ when: string; name: string }>('This item was taken off the agenda by {name} on {when}.'),
     listed: message<{ count: number; names: string; when: string; name: string }>(
       'On {when}, {name} added {hasNames, select, true {{names}} other {{count, plural, =1 {one person} other {{count} people}}}} to those present.',

@@ -1,10 +1,15 @@
-// The forms for objecting to minutes, for naming who takes them, and for beginning them afterwards.
+// The forms for objecting to minutes, naming who takes them, beginning them afterwards, and correcting their title.
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembers } from '#web/kit/members.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { BeginMinutesAfterwards, NameSecretary, ObjectToMinutes } from '../../minutes/minutes.commands.ts';
+import {
+  BeginMinutesAfterwards,
+  CorrectSessionTitle,
+  NameSecretary,
+  ObjectToMinutes,
+} from '../../minutes/minutes.commands.ts';
 import { whichMeetingsKind } from '../schedule.forms.tsx';
 import { loadSession } from '../subject.ts';
 
@@ -46,4 +51,13 @@ const afterwardsForm = commandForm(BeginMinutesAfterwards, {
   text: (words) => words.minutes.afterwards,
 });
 
-export const minutesForms = [objectionForm, secretaryForm, afterwardsForm];
+const titleForm = commandForm(CorrectSessionTitle, {
+  path: 'sessions/:session/title',
+  subject: loadSession,
+  text: (words) => words.minutes.retitle,
+  saved: ({ title }) => ({ title }),
+  skipsUnchanged: true,
+  sample: () => ({ title: '…' }),
+});
+
+export const minutesForms = [objectionForm, secretaryForm, afterwardsForm, titleForm];

@@ -87,6 +87,7 @@ function MinutesActions({ visit, row, tables }: Props) {
       )}
       <More visit={visit}>
         {mayWrite && <a href={`${at}/attendance`}>{words.attendance.title}</a>}
+        {mayWrite && <a href={`${at}/title`}>{words.retitle.title}</a>}
         {viewer.member && <CaseFileLink visit={visit} kind="meeting" id={row.key} />}
       </More>
     </>
