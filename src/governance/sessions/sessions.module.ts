@@ -14,6 +14,7 @@ import { CallingPages } from './pages/calling.controller.ts';
 import { closingForm } from './pages/closing.forms.tsx';
 import { earlyCloseForm } from './pages/early-close.page.tsx';
 import { agreementForms } from './pages/minutes/agreement.forms.tsx';
+import { approvalForm } from './pages/minutes/approval.forms.tsx';
 import { MinutesPages } from './pages/minutes/minutes.controller.ts';
 import { minutesForms } from './pages/minutes/minutes.forms.tsx';
 import { moveForm, stopRepeatingForm } from './pages/schedule.forms.tsx';
@@ -34,6 +35,7 @@ import { sessionsTasks } from './pages/tasks.ts';
       earlyCloseForm,
       moveForm,
       stopRepeatingForm,
+      approvalForm,
       ...agreementForms,
       ...minutesForms,
     ],

@@ -104,7 +104,8 @@ export async function moveAndHoldSecondMeeting({ zara, mara, passes }: Group): P
   await follow(mara, MEETING);
   await submit(mara, 'I am here');
   expect(await barriers(mara)).toEqual([]);
-  await submit(mara, 'We approved these minutes');
+  await follow(mara, 'We approved these minutes');
+  await submit(mara, 'Yes, we approved them');
   await sees(mara, 'The meeting of 15 March approved the minutes, as Mara confirmed.');
   await submit(mara, /It is done.*Buy a new lock/);
 

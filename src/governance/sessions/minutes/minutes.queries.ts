@@ -11,6 +11,7 @@ import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type S
 
 export type MinutesRow = Read<typeof minutesTables.minutes.columns>;
 export type AgreementRow = Read<typeof minutesTables.agreement.columns>;
+export type ObjectionRow = Read<typeof minutesTables.objection.columns>;
 
 /** How many unapproved minutes of each kind a session is offered. */
 const MAX_TO_APPROVE = 20;
@@ -47,7 +48,7 @@ export function listAgendaTitles(tables: SessionTables, governance: GovernanceTa
     .map((item) => findItemTitle(governance, viewer, text, item));
 }
 
-export const toObjection = (row: Read<typeof minutesTables.objection.columns>): Objection => ({
+export const toObjection = (row: ObjectionRow): Objection => ({
   objection: row.key,
   agreement: row.agreement ?? undefined,
   by: row.by,

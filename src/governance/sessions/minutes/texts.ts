@@ -53,6 +53,13 @@ export const minutes = {
     waits: 'The minutes are not approved yet. A later meeting can approve them.',
     done: message<{ day: string; name: string }>('The meeting of {day} approved the minutes, as {name} confirmed.'),
     act: 'We approved these minutes',
+    objections: 'Objections that still stand',
+    form: {
+      title: 'Did the meeting approve these minutes?',
+      fields: {},
+      consequence: 'Nobody can correct them afterwards. They will say that you confirmed it.',
+      submit: 'Yes, we approved them',
+    },
     byAnother: 'You wrote them, so another member who is here confirms that the meeting approved them.',
     laterDay: 'They can be approved at a meeting on a later day.',
     twoCheckIns: 'They can be approved once two members have checked themselves in. Being ticked off does not count.',

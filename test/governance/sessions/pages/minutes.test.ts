@@ -19,6 +19,7 @@ let [first, second, agreement] = ['', '', ''];
 const local = (days: number): string => town.in({ days }).slice(0, 16);
 const linkIn = (html: string, to: string, text: string): string =>
   new RegExp(`href="(/${to}/[\\da-f-]{36})"[^>]*>[^<]*${text}`).exec(html)?.[1] ?? `/no link to ${text}`;
+const approvalOf = (earlier: string, later: string): string => `${earlier}/approval?in=${later.slice(-36)}`;
 const fetchText = async (path: string): Promise<string> => (await fetch(town.service.url + path)).text();
 const textOf = async (reader: Browser, path: string): Promise<string> => (await reader.open(path)).text;
 
@@ -106,20 +107,21 @@ test('minutes that were corrected after a member opened them are not approved un
   await zara.send(`${second}/opening`);
   expect(await textOf(mara, second)).toContain('once two members have checked themselves in');
   await mara.send(`${second}/presence`);
-  const stale = fieldsOn((await mara.open(second)).html, `${first}/approval`);
+  const stale = fieldsOn((await mara.open(approvalOf(first, second))).html, `${first}/approval`);
   const twice = linkIn((await zara.open(first)).html, 'agreements', 'Entered twice');
   await zara.send(`${first}${twice}/removal`);
   await fill(zara, `${first}${agreement}/correction`, { text: 'Copy the gate keys' });
   const { status, text } = await mara.send(`${first}/approval`, stale);
   expect([status, text]).toEqual([409, expect.stringContaining('Read them again before you confirm.')]);
-  expect(text).toMatch(
+  expect(await textOf(mara, `${first}/minutes`)).toMatch(
     /gate keys .*Changed by Zara on .*Before, it read: “Copy the shed keys \(responsible: Mara.*Struck out: Entered twice Struck out by Zara on/,
   );
 });
 
 test('approved minutes say so, on the page and in Markdown, and can no longer be corrected', async () => {
   expect(await textOf(zara, second)).toContain('You wrote them');
-  expect((await fill(mara, second, {}, `${first}/approval`)).location).toBe(second);
+  expect((await mara.open(second)).html).toContain(`href="${approvalOf(first, second)}"`);
+  expect((await fill(mara, approvalOf(first, second))).location).toBe(second);
   expect(await textOf(mara, agreement)).toContain('approved the minutes, as Mara confirmed.');
   expect(await fetchText(`${first}/minutes`)).toMatch(
     /We agreed: Copy the gate keys \(responsible: a member, by [^]*- Approved at “Weekly” on /,
@@ -168,7 +170,7 @@ test('an agreement says that it was replaced once the later minutes are approved
   await town.passes({ days: 7 });
   await zara.send(`${third}/opening`);
   await mara.send(`${third}/presence`);
-  await fill(mara, third, {}, `${second}/approval`);
+  await fill(mara, approvalOf(second, third));
   expect(await textOf(mara, `/sessions/${JSON.parse(await fetchText(old)).session}/minutes`)).toMatch(
     /Since then No dogs Replaced on .* by a later agreement: “Dogs on a lead”/,
   );

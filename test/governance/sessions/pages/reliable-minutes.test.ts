@@ -202,7 +202,9 @@ test('approval is offered once two members have checked themselves in, which a s
   expect(await textOf(iva, second)).toMatch(/Check in yourself too.*once two members have checked themselves in/);
   await fill(iva, second, {}, `${second}/presence`);
   expect(await town.reads(town.zara, second)).toMatchObject({ present: 2 });
-  await fill(iva, second, {}, `${first}/approval`);
+  const approval = `${first}/approval?in=${second.slice(-36)}`;
+  expect(await textOf(iva, approval)).toMatch(/Objections that still stand .*Oren objected on .*We never said that/);
+  await fill(iva, approval);
   expect(await textOf(oren, `${first}/minutes`)).toMatch(
     /Approved at “Weekly meeting” on 19 March 2147, confirmed by Iva\.(?! This)/,
   );
@@ -272,7 +274,7 @@ test('an approval by a steward alone, on the same day, is not offered, and every
   await town.does(town.oren, `POST ${earlier}/close`);
   await town.passes({ minutes: 5 });
   const approvedIn = await hold();
-  expect((await zara.open(`/sessions/${approvedIn}`)).html).not.toContain('/approval"');
+  expect((await zara.open(`/sessions/${approvedIn}`)).html).not.toContain('/approval');
   await town.does(town.zara, `POST ${earlier}/approval`, { approvedIn, revision: 1 });
   await town.does(town.iva, `PUT /sessions/${approvedIn}/presence`);
   await town.passes({});

@@ -1,6 +1,7 @@
 // What a session starts with: the earlier minutes, their approval, the objections to them, and what is still to do.
 import { hasLeft } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -11,6 +12,7 @@ import {
   toObjection,
   type AgreementRow,
   type EarlierMinutes,
+  type ObjectionRow,
 } from '../../minutes/minutes.queries.ts';
 import { termsOf } from '../../minutes/minutes.rows.ts';
 import { approvingOf, listShortfalls } from '../../minutes/shortfall.ts';
@@ -52,9 +54,9 @@ interface LastTimeProps extends Props {
   readonly isPresent: boolean;
 }
 
-/** The button that confirms the approval, or why the reader cannot. */
+/** The link to the form that confirms the approval, or why the reader cannot. */
 function Approval({ visit, tables, row, isPresent, minutes }: LastTimeProps & Pick<EarlierMinutes, 'minutes'>) {
-  const { key, state, revision, writers } = minutes;
+  const { key, state, writers } = minutes;
   const { viewer, isPast, say } = visit;
   const words = visit.words.minutes.approval;
   if (state !== 'unapproved' || row.state !== 'open' || !viewer.member || isPast) return null;
@@ -66,14 +68,38 @@ function Approval({ visit, tables, row, isPresent, minutes }: LastTimeProps & Pi
   if (writers.includes(viewer.person ?? '')) return hint(words.byAnother);
   if (!isPresent) return hint(words.checkInFirst);
   return (
-    <ActionButton
-      action={`/sessions/${key}/approval`}
-      values={{ approvedIn: row.key, 'revision:number': revision }}
-      variant="secondary"
-      class="no-print"
-    >
+    <ButtonLink variant="secondary" class="no-print" href={`/sessions/${key}/approval?in=${row.key}`}>
       {words.act}
-    </ActionButton>
+    </ButtonLink>
+  );
+}
+
+interface ObjectionsProps extends Props {
+  readonly session: string;
+  readonly objections: readonly ObjectionRow[];
+  /** Leaves out the button that withdraws one, which cannot stand inside another form. */
+  readonly isReadOnly?: boolean;
+}
+
+/** The objections to one meeting's minutes, each under the agreement that it is about. */
+export function ObjectionsTo({ visit, tables, session, objections, isReadOnly = false }: ObjectionsProps) {
+  const voice = voiceOf(visit);
+  const { agreements } = tables.text.require(session).text;
+  const byAgreement = Map.groupBy(objections, ({ agreement }) => agreement);
+  return (
+    <>
+      {[...byAgreement].map(([id, own]) => (
+        <>
+          {id !== null && <UserText>{agreements.find(({ agreement }) => agreement === id)?.terms.text}</UserText>}
+          <Lines
+            visit={visit}
+            session={session}
+            lines={describeObjections(voice, own.map(toObjection))}
+            isReadOnly={isReadOnly}
+          />
+        </>
+      ))}
+    </>
   );
 }
 
@@ -83,22 +109,14 @@ function StandingObjections({ visit, tables, row }: LastTimeProps) {
     .filter(({ session, by }) => tables.session.require(session).beginsAt < row.beginsAt && !hasLeft(visit.people, by))
     .toReversed();
   if (standing.length === 0) return null;
-  const voice = voiceOf(visit);
   const words = visit.words.minutes.object;
-  const wordsOf = (session: string, id: string | null) =>
-    tables.text.require(session).text.agreements.find(({ agreement }) => agreement === id)?.terms.text;
   return (
     <Section title={words.standing}>
       <ul class="news">
         {[...Map.groupBy(standing, ({ session }) => session)].map(([session, all]) => (
           <li>
             <MinutesLink visit={visit} row={tables.session.require(session)} />
-            {[...Map.groupBy(all.slice(0, MAX_OBJECTIONS), ({ agreement }) => agreement)].map(([agreement, own]) => (
-              <>
-                {agreement !== null && <UserText>{wordsOf(session, agreement)}</UserText>}
-                <Lines visit={visit} session={session} lines={describeObjections(voice, own.map(toObjection))} />
-              </>
-            ))}
+            <ObjectionsTo visit={visit} tables={tables} session={session} objections={all.slice(0, MAX_OBJECTIONS)} />
             {all.length > MAX_OBJECTIONS && <p>{words.more({ count: all.length - MAX_OBJECTIONS })}</p>}
           </li>
         ))}

@@ -17,9 +17,10 @@ export const voiceOf = (visit: Visit): Voice =>
 interface Props {
   readonly visit: Visit;
   readonly session: string;
+  readonly isReadOnly?: boolean;
 }
 
-function LineOfMinutes({ visit, session, line }: Props & { readonly line: Line }) {
+function LineOfMinutes({ visit, session, line, isReadOnly }: Props & { readonly line: Line }) {
   const { kind, label, text, detail, agreement, objection } = line;
   if (kind === 'fact') return <p class="fact">{text}</p>;
   if (kind === 'result')
@@ -37,7 +38,7 @@ function LineOfMinutes({ visit, session, line }: Props & { readonly line: Line }
         <UserText as="span">{text}</UserText>
       )}
       {detail && <small> {detail}</small>}
-      {objection && objection.by === visit.viewer.person && !visit.isPast && (
+      {objection && objection.by === visit.viewer.person && !visit.isPast && !isReadOnly && (
         <ActionButton
           action={`/sessions/${session}/objections/${objection.objection}/withdrawal`}
           variant="link"

@@ -1,4 +1,4 @@
-// Serves a session's minutes and the agreements, with the forms that approve minutes and tick agreements.
+// Serves a session's minutes and the agreements, with the forms that withdraw objections and tick agreements.
 import { Controller } from '@nestjs/common';
 import { IsBoolean, IsUUID } from 'class-validator';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
@@ -13,7 +13,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { SessionDocuments } from '../../documents.service.ts';
-import { ApproveMinutes, TickAgreement, WithdrawMinutesObjection } from '../../minutes/minutes.commands.ts';
+import { TickAgreement, WithdrawMinutesObjection } from '../../minutes/minutes.commands.ts';
 import type { AgreementRow } from '../../minutes/minutes.queries.ts';
 import { AGREEMENT_STATES } from '../../minutes/minutes.rows.ts';
 import { composePaper } from '../../paper/paper.ts';
@@ -66,12 +66,6 @@ export class MinutesPages {
       scripts: SHARE_SCRIPTS,
       main: MinutesPage({ visit, row, tables, paper, address, publicKey }),
     });
-  }
-
-  @Form('sessions/:session/approval', 'minutes')
-  @ForLinkedPersons()
-  approve(@Command(ApproveMinutes) command: ApproveMinutes, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `/sessions/${command.approvedIn}`);
   }
 
   @Form('sessions/:session/objections/:objection/withdrawal', 'minutes')
