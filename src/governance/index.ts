@@ -194,6 +194,7 @@ export { sessionKindsCallableBy } from './sessions/possible.ts';
 export { buildMinutes, type Minutes, type SourceEvent } from './sessions/minutes/document.ts';
 export { createSourceReader } from './sessions/minutes/minutes.inquiry.ts';
 export { countMembers, listAgendaTitles } from './sessions/minutes/minutes.queries.ts';
+export type { TermsOfVotes } from './sessions/paper/annex.ts';
 export { createVoice, lineAsText } from './sessions/paper/line.ts';
 export { composePaper, titleOfPassage, type CountedMinutes } from './sessions/paper/paper.ts';
 export { grantsTo } from './proposal-state/seats.ts';

@@ -1,6 +1,7 @@
 // A visit is the context of one page request: viewer, language and moment. The whole page is read at one log position.
 import type { FastifyRequest } from 'fastify';
 import {
+  communityView,
   hasLeft,
   readCommunity,
   pickNoticeLanguage,
@@ -72,7 +73,7 @@ export interface VisitFacts {
   readonly open: (sealed: string) => string | undefined;
   readonly names: NameIndex;
   /** Overrides the look-up of people's and parties' names. */
-  readonly nameOf?: (id: string) => string;
+  readonly nameOf?: (id: string) => string | undefined;
   /** Overrides the look-up of material names in the catalogue. */
   readonly materialName?: ((code: string) => string | undefined) | undefined;
   readonly read: <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
@@ -127,6 +128,16 @@ export class Visit {
    */
   atPosition(position: number): Visit {
     return new Visit({ ...this.facts, position });
+  }
+
+  /**
+   * A copy of this visit for words that must never change. The charter and all names but people's are those of an
+   * earlier log position, and every date has its year.
+   */
+  async asItWasAt(position: number): Promise<Visit> {
+    const people = await this.facts.read(communityView, position);
+    const nameOf = (id: string) => people.party.get(id)?.name ?? this.nameOf(id);
+    return new Visit({ ...this.facts, position, people, nameOf, now: 0 });
   }
 
   inLanguage(language: Language): Visit {

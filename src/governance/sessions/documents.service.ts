@@ -1,16 +1,30 @@
 // Reads sessions' minutes for pages and workbooks, and serves agendas and minutes as Markdown.
 import { Injectable } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
 import { communityView, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
 import { NameIndex } from '#community/directory/name-index.service.ts';
 import { Inquiries, NOBODY, notFound, Secrets, Views, type Reading } from '#http';
 import { maySee, type Viewer } from '#kernel';
+import type { Language } from '#messages';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import type { Minutes } from './minutes/document.ts';
 import { minutesInquiry } from './minutes/minutes.inquiry.ts';
 import { countMembers, listAgendaTitles } from './minutes/minutes.queries.ts';
+import type { TermsOfVotes } from './paper/annex.ts';
 import { createVoice } from './paper/line.ts';
 import { composePaper, type CountedMinutes } from './paper/paper.ts';
 import { renderAgenda, renderMinutes } from './paper/record.ts';
 import { sessionsView } from './sessions.view.ts';
+
+/** The pages provide this, because the sentences for clauses and settings are theirs. */
+export abstract class TermsWriter {
+  abstract describe(
+    request: FastifyRequest,
+    position: number,
+    language: Language,
+    minutes: Minutes,
+  ): Promise<TermsOfVotes>;
+}
 
 @Injectable()
 export class SessionDocuments {
@@ -19,6 +33,7 @@ export class SessionDocuments {
     private readonly inquiries: Inquiries,
     private readonly secrets: Secrets,
     private readonly names: NameIndex,
+    private readonly terms: TermsWriter,
   ) {}
 
   /** The minutes of those of the sessions that have any. @throws Rejection TooMuchContention, ShuttingDown */
@@ -40,10 +55,12 @@ export class SessionDocuments {
     return { position, markdown: renderAgenda(voice, community, row, titles) };
   }
 
-  async minutesAsMarkdown(session: string, at: Reading, viewer: Viewer) {
+  async minutesAsMarkdown(session: string, at: Reading, viewer: Viewer, request: FastifyRequest) {
     const { position, row, community, voice } = await this.load(session, at, viewer);
     const [minutes = notFound('minutes', session)] = await this.readMinutes([session], position, viewer);
-    return { position, markdown: renderMinutes(voice, community, row.kind, composePaper(voice, minutes)) };
+    const terms = await this.terms.describe(request, position, voice.language, minutes);
+    const paper = composePaper(voice, { ...minutes, terms });
+    return { position, markdown: renderMinutes(voice, community, row.kind, paper) };
   }
 
   /** Markdown is in the community's language. */

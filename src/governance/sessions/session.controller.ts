@@ -1,6 +1,7 @@
 // Routes for convening and running sessions, for attendance, and for agendas and minutes.
-import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { Controller, Delete, Get, Post, Put, Req } from '@nestjs/common';
 import { IsIn } from 'class-validator';
+import type { FastifyRequest } from 'fastify';
 import { readCommunity, communityView, noticeLocaleOf } from '#community';
 import {
   Acting,
@@ -353,8 +354,13 @@ export class SessionController {
   )
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
   @Rejects('TooMuchContention', 'ShuttingDown')
-  async minutes(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, markdown } = await this.documents.minutesAsMarkdown(session, at, viewer);
+  async minutes(
+    @PathId('session') session: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+    @Req() request: FastifyRequest,
+  ) {
+    const { position, markdown } = await this.documents.minutesAsMarkdown(session, at, viewer, request);
     return answer(position, markdown, MARKDOWN);
   }
 

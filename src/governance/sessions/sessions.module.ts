@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
 import { sessionsRegistry } from './index.ts';
-import { SessionDocuments } from './documents.service.ts';
+import { SessionDocuments, TermsWriter } from './documents.service.ts';
 import { MinutesController } from './minutes/minutes.controller.ts';
 import * as minutesHandlers from './minutes/minutes.handlers.ts';
 import { SessionController } from './session.controller.ts';
@@ -17,6 +17,7 @@ import { agreementForms } from './pages/minutes/agreement.forms.tsx';
 import { approvalForm } from './pages/minutes/approval.forms.tsx';
 import { MinutesPages } from './pages/minutes/minutes.controller.ts';
 import { minutesForms } from './pages/minutes/minutes.forms.tsx';
+import { PageTermsWriter } from './pages/minutes/terms.ts';
 import { moveForm, stopRepeatingForm } from './pages/schedule.forms.tsx';
 import { SessionPages } from './pages/sessions.controller.ts';
 import { sessionsTasks } from './pages/tasks.ts';
@@ -39,7 +40,12 @@ import { sessionsTasks } from './pages/tasks.ts';
       ...agreementForms,
       ...minutesForms,
     ],
-    providers: [SessionDocuments, provideFinder(finder), provideTasks(sessionsTasks)],
+    providers: [
+      SessionDocuments,
+      { provide: TermsWriter, useClass: PageTermsWriter },
+      provideFinder(finder),
+      provideTasks(sessionsTasks),
+    ],
   }),
 )
 export class SessionsModule {}

@@ -1,6 +1,6 @@
 // The case file format: an HTML page, a JSON block at its end, and a signature over both.
 import { createHash, hash } from 'node:crypto';
-import type { Irregularity, Remedy } from '#governance';
+import type { Irregularity, Remedy, TermsOfVotes } from '#governance';
 import { isUuid, type Instant } from '#kernel';
 import { freeBuffer } from '#runtime';
 import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
@@ -53,6 +53,8 @@ export interface Wording {
   readonly sales?: Readonly<Record<string, string>>;
   /** Why a refusal was made, as its page says it. */
   readonly grounds: readonly string[];
+  /** What a meeting's votes were on, and the majority that each needed. Files from earlier versions lack it. */
+  readonly votes?: TermsOfVotes;
 }
 
 /** A case file's metadata. The service asserts these values; the log does not prove them. */
@@ -131,11 +133,12 @@ const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): un
   ...claims.map(({ text = '' }) => text),
 ];
 
-const listWordedTexts = ({ matters, loans, sales, grounds }: Wording): unknown[] => [
+const listWordedTexts = ({ matters, loans, sales, grounds, votes }: Wording): unknown[] => [
   ...Object.values(matters),
   ...Object.values(loans),
   ...Object.values(sales ?? {}),
   ...grounds,
+  ...Object.values(votes ?? {}).flatMap(({ effects, majority }) => [...effects, majority]),
 ];
 
 const isLabel = ({ part, number }: Label): boolean =>

@@ -183,6 +183,7 @@ export const caseFiles = {
       'People’s names, and the words of the complaint and the answers. The entries hold these only in encrypted form.',
     objections: 'People’s names, and the words of objections. The entries hold these only in encrypted form.',
     members: 'How many members the community had, and the counts of votes. Each vote has a case file of its own.',
+    terms: 'How the texts that were voted on, and the majorities that they needed, are put into words.',
     complete: 'That no entry has been left out. A signed proof of a missing entry would show otherwise.',
     actors: 'Who made each entry, and when.',
     inEffect: 'That each entry took effect, and was not overtaken by another made at the same moment.',

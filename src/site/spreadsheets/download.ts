@@ -2,6 +2,7 @@
 import { heapsView, loansView, materialCustodyView } from '#custody';
 import { pollsView, protocolStatusView, sessionsView, type CountedMinutes } from '#governance';
 import type { SessionDocuments } from '#governance/sessions/documents.service.ts';
+import { describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
 import { compressFile, type SheetFile, type WholeList } from '#http';
 import { baseOfLanguage } from '#messages';
 import { DEFENCE_LISTS } from './defence.lists.ts';
@@ -51,7 +52,7 @@ async function readMinutes(
   for await (const page of list.pages) {
     const sessions = page.map(({ key }) => String(key));
     for (const one of await documents.readMinutes(sessions, visit.position, visit.viewer))
-      minutes.set(one.text.session, one);
+      minutes.set(one.text.session, { ...one, terms: await describeTermsOfVotes(visit, one) });
   }
   return minutes;
 }

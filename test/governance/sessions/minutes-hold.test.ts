@@ -245,10 +245,10 @@ async function expectFaithfulCopies(meeting: Meeting): Promise<string> {
   return markdown;
 }
 
-/** Without what stands apart: objections, and what happened since. */
+/** Without what stands apart: objections, what happened since, and the annex. */
 const approvedTextOf = (markdown: string): string =>
   markdown
-    .split(/^## (Objections|Since then)$/m)[0]!
+    .split(/^## (Objections|Since then|Texts and counts)$/m)[0]!
     .replaceAll(/^- Iva objected .*\n/gm, '')
     .trim();
 

@@ -579,7 +579,7 @@ describe('a session’s papers', () => {
       { type: 'VetoUpheld', data: { proposal: P, outcome: 'NotApproved' } },
     ] as ProposalEvent[]);
     const [vote] = listVotes({ ...NO_TEXT, began: 99 }, P, history, true);
-    expect(describeVote(voiceIn('en'), vote!, 99).map(lineAsText).join(' ')).toMatch(
+    expect(describeVote(voiceIn('en'), vote!, { began: 99, heading: '' }).map(lineAsText).join(' ')).toMatch(
       /Result: passed .*Vetoed by the guardians\. Voted on before the meeting: overriding the veto on .*not approved .*The veto stands/,
     );
   });
@@ -609,9 +609,12 @@ describe('a session’s papers', () => {
       present: [NOOR],
       excused: [],
       approvedHere: [],
-      votes: [{ proposal: P, wording: { ...text, title: 'Suppe', prose: 'Für alle.' }, entries, later: [] }],
+      votes: [{ proposal: P, wording: { ...text, title: 'Suppe', prose: 'Für alle.' }, span: [5], entries, later: [] }],
       objections: [],
       agreementOutcomes: [],
+      turns: [],
+      disputes: [],
+      nameChanges: [],
     });
     expect(renderMinutes(voiceIn('de'), 'Mossgate', 'ordinary', paper).split(/\n+/)).toEqual([
       '# Protokoll: Frühling',
@@ -633,6 +636,10 @@ describe('a session’s papers', () => {
       '- Quorum: 4 von 7 mussten abstimmen, Enthaltungen nicht gezählt. Es waren 6.',
       '- 7\\. März 2147, 19:00 – Ergebnis: **angenommen** (5 Ja, 1 Nein, 1 Enthaltung; 7 Stimmberechtigte). (Position 8)',
       '- 7\\. März 2147, 19:00 – In Kraft gesetzt. (Position 9)',
+      '## Texte und Stimmenzahlen',
+      '### Suppe',
+      '- Die Stimmen waren offen. Keine Stimme war übertragen.',
+      '- 7\\. März 2147, 19:00 – Ergebnis: angenommen (5 Ja, 1 Nein, 1 Enthaltung; 7 Stimmberechtigte). (Position 8)',
       '',
     ]);
   });

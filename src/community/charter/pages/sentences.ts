@@ -175,3 +175,5 @@ export const isRule = (name: string): name is keyof Rules => Object.hasOwn(RULE_
 
 export const describeCharterRule = (visit: Visit, rules: Rules, rule: keyof Rules): string =>
   RULE_DESCRIBERS[rule](rules, ruleFormatters(visit), visit);
+
+export const describeMajority = (visit: Visit, rule: DecisionRule): string => ruleFormatters(visit).needs(rule);

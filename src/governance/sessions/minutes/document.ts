@@ -1,5 +1,6 @@
 // Builds a session's minutes from its events. Every copy of them is a rendering of this one value.
 import { defined, type Recorded } from '#kernel';
+import { personsConcernedBy } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import {
   APOLOGY_EVENTS,
@@ -12,6 +13,15 @@ import {
 import type { MinutesEvent } from './minutes.events.ts';
 import { approvingOf, type Approving } from './shortfall.ts';
 import {
+  isOfDispute,
+  listDisputeSteps,
+  listNameChanges,
+  type DisputeStep,
+  type MinutedDisputeEvent,
+  type NameChange,
+  type NameEvent,
+} from './since.ts';
+import {
   evolveText,
   itemsInMinutes,
   NO_TEXT,
@@ -21,9 +31,10 @@ import {
   type Stamp,
   type TextEvent,
 } from './text.ts';
-import { listVotes, wasPublic, wordingAt, type MinutedVote, type Wording } from './votes.ts';
+import { listTurns, type Turn } from './turns.ts';
+import { listResults, listVotes, wasPublic, wordingAt, type MinutedVote, type Wording } from './votes.ts';
 
-export type SourceEvent = Recorded<TextEvent | AttendeeEvent | ProposalEvent>;
+export type SourceEvent = Recorded<TextEvent | AttendeeEvent | ProposalEvent | MinutedDisputeEvent | NameEvent>;
 
 export interface Objection extends Signed {
   readonly objection: string;
@@ -58,6 +69,10 @@ export interface Minutes {
   readonly votes: readonly MinutedVote[];
   readonly objections: readonly Objection[];
   readonly agreementOutcomes: readonly AgreementOutcome[];
+  /** Late arrivals and early departures. */
+  readonly turns: readonly Turn[];
+  readonly disputes: readonly DisputeStep[];
+  readonly nameChanges: readonly NameChange[];
 }
 
 const ATTENDEE_EVENTS = [...PRESENCE_EVENTS, ...APOLOGY_EVENTS, 'AttendanceCorrected'];
@@ -65,7 +80,7 @@ const ATTENDEE_EVENTS = [...PRESENCE_EVENTS, ...APOLOGY_EVENTS, 'AttendanceCorre
 const isOfAttendee = (event: SourceEvent): event is Recorded<AttendeeEvent> => ATTENDEE_EVENTS.includes(event.type);
 
 const eventsOfSession = (events: readonly SourceEvent[], session: string) =>
-  events.filter(({ data }) => !('proposal' in data) && data.session === session) as Recorded<
+  events.filter(({ data }) => !('proposal' in data) && 'session' in data && data.session === session) as Recorded<
     TextEvent | AttendeeEvent
   >[];
 
@@ -138,7 +153,9 @@ function listAgreementOutcomes(events: readonly SourceEvent[], text: MinutesText
 }
 
 function describeProposals(events: readonly SourceEvent[], text: MinutesText): Pick<Minutes, 'titles' | 'votes'> {
-  const ofProposals = events.filter((event): event is Recorded<ProposalEvent> => 'proposal' in event.data);
+  const ofProposals = events.filter(
+    (event): event is Recorded<ProposalEvent> => 'proposal' in event.data && !isOfDispute(event),
+  );
   const histories = Map.groupBy(ofProposals, ({ data }) => data.proposal);
   const items = itemsInMinutes(text).filter((item) => 'proposal' in item);
   const titles = items.flatMap((item) => {
@@ -166,16 +183,41 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
     .map(({ data }) => foldText(events, data.session))
     .map((earlier) => ({ title: earlier.title, ...describeApproving(events, earlier, text) }));
   const later = text.approved && foldText(events, text.approved.approvedIn);
+  const present = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
+  const { titles, votes } = describeProposals(events, text);
+  const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {
     text,
-    present: attendees.filter(({ isListed }) => isListed).map(({ person }) => person),
+    present,
     excused: attendees
       .filter(({ isListed, apologisedFor }) => apologisedFor === text.beginsAt && !isListed)
       .map(({ person }) => person),
     approvedHere,
     ...(later && { approval: { ...text.approved, title: later.title, ...describeApproving(events, text, later) } }),
-    ...describeProposals(events, text),
+    titles,
+    votes,
     objections: listObjections(eventsOfSession(events, session)),
     agreementOutcomes: listAgreementOutcomes(events, text),
+    turns: turns.filter(({ person }) => present.includes(person)),
+    disputes: listDisputeSteps(events),
+    nameChanges: listNameChanges(events),
   };
+}
+
+/** The people whose names the minutes show to a member. */
+export function listPeopleNamed({ text, present, excused, titles, votes, objections }: Minutes): Set<string> {
+  const { called, opened, closed, entered, approved, writers, agreements, changes } = text;
+  const signed = [called, opened, closed, entered, approved, ...objections.filter(({ withdrawn }) => !withdrawn)];
+  const terms = [...agreements.map((one) => one.terms), ...changes.flatMap(({ before, after }) => [before, after])];
+  const wordings = [...Object.values(titles), ...votes.map(({ wording }) => wording)];
+  return new Set([
+    ...present,
+    ...excused,
+    ...writers,
+    ...signed.flatMap((one) => one?.by ?? []),
+    ...terms.flatMap((one) => one?.who ?? []),
+    ...changes.flatMap(({ of, subject }) => (of === 'attendance' ? subject : [])),
+    ...wordings.flatMap(({ measure }) => personsConcernedBy(measure)),
+    ...votes.flatMap(listResults).flatMap(({ certificate }) => certificate.hands?.tellers ?? []),
+  ]);
 }

@@ -1,12 +1,14 @@
 // Reads from the log the events that a session's minutes are built from.
 import type { Event, Recorded } from '#kernel';
 import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
+import { disputesStream } from '../../disputes/dispute.events.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import { proposalStream } from '../../proposal-state/proposal.ts';
 import { SESSIONS_STREAM, type SessionEvent } from '../session.events.ts';
 import { APOLOGY_EVENTS, PRESENCE_EVENTS, type AttendeeEvent } from './attendee.ts';
-import { buildMinutes, foldText, type Minutes, type SourceEvent } from './document.ts';
+import { buildMinutes, foldText, listPeopleNamed, type Minutes, type SourceEvent } from './document.ts';
 import { minutesStream, type MinutesEvent } from './minutes.events.ts';
+import { isOfDispute, NAME_EVENTS, type NameEvent } from './since.ts';
 import { spanOf, type MinutesText, type TextEvent } from './text.ts';
 import { concernsMinutes } from './votes.ts';
 
@@ -35,6 +37,7 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     ...log.events<E>(types, from, to),
   ];
   let replacing: Recorded<MinutesEvent>[] | undefined;
+  let renamings: Recorded<NameEvent>[] | undefined;
 
   const readOwn = (session: string): Recorded<TextEvent>[] =>
     inLogOrder([...(bySession.get(session) ?? []), ...readStreamEvents<MinutesEvent>(log, minutesStream(session))]);
@@ -57,7 +60,10 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     );
 
   function readProposals(text: MinutesText): SourceEvent[] {
-    const decided = between<ProposalEvent>(['ProposalCertified'], ...spanOf(text)).map(({ data }) => data.proposal);
+    // A vote in the room need not be on the agenda, and may end after the session.
+    const decided = between<ProposalEvent>(['ProposalCertified', 'ProposalFrozen'], ...spanOf(text))
+      .filter(({ type, data }) => type !== 'ProposalFrozen' || data.room === text.session)
+      .map(({ data }) => data.proposal);
     const ids = new Set([...text.items.flatMap((item) => ('proposal' in item ? item.proposal : [])), ...decided]);
     return [...ids].flatMap((id) => readStreamEvents<ProposalEvent>(log, proposalStream(id)).filter(concernsMinutes));
   }
@@ -78,11 +84,24 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     });
   }
 
+  /** What became of the disputes about the votes in these minutes, once the session had begun. */
+  const readDisputes = ({ text, votes }: Minutes): SourceEvent[] =>
+    votes
+      .flatMap(({ proposal }) => readStreamEvents(log, disputesStream(proposal)).filter(isOfDispute))
+      .filter(({ position }) => position > spanOf(text)[0]);
+
+  function readNameChanges(minutes: Minutes): SourceEvent[] {
+    const [, end] = spanOf(minutes.text);
+    const named = listPeopleNamed(minutes);
+    renamings ??= between<NameEvent>(NAME_EVENTS, 0, Infinity);
+    return renamings.filter(({ position, data }) => position > end && named.has(data.person));
+  }
+
   return (session) => {
     const own = readOwn(session);
     const text = foldText(own, session);
     if (text.began === undefined) return [];
-    return inLogOrder([
+    const sources = inLogOrder([
       ...own,
       ...readAttendance([...PRESENCE_EVENTS, ...APOLOGY_EVENTS], text, text.closed?.position ?? Infinity),
       ...readApproving(text),
@@ -90,6 +109,8 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
       ...readProposals(text),
       ...readReplacing(text),
     ]);
+    const minutes = buildMinutes(sources, session);
+    return minutes ? inLogOrder([...sources, ...readDisputes(minutes), ...readNameChanges(minutes)]) : [];
   };
 }
 

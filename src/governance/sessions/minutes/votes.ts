@@ -1,8 +1,9 @@
 // What minutes say about a proposal: its title at the meeting, and its votes.
-import type { Recorded } from '#kernel';
+import { defined, type Recorded } from '#kernel';
 import { withoutNames } from '../../proposal-state/generated-titles.ts';
 import type { ProposedText } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
+import type { ClosedPrivacy } from '../../proposal-state/privacy.ts';
 import { spanOf, type MinutesText, type Stamp } from './text.ts';
 
 const MINUTED_EVENTS = [
@@ -35,6 +36,12 @@ export interface MinutedVote {
   readonly proposal: string;
   /** The text that was put to the vote. */
   readonly wording: Wording;
+  /** The log positions of its freeze, and of the proposal's next one, if any. */
+  readonly span: readonly [from: number, to?: number];
+  /** Unset if its ballots were open. */
+  readonly privacy?: ClosedPrivacy;
+  /** Set if this session started it, to be decided in the room. */
+  readonly isInRoom?: true;
   readonly entries: readonly Entry[];
   /** What followed, and is no part of the minutes. */
   readonly later: readonly Entry[];
@@ -100,6 +107,16 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
     const last = isOwn ? (text.approved?.position ?? Infinity) : to;
     const told = round.filter(({ type, position }) => position > from || !PROCEDURE.includes(type)).map(toEntry);
     const entries = told.filter(({ position }) => position <= last);
-    return { proposal, wording, entries, later: told.slice(entries.length) };
+    const next = history.find(({ type, position }) => type === 'ProposalFrozen' && position > frozen.position);
+    const span: MinutedVote['span'] = next ? [frozen.position, next.position] : [frozen.position];
+    const { privacy, room } = frozen.data;
+    const terms = { ...defined({ privacy }), ...(room === text.session && { isInRoom: true as const }) };
+    return { proposal, wording, span, ...terms, entries, later: told.slice(entries.length) };
   });
 }
+
+/** The results that the minutes themselves report. An override of a veto gives a vote a second one. */
+export const listResults = ({ entries }: MinutedVote) =>
+  entries.flatMap(({ what, ...stamp }) =>
+    what.type === 'ProposalCertified' ? { ...stamp, certificate: what.data } : [],
+  );

@@ -2,7 +2,7 @@
 import { localTimeOf, offsetIfAmbiguous } from '#kernel';
 import { LOCALES, type Language } from '#messages';
 import type { Objection } from '../minutes/document.ts';
-import type { Change } from '../minutes/text.ts';
+import type { Change, Stamp } from '../minutes/text.ts';
 import { paperWordsIn } from './paper.words.ts';
 
 export interface Line {
@@ -24,11 +24,25 @@ export interface Line {
   readonly position?: number;
 }
 
+export interface Passage {
+  readonly title?: string;
+  /** Its number on the agenda. */
+  readonly number?: number;
+  /** The id of its proposal, if the reader may see that. */
+  readonly proposal?: string;
+  /** Set if only members may read the title. */
+  readonly isForMembers?: boolean;
+  readonly lines: readonly Line[];
+}
+
 export const fact = (text: string, position?: number): Line => ({
   kind: 'fact',
   text,
   ...(position !== undefined && { position }),
 });
+
+export const datedFact = ({ when }: Pick<Voice, 'when'>, { time, position }: Stamp, text: string): Line =>
+  fact(`${when(time)} – ${text}`, position);
 
 export const lineAsText = ({ label, text, detail }: Line): string =>
   [label, text, detail && `(${detail})`].filter(Boolean).join(' ');
@@ -45,13 +59,16 @@ export interface Reader {
 
 /** Dates always have their year, so that minutes read the same whenever they are read. */
 export function createVoice(reader: Reader) {
-  const { language, timeZone, nameOf } = reader;
+  const { language, timeZone, isMember, nameOf } = reader;
   const words = paperWordsIn(language);
   const locale = LOCALES[language];
   const day = (time: number): string => new Date(time).toLocaleDateString(locale, { dateStyle: 'long', timeZone });
   const clock = (time: number): string => localTimeOf(time, timeZone).slice(11) + offsetIfAmbiguous(time, timeZone);
+  /** A member reads "a member" where a name was erased. Anybody else reads no names at all. */
+  const mention = (person: string): string | undefined => nameOf(person) ?? (isMember ? words.member : undefined);
   return {
     ...reader,
+    mention,
     words,
     day,
     clock,
@@ -59,10 +76,10 @@ export function createVoice(reader: Reader) {
     calendarDay: (date: string): string =>
       new Date(date).toLocaleDateString(locale, { dateStyle: 'long', timeZone: 'UTC' }),
     name: (person: string): string => nameOf(person) ?? words.member,
-    /** In alphabetical order, without those whose names the reader lacks. */
+    /** In alphabetical order. Empty unless the reader may see names. */
     names: (people: readonly string[]): string =>
       people
-        .flatMap((person) => nameOf(person) ?? [])
+        .flatMap((person) => mention(person) ?? [])
         .toSorted((a, b) => a.localeCompare(b, locale))
         .join(', '),
   };

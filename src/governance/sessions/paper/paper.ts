@@ -2,10 +2,13 @@
 // these lines out.
 import { tellApart } from '#engine/kernel/names';
 import { localTimeOf, msOf } from '#kernel';
+import { runoffOf } from '../../proposal-state/measure.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
 import { heldAtOf, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
-import { createVoice, fact, type Line, type Voice } from './line.ts';
+import type { MinutedVote } from '../minutes/votes.ts';
+import { describeAnnex, type TermsOfVotes } from './annex.ts';
+import { createVoice, fact, type Line, type Passage, type Voice } from './line.ts';
 import {
   describeChange,
   describeObjections,
@@ -14,21 +17,11 @@ import {
   isMarkedInPlace,
   marksOn,
 } from './outcomes.ts';
-import { describeEntry, describeVote, withNames } from './results.ts';
-
-export interface Passage {
-  readonly title?: string;
-  /** Its number on the agenda. */
-  readonly number?: number;
-  /** The id of its proposal, if the reader may see that. */
-  readonly proposal?: string;
-  /** Set if only members may read the title. */
-  readonly isForMembers?: boolean;
-  readonly lines: readonly Line[];
-}
+import { describeVote, withNames } from './results.ts';
+import { describeSequels } from './sequels.ts';
 
 export interface Part {
-  /** `objections` and `since` are no part of the approved text. */
+  /** `objections`, `since` and `annex` are no part of the approved text. */
   readonly kind:
     | 'course'
     | 'present'
@@ -38,7 +31,8 @@ export interface Part {
     | 'approval'
     | 'corrections'
     | 'objections'
-    | 'since';
+    | 'since'
+    | 'annex';
   readonly heading: string;
   readonly passages: readonly Passage[];
 }
@@ -51,8 +45,12 @@ export interface Paper {
   readonly parts: readonly Part[];
 }
 
-/** `members` is how many the community had when the meeting began. It is unknown for one held without the service. */
-export type CountedMinutes = Minutes & { readonly members?: number | undefined };
+/** Minutes, with what the views add to them. */
+export interface CountedMinutes extends Minutes {
+  /** How many the community had when the meeting began. It is unknown for one held without the service. */
+  readonly members?: number | undefined;
+  readonly terms?: TermsOfVotes | undefined;
+}
 
 /** A meeting that nobody closed has no end time: it only ran out. */
 function describeHeld({ words, day, clock, when }: Voice, text: MinutesText): string {
@@ -67,10 +65,10 @@ function describeHeld({ words, day, clock, when }: Voice, text: MinutesText): st
 }
 
 function describeCourse(voice: Voice, text: MinutesText): Line[] {
-  const { words, when, day, nameOf, names } = voice;
+  const { words, when, day, mention, names } = voice;
   const { kind, reasons, called, moved, opened, closed, entered, takers, beginsAt } = text;
-  const opener = opened && nameOf(opened.by);
-  const closer = closed?.by && nameOf(closed.by);
+  const opener = opened && mention(opened.by);
+  const closer = closed?.by && mention(closed.by);
   const written = names(takers);
   const { course } = words;
   const lines = [
@@ -79,7 +77,7 @@ function describeCourse(voice: Voice, text: MinutesText): Line[] {
         course.called({
           isEmergency: kind === 'emergency',
           when: when(called.time),
-          name: called.by && nameOf(called.by),
+          name: called.by && mention(called.by),
           begins: when(msOf(beginsAt)),
         }),
         called.position,
@@ -88,7 +86,7 @@ function describeCourse(voice: Voice, text: MinutesText): Line[] {
     reasons && fact(`${words.why}: ${reasons}`),
     opener && fact(course.opened({ name: opener }), opened?.position),
     closer && fact(course.closed({ name: closer }), closed?.position),
-    entered && fact(course.entered({ day: day(entered.time), name: nameOf(entered.by) }), entered.position),
+    entered && fact(course.entered({ day: day(entered.time), name: mention(entered.by) }), entered.position),
     written && fact(course.written({ names: written })),
     opened && !closed && fact(course.stillOpen),
   ];
@@ -128,11 +126,11 @@ export const describeShortfalls = ({ words }: Voice, shortfalls: readonly Shortf
   shortfalls.map((one) => ({ kind: 'change', text: words.shortfalls[one] }));
 
 function describeApproval(voice: Voice, { text: { opened, closed }, approval }: Minutes): Line[] {
-  const { words, day, nameOf, timeZone } = voice;
+  const { words, day, mention, timeZone } = voice;
   if (!approval) return opened && !closed ? [] : [fact(words.unapproved)];
   const { title, laterAt, by, position } = approval;
   return [
-    fact(words.approved({ title, day: day(laterAt), name: nameOf(by) }), position),
+    fact(words.approved({ title, day: day(laterAt), name: mention(by) }), position),
     ...describeShortfalls(voice, listShortfalls(approval, timeZone)),
   ];
 }
@@ -145,54 +143,38 @@ function titleOfItem(voice: Voice, { titles }: Minutes, item: MinutesItem) {
     : { title: voice.words.unseen };
 }
 
+/** The id of the item under which a vote is told, if any. A second round stands under the first. */
+function itemIdOfVote(text: MinutesText, { proposal, wording }: MinutedVote): string | undefined {
+  const listed = itemsInMinutes(text).map(({ id }) => id);
+  return [proposal, runoffOf(wording.measure)?.of].find((id) => id !== undefined && listed.includes(id));
+}
+
 function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
   const { text, votes } = minutes;
+  const votesByItem = Map.groupBy(votes, (vote) => itemIdOfVote(text, vote));
   const listed = itemsInMinutes(text).map((item, index): Passage => {
-    const own = votes.filter(({ proposal }) => proposal === item.id);
+    const titled = titleOfItem(voice, minutes, item);
+    const setting = { began: text.began ?? 0, heading: titled.title };
     const lines = [
       ...describeOutcome(voice, minutes, item),
-      ...own.flatMap((vote) => describeVote(voice, vote, text.began ?? 0)),
+      ...(votesByItem.get(item.id) ?? []).flatMap((vote) => describeVote(voice, vote, setting)),
     ];
     if (lines.length === 0 && text.closed) lines.push(fact(voice.words.noOutcome));
-    return { ...titleOfItem(voice, minutes, item), ...(!item.isTakenOff && { number: index + 1 }), lines };
+    return { ...titled, ...(!item.isTakenOff && { number: index + 1 }), lines };
   });
   const other = describeOutcome(voice, minutes);
   if (other.length === 0) return listed.length > 0 ? listed : [{ lines: [fact(voice.words.emptyMinutes)] }];
   return [...listed, { ...(listed.length > 0 && { title: voice.words.other }), lines: other }];
 }
 
-function describeVotesBesides(voice: Voice, { text, votes }: Minutes): Passage[] {
-  const onAgenda = itemsInMinutes(text).flatMap((item) => ('proposal' in item ? item.proposal : []));
-  return votes
-    .filter(({ proposal }) => !onAgenda.includes(proposal))
-    .map((vote) => ({
-      title: withNames(voice, vote.wording).title,
-      proposal: vote.proposal,
-      lines: describeVote(voice, vote, text.began ?? 0),
-    }));
-}
-
-function describeAgreementOutcomes(voice: Voice, { text, agreementOutcomes, votes }: Minutes): Passage[] {
-  const ofAgreements = text.agreements.map(({ agreement, terms }) => ({
-    title: terms.text,
-    lines: agreementOutcomes
-      .filter((one) => one.agreement === agreement)
-      .map(({ replacedBy, time, position }) =>
-        fact(
-          voice.words.sequels[replacedBy === undefined ? 'done' : 'replaced']({
-            day: voice.day(time),
-            text: replacedBy ?? '',
-          }),
-          position,
-        ),
-      ),
-  }));
-  const ofVotes = votes.map((vote) => ({
-    title: withNames(voice, vote.wording).title,
-    lines: vote.later.map((entry) => describeEntry(voice, vote, entry)),
-  }));
-  return [...ofAgreements, ...ofVotes];
-}
+const describeVotesBesides = (voice: Voice, { text, votes }: Minutes): Passage[] =>
+  votes
+    .filter((vote) => itemIdOfVote(text, vote) === undefined)
+    .map((vote) => {
+      const { title } = withNames(voice, vote.wording);
+      const lines = describeVote(voice, vote, { began: text.began ?? 0, heading: title });
+      return { title, proposal: vote.proposal, lines };
+    });
 
 /** What was changed during the meeting, under the item that it concerns. */
 function describeCorrections(voice: Voice, minutes: Minutes): Passage[] {
@@ -260,7 +242,8 @@ export function composePaper(reader: Voice, all: CountedMinutes, { withWithdrawn
     part('approval', [{ lines: describeApproval(voice, minutes) }]),
     part('corrections', describeCorrections(voice, minutes)),
     part('objections', describeOtherObjections(voice, minutes)),
-    part('since', describeAgreementOutcomes(voice, minutes)),
+    part('since', describeSequels(voice, minutes)),
+    part('annex', describeAnnex(voice, minutes, minutes.terms)),
   ];
   const { title, place } = text;
   return { title, held: describeHeld(voice, text), place, parts: parts.filter(({ passages }) => passages.length > 0) };

@@ -31,6 +31,7 @@ export const paperWordsIn = translatable('papers', {
     corrections: 'Corrected during the meeting',
     objections: 'Objections',
     since: 'Since then',
+    annex: 'Texts and counts',
   },
   course: {
     called: message<{ isEmergency: boolean; when: string; name: string | undefined; begins: string }>(
@@ -101,6 +102,49 @@ export const paperWordsIn = translatable('papers', {
   sequels: {
     done: message<{ day: string }>('Marked as done on {day}.'),
     replaced: message<{ day: string; text: string }>('Replaced on {day} by a later agreement: “{text}”'),
+  },
+  disputes: {
+    opened: 'The vote was disputed.',
+    upheld: 'The judges upheld the complaint.',
+    rejected: 'The judges rejected the complaint.',
+    lapsed: 'The dispute ended without a ruling.',
+    recountAgrees: 'A recount gave the same result.',
+    recountDiffers: 'A recount gave a different result.',
+  },
+  names: {
+    title: 'Names in these minutes',
+    changed: message<{ name: string }>('A name was changed. It now reads: {name}.'),
+    erased: 'A name was erased.',
+  },
+  annex: {
+    held: {
+      open: 'The ballots were open.',
+      secret: 'The ballots were secret.',
+      sealed: 'The ballots were sealed.',
+      hands: 'It was an open vote, by a show of hands.',
+    },
+    needed: message<{ majority: string; isElection: boolean }>(
+      '{isElection, select, true {To win, an option needed {majority}. A ballot that did not support it counted as no.} other {It needed {majority}.}}',
+    ),
+    ofAllMembers: message<{ needed: number; roll: number }>(
+      'It was not announced in time, so it also needed the majority of all members: {needed} of {roll}.',
+    ),
+    candidate: message<{ number: number }>('Candidate {number}'),
+    noChange: 'no change',
+    votes: message<{ count: number }>('{count, plural, =1 {1 vote} other {{count} votes}}'),
+    against: message<{ won: number; lost: number; other: string }>('{won} to {lost} against {other}'),
+    option: message<{ option: string; counts: string; isElected: boolean }>(
+      '{option}: {counts}.{isElected, select, true { Elected.} other {}}',
+    ),
+    tied: message<{ options: string; isDrawn: boolean }>(
+      'Tied: {options}.{isDrawn, select, true { A random draw decided.} other {}}',
+    ),
+    delegated: message<{ count: number }>(
+      '{count, plural, =0 {No vote was} =1 {1 of the votes was} other {{count} of the votes were}} delegated.',
+    ),
+    turns: 'Late arrivals and early departures',
+    came: message<{ names: string }>('Present from then on: {names}.'),
+    left: message<{ names: string }>('Left: {names}.'),
   },
   votedOn: message<{ title: string; isEarlier: boolean; isOverride: boolean }>(
     '{isEarlier, select, true {Voted on before the meeting} other {Put to the vote}}: {isOverride, select, true {overriding the veto on } other {}}“{title}”.',

@@ -1,9 +1,9 @@
 // Lays out a session's agenda and minutes as Markdown.
 import { msOf } from '#kernel';
 import type { SessionRow } from '../sessions.queries.ts';
-import { lineAsText, type Line, type Voice } from './line.ts';
+import { lineAsText, type Line, type Passage, type Voice } from './line.ts';
 import { escapeMarkdown, markdownDocument } from './markdown.ts';
-import type { Paper, Passage } from './paper.ts';
+import type { Paper } from './paper.ts';
 
 type Called = Pick<
   SessionRow,

@@ -3,7 +3,7 @@ import { ballotsNeededForQuorum } from '#community';
 import type { Language } from '#messages';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
-import { isElection } from '../../proposal-state/measure.ts';
+import { isElection, sharedTermOf, type Measure } from '../../proposal-state/measure.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
 import type { Entry, MinutedEvent, MinutedVote, Wording } from '../minutes/votes.ts';
 import { fact, type Line, type Voice } from './line.ts';
@@ -12,6 +12,18 @@ import { paperWordsIn, type PaperWords } from './paper.words.ts';
 /** Fills in the names of a generated title, such as “Ada becomes a steward”. */
 export const withNames = <T extends Omit<Wording, 'prose'>>({ nameOf, language }: Voice, wording: T): T =>
   regenerateTitles(wording, nameOf, language);
+
+/** Returns a function that gives a candidate's name, or else an option's title, for its code. */
+export function optionLabelLookup(voice: Voice, measure: Measure): (code: string) => string {
+  const options = isElection(measure) ? measure.options : [];
+  const areCandidates = sharedTermOf(measure) !== undefined;
+  const labels = options.map(({ option, title, measure: own }, index) => {
+    const name = 'person' in own ? voice.nameOf(own.person) : undefined;
+    return [option, areCandidates ? (name ?? voice.words.annex.candidate({ number: index + 1 })) : title] as const;
+  });
+  const byCode = new Map(labels);
+  return (code) => byCode.get(code) ?? voice.words.annex.noChange;
+}
 
 function describeCounts(certificate: Certificate, { counts }: PaperWords, titleOf = (code: string) => code): string {
   if ('election' in certificate) {
@@ -29,19 +41,27 @@ export function describeVoteResult(language: Language, certificate: Certificate)
   return `${words.outcome[certificate.outcome]} (${describeCounts(certificate, words)})`;
 }
 
-function describeEvent(voice: Voice, { measure }: Wording, what: MinutedEvent): string {
+export const describeCertificate = (
+  { words }: Voice,
+  certificate: Certificate,
+  titleOf: (code: string) => string,
+): string =>
+  words.done.ProposalCertified({
+    outcome: words.outcome[certificate.outcome],
+    counts: describeCounts(certificate, words, titleOf),
+    roll: certificate.roll,
+  });
+
+function describeEvent(voice: Voice, { wording, isInRoom }: MinutedVote, what: MinutedEvent): string {
   const { words } = voice;
   const { done } = words;
   switch (what.type) {
     case 'ProposalCertified': {
+      const { measure } = withNames(voice, wording);
       const options = isElection(measure) ? measure.options : [];
       const titleOf = (code: string): string => options.find(({ option }) => option === code)?.title ?? code;
-      const { outcome, roll } = what.data;
-      return done.ProposalCertified({
-        outcome: words.outcome[outcome],
-        counts: describeCounts(what.data, words, titleOf),
-        roll,
-      });
+      // Any other vote may be in minutes that were approved with the options' titles.
+      return describeCertificate(voice, what.data, isInRoom ? optionLabelLookup(voice, measure) : titleOf);
     }
     case 'ProposalFrozen':
       return done.ProposalFrozen({ isEmergency: Boolean(what.data.emergency) });
@@ -68,29 +88,44 @@ function describeQuorum({ words }: Voice, certificate: Certificate): Line[] {
 }
 
 export function describeEntry(voice: Voice, vote: MinutedVote, { position, time, what }: Entry): Line {
-  const text = `${voice.when(time)} – ${describeEvent(voice, withNames(voice, vote.wording), what)}.`;
+  const text = `${voice.when(time)} – ${describeEvent(voice, vote, what)}.`;
   return what.type === 'ProposalCertified'
     ? { kind: 'result', text, strong: voice.words.outcome[what.data.outcome], position }
     : fact(text, position);
 }
 
-/** @param began the log position at which the meeting began */
-export function describeVote(voice: Voice, vote: MinutedVote, began: number): Line[] {
-  const { words } = voice;
-  const { title, prose } = withNames(voice, vote.wording);
+interface Setting {
+  /** The log position at which the meeting began. */
+  readonly began: number;
+  /** The title under which the vote is told. */
+  readonly heading: string;
+}
+
+/** A motion from the floor is often all title, so a vote in the room quotes only what its heading does not say. */
+function quoteText(
+  voice: Voice,
+  vote: MinutedVote,
+  heading: string,
+  how: Record<'isEarlier' | 'isOverride', boolean>,
+): Line[] {
+  const { title, prose, measure } = withNames(voice, vote.wording);
+  const label = voice.words.votedOn({ title, ...how });
+  if (!vote.isInRoom || how.isOverride) return [{ kind: 'quote', label, text: prose }];
+  const text = withNames(voice, { title: prose, measure }).title === title ? '' : prose;
+  if (title !== heading) return [{ kind: 'quote', label, text }];
+  return text === '' ? [] : [{ kind: 'quote', text }];
+}
+
+export function describeVote(voice: Voice, vote: MinutedVote, { began, heading }: Setting): Line[] {
   return vote.entries.flatMap((entry): Line[] => {
     const { what, position } = entry;
     if (what.type !== 'ProposalCertified') return [describeEntry(voice, vote, entry)];
     const tellers = voice.names(what.data.hands?.tellers ?? []);
     return [
-      {
-        kind: 'quote',
-        label: words.votedOn({ title, isEarlier: position <= began, isOverride: what.data.override === true }),
-        text: prose,
-      },
+      ...quoteText(voice, vote, heading, { isEarlier: position <= began, isOverride: what.data.override === true }),
       ...describeQuorum(voice, what.data),
       describeEntry(voice, vote, entry),
-      ...(tellers ? [fact(words.tellers({ names: tellers }))] : []),
+      ...(tellers ? [fact(voice.words.tellers({ names: tellers }))] : []),
     ];
   });
 }

@@ -12,7 +12,7 @@ export function tellMeeting({ summary, say, names }: Telling, minutes: Minutes):
   });
   const { held, place, parts } = composePaper(
     voice,
-    { ...minutes, members: summary.stated.members },
+    { ...minutes, members: summary.stated.members, terms: summary.wording?.votes },
     { withWithdrawn: true },
   );
   return parts.flatMap(({ kind, heading, passages }) =>

@@ -64,6 +64,7 @@ class CaseFileReportBuilder {
       { word: [disclosed && words.word[meeting ? 'objections' : 'disclosed']] },
       { word: [words.word.complete, words.word.actors, words.word.inEffect] },
       { word: [meeting ? words.word.members : wording ? words.word.wording : words.word.names] },
+      { word: [Object.keys(wording?.votes ?? {}).length > 0 && words.word.terms] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
       lot ? this.describeLot(lot) : {},
       { outcome: [handover && this.tellHandover(handover)] },

@@ -13,6 +13,7 @@ import {
 import { describeLoanHandover, returnDayOf } from '#custody/loans/pages/describe-loan.ts';
 import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#defence/defence-log/pages/refusal.ts';
+import { describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
 import { quantityOf, type Quantity } from '#kernel';
 import { RecordNames } from '../../record/pages/record-names.ts';
 import { describeExactAmount } from '#web/kit/amount.tsx';
@@ -124,7 +125,7 @@ async function describeGrounds(visit: Visit, attempt: string): Promise<string[]>
 
 export async function collectSentences(visit: Visit, selection: Selection): Promise<Omit<Wording, 'labels'>> {
   const things = await RecordNames.of(visit);
-  const { lot, refusal } = selection.findings;
+  const { lot, refusal, meeting } = selection.findings;
   const matters: Record<string, string> = {};
   for (const opening of listOpenings(selection))
     matters[opening.data.case] = await describeMatter(visit, things, selection, opening);
@@ -133,5 +134,6 @@ export async function collectSentences(visit: Visit, selection: Selection): Prom
     loans: await describeLoans(visit, things, selection, lot?.lot),
     sales: await describeSales(visit, things, selection),
     grounds: refusal ? await describeGrounds(visit, refusal.attempt) : [],
+    ...(meeting && { votes: await describeTermsOfVotes(visit, meeting) }),
   };
 }

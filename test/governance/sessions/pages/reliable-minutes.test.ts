@@ -122,7 +122,7 @@ test('a note follows its item when a steward mends a typo and reorders the agend
   await fill(
     zara,
     `${first}/agenda/revision`,
-    { [`words.${cash}`]: 'Cash report', [`places.${stand}`]: '1' },
+    { [`words.${cash}`]: 'Cash report', [`places.${stand}`]: '3' },
     `${first}/agenda`,
   );
   await mara.send(`${first}/notes`, form);

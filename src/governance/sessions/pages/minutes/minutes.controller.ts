@@ -24,6 +24,7 @@ import { requireSession, timelineMarksOf } from '../subject.ts';
 import { AgreementPage, AgreementsPage } from './agreement.page.tsx';
 import { voiceOf } from './lines.tsx';
 import { MinutesPage } from './minutes.page.tsx';
+import { describeTermsOfVotes } from './terms.ts';
 
 class FilledTick {
   @IsUUID()
@@ -57,7 +58,8 @@ export class MinutesPages {
     const tables = await visit.read(sessionsView);
     const row = requireSession(visit, tables);
     const [minutes] = await this.documents.readMinutes([row.key], visit.position, visit.viewer);
-    const paper = minutes && composePaper(voiceOf(visit), minutes);
+    const terms = minutes && (await describeTermsOfVotes(visit, minutes));
+    const paper = minutes && composePaper(voiceOf(visit), { ...minutes, terms });
     const address = `${shareableOriginOf(visit.origin, this.site)}/sessions/${row.key}/minutes`;
     const publicKey = formatPublicKey(this.proofs.publicKey());
     return this.pages.show(visit, {

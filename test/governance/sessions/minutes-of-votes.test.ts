@@ -1,0 +1,194 @@
+// What minutes say about votes in the room, about disputes, and about who came and went.
+import { expect, test } from '@jest/globals';
+import { buildMinutes, composePaper, createSourceReader, createVoice, lineAsText } from '#governance';
+import { logFromEvents } from '#history/case-files/partial-log.ts';
+import { disputesStream } from '#governance/disputes/dispute.events.ts';
+import { proposalStream } from '#governance/proposal-state/proposal.ts';
+import type { Part } from '#governance/sessions/paper/paper.ts';
+import { SESSIONS_STREAM } from '#governance/sessions/session.events.ts';
+import { msOf, type Event } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { NOON, recorded } from '../../support/given.ts';
+import { ILMARI, NOOR, ORDINARY, STRANGER, ZARA } from '../village.ts';
+import { closed, convened, opened } from './meetings.ts';
+
+const NAMES: Record<string, string> = { [ZARA]: 'Zara', [ILMARI]: 'Ilmari', [NOOR]: 'Noor' };
+
+const ofMeeting = (event: Event) => ({ ...event, stream: SESSIONS_STREAM });
+const begun = (...proposals: string[]) => [
+  ofMeeting(convened('s', NOON, { agenda: proposals.map((id) => ({ proposal: id, textRevision: 1, id })) })),
+  ofMeeting(opened('s')),
+];
+const ended = ofMeeting(closed('s'));
+const ofProposal = (proposal: string, type: string, data: object = {}) => ({
+  type,
+  data: { proposal, ...data },
+  stream: /^Dispute|^VoteRecounted/.test(type) ? disputesStream(proposal) : proposalStream(proposal),
+});
+const admitted = (id: string, title: string, measure: object = { kind: 'resolution' }) => [
+  ofProposal(id, 'ProposalDrafted', { title, prose: title, measure }),
+  ofProposal(id, 'ProposalAdmitted'),
+];
+const called = (id: string, terms: object = {}) => ofProposal(id, 'ProposalFrozen', { room: 's', ...terms });
+const certified = (id: string, outcome: string, counts: object) =>
+  ofProposal(id, 'ProposalCertified', { rule: ORDINARY, roll: 8, abstain: 0, outcome, ...counts });
+const atMinute = (minute: number, type: string, person: string) => ({
+  type,
+  data: { session: 's', person },
+  time: msOf(NOON) + minute * 60_000,
+});
+
+/** Returns a function that gives the headings and lines of one part, without their day. */
+function readMinutes(events: readonly Event[], isMember = true) {
+  const minutes = buildMinutes(createSourceReader(logFromEvents(catalogue, recorded(events)))('s'), 's');
+  const nameOf = (person: string) => (isMember ? NAMES[person] : undefined);
+  const voice = createVoice({ language: 'en', timeZone: 'UTC', isMember, nameOf, statementOf: () => undefined });
+  const { parts } = composePaper(voice, minutes!);
+  return (kind: Part['kind']): string[] =>
+    (parts.find((part) => part.kind === kind)?.passages ?? [])
+      .flatMap(({ title, lines }) => [title ?? [], lines.map(lineAsText)].flat())
+      .map((line) => line.replace(/^\d+ \w+ \d+, /, ''));
+}
+
+function election(people: readonly string[], more: object = {}) {
+  const title = 'A member becomes a steward';
+  const options = people.map((person, index) => ({
+    option: `c${index}`,
+    title,
+    prose: title,
+    measure: { kind: 'grant-role', person, role: 'steward' },
+  }));
+  return { kind: 'choose-one', method: 'approval', tie: 'status-quo', options, ...more };
+}
+
+const BOARD = [
+  ...admitted('first', 'The board', election([ZARA, ILMARI, NOOR], { seats: 2 })),
+  ...begun('first'),
+  called('first', { privacy: 'secret' }),
+  certified('first', 'passed', {
+    ballots: 7,
+    election: {
+      method: 'approval',
+      options: ['c0', 'c1', 'c2'],
+      approvals: [6, 4, 4],
+      tied: ['c1', 'c2'],
+      elected: 'c0',
+      winners: ['c0'],
+    },
+  }),
+  ...admitted(
+    'second',
+    'Second round: The board',
+    election([ILMARI, NOOR], { runoff: { of: 'first', elected: [ZARA] } }),
+  ),
+  called('second', { privacy: 'secret' }),
+  ended,
+  certified('second', 'passed', {
+    ballots: 7,
+    election: { method: 'approval', options: ['c0', 'c1'], approvals: [1, 6], elected: 'c1' },
+  }),
+];
+
+test('a second round stands under the first, even if it ends after the meeting', () => {
+  const read = readMinutes(BOARD);
+  expect(read('agenda').filter((line) => !/Quorum|Vote called/.test(line))).toEqual([
+    'The board',
+    '12:00 – Result: passed (7 ballots, 0 abstentions; elected: Zara; 8 on the roll).',
+    'Put to the vote: “Second round: The board”.',
+    '12:00 – Result: passed (7 ballots, 0 abstentions; elected: Noor; 8 on the roll).',
+  ]);
+  expect(read('besides')).toEqual([]);
+});
+
+test('the annex has each candidate’s votes, and gives visitors no names', () => {
+  expect(readMinutes(BOARD)('annex').slice(0, 6)).toEqual([
+    'The board',
+    'The ballots were secret. No vote was delegated.',
+    'Zara: 6 votes. Elected.',
+    'Ilmari: 4 votes.',
+    'Noor: 4 votes.',
+    'Tied: Ilmari, Noor.',
+  ]);
+  expect(readMinutes(BOARD, false)('annex')).toContain('Candidate 1: 6 votes. Elected.');
+});
+
+test('a ranked option is compared with each of the others', () => {
+  const pairwise = [
+    [0, 4, 6],
+    [3, 0, 5],
+    [1, 2, 0],
+  ];
+  const count = { method: 'ranked', options: ['c0', 'c1', 'status-quo'], pairwise, elected: 'c0' };
+  const read = readMinutes([
+    ...admitted('p', 'The chair', election([ZARA, NOOR], { method: 'ranked' })),
+    ...begun('p'),
+    called('p'),
+    certified('p', 'passed', { ballots: 7, election: count, delegation: { carried: 2 } }),
+  ]);
+  expect(read('annex').slice(1, 4)).toEqual([
+    'The ballots were open. 2 of the votes were delegated.',
+    'Zara: 4 to 3 against Noor; 6 to 1 against no change. Elected.',
+    'Noor: 3 to 4 against Zara; 5 to 2 against no change.',
+  ]);
+});
+
+const rule = { ...ORDINARY, ofAllMembers: true };
+const MOTION = [
+  ...admitted('p', 'We buy a kettle'),
+  ...begun('p'),
+  called('p'),
+  certified('p', 'NoMajorityOfAll', { yes: 4, no: 1, rule }),
+  ofProposal('p', 'ProposalReturned', { reason: 'NotDecided' }),
+  called('p'),
+  certified('p', 'passed', { yes: 5, no: 1, rule }),
+  ended,
+];
+
+test('a motion that is all title is printed once, with every vote on it', () => {
+  const read = readMinutes(MOTION);
+  expect(read('agenda').filter((line) => line.includes('kettle'))).toHaveLength(1);
+  expect(read('agenda').join(' ')).toMatch(/lacked the majority of all members.*Back in discussion.*Result: passed/);
+  expect(read('annex').filter((line) => line.includes('the majority of all members: 5 of 8.'))).toHaveLength(2);
+});
+
+test('disputes stand under Since then, and visitors read only how they ended', () => {
+  const disputed = [
+    ...MOTION,
+    ofProposal('p', 'DisputeOpened', { by: ZARA }),
+    ofProposal('p', 'DisputeRuled', { finding: 'rejected' }),
+  ];
+  const ruling = '12:00 – The judges rejected the complaint.';
+  expect(readMinutes(disputed)('since')).toEqual(['We buy a kettle', '12:00 – The vote was disputed.', ruling]);
+  expect(readMinutes(disputed, false)('since')).toEqual(['We buy a kettle', ruling]);
+});
+
+test('members read who came late and who left early, but not of a tick that was taken back', () => {
+  const events = [
+    ...begun(),
+    atMinute(2, 'CheckedIn', NOOR),
+    atMinute(20, 'CheckedIn', ZARA),
+    atMinute(21, 'MarkedPresent', ILMARI),
+    atMinute(22, 'MarkedAbsent', ILMARI),
+    atMinute(50, 'CheckedOut', NOOR),
+  ];
+  expect(readMinutes(events)('annex').slice(1)).toEqual(['12:20 – Present from then on: Zara.', '12:50 – Left: Noor.']);
+  expect(readMinutes(events, false)('annex')).toEqual([]);
+});
+
+test('an erased person’s lines stay, and only changes to names in the minutes are listed', () => {
+  const events = [
+    ...begun(),
+    atMinute(0, 'CheckedIn', STRANGER),
+    ofMeeting(closed('s', { by: STRANGER })),
+    ...[NOOR, ZARA].map((person) => ({ type: 'NameCorrected', data: { person } })),
+    { type: 'PersonErased', data: { person: STRANGER } },
+  ];
+  const read = readMinutes(events);
+  expect(read('course')).toContain('Closed by a member.');
+  expect(read('present')).toEqual(['1 member was present: a member.']);
+  expect(read('since').slice(1)).toEqual([
+    '12:00 – A name was changed. It now reads: Noor.',
+    '12:00 – A name was erased.',
+  ]);
+  expect(readMinutes(events, false)('since')).toEqual([]);
+});
