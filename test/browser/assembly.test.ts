@@ -1,7 +1,7 @@
 // A general assembly on three phones: a motion from the floor, the board's election with a runoff, and new statutes.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { DESK, inBrowser } from '../support/browser.ts';
+import { DESK, inBrowser, signIn } from '../support/browser.ts';
 import type { ServiceHere } from '../support/service.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
 import { follow, found, home, sees, submit, turnTo } from './founders.ts';
@@ -12,6 +12,8 @@ const MOTION = 'We buy a second scale for the gate';
 const STATUTES = 'What we reclaim is ours, and we share it by the hours worked.';
 
 const voteNow = (title: string) => new RegExp(`^Vote now.*${title}`);
+
+const seesCarried = (page: Page) => page.locator('.stage', { hasText: /^\W*Carried/ }).waitFor();
 
 inBrowser('a general assembly', (browser) => {
   let clock: SimulatedService;
@@ -78,8 +80,7 @@ inBrowser('a general assembly', (browser) => {
       [oren, ['Oren', 'Bea']],
       [iva, ['Iva']],
     ]);
-    const screen = await browser.page(DESK);
-    await screen.context().addCookies(await iva.context().cookies());
+    const screen = await signIn(await browser.page(DESK), here, (await iva.getAttribute('body', 'data-reader')) ?? '');
     await screen.goto(`${meeting}/screen`);
 
     /** Each phone goes round, and then back to its owner. The ballot must come without a reload. */
@@ -90,6 +91,8 @@ inBrowser('a general assembly', (browser) => {
           await page.locator('.in-room', { hasText: title }).locator('.ballot').waitFor();
           if (name === 'Oren') await inspect(page, `room-ballot-${String(title).replaceAll(/\W/g, '')}`);
           for (const label of choose(name)) await page.locator('.ballot').getByLabel(label).check();
+          // The page updates while Oren makes up his mind, and must keep his ticks.
+          if (name === 'Oren') await sees(page, '3 members have voted.');
           await submit(page, 'Cast my vote');
         }
         await takes(page, names[0]!);
@@ -115,10 +118,10 @@ inBrowser('a general assembly', (browser) => {
     await sees(screen, 'Nobody has voted.');
     await inspect(screen, 'room-screen-open');
     await everybodyVotes(MOTION, (name) => [name === 'Bea' ? 'No' : 'Yes']);
-    await sees(zara, /^Carried$/);
+    await seesCarried(zara);
     await sees(zara, /It takes effect .* unless/);
     await inspect(zara, 'room-carried');
-    await sees(screen, /^Carried$/);
+    await seesCarried(screen);
     expect(await screen.locator('body').innerText()).not.toMatch(/Iva|You /);
     await inspect(screen, 'room-screen-carried');
 
@@ -149,7 +152,7 @@ inBrowser('a general assembly', (browser) => {
     await follow(oren, voteNow('charter'));
     await submit(oren, 'Open the vote');
     await everybodyVotes(/charter/, (name) => [name === 'Oren' ? 'Abstain' : 'Yes']);
-    await sees(zara, /^Carried$/);
+    await seesCarried(zara);
     await inspect(zara, 'room-all-decided');
     await follow(zara, 'Close the meeting');
     await submit(zara, 'Yes, close the meeting');
@@ -157,12 +160,28 @@ inBrowser('a general assembly', (browser) => {
 
     await zara.emulateMedia({ media: 'print' });
     const printed = (await zara.getByRole('main').innerText()).replaceAll(/[\u2066-\u2069]/g, '');
-    console.log(printed);
+    for (const told of [
+      '7 of 8 members were present',
+      MOTION,
+      'the majority of all members: 5 of 8',
+      'passed (5 yes, 1 no, 0 abstentions; 8 on the roll)',
+      'The ballots were secret.',
+      /Bea: 4 votes\.\s+Iva: 4 votes\.\s+Oren: 0 votes\.\s+Rosa: 7 votes\. Elected\.\s+Zara: 7 votes\. Elected\./,
+      /Bea: 5 votes\. Elected\.\s+Iva: 2 votes\./,
+      `The charter’s text becomes: “${STATUTES}”`,
+      'passed (6 yes, 0 no, 1 abstention; 8 on the roll)',
+      'Present from then on: Caio.',
+      '8 March 2147, 09:00 to 09:17',
+    ])
+      expect(printed).toMatch(told);
     await zara.emulateMedia({ media: 'screen' });
 
     await clock.passes({ days: 2 });
     await clock.passes({ minutes: 5 });
     await zara.goto(`${here.url}/charter`);
     await sees(zara, STATUTES);
+    const { rows } = await (await zara.request.get(`${here.url}/members`)).json();
+    const board = rows.flatMap(({ name, roles }: any) => (roles.includes('steward') ? name : []));
+    expect(board.toSorted()).toEqual(['Bea', 'Rosa', 'Zara']);
   }, 300_000);
 });

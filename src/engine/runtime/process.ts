@@ -30,6 +30,8 @@ export interface Process {
   /** The keys of the obligations that an event completes. Keys that are not open are ignored. */
   readonly discharges: Readonly<Record<string, (event: never) => string | readonly string[]>>;
   readonly run: (owed: Obligation) => NamedCommand;
+  /** The name of a rejection which means that the obligation waits for people. It is retried, but is not overdue. */
+  readonly waitsAfter?: string;
 }
 
 type OnEvents<E extends Event, R> = {
@@ -47,6 +49,7 @@ export function process<E extends Event, D = unknown>() {
     readonly opens: OnEvents<E, NewObligation<D> | readonly NewObligation<D>[] | undefined>;
     readonly discharges: OnEvents<E, string | readonly string[]>;
     readonly run: (owed: Obligation<D>) => NamedCommand;
+    readonly waitsAfter?: string;
   }): Process => definition as Process;
 }
 

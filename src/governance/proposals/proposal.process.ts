@@ -111,6 +111,7 @@ export const enactMeasureProcess = process<ProposalEvent | CharterEvent>()({
     MeasureRefused: proposalIdOf,
   },
   run: ({ key }) => commandToRun<EnactMeasure>('EnactMeasure', { proposal: key }),
+  waitsAfter: 'AwaitsAnother',
 });
 
 /** The event's proposal id, if it has one. A party can also be registered by a steward, without a vote. */

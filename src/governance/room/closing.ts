@@ -40,10 +40,9 @@ export const roomClosingDecider = decider<ProposalEvent, Proposal>()({
       return withProposalInPhase(state, 'voting', (vote) => {
         const frozen = frozenTermsOf(vote);
         const haveAllVoted = inRoom.length > 0 && inRoom.every((ballot) => ballot && !ballot.isEntered);
-        // The next ballot asks again, and the ordinary close takes over at the deadline.
-        if (!haveAllVoted || now >= frozen.closesAt) return accept();
-        const due = earliestCloseOf(frozen.opensAt, lastCastAt);
-        if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
+        const due = haveAllVoted ? earliestCloseOf(frozen.opensAt, lastCastAt) : frozen.closesAt;
+        // At the deadline, the ordinary close takes over.
+        if (now < due || now >= frozen.closesAt) return refuse(proposalRejections.NotYetDue({ due }));
         return accept({ type: 'PollsClosed', data: { proposal: vote.proposal, early: true } });
       });
     },
@@ -59,4 +58,5 @@ export const roomClosingProcess = process<BallotEvent | ProposalEvent>()({
   opens: { BallotCast: dueOnceQuiet, BallotWithdrawn: dueOnceQuiet },
   discharges: { PollsClosed: proposalIdOf },
   run: ({ key }) => commandToRun<CloseOnceAllVoted>('CloseOnceAllVoted', { proposal: key }),
+  waitsAfter: 'NotYetDue',
 });

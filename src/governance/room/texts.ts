@@ -76,7 +76,9 @@ export const room = {
     undecided: 'Not decided',
     elected: 'The result',
     returned: 'It goes back to discussion, and can be put to the vote again.',
-    takesEffect: message<{ when: string }>('It takes effect {when}, unless it is stopped before then.'),
+    takesEffect: message<{ when: string; isDisputable: boolean }>(
+      'It takes effect {when}{isDisputable, select, true {, unless the vote is disputed} other {}}.',
+    ),
     withFirstRound: 'It takes effect together with the first round.',
   },
   motion: {
@@ -96,6 +98,7 @@ export const room = {
   runoff: message<{ seats: number; names: string }>(
     'A second round can fill {seats, plural, =1 {the empty seat} other {the {seats} empty seats}}. Standing: {names}.',
   ),
+  firstRoundStands: 'Those who were elected in the first round stay elected.',
   bySteward: 'Any steward can start it.',
   standDown: {
     title: 'Withdraw from the second round',

@@ -47,6 +47,10 @@ export function ForYou({ visit, shown, room, steps, live, noEmail, unconfirmed, 
   const allClearSection = renderEntries(visit, incidents.allClear, allClear);
   // An all-clear must never stand above an alarm that is still on.
   const hasAlarm = toDos.some(({ task }) => task.urgency === 'alarm');
+  const leadsWithRoom = room.isLive && !hasAlarm;
+  const listed = leadsWithRoom
+    ? toDos.filter(({ task }) => task.kind !== 'ballots' || task.href !== room.leadPath)
+    : toDos;
   const isIdle = !sentence && visit.viewer.member && count === 0;
   const propose = isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
   const ask = visit.viewer.member && (
@@ -56,7 +60,7 @@ export function ForYou({ visit, shown, room, steps, live, noEmail, unconfirmed, 
   );
   const page = (
     <>
-      {room.isLive && <div>{!hasAlarm && room.lead}</div>}
+      {room.isLive && <div>{leadsWithRoom && room.lead}</div>}
       <Headline actions={ask && count === 0 && [propose, ask]}>
         {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
       </Headline>
@@ -65,7 +69,7 @@ export function ForYou({ visit, shown, room, steps, live, noEmail, unconfirmed, 
         main={[
           ownRelinking,
           !hasAlarm && allClearSection,
-          toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} notes={notes} />,
+          listed.length > 0 && <ToDoList visit={visit} toDos={listed} notes={notes} />,
           hasAlarm && allClearSection,
           ...room.announced,
           ask && count > 0 && <p class="ask-the-group">{ask}</p>,

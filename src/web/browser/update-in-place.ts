@@ -15,12 +15,21 @@ const isWrittenIn = (node: Node): boolean =>
     (field) => field.value !== field.defaultValue || field === document.activeElement,
   );
 
+const hasTicks = (form: HTMLFormElement): boolean =>
+  [...form.querySelectorAll('input')].some((box) => box.checked !== box.defaultChecked);
+
+const isSameTag = (shown: Node, fresh: Node): boolean => shown.cloneNode().isEqualNode(fresh.cloneNode());
+
+/** Ticks are kept as long as their form is offered: a ballot must go once its vote is over. */
+const isBeingFilledIn = (shown: Node, fresh: Node): boolean =>
+  shown instanceof HTMLFormElement && (isWrittenIn(shown) || (hasTicks(shown) && isSameTag(shown, fresh)));
+
 /** Replaces only what differs, so that focus, selections and scroll positions survive. Nothing typed is replaced. */
 function patch(shown: ChildNode, fresh: ChildNode): void {
-  if (shown.isEqualNode(fresh) || (shown instanceof HTMLFormElement && isWrittenIn(shown))) return;
+  if (shown.isEqualNode(fresh) || isBeingFilledIn(shown, fresh)) return;
   const before = [...shown.childNodes];
   const after = [...fresh.childNodes];
-  if (before.length === after.length && shown.cloneNode().isEqualNode(fresh.cloneNode()))
+  if (before.length === after.length && isSameTag(shown, fresh))
     for (const [index, child] of before.entries()) patch(child, after[index] as ChildNode);
   else if (!isWrittenIn(shown)) shown.replaceWith(fresh);
 }

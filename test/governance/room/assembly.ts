@@ -20,8 +20,8 @@ export const election = (people: readonly Townsperson[], seats: number) => ({
   })),
 });
 
-export async function openAssembly(rules: object = {}) {
-  const town = await openTown({ rules: { ...PRESETS[0].rules, token: { days: 365 }, ...rules } });
+export async function openAssembly(rules: object = {}, argv: string[] = []) {
+  const town = await openTown({ argv, rules: { ...PRESETS[0].rules, token: { days: 365 }, ...rules } });
   const { zara, oren, iva, does, makes } = town;
   const others: Townsperson[] = [];
   for (const name of ['Rosa', 'João', 'Bea', 'Caio', 'Dina']) others.push(await town.member(name));

@@ -29,7 +29,7 @@ export function RoomStatus(props: RoomProps) {
 function MotionForm({ visit, meeting }: { readonly visit: Visit; readonly meeting: SessionRow }) {
   const { motion: words } = visit.words.room;
   return (
-    <PostForm action={`/sessions/${meeting.key}/motions`} class="motion no-print">
+    <PostForm action={`/sessions/${meeting.key}/motions`} class="motion">
       <h2>{words.title}</h2>
       <Field visit={visit} name="text" label={words.label} publicWhen="decision" rows={2} required />
       <div class="acts">
@@ -41,7 +41,11 @@ function MotionForm({ visit, meeting }: { readonly visit: Visit; readonly meetin
 }
 
 export const MotionOffer = (props: RoomProps) =>
-  isSitting(props) && isReaderPresent(props) ? <MotionForm {...props} /> : null;
+  isSitting(props) && isReaderPresent(props) ? (
+    <section class="no-print">
+      <MotionForm {...props} />
+    </section>
+  ) : null;
 
 /** Shows a motion that was refused, so that its words are not lost. */
 export const MotionPage = ({ visit, meeting }: RoomProps) => (

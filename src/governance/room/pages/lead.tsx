@@ -43,7 +43,10 @@ function OpenVote(props: VoteProps) {
         !visit.isPast && <BallotForm visit={visit} row={row} possible={possible} />
       )}
       <Turnout {...props} />
-      <EnteredBallotsSection visit={visit} tables={tables.governance} row={row} />
+      {/* It comes and goes with attendance. Its wrapper stays, so that an update leaves the ballot alone. */}
+      <div>
+        <EnteredBallotsSection visit={visit} tables={tables.governance} row={row} />
+      </div>
     </>
   );
 }
@@ -60,9 +63,10 @@ async function renderProgress(props: VoteProps) {
   );
 }
 
-export function describeStage(visit: Visit, row: ProposalRow): string {
-  if (!isUnderWay(row)) return verdictOf(visit, row);
-  return row.meeting === null ? visit.words.room.open : visit.words.room.byHands;
+export function Stage({ visit, row }: VoteProps) {
+  const { open, byHands } = visit.words.room;
+  if (isUnderWay(row)) return <p class="stage">{row.meeting === null ? open : byHands}</p>;
+  return <p class={row.outcome === 'passed' ? 'stage' : 'stage not-passed'}>{verdictOf(visit, row)}</p>;
 }
 
 export async function renderLeadingVote(room: RoomProps) {
@@ -72,7 +76,7 @@ export async function renderLeadingVote(room: RoomProps) {
   const props = { visit, tables, row };
   return (
     <section class="in-room no-print" id={`vote-${row.key}`}>
-      <p class="stage">{describeStage(visit, row)}</p>
+      <Stage {...props} />
       <h2>
         <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
       </h2>
@@ -103,6 +107,8 @@ export interface RoomOnToday {
   /** Whether the page must update by itself, because a vote may open at any moment. */
   readonly isLive: boolean;
   readonly lead?: ComponentChildren;
+  /** The page of the proposal that it leads with. */
+  readonly leadPath?: string;
   /** What the coming meetings can decide. */
   readonly announced: readonly ComponentChildren[];
 }
@@ -116,7 +122,9 @@ export async function renderRoomOnToday(visit: Visit): Promise<RoomOnToday> {
     .list({ where: { state: 'voting' }, order: 'newest' })
     .rows.flatMap(({ room }) => tables.sessions.session.get(room ?? '') ?? []);
   const meeting = voting[0] ?? coming.find((one) => one.state === 'open') ?? coming[0];
+  const leading = meeting && chooseLeadingVote({ visit, tables, meeting }, visit.viewer.person);
   return {
+    ...(leading && isVotingOpen(leading) && { leadPath: `/proposals/${leading.key}` }),
     isLive: meeting !== undefined && isAboutToBegin(meeting, visit.now),
     lead: meeting && (await renderLeadingVote({ visit, tables, meeting })),
     announced: coming.map((one) => Announced({ visit, tables, meeting: one })).filter(Boolean),

@@ -2,7 +2,7 @@
 import { QrCode } from '#web/kit/qr.tsx';
 import { isVotingOpen } from '../../protocol-status/protocol-status.queries.ts';
 import { listAgendaTitles } from '../../sessions/minutes/minutes.queries.ts';
-import { chooseLeadingVote, describeStage } from './lead.tsx';
+import { chooseLeadingVote, Stage } from './lead.tsx';
 import { describeAttendance, describeMajorityOfAll, type RoomProps } from './room.ts';
 import { Result, Turnout, Wording, type VoteProps } from './vote.tsx';
 
@@ -10,7 +10,7 @@ function VoteOnScreen(props: VoteProps) {
   const { visit, row } = props;
   return (
     <div class="in-room" id={`vote-${row.key}`}>
-      <p class="stage">{describeStage(visit, row)}</p>
+      <Stage {...props} />
       <h2>{row.title}</h2>
       {row.certificate ? <Result {...props} /> : <Wording {...props} />}
       {!row.certificate && row.rule?.ofAllMembers && <p>{describeMajorityOfAll(visit, row)}</p>}

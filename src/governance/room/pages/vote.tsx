@@ -8,7 +8,7 @@ import { earliestEnactment } from '../../counting/enactment-delays.ts';
 import { describeMeasureEffects, writtenProseOf } from '../../proposals/pages/effect.ts';
 import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
 import { VoteFigures } from '../../proposals/pages/standing.page.tsx';
-import { describeProposalState } from '../../proposals/pages/state.ts';
+import { describeProposalState, disputableUntil } from '../../proposals/pages/state.ts';
 import { runoffOf } from '../../proposal-state/measure.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { countMissingBallots } from '../../voting/early-close.queries.ts';
@@ -78,7 +78,8 @@ export function describeConsequence(visit: Visit, row: ProposalRow): string | un
   const { contest: _, close: __, ...afterDisputes } = aftermath ?? {};
   const from = state === 'contestable' && contestableUntil && earliestEnactment(contestableUntil, afterDisputes);
   const when = state === 'timelocked' ? timelockedUntil : from;
-  return when ? result.takesEffect({ when: visit.formatDayAndTime(when) }) : undefined;
+  const isDisputable = disputableUntil(visit, row) !== null;
+  return when ? result.takesEffect({ when: visit.formatDayAndTime(when), isDisputable }) : undefined;
 }
 
 export function Result({ visit, tables, row }: VoteProps) {

@@ -8,7 +8,6 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { MotionOffer } from '../../room/pages/floor.tsx';
 import { ItemInRoom } from '../../room/pages/item.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
@@ -219,7 +218,6 @@ export function AgendaSection({ visit, seen }: SessionProps) {
           )}
         </ol>
       )}
-      <div>{MotionOffer(seen.room)}</div>
       {possible.addItem && !isPast && <AddItemForm visit={visit} seen={seen} />}
     </Section>
   );

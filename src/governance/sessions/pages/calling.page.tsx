@@ -10,6 +10,7 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { describeNotice } from '../../room/pages/room.ts';
 import { withId } from '../agenda.ts';
 import type { EmergencyObstacles } from '../possible.ts';
 import { RHYTHMS } from '../series.ts';
@@ -95,7 +96,9 @@ function AgendaFields({
     visit.refused
       ? visit.refused.typed.has(`proposals.${key}:boolean`)
       : listed.has(key) || visit.query['proposal'] === key;
-  const usual = visit.community?.rules.showOfHands ? words.handsHint : words.proposalsHint;
+  const { roomVotes, showOfHands } = visit.community?.rules ?? {};
+  const withoutRoomVotes = showOfHands ? words.handsHint : words.proposalsHint;
+  const usual = roomVotes ? visit.words.room.proposalsHint(describeNotice(visit)) : withoutRoomVotes;
   const [legend, hint] = kind === 'emergency' ? [words.urgent, words.urgentHint] : [words.proposals, usual];
   return (
     <>
@@ -124,7 +127,13 @@ function AgendaFields({
 
 function SessionRules({ visit, calling: { kind, limits } }: Props) {
   const { calling: words } = visit.words.sessions;
-  if (kind === 'ordinary') return <p class="soft">{words.ordinary}</p>;
+  const toVote = visit.community?.rules.roomVotes && visit.words.room.needsNotice(describeNotice(visit));
+  if (kind === 'ordinary')
+    return (
+      <p class="soft">
+        {words.ordinary} {toVote}
+      </p>
+    );
   if (!limits) return null;
   const { notice, presence, voting, effect, every } = limits;
   const { emergency } = words;

@@ -8,7 +8,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import { whyMeetingCannotVote } from '../../room/notice.ts';
-import { RoomStatus } from '../../room/pages/floor.tsx';
+import { MotionOffer, RoomStatus } from '../../room/pages/floor.tsx';
 import { isAboutToBegin, isSitting } from '../../room/pages/room.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
 import { textOf } from '../minutes/minutes.queries.ts';
@@ -196,6 +196,7 @@ function SessionActions({ visit, seen }: Props) {
           </div>
         </PostForm>
       )}
+      <MotionOffer {...seen.room} />
       {(possible.attendance || possible.note) && (
         <section class="no-print">
           {row.state !== 'closed' && <p>{sessions.attendance.why}</p>}

@@ -94,6 +94,12 @@ describe('closing early', () => {
   });
 });
 
+/** A teller enters a count, reads what it means, and confirms it. */
+async function enters(teller: Browser, path: string, figures: Record<string, string>) {
+  const confirmed = /name="confirmed" value="([^"]*)"/.exec((await teller.send(path, figures)).html)?.[1] ?? '';
+  return teller.send(path, { ...figures, confirmed });
+}
+
 describe('a show of hands', () => {
   let [oren, iva] = [] as unknown as [Browser, Browser];
   let at = '';
@@ -183,11 +189,11 @@ describe('a show of hands', () => {
   test('decides once both tellers enter the same count, and can be disputed even if it is unanimous', async () => {
     expect((await iva.open('/')).text).toContain('Count the hands on “A footbridge”');
     expect((await oren.open(`${at}/hands`)).text).toContain('You are not a teller for this proposal.');
-    expect((await iva.send(`${at}/hands`, count(3, 0))).location).toBe(session);
-    await zara.send(`${at}/hands`, count(2, 1));
+    expect((await enters(iva, `${at}/hands`, count(3, 0))).location).toBe(session);
+    await enters(zara, `${at}/hands`, count(2, 1));
     expect((await iva.open(session)).text).toContain('The tellers’ figures or lists of people differ.');
 
-    await zara.send(`${at}/hands`, count(3, 0));
+    await enters(zara, `${at}/hands`, count(3, 0));
     await zara.send(`${session}/close`);
     const hands = { session: idOf(session), present: 3, tellers: [town.iva.id, town.zara.id] };
     expect(await settled(at)).toMatchObject({ state: 'contestable', certificate: { yes: 3, no: 0, roll: 3, hands } });
@@ -210,7 +216,7 @@ describe('a show of hands', () => {
     await oren.send(`${proposal}/tellers`, ticks('tellers', [town.zara, town.iva]));
     await zara.send(`${meeting}/opening`);
     await zara.send(`${meeting}/attendance`, ticks('present', founders(), ':boolean'));
-    for (const teller of [zara, iva]) await teller.send(`${proposal}/hands`, count(2, 1));
+    for (const teller of [zara, iva]) await enters(teller, `${proposal}/hands`, count(2, 1));
     await zara.send(`${meeting}/close`);
     expect((await settled(proposal)).state).toBe('contestable');
     expect((await oren.open(`${proposal}/recount`)).text).not.toMatch(/counted again:|Recounted/);
