@@ -181,7 +181,9 @@ inBrowser('a general assembly', (browser) => {
     await zara.goto(`${here.url}/charter`);
     await sees(zara, STATUTES);
     const { rows } = await (await zara.request.get(`${here.url}/members`)).json();
-    const board = rows.flatMap(({ name, roles }: any) => (roles.includes('steward') ? name : []));
+    const board = rows.flatMap(({ name, roles }: { name: string; roles: string[] }) =>
+      roles.includes('steward') ? name : [],
+    );
     expect(board.toSorted()).toEqual(['Bea', 'Rosa', 'Zara']);
   }, 300_000);
 });

@@ -57,7 +57,7 @@ export async function openAssembly(rules: object = {}, argv: string[] = []) {
     return proposal;
   }
 
-  const shown = (proposal: string) => town.reads<any>(zara, `/proposals/${proposal}`);
+  const shown = async (proposal: string) => (await zara.reads(`/proposals/${proposal}`, await town.passes({}))).body;
 
   async function triesVote(session: string, proposal: string, more: object = {}, by = zara) {
     const { textRevision } = await shown(proposal);

@@ -2,6 +2,7 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { decideVoteOutcome, votesNeededAgainstAllOthers, type DecisionRule } from '#community';
+import type { Recount } from '#governance/counting/recount.ts';
 import { SEED } from '../../support/seed.ts';
 import { openAssembly } from './assembly.ts';
 
@@ -54,7 +55,7 @@ test('no motion from the floor passes that the absent could have defeated, and e
     await a.cast(motion, choices);
     await a.town.passes({ minutes: 2 });
     const yes = choices.filter((one) => one === 'yes').length;
-    const recount = await a.town.reads<any>(a.zara, `/proposals/${motion}/recount`);
+    const recount = await a.town.reads<Recount>(a.zara, `/proposals/${motion}/recount`);
     expect(recount).toMatchObject({ agrees: true, recounted: { yes, roll: 8 } });
     expect(recount.certificate.outcome === 'passed').toBe(yes > 8 - yes);
   }

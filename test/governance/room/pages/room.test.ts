@@ -47,10 +47,10 @@ test('a meeting that was called too late says that it cannot vote', async () => 
 test('a motion that is sent twice is moved once, and a steward learns who else can open her own', async () => {
   const session = await sitting(4);
   const form = { text: 'We paint the shed', 'idempotency-key': 'once' };
-  const { location = '' } = await zara.send(`/sessions/${session}/motions`, form);
+  const { location } = await zara.send(`/sessions/${session}/motions`, form);
   expect((await zara.send(`/sessions/${session}/motions`, form)).location).toBe(location);
-  expect((await a.town.reads<any>(a.zara, `/sessions/${session}`)).agenda).toHaveLength(1);
-  expect(await textOf(zara, `/proposals/${location.split('#item-')[1]}/room-vote`)).toContain(
+  expect((await a.town.reads(a.zara, `/sessions/${session}`))['agenda']).toHaveLength(1);
+  expect(await textOf(zara, `/proposals/${location?.split('#item-')[1]}/room-vote`)).toContain(
     'Iva or Oren can start the vote.',
   );
 });
@@ -59,7 +59,7 @@ test('a motion by somebody who is not there keeps its words, and leaves no propo
   const session = await sitting(2);
   const { text } = await rosa.send(`/sessions/${session}/motions`, { text: 'We sell the van' });
   expect(text).toMatch(/Check in first.*We sell the van/s);
-  expect((await a.town.reads<any>(a.zara, '/proposals?search=van')).rows).toEqual([]);
+  expect((await a.town.reads(a.zara, '/proposals?search=van'))['rows']).toEqual([]);
 });
 
 test('a proposal that was written on its own form can be moved from its preview', async () => {
@@ -119,8 +119,9 @@ test('a teller reads what the figures mean before they count, and is suggested a
 });
 
 test('the form names a member without a sign-in, whose ballot can be entered only while she is present', async () => {
-  const { location = '' } = await zara.send('/register/persons', { name: 'Edna' });
-  for (const steward of [a.oren, a.iva]) await (await as(steward)).send(location.replace(/persons$/, 'confirmation'));
+  const { location } = await zara.send('/register/persons', { name: 'Edna' });
+  for (const steward of [a.oren, a.iva])
+    await (await as(steward)).send(location?.replace(/persons$/, 'confirmation') ?? '');
   const edna = /\/persons\/([^/]+)\/relinking/.exec((await zara.open('/register/sign-ins')).html)?.[1];
   const session = await sitting(4);
   const tea = await a.moves(session, 'Tea');
