@@ -210,7 +210,8 @@ export {
 export { sessionsView } from './sessions/sessions.view.ts';
 export { roomRegistry } from './room/index.ts';
 export { findListingTime } from './room/notice.ts';
-export { findMeetingFor, listAnnounced, listVotingMeetings, type RoomTables } from './room/room.queries.ts';
+export { findRoomVotesStart } from './protocol-status/charter-changes.rows.ts';
+export { listAnnounced, listVotingMeetings, type RoomTables } from './room/room.queries.ts';
 export { showOfHandsRegistry } from './show-of-hands/index.ts';
 export { awaitsShowOfHands } from './show-of-hands/show-of-hands.queries.ts';
 export { suspensionsRegistry } from './suspensions/index.ts';

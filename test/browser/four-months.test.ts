@@ -86,14 +86,6 @@ inBrowser('four months', (browser) => {
     await zara.getByLabel('When does it begin?').fill(later({ days: 5 }).slice(0, 16));
     await zara.getByLabel('Where?').fill('The shed');
     await submit(zara, 'Call the meeting');
-    await follow(zara, 'Decide it by a show of hands');
-    await submit(zara, 'Call the show of hands');
-    await follow(zara, 'Name the tellers');
-    for (const name of ['Mara', 'Nils']) await zara.getByRole('checkbox', { name }).check();
-    await submit(zara, 'Name these two');
-    await openProposal(iva, 'A footbridge');
-    await follow(iva, 'Agree to the tellers');
-    await submit(iva, /these two|Agree/);
 
     await passes({ days: 5, minutes: 5 });
     await home(zara);
@@ -102,6 +94,15 @@ inBrowser('four months', (browser) => {
     await follow(zara, 'Tick off who is here');
     for (const box of await zara.getByRole('checkbox').all()) await box.check();
     await submit(zara, 'Save the list');
+    await follow(zara, 'Vote now');
+    await zara.getByLabel('By a show of hands').check();
+    await submit(zara, 'Open the vote');
+    await follow(zara, 'Name the tellers');
+    for (const name of ['Mara', 'Nils']) await zara.getByRole('checkbox', { name }).check();
+    await submit(zara, 'Name these two');
+    await openProposal(iva, 'A footbridge');
+    await follow(iva, 'Agree to the tellers');
+    await submit(iva, /these two|Agree/);
     for (const teller of [mara, nils]) {
       await openProposal(teller, 'A footbridge');
       await follow(teller, 'Enter the count');
@@ -109,6 +110,8 @@ inBrowser('four months', (browser) => {
       await teller.getByLabel('Hands against').fill('1');
       await teller.getByLabel('Abstentions').fill('0');
       await submit(teller, 'Save my count');
+      await sees(teller, 'Carried: 4 for, 1 against');
+      await submit(teller, 'That is right');
     }
     await follow(zara, 'Close the meeting');
     await submit(zara, 'Yes, close the meeting');

@@ -4,7 +4,7 @@ import { after, defineRejections, type Instant, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { disputes, blockingDisputes } from '../disputes/dispute.ts';
 import { disputesStream } from '../disputes/dispute.events.ts';
-import type { ProposedText } from '../proposal-state/measure.ts';
+import { type ProposedText, runoffOf } from '../proposal-state/measure.ts';
 import { proposalFold, proposalStream, type Proposal } from '../proposal-state/proposal.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 
@@ -106,10 +106,12 @@ export function checkRequirements(
 
 /** Whether a text's requirements are all met, still pending, or can no longer be met. */
 export function requirementStatusOf(
-  { requires = [] }: Pick<ProposedText, 'requires'>,
+  { requires = [], measure }: Pick<ProposedText, 'requires' | 'measure'>,
   required: RequiredProposals,
   now: Instant,
 ): 'met' | 'pending' | 'failed' {
+  // A second round waits only for the first, whose result stands even if one of its winners has left.
+  if (required[runoffOf(measure)?.of ?? '']?.status === 'enactment-failed') return 'met';
   if (requires.some((id) => hasFailed(required[id], now))) return 'failed';
   return requires.every((id) => MET_STATES.includes(required[id]?.status ?? 'absent')) ? 'met' : 'pending';
 }

@@ -1,6 +1,7 @@
 // Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
 import type { Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
+import { runoffOf } from '../proposal-state/measure.ts';
 import { isBasedOnOutdatedCharter, rulesInForce } from '../protocol-status/charter-changes.rows.ts';
 import {
   isVotingOpen,
@@ -68,6 +69,8 @@ export function proposalActionsFor(
   const isOwnCase = mustStandAside(row, { person, parties }, rulesInForce(tables));
   const isSteward = roles.includes('steward');
   const isInDeliberation = row.state === 'deliberation';
+  // A second round has the first one's text and candidates.
+  const isChangeable = member && !runoffOf(row.measure);
   const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isBasedOnOutdatedCharter(tables, row));
   return {
     vote:
@@ -78,8 +81,8 @@ export function proposalActionsFor(
     ballot,
     comment: member && !CLOSED_TO_COMMENTS.includes(row.state),
     submit: isProposer && row.state === 'draft',
-    revise: isProposer && member && !needsRebase && REVISABLE.includes(row.state),
-    amend: !isProposer && member && isInDeliberation && !needsRebase,
+    revise: isProposer && isChangeable && !needsRebase && REVISABLE.includes(row.state),
+    amend: !isProposer && isChangeable && isInDeliberation && !needsRebase,
     rebase: isProposer && member && needsRebase,
     sponsor: member && !isProposer && SPONSORABLE.includes(row.state),
     withdraw: isProposer && ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'].includes(row.state),

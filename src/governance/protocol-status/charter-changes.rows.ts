@@ -1,6 +1,7 @@
 // Records the revision at which each part of the charter last changed, so that proposers can be warned when their text
 // is out of date.
 import { FOUNDING_RULES, settingsChangedBy, type CharterPart, type Rules, type TrackedPart } from '#community';
+import { type Instant, instantOf } from '#kernel';
 import { temporal, json, type ReaderOf, type RowsOf } from '#runtime';
 import { findChangeSince } from '../proposal-state/charter-changes.ts';
 import type { Measure } from '../proposal-state/measure.ts';
@@ -8,8 +9,8 @@ import type { Measure } from '../proposal-state/measure.ts';
 export const charterChangeTables = {
   /** Keyed by the part's `TrackedPart` name. `by` is the proposal that changed it, or null if it expired. */
   movedPart: temporal({ movedTo: 'integer', by: 'text?' }),
-  /** One row, with the rules in force. */
-  charterRules: temporal({ rules: json<Rules>() }),
+  /** One row, with the rules in force. `roomVotesSince` is null while they allow no votes in the room. */
+  charterRules: temporal({ rules: json<Rules>(), roomVotesSince: 'instant?' }),
 };
 
 type Rows = RowsOf<typeof charterChangeTables>;
@@ -19,8 +20,12 @@ const ONLY_ROW = 'rules';
 
 export const rulesInForce = (tables: Tables): Rules => tables.charterRules.get(ONLY_ROW)?.rules ?? FOUNDING_RULES;
 
-export function recordRules(rows: Rows, rules: Rules): void {
-  rows.charterRules.put(ONLY_ROW, { rules });
+export const findRoomVotesStart = (tables: Tables): Instant | null =>
+  tables.charterRules.get(ONLY_ROW)?.roomVotesSince ?? null;
+
+export function recordRules(rows: Rows, rules: Rules, time: number): void {
+  const since = rows.charterRules.current(ONLY_ROW)?.roomVotesSince ?? instantOf(time);
+  rows.charterRules.put(ONLY_ROW, { rules, roomVotesSince: rules.roomVotes ? since : null });
 }
 
 /** Records that a part of the charter has changed. */
@@ -28,11 +33,11 @@ export function recordCharterChange(rows: Rows, touched: TrackedPart, movedTo: n
   rows.movedPart.put(touched, { movedTo, by });
 }
 
-export function recordRulesChange(rows: Rows, rules: Rules, movedTo: number, by: string): void {
+export function recordRulesChange(rows: Rows, rules: Rules, movedTo: number, by: string, time: number): void {
   for (const setting of settingsChangedBy(rules, rows.charterRules.current(ONLY_ROW)?.rules ?? FOUNDING_RULES))
     recordCharterChange(rows, `setting ${setting}`, movedTo, by);
   recordCharterChange(rows, 'rules', movedTo, by);
-  recordRules(rows, rules);
+  recordRules(rows, rules, time);
 }
 
 /**

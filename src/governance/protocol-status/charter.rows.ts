@@ -35,8 +35,9 @@ function endProtocol(rows: Rows, protocol: string, state: 'repealed' | 'expired'
 }
 
 export const charterProjection: Projection<CharterEvent, typeof tables> = {
-  CommunityFounded: ({ data }, rows) => recordRules(rows, data.rules),
-  RulesChanged: ({ data }, rows) => recordRulesChange(rows, data.rules, data.charterRevision, data.proposal),
+  CommunityFounded: ({ data, time }, rows) => recordRules(rows, data.rules, time),
+  RulesChanged: ({ data, time }, rows) =>
+    recordRulesChange(rows, data.rules, data.charterRevision, data.proposal, time),
   CommunityRenamed: ({ data }, rows) => recordCharterChange(rows, 'name', data.charterRevision, data.proposal),
   CharterTextChanged: ({ data }, rows) => recordCharterChange(rows, 'text', data.charterRevision, data.proposal),
   ResolutionAdopted: ({ data: { proposal, title, prose }, time }, rows) =>

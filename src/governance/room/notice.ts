@@ -8,6 +8,8 @@ import {
   sharedTermOf,
   type Measure,
 } from '../proposal-state/measure.ts';
+import { expectedPrivacyOf } from '../proposal-state/privacy.ts';
+import { findRoomVotesStart, rulesInForce } from '../protocol-status/charter-changes.rows.ts';
 import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
 import type { SessionRow, SessionTables } from '../sessions/sessions.queries.ts';
@@ -53,14 +55,15 @@ function findTextAdmittedAt({ proposal }: GovernanceTables, row: ProposalRow, mo
   return then?.shown === 'public' ? then : undefined;
 }
 
-function hasOnlyGainedCandidates(before: ProposalRow, now: ProposalRow): boolean {
+function hasOnlyGainedCandidates(before: ProposalRow, now: ProposalRow, rules: Rules): boolean {
   if (!isElection(before.measure) || !isElection(now.measure) || !sharedTermOf(now.measure)) return false;
   const { options: earlier, ...earlierTerms } = before.measure;
   const { options, ...terms } = now.measure;
+  const restOf = (row: ProposalRow) => [row.title, row.prose, row.topic, row.requires, expectedPrivacyOf(row, rules)];
   // The form numbers the candidates anew, so their codes are left out.
   const candidacies = options.map((option) => contentHash({ ...option, option: '' }));
   return (
-    contentHash([before.title, before.prose, earlierTerms]) === contentHash([now.title, now.prose, terms]) &&
+    contentHash([...restOf(before), earlierTerms]) === contentHash([...restOf(now), terms]) &&
     options.length > earlier.length &&
     earlier.every((option) => candidacies.includes(contentHash({ ...option, option: '' })))
   );
@@ -72,9 +75,12 @@ export function announcementOf(
   listedAt: Instant,
   deadline: Instant,
 ): Announcement {
-  const announced = listedAt <= deadline ? findTextAdmittedAt(governance, row, deadline) : undefined;
+  // Until the charter allowed it, nobody could know that the meeting would decide.
+  const wasKnown = listedAt <= deadline && (findRoomVotesStart(governance) ?? deadline) <= deadline;
+  const announced = wasKnown ? findTextAdmittedAt(governance, row, deadline) : undefined;
   if (!announced) return 'floor';
-  const isSame = announced.textRevision === row.textRevision || hasOnlyGainedCandidates(announced, row);
+  const isSame =
+    announced.textRevision === row.textRevision || hasOnlyGainedCandidates(announced, row, rulesInForce(governance));
   return isSame ? 'announced' : 'amended';
 }
 

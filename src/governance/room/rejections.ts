@@ -32,6 +32,11 @@ export const roomRejections = defineRejections({
     'a vote in the room is open or secret, never sealed',
     'The proposer can ask for another kind of ballot. Otherwise, use an ordinary vote.',
   ],
+  ProposerNotPresent: [
+    409,
+    'a proposal that was not announced can be decided only while its proposer is present',
+    'Wait for them, or move a motion of your own.',
+  ],
   MoverNotPresent: [403, 'only a member who is present can move a motion', 'Check in first.'],
   NoSeatToFill: [
     409,

@@ -11,6 +11,7 @@ import type { SessionTables } from '../sessions/sessions.queries.ts';
 import { sessionsView } from '../sessions/sessions.view.ts';
 import { ballotStream } from '../voting/ballot.ts';
 import { lastBallotFold } from '../voting/early-close.ts';
+import { isPresent, presence, presenceStream } from '../voting/presence.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { loadVoters } from '../voting/voting.context.ts';
 import { announceBy, announcementOf, findListingTime } from './notice.ts';
@@ -28,10 +29,14 @@ export async function loadAnnouncement(session: string, proposal: string, load: 
   const meeting = await loadMeeting(session, load);
   const listedAt = await readSessions(load, (tables) => findListingTime(tables, session, proposal));
   if (!meeting || listedAt === undefined || !isInForce(self)) return undefined;
-  return load.closedSet(protocolStatusView, load(lastPosition, proposalStream(proposal)), (tables) =>
+  const position = Math.max(load(lastPosition, proposalStream(proposal)), load(lastPosition, CHARTER_STREAM));
+  return load.closedSet(protocolStatusView, position, (tables) =>
     announcementOf(tables, tables.proposal.require(proposal), listedAt, announceBy(meeting, self.rules)),
   );
 }
+
+export const loadIsPresent = (session: string, person: string, load: Load): boolean =>
+  isPresent(load(presence, presenceStream(session, person)));
 
 export function loadFirstRound(proposal: string, load: Load) {
   const first = load(proposalFold, proposalStream(proposal));
@@ -46,10 +51,16 @@ export function loadFirstRound(proposal: string, load: Load) {
 export async function loadBallotsInRoom(vote: Proposal, load: Load, now: Instant) {
   if (vote.status !== 'voting' || !vote.frozen?.room) return { inRoom: [], lastCastAt: now };
   const { proposal, round, frozen } = vote;
-  const { attendees, castTimes } = await load.closedSet(protocolStatusView, load.positionAt(now), (tables) => ({
-    attendees: new Set([...tables.presence.scan({ session: frozen.room ?? '' })].map(({ person }) => person)),
+  const session = vote.frozen.room;
+  const position = load.positionAt(now);
+  const { present, castTimes } = await load.closedSet(protocolStatusView, position, (tables) => ({
+    present: [...tables.presence.scan({ session })],
     castTimes: [...tables.ballot.scan({ vote: voteKey(proposal, round) })].map(({ castAt }) => castAt),
   }));
+  const inMinutes = await load.closedSet(sessionsView, position, ({ attendee }) => [
+    ...attendee.scan({ session, isListed: true }),
+  ]);
+  const attendees = new Set([...present, ...inMinutes].map(({ person }) => person));
   const { voters } = await loadVoters(frozen, load);
   const inRoom = voters
     .filter((voter) => attendees.has(voter))

@@ -42,6 +42,7 @@ export class RoomController {
     'NotOnSessionAgenda',
     'NotFromTheFloor',
     'ChoicesChanged',
+    'ProposerNotPresent',
     'NoShowOfHands',
     'NotForShowOfHands',
   )

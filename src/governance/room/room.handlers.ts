@@ -7,11 +7,10 @@ import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { runoffStream } from '../proposal-state/runoff.events.ts';
 import { loadFreezeContext } from '../proposals/proposal.context.ts';
 import { SESSIONS_STREAM } from '../sessions/session.events.ts';
-import { isPresent, presence, presenceStream } from '../voting/presence.ts';
 import { roomClosingDecider } from './closing.ts';
 import { motionDecider } from './motion.ts';
 import { CloseOnceAllVoted, MoveMotion, RunAgain, VoteNow, WithdrawCandidacy } from './room.commands.ts';
-import { loadAnnouncement, loadBallotsInRoom, loadFirstRound, loadMeeting } from './room.context.ts';
+import { loadAnnouncement, loadBallotsInRoom, loadFirstRound, loadIsPresent, loadMeeting } from './room.context.ts';
 import { candidacyDecider, runoffDecider, runoffFold } from './runoff.ts';
 import { voteNowDecider } from './vote-now.ts';
 
@@ -23,6 +22,7 @@ export class VoteNowHandler extends DeciderHandler(voteNowDecider, VoteNow, {
     ...loadFreezeContext(proposal, load, act, state),
     meeting: await loadMeeting(session, load),
     announcement: await loadAnnouncement(session, proposal, load),
+    isProposerPresent: state.status !== 'absent' && loadIsPresent(session, state.proposer, load),
   }),
 }) {}
 
@@ -33,7 +33,7 @@ export class MoveMotionHandler extends DeciderHandler(motionDecider, MoveMotion,
     ...loadCharterAndMembership(load, act),
     meeting: await loadMeeting(session, load),
     motion: load(proposalFold, proposalStream(proposal)),
-    isPresent: isPresent(load(presence, presenceStream(session, act.actor))),
+    isPresent: loadIsPresent(session, act.actor, load),
   }),
 }) {}
 

@@ -49,3 +49,9 @@ export const listRoomVotes = ({ sessions, governance }: RoomTables, session: str
     .flatMap((row) => (row && findRoomVote(governance, row)) ?? [])
     .filter(({ room }) => room === session)
     .toSorted((a, b) => (a.frozenAt ?? 0) - (b.frozenAt ?? 0));
+
+/** Those whom the secretary has ticked in the minutes, but who neither checked in nor were ticked off by a steward. */
+export const listOnlyInMinutes = (sessions: SessionTables, { presence }: GovernanceTables, session: string): string[] =>
+  [...sessions.attendee.scan({ session, isListed: true })]
+    .filter(({ key }) => !presence.get(key))
+    .map(({ person }) => person);

@@ -19,6 +19,9 @@ export const room = {
   present: message<{ count: number; members: number }>(
     '{count} of {members, plural, =1 {1 member} other {{members} members}} {count, plural, =1 {is} other {are}} present.',
   ),
+  onlyInMinutes: message<{ names: string }>(
+    'Only the minutes list {names}. To be counted here, they check in, or a steward ticks them off.',
+  ),
   enough: {
     both: 'That is enough for an ordinary vote, and for a change of the charter.',
     ordinary: message<{ charter: number }>(
@@ -34,6 +37,7 @@ export const room = {
     amended: 'Its text was changed after the notice.',
     floor: 'It was not announced.',
     undecidable: 'For discussion only: it was not announced in time as it now stands.',
+    noProposer: 'For discussion only: it was not announced, and its proposer is not present.',
     sealed: 'For discussion only: its ballots would be sealed.',
     plain: message<{ when: string }>('For discussion: make it a proposal by {when} if the meeting is to decide it.'),
     plainNow: 'For discussion. To decide something, move a motion.',
@@ -55,7 +59,7 @@ export const room = {
   onPhones: 'On their phones',
   byHands: 'By a show of hands',
   minutesHint: 'From 2 to 60. A vote on phones closes sooner once everybody present has voted.',
-  privacy: { open: 'Members can see how each person voted.', secret: 'The ballot is secret.' },
+  privacy: { open: 'Members can see each ballot that is cast on a phone.', secret: 'The ballot is secret.' },
   unable: {
     noSignIn: message<{ names: string }>('{names} cannot vote without a sign-in.'),
     entered: message<{ names: string }>(
@@ -76,6 +80,10 @@ export const room = {
     undecided: 'Not decided',
     elected: 'The result',
     returned: 'It goes back to discussion, and can be put to the vote again.',
+    unconfirmed: message<{ count: number }>(
+      '{count, plural, =1 {One ballot that a steward entered was} other {{count} ballots that a steward entered were}} not counted, because no second steward confirmed in time.',
+    ),
+    runoffReturned: 'It goes back to discussion, and now takes an ordinary vote or a later meeting.',
     takesEffect: message<{ when: string; isDisputable: boolean }>(
       'It takes effect {when}{isDisputable, select, true {, unless the vote is disputed} other {}}.',
     ),
@@ -106,7 +114,13 @@ export const room = {
     consequence: 'Your name will not be on its ballot. You cannot undo this.',
     submit: 'Yes, I withdraw',
   },
-  screen: { link: 'Show on a screen', scan: 'Scan this to vote', join: 'Scan this to check in and vote' },
+  screen: {
+    link: 'Show on a screen',
+    scan: 'Scan this to vote',
+    join: 'Scan this to check in and vote',
+    over: 'The meeting is over. Scan this for its minutes.',
+    signIn: 'A member must sign in on this screen for it to show names and turnout.',
+  },
   toDecide: message<{ title: string; when: string }>('To be decided at “{title}”, {when}'),
   onAgenda: 'On a meeting’s agenda',
   leavesMeeting: 'The meeting can then no longer decide it.',

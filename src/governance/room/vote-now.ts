@@ -25,6 +25,7 @@ export interface RoomContext extends FreezeContext, Act {
 interface Context extends RoomContext {
   /** Undefined if the proposal is not on the agenda. */
   readonly announcement: Announcement | undefined;
+  readonly isProposerPresent: boolean;
 }
 
 /** There is no late swing, paper, extension for an outage, or early close by a steward. */
@@ -45,8 +46,9 @@ function roomHandsTerms({ present, rules }: TermsInput, { key, endsAt }: Meeting
 }
 
 /** Delegates could not ask for instructions, so only people's own votes count towards the majority of all. */
-function needingMajorityOfAll({ delegation: _, ...terms }: VotingTerms, { present, rules }: TermsInput): VotingTerms {
-  return { ...terms, rule: { ...decisionRuleFor(present.text.measure, rules), ofAllMembers: true } };
+function needingMajorityOfAll(terms: VotingTerms, { present, rules }: TermsInput): VotingTerms {
+  const { delegation: _, ...rest } = terms;
+  return { ...rest, rule: { ...decisionRuleFor(present.text.measure, rules), ofAllMembers: true } };
 }
 
 export const voteNowDecider = decider<ProposalEvent, Proposal>()({
@@ -60,8 +62,11 @@ export const voteNowDecider = decider<ProposalEvent, Proposal>()({
         if (closed) return refuse(closed);
         if (!meeting || !announcement) return refuse(showOfHandsRejections.NotOnSessionAgenda());
         const needsAdmission = present.status === 'submitted';
+        // Otherwise a few could vote an absent member's proposal down, unseen.
+        const isUndefended = announcement === 'floor' && !context.isProposerPresent;
         const fault =
           whyNotForTheRoom(present.text.measure, announcement) ??
+          (isUndefended ? roomRejections.ProposerNotPresent() : undefined) ??
           (needsAdmission ? whyCannotAdmit(command, present, context) : undefined);
         if (fault) return refuse(fault);
         const admission: ProposalEvent[] = needsAdmission

@@ -1,31 +1,39 @@
 // Tells members which proposals a meeting can decide in the room.
 import { readCommunity, type CommunityTables } from '#community';
-import { findListingTime, findMeetingFor, listAnnounced, listVotingMeetings, type RoomTables } from '#governance';
+import { findListingTime, findRoomVotesStart, listAnnounced, listVotingMeetings, type RoomTables } from '#governance';
 import type { Instant } from '#kernel';
 import type { PendingNotice } from './notice.ts';
 
 type Tables = Omit<RoomTables, 'rules'> & { readonly community: CommunityTables };
 
-function roomTablesOf({ community, governance, sessions }: Tables): RoomTables | undefined {
+/** The meetings that can vote, each with the proposals that are announced for it. */
+function listAnnouncements({ community, governance, sessions }: Tables, now: Instant) {
   const rules = readCommunity(community)?.rules;
-  return rules && { governance, sessions, rules };
+  if (!rules) return [];
+  const room = { governance, sessions, rules };
+  return listVotingMeetings(room, now).map((meeting) => ({ meeting, rows: listAnnounced(room, meeting) }));
 }
 
-/** The titles for an invitation. */
-export function listAnnouncedTitles(session: string, tables: Tables, now: Instant): string[] {
-  const room = roomTablesOf(tables);
-  const meeting = room && listVotingMeetings(room, now).find(({ key }) => key === session);
-  return meeting ? listAnnounced(room, meeting).map(({ title }) => title) : [];
-}
+export const listAnnouncedTitles = (session: string, tables: Tables, now: Instant): string[] =>
+  listAnnouncements(tables, now).flatMap(({ meeting, rows }) =>
+    meeting.key === session ? rows.map(({ title }) => title) : [],
+  );
 
-/** Turns the notice of a proposal into one of its meeting. Undefined unless the proposal has just been announced. */
-export function toMeetingNotice(owed: PendingNotice, tables: Tables, now: Instant): PendingNotice | undefined {
-  const { subject: proposal, since } = owed;
-  const room = roomTablesOf(tables);
-  const meeting = room && findMeetingFor(room, proposal, now);
-  if (!meeting || !listAnnounced(room, meeting).some(({ key }) => key === proposal)) return undefined;
-  // One that joined the agenda after this notice was scheduled has a notice of its own, or is in the invitation.
-  if ((findListingTime(tables.sessions, meeting.key, proposal) ?? now) > since) return undefined;
+/**
+ * Turns an announcement into a new invitation to the first meeting for which its event announced anything. That event
+ * listed or admitted the proposals under `announces`, or else changed the rules.
+ */
+export function toInvitation(owed: PendingNotice, tables: Tables, now: Instant): PendingNotice | undefined {
+  const { announces = '', session } = owed.facts ?? {};
+  const isNews = (meeting: string, proposal: string): boolean =>
+    // What joined the agenda afterwards has a notice of its own.
+    (findListingTime(tables.sessions, meeting, proposal) ?? now) <= owed.since &&
+    (announces === '' ? findRoomVotesStart(tables.governance) === owed.since : announces.includes(proposal));
+  const { meeting } =
+    listAnnouncements(tables, now).find(
+      ({ meeting: { key }, rows }) => key === (session ?? key) && rows.some((row) => isNews(key, row.key)),
+    ) ?? {};
+  if (!meeting) return undefined;
   return {
     ...owed,
     subject: meeting.key,

@@ -112,9 +112,9 @@ function scheduleMoveNotice(event: Happened & Extract<SessionEvent, { type: 'Ses
 
 const announcementKey = ({ data: { proposal } }: Naming<'proposal'>): string => noticeKey('session', proposal);
 
-/** For a proposal that joins an agenda, or is admitted, after the invitation. It is sent only if a meeting can decide it. */
-const scheduleAnnouncement = (event: Happened, proposal: string): Scheduled =>
-  scheduleNotice(event, 'session', proposal, { facts: { proposal } });
+/** Repeats a meeting's invitation if the event has announced a proposal for it. `announces` lists their ids. */
+const scheduleAnnouncement = (event: Happened, subject: string, facts: { announces: string; session?: string }) =>
+  scheduleNotice(event, 'session', subject, { facts });
 
 const voteNoticeKeys = ({ data: { proposal } }: Naming<'proposal'>): string[] => [
   noticeKey('vote-opens', proposal),
@@ -150,6 +150,7 @@ export const sessionNoticeKeys = ({ data: { session } }: Naming<'session'>): str
   noticeKey('emergency', session),
   noticeKey('session', session),
   moveNoticeKey(session),
+  noticeKey('session', `${session}.agenda`),
 ];
 const confirmationNoticeKey = ({ data: { person } }: Naming<'person'>): string => noticeKey('confirmation', person);
 
@@ -202,8 +203,13 @@ export const noticesProcess = process<
       return room ? undefined : scheduleNotice(event, meeting ? 'vote-opens' : 'freeze', proposal);
     },
     VotingOpened: (event) => (event.data.inRoom ? undefined : scheduleVoteNotices(event)),
-    ProposalAdmitted: (event) => scheduleAnnouncement(event, event.data.proposal),
-    AgendaRevised: (event) => event.data.added?.map((proposal) => scheduleAnnouncement(event, proposal)),
+    ProposalAdmitted: (event) => scheduleAnnouncement(event, event.data.proposal, { announces: event.data.proposal }),
+    AgendaRevised(event) {
+      const { session, added } = event.data;
+      return added && scheduleAnnouncement(event, `${session}.agenda`, { announces: added.join(), session });
+    },
+    RulesChanged: (event) =>
+      event.data.rules.roomVotes ? scheduleAnnouncement(event, 'rules', { announces: '' }) : undefined,
     VotingExtended: scheduleVoteNotices,
     OverrideVotingOpened: scheduleVoteNotices,
     VotersReminded: scheduleReminder,

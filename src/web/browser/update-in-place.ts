@@ -41,13 +41,11 @@ function keepFoldsOpen(shown: Element, fresh: Element): void {
   for (const fold of fresh.querySelectorAll('details')) fold.open = open.includes(nameOf(fold));
 }
 
-const mustWait = (): boolean => document.hidden || document.activeElement?.matches('input.f') === true;
-
 /** Returns false if it has to be tried again. */
 async function update(): Promise<boolean> {
-  if (mustWait()) return false;
+  if (document.hidden) return false;
   const { status, responseXML: page } = await fetchPage(location.href);
-  if (status !== 200 || !page || mustWait()) return false;
+  if (status !== 200 || !page || document.hidden) return false;
   const shown = findLiveParts(document);
   const fresh = findLiveParts(page);
   // If the sign-in has ended, the frame is out of date too.
@@ -61,7 +59,8 @@ async function update(): Promise<boolean> {
     keepFoldsOpen(part, fresh[index] as Element);
     patch(part, fresh[index] as Element);
   }
-  return true;
+  // What is around a field in use may have been left as it was.
+  return !shown.some(isWrittenIn);
 }
 
 /** Updates at once, or after the pause that follows the last update. */

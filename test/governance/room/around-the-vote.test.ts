@@ -41,7 +41,11 @@ test('a member at home is told of every announced proposal, and of the vote only
     'session Bench Roof',
   ]);
   const lists = (...proposals: string[]) => town.does(zara, `PUT /sessions/${session}/agenda`, { proposals });
-  expect(await mailAfter(() => lists(bench, roof, gate))).toEqual(['session Bench Roof Gate']);
+  const door = await a.admitted('Door');
+  expect(await mailAfter(() => lists(bench, roof, gate, door))).toEqual(['session Bench Roof Gate Door']);
+  const later = await a.calls([], 200);
+  const relists = () => town.does(zara, `PUT /sessions/${later}/agenda`, { proposals: [gate] });
+  expect(await mailAfter(relists)).toEqual(['session Gate']);
 
   await a.opens(session, a.members.slice(0, 5), 74);
   expect(await mailAfter(async () => lists(bench, roof, gate, await a.admitted('Late')))).toEqual([]);

@@ -120,6 +120,8 @@ describe('a meeting', () => {
     for (const proposals of [[lateAdmitted], all])
       await a.town.does(a.zara, `PUT /sessions/${session}/agenda`, { proposals });
     await a.opens(session, [], 71);
+    expect(await a.triesVote(session, lateListed)).toBe('ProposerNotPresent');
+    await a.town.does(a.rosa, `PUT /sessions/${session}/presence`);
     for (const proposal of all) {
       await a.triesVote(session, proposal);
       expect((await a.shown(proposal)).rule.ofAllMembers).toBe(true);
@@ -131,14 +133,17 @@ describe('a meeting', () => {
     const text = await a.admitted('Our words', newCharter('One.'));
     const gains = await a.admitted('Board', election([zara, oren, iva], 3));
     const loses = await a.admitted('Other board', election([zara, oren, iva, bea], 3));
-    const session = await sitting(4, [text, gains, loses]);
+    const hides = await a.admitted('Third board', election([zara, oren, iva], 3));
+    const session = await sitting(4, [text, gains, loses, hides]);
     const revise = (proposal: string, title: string, measure: object) =>
       a.town.does(rosa, `POST /proposals/${proposal}/revisions`, { title, prose: title, measure });
     await revise(text, 'Our words', newCharter('Two.'));
     await revise(gains, 'Board', election([bea, zara, oren, iva], 3));
     await revise(loses, 'Other board', election([zara, oren, iva], 3));
 
-    expect(await a.triesVote(session, loses)).toBe('ChoicesChanged');
+    const grown = { title: 'Third board', prose: 'Third board', measure: election([zara, oren, iva, bea], 3) };
+    await a.town.does(rosa, `POST /proposals/${hides}/revisions`, { ...grown, requires: [text] });
+    for (const proposal of [loses, hides]) expect(await a.triesVote(session, proposal)).toBe('ChoicesChanged');
     for (const proposal of [text, gains]) expect(await a.triesVote(session, proposal)).toBe('opened');
     expect((await a.shown(text)).rule).toMatchObject({ ofAllMembers: true, threshold: { n: 2, d: 3 } });
     expect((await a.shown(gains)).rule.ofAllMembers).toBeUndefined();
@@ -188,9 +193,39 @@ describe('a meeting', () => {
   });
 });
 
-test('a meeting cannot vote in the room unless the charter says so', async () => {
+test('a meeting votes only if the charter says so, and nothing is announced before it does', async () => {
   a = await openAssembly({ roomVotes: false });
   const bench = await a.admitted('A bench');
-  expect(await a.triesVote(await a.opens(await a.calls([bench]), []), bench)).toBe('NoRoomVotes');
+  const [early, late] = [await a.calls([bench]), await a.calls([bench], 75)];
+  const allow = await a.admitted('Allow it', { kind: 'change-rules', rules: { roomVotes: true } });
+  await a.town.does(a.zara, `POST /proposals/${allow}/freeze`, { textRevision: 1, closesAt: a.town.in({ hours: 74 }) });
+  await a.town.passes({});
+  await a.cast(allow, yes(8));
+  expect(await a.triesVote(await a.opens(early, []), bench)).toBe('NoRoomVotes');
+  await a.triesVote(await a.opens(late, [a.rosa], 2), bench);
+  expect((await a.shown(bench)).rule.ofAllMembers).toBe(true);
+  await a.town.close();
+});
+
+test('a veto of a vote in the room is overridden by a vote of the usual length', async () => {
+  const override = { quorum: { n: 0, d: 1 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } };
+  const veto = { guardians: 1, grounds: ['breaks-charter'], window: { days: 1 }, override };
+  a = await openAssembly({ veto });
+  const office = await a.admitted('A guardian', { kind: 'grant-role', person: a.dina.id, role: 'guardian' });
+  await a.triesVote(await a.opens(await a.calls([office]), a.members), office);
+  await a.cast(office, yes(8));
+  for (const time of [{ minutes: 2 }, { days: 1 }]) await a.town.passes(time);
+  const session = await a.opens(await a.calls(), a.members);
+  const soup = await a.moves(session, 'Soup');
+  await a.triesVote(session, soup);
+  await a.cast(soup, yes(8));
+  await a.town.passes({ minutes: 2 });
+  await a.town.does(a.dina, `POST /proposals/${soup}/veto`, { ground: 'breaks-charter', reasons: 'No licence.' });
+  await a.town.passes({});
+  await a.cast(soup, yes(8));
+  await a.town.passes({ hours: 1 });
+  const vote = await a.shown(soup);
+  expect(vote).toMatchObject({ state: 'override-voting', room: null, closesAt: a.town.in({ hours: 71 }) });
+  expect(vote.rule).toEqual(override);
   await a.town.close();
 });

@@ -90,3 +90,12 @@ test('there is no second round once every seat is filled', async () => {
   await decide(first, 'c0,c1,c3');
   await a.town.refuses('NoSeatToFill', a.zara, `POST /proposals/${first}/runoff`);
 });
+
+test('a first-round winner who leaves takes only her own seat with her', async () => {
+  await decide(first, 'c0,c3');
+  const second = await runAgain();
+  await decide(second, 'c4');
+  await a.town.does(a.rosa, 'POST /membership/resignation');
+  for (const time of [{ days: 2 }, { minutes: 5 }]) await a.town.passes(time);
+  expect(await stewards()).toEqual(ids(a.zara, a.joao));
+});

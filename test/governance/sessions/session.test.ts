@@ -639,7 +639,7 @@ describe('a session’s papers', () => {
       '## Texte und Stimmenzahlen',
       '### Suppe',
       '- Die Stimmen waren offen. Keine Stimme war übertragen.',
-      '- 7\\. März 2147, 19:00 – Ergebnis: angenommen (5 Ja, 1 Nein, 1 Enthaltung; 7 Stimmberechtigte). (Position 8)',
+      '- 7\\. März 2147, 19:00 – angenommen (5 Ja, 1 Nein, 1 Enthaltung). (Position 8)',
       '',
     ]);
   });

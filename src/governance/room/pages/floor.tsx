@@ -3,6 +3,7 @@ import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
 import { whyMeetingCannotVote } from '../notice.ts';
+import { listOnlyInMinutes } from '../room.queries.ts';
 import { describeAttendance, describeNotice, isReaderPresent, isSitting, type RoomProps } from './room.ts';
 
 /** Whether those present are enough, or why the meeting cannot vote. */
@@ -19,9 +20,12 @@ export function RoomStatus(props: RoomProps) {
       </p>
     );
   if (obstacle || visit.now < meeting.beginsAt) return null;
+  const unmarked = visit.viewer.member ? listOnlyInMinutes(tables.sessions, tables.governance, meeting.key) : [];
+  const names = visit.say.list(unmarked.map((person) => visit.name(person)));
   return (
     <p class="no-print">
-      {describeAttendance(props)} <a href={visit.to(`/sessions/${meeting.key}/screen`)}>{words.screen.link}</a>
+      {describeAttendance(props)} {names && <b>{words.onlyInMinutes({ names })}</b>}{' '}
+      <a href={visit.to(`/sessions/${meeting.key}/screen`)}>{words.screen.link}</a>
     </p>
   );
 }

@@ -5,6 +5,7 @@ import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { admittersOf, impartialStewardsOf } from '../../proposals/pages/admitters.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { wasAtSession } from '../../voting/presence.rows.ts';
 import { announceBy, whyMeetingCannotVote, whyNotForTheRoom } from '../notice.ts';
 import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound } from '../room.queries.ts';
 import { chooseLeadingVote } from './lead.tsx';
@@ -24,6 +25,9 @@ export function assessItem({ visit, tables, meeting, row }: Props): { isDecidabl
   if (visit.now < deadline)
     return { isDecidable: true, text: words.admitBy({ when: visit.formatDayAndTime(deadline) }) };
   if (whyNotForTheRoom(row.measure, announcement)) return { isDecidable: false, text: words.undecidable };
+  const isProposerPresent = wasAtSession(tables.governance, meeting.key, row.proposer, visit.position);
+  if (announcement === 'floor' && meeting.state === 'open' && !isProposerPresent)
+    return { isDecidable: false, text: words.noProposer };
   return { isDecidable: true, text: `${words[announcement]} ${describeMajorityOfAll(visit, row)}` };
 }
 

@@ -24,7 +24,8 @@ export function chooseLeadingVote({ visit, tables, meeting }: RoomProps, reader 
   const votes = listRoomVotes(tables, meeting.key);
   const underWay = votes.filter(isUnderWay);
   const awaited = underWay.find((row) => isVotingOpen(row) && !hasVoted(tables.governance, row, reader));
-  return awaited ?? underWay.at(-1) ?? (meeting.state === 'open' && !visit.isPast ? votes.at(-1) : undefined);
+  const lastDecided = votes.toSorted((a, b) => (a.pollsClosedAt ?? 0) - (b.pollsClosedAt ?? 0)).at(-1);
+  return awaited ?? underWay.at(-1) ?? (meeting.state === 'open' && !visit.isPast ? lastDecided : undefined);
 }
 
 function OpenVote(props: VoteProps) {

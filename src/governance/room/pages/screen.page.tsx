@@ -38,7 +38,9 @@ export function ScreenPage({ address, ...room }: RoomProps & { readonly address:
   const { visit, tables, meeting } = room;
   const { screen } = visit.words.room;
   const row = chooseLeadingVote(room);
-  const caption = row && isVotingOpen(row) ? screen.scan : screen.join;
+  const isAhead = meeting.state === 'convened' || meeting.state === 'open';
+  const invitation = isAhead ? screen.join : screen.over;
+  const caption = row && isVotingOpen(row) ? screen.scan : invitation;
   return (
     <div class="room-screen" data-live={visit.isPast ? undefined : 'in-place'}>
       <h1>{meeting.title}</h1>
@@ -48,7 +50,8 @@ export function ScreenPage({ address, ...room }: RoomProps & { readonly address:
         <p>
           <b>{caption}</b>
         </p>
-        <p>{describeAttendance(room)}</p>
+        {isAhead && <p>{describeAttendance(room)}</p>}
+        {isAhead && !visit.viewer.member && <p>{screen.signIn}</p>}
       </div>
     </div>
   );

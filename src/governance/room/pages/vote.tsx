@@ -10,7 +10,7 @@ import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
 import { VoteFigures } from '../../proposals/pages/standing.page.tsx';
 import { describeProposalState, disputableUntil } from '../../proposals/pages/state.ts';
 import { runoffOf } from '../../proposal-state/measure.ts';
-import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { currentVoteKey, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { countMissingBallots } from '../../voting/early-close.queries.ts';
 import type { RoomTables } from '../room.queries.ts';
 import { countPresent, describeMajorityOfAll } from './room.ts';
@@ -73,7 +73,7 @@ export function describeConsequence(visit: Visit, row: ProposalRow): string | un
   const { result } = visit.words.room;
   const { state, outcome, contestableUntil, timelockedUntil, aftermath } = row;
   if (outcome === 'NoMajorityOfAll') return `${describeMajorityOfAll(visit, row)} ${result.returned}`;
-  if (outcome === 'NoQuorum') return result.returned;
+  if (outcome === 'NoQuorum') return runoffOf(row.measure) ? result.runoffReturned : result.returned;
   if (state === 'passed' && runoffOf(row.measure)) return result.withFirstRound;
   const { contest: _, close: __, ...afterDisputes } = aftermath ?? {};
   const from = state === 'contestable' && contestableUntil && earliestEnactment(contestableUntil, afterDisputes);
@@ -85,11 +85,13 @@ export function describeConsequence(visit: Visit, row: ProposalRow): string | un
 export function Result({ visit, tables, row }: VoteProps) {
   const standing = describeVoteStanding(visit, tables.governance, row);
   const consequence = describeConsequence(visit, row);
+  const count = visit.viewer.member ? tables.governance.unconfirmedBallot.count({ vote: currentVoteKey(row) }) : 0;
   // The verdict above says so already.
   const isPlain = row.kind !== 'choose-one' && (row.outcome === 'passed' || row.outcome === 'NotApproved');
   return (
     <>
       {standing && <VoteFigures visit={visit} standing={isPlain ? { ...standing, sentences: [] } : standing} />}
+      {count > 0 && <p>{visit.words.room.result.unconfirmed({ count })}</p>}
       {consequence && <p>{consequence}</p>}
     </>
   );

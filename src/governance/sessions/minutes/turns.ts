@@ -22,11 +22,15 @@ export function listTurns(
   const calls = votes.flatMap(({ entries }) => entries.filter(({ what }) => what.type === 'ProposalFrozen'));
   const firstCall = Math.min(...calls.map(({ position }) => position));
   const turns = new Map<string, Turn[]>();
+  // The secretary may have listed somebody long before a steward ticked them off.
+  const listed = new Set<string>();
   for (const { type, position, time, data } of events.filter((event) => event.position > opened.position)) {
     const { person } = data;
     const before = turns.get(person) ?? [];
     const isArrival = type === 'CheckedIn' || type === 'MarkedPresent';
-    const isLate = before.length > 0 || position > firstCall || time >= opened.time + SETTLING_MS;
+    const isAfterSettling = position > firstCall || time >= opened.time + SETTLING_MS;
+    if ('present' in data && data.present && !isAfterSettling) listed.add(person);
+    const isLate = before.length > 0 || (isAfterSettling && !listed.has(person));
     if (type === 'MarkedAbsent') turns.delete(person);
     else if (type === 'CheckedOut' || (isArrival && isLate))
       turns.set(person, [...before, { position, time, person, hasLeft: !isArrival }]);

@@ -6,7 +6,7 @@ import type { Election } from '../../voting/election.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listResults, type MinutedVote } from '../minutes/votes.ts';
 import { datedFact, fact, type Line, type Passage, type Voice } from './line.ts';
-import { describeCertificate, optionLabelLookup, withNames } from './results.ts';
+import { describeVoteResult, optionLabelLookup, withNames } from './results.ts';
 
 /** A vote's terms in the sentences that the pages use. */
 export interface VoteTerms {
@@ -72,7 +72,7 @@ function describeResults(voice: Voice, vote: MinutedVote, termsOfVotes: TermsOfV
       ...effects.map((text): Line => ({ kind: 'quote', text })),
       describeProcedure(voice, vote, certificate, terms),
       ...('election' in certificate ? describeElection(voice, certificate.election, labelOf) : []),
-      datedFact(voice, { position, time }, `${describeCertificate(voice, certificate, labelOf)}.`),
+      datedFact(voice, { position, time }, `${describeVoteResult(voice.language, certificate, labelOf)}.`),
     ];
     return { title, lines };
   });

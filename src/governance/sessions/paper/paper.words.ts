@@ -127,7 +127,7 @@ export const paperWordsIn = translatable('papers', {
       '{isElection, select, true {To win, an option needed {majority}. A ballot that did not support it counted as no.} other {It needed {majority}.}}',
     ),
     ofAllMembers: message<{ needed: number; roll: number }>(
-      'It was not announced in time, so it also needed the majority of all members: {needed} of {roll}.',
+      'This wording was not announced in time, so it also needed the majority of all members: {needed} of {roll}.',
     ),
     candidate: message<{ number: number }>('Candidate {number}'),
     noChange: 'no change',

@@ -36,16 +36,16 @@ function describeCounts(certificate: Certificate, { counts }: PaperWords, titleO
 }
 
 /** Describes a vote's outcome and counts. */
-export function describeVoteResult(language: Language, certificate: Certificate): string {
+export function describeVoteResult(
+  language: Language,
+  certificate: Certificate,
+  titleOf?: (code: string) => string,
+): string {
   const words = paperWordsIn(language);
-  return `${words.outcome[certificate.outcome]} (${describeCounts(certificate, words)})`;
+  return `${words.outcome[certificate.outcome]} (${describeCounts(certificate, words, titleOf)})`;
 }
 
-export const describeCertificate = (
-  { words }: Voice,
-  certificate: Certificate,
-  titleOf: (code: string) => string,
-): string =>
+const describeCertificate = ({ words }: Voice, certificate: Certificate, titleOf: (code: string) => string): string =>
   words.done.ProposalCertified({
     outcome: words.outcome[certificate.outcome],
     counts: describeCounts(certificate, words, titleOf),

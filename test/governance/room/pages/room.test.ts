@@ -95,6 +95,27 @@ test('the screen shows turnout but no count, and a returned motion says why, als
   expect(await textOf(rosa, `/sessions/${session}/minutes`)).toContain('lacked the majority of all members (3 yes');
 });
 
+test('a vote waits for those whom only the secretary has ticked, and the page asks a steward to count them', async () => {
+  const session = await sitting(5);
+  await a.town.does(a.zara, `PUT /sessions/${session}/secretary`, { who: a.rosa.id });
+  await rosa.send(`/sessions/${session}/attendance`, {
+    'inMinutes:boolean': 'true',
+    [`present.${a.bea.id}:boolean`]: 'true',
+  });
+  expect(await textOf(zara, `/sessions/${session}`)).toMatch(/5 of 8 members are present.*Only the minutes list Bea/s);
+  const jam = await a.moves(session, 'Jam');
+  await a.triesVote(session, jam);
+  await a.cast(jam, Array(5).fill('yes'));
+  await a.town.passes({ minutes: 5 });
+  expect((await a.shown(jam)).state).toBe('voting');
+
+  await a.town.does(a.zara, `PUT /sessions/${session}/attendance/${a.bea.id}`);
+  expect(await textOf(zara, `/sessions/${session}/minutes`)).not.toContain('Present from then on');
+  await a.town.does(a.zara, `POST /sessions/${session}/close`);
+  await a.town.passes({ minutes: 10 });
+  expect(await textOf(zara, `/sessions/${session}/screen`)).toContain('The meeting is over.');
+});
+
 test('a teller reads what the figures mean before they count, and is suggested again next time', async () => {
   const session = await sitting(6);
   const [cake, tart] = [await a.moves(session, 'Cake'), await a.moves(session, 'Tart')];
