@@ -1,6 +1,7 @@
 // What a meeting can decide in the room, and the votes that it has held there.
 import type { Rules } from '#community';
 import type { Instant } from '#kernel';
+import type { ProposalState } from '../proposal-state/machine.ts';
 import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { listCertifiedRounds } from '../protocol-status/votes.queries.ts';
 import { upcomingSessions, type SessionRow, type SessionTables } from '../sessions/sessions.queries.ts';
@@ -42,12 +43,15 @@ export function findRoomVote(governance: GovernanceTables, row: ProposalRow): Pr
 export const findSecondRound = ({ proposal, runoff }: GovernanceTables, first: string): ProposalRow | undefined =>
   proposal.get(runoff.get(first)?.second ?? '');
 
+/** A vote can also end without a result, if another decision overtakes it before it opens. */
+const UNDER_WAY: readonly ProposalState[] = ['frozen', 'voting', 'polls-closed', 'voting-closed'];
+
 /** A meeting's votes, one for each proposal, in the order in which they were called. */
 export const listRoomVotes = ({ sessions, governance }: RoomTables, session: string): ProposalRow[] =>
   (sessions.text.get(session)?.text.items ?? [])
     .flatMap(({ id }) => [governance.proposal.get(id), findSecondRound(governance, id)])
     .flatMap((row) => (row && findRoomVote(governance, row)) ?? [])
-    .filter(({ room }) => room === session)
+    .filter(({ room, state, certificate }) => room === session && (certificate || UNDER_WAY.includes(state)))
     .toSorted((a, b) => (a.frozenAt ?? 0) - (b.frozenAt ?? 0));
 
 /** Those whom the secretary has ticked in the minutes, but who neither checked in nor were ticked off by a steward. */

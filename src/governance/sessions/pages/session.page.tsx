@@ -147,6 +147,11 @@ function SessionHeader({ visit, seen }: Props) {
         <br />
         {row.place}
       </p>
+      {row.state === 'convened' && row.movedAt !== null && (
+        <p>
+          <b>{sessions.move.done({ name: visit.capitalisedName(row.movedBy ?? ''), day: say.day(row.movedAt) })}</b>
+        </p>
+      )}
       <div data-live={liveMarkOf(visit, seen)}>
         {status !== undefined && (
           <p class={row.state === 'called-off' ? undefined : 'no-print'}>
@@ -155,11 +160,6 @@ function SessionHeader({ visit, seen }: Props) {
         )}
         <RoomStatus {...seen.room} />
       </div>
-      {row.state === 'convened' && row.movedAt !== null && (
-        <p>
-          <b>{sessions.move.done({ name: visit.capitalisedName(row.movedBy ?? ''), day: say.day(row.movedAt) })}</b>
-        </p>
-      )}
       {row.secretary !== null && visit.viewer.member && (
         <p>{minutes.secretary.is({ name: visit.nameNotingIfLeft(row.secretary) })}</p>
       )}
