@@ -41,11 +41,15 @@ function keepFoldsOpen(shown: Element, fresh: Element): void {
   for (const fold of fresh.querySelectorAll('details')) fold.open = open.includes(nameOf(fold));
 }
 
+/** Typing holds back only its own part, so there is nothing to fetch if that is the only one. */
+const mustWait = (): boolean =>
+  document.hidden || findLiveParts(document).every((part) => part.querySelector('input.f:focus'));
+
 /** Returns false if it has to be tried again. */
 async function update(): Promise<boolean> {
-  if (document.hidden) return false;
+  if (mustWait()) return false;
   const { status, responseXML: page } = await fetchPage(location.href);
-  if (status !== 200 || !page || document.hidden) return false;
+  if (status !== 200 || !page || mustWait()) return false;
   const shown = findLiveParts(document);
   const fresh = findLiveParts(page);
   // If the sign-in has ended, the frame is out of date too.

@@ -8,6 +8,11 @@ export class FilledBallot {
   @IsUUID()
   readonly proposal!: string;
 
+  /** The session that holds the vote, if one does. */
+  @Optional()
+  @IsUUID()
+  readonly room?: string;
+
   @Optional()
   @MaxLength(12_000)
   readonly choice?: string;

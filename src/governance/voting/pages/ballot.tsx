@@ -186,6 +186,7 @@ export function BallotForm({ visit, row, possible }: Props) {
       id="ballot"
       data-sealing={sealing}
     >
+      {row.room !== null && <input type="hidden" name="room" value={row.room} />}
       <fieldset>
         <legend>{hasVoted ? decisions.change : decisions.yourVote}</legend>
         <BallotFields visit={visit} row={row} chosen={refused?.typed.get('choice') ?? ballot?.choice} />

@@ -225,11 +225,12 @@ describe('a show of hands', () => {
     const complaint = { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'It was 1 to 2.' };
     const dispute = `${proposal}/disputes/${await town.makes(town.oren, `POST ${proposal}/disputes`, complaint)}`;
     await settled(dispute);
-    const { text } = await iva.open(dispute);
+    // One of the two is drawn to judge.
+    const judge = (await iva.open(dispute)).text.includes('Zara has not given an opinion') ? zara : iva;
+    const { text } = await judge.open(dispute);
     expect(text).toContain('Uphold it: annul the vote');
     expect(text).toMatch(/^(?!.*Counted again just now).*Hands cannot be counted again\./);
-    for (const judge of [zara, iva])
-      await judge.send(`${dispute}/opinions`, { finding: 'upheld', reasons: 'So it was.' });
+    await judge.send(`${dispute}/opinions`, { finding: 'upheld', reasons: 'So it was.' });
     expect((await settled(proposal)).state).toBe('annulled');
   });
 
