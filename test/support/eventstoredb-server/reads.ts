@@ -33,10 +33,16 @@ function wantedBy(options: Streams.ReadReq.Options): Wanted {
   };
 }
 
-async function sendAll(call: ReadCall, records: Iterable<StoreRecord>): Promise<void> {
+/** Resolves a link if the call asks for that. As on the real server, the target's ACL plays no part. */
+const messageFor = (store: Store, call: ReadCall, record: StoreRecord): Buffer =>
+  record.type === '$>' && call.request.getOptions()!.getResolveLinks()
+    ? wire.linkMessage(record, store.targetOf(record))
+    : wire.eventMessage(record);
+
+async function sendAll(store: Store, call: ReadCall, records: Iterable<StoreRecord>): Promise<void> {
   for (const record of records) {
     if (call.cancelled) return;
-    if (!call.write(wire.eventMessage(record))) await drained(call);
+    if (!call.write(messageFor(store, call, record))) await drained(call);
   }
   call.end();
 }
@@ -73,7 +79,7 @@ function readAll(store: Store, call: ReadCall, count: number, backwards: boolean
   const records = backwards
     ? store.records.slice(Math.max(0, index - count), index).reverse()
     : store.records.slice(index, index + count);
-  void sendAll(call, records);
+  void sendAll(store, call, records);
 }
 
 function readStream(store: Store, call: ReadCall, count: number, backwards: boolean): void {
@@ -90,7 +96,7 @@ function readStream(store: Store, call: ReadCall, count: number, backwards: bool
   if (options.hasRevision()) from = Number(options.getRevision());
   else if (options.hasEnd()) from = backwards ? readable.last : readable.last + 1;
   else if (options.hasStart()) from = backwards ? 0 : readable.first;
-  void sendAll(call, revisions(store, stream, readable, from, count, backwards));
+  void sendAll(store, call, revisions(store, stream, readable, from, count, backwards));
 }
 
 function* revisions(
@@ -208,7 +214,7 @@ export class Subscription {
     const early = this.version === '24.2' && record.position <= this.after;
     if (this.wanted(record) && !early) {
       this.delivered++;
-      room = this.call.write(wire.eventMessage(record));
+      room = this.call.write(messageFor(this.store, this.call, record));
     }
     if (this.filtered && ++this.lookedAt % CHECKPOINT_INTERVAL === 0) this.call.write(wire.checkpoint(record.position));
     return room;

@@ -5,7 +5,7 @@ import type { AddressInfo, Server as NetServer, Socket } from 'node:net';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { noFaults, type Faults } from './faults.ts';
 import type { ServerVersion, Subscription } from './reads.ts';
-import { servicesOf, type Counts, type Host } from './services.ts';
+import { servicesOf, type Call, type Counts, type Host } from './services.ts';
 import { Store } from './store.ts';
 import { consumerTooSlow, noLeader, notReady, unauthenticated, type CallError } from './wire.ts';
 
@@ -21,6 +21,8 @@ export interface TestServerOptions {
   readonly tls?: { readonly certificate: string; readonly key: string };
   /** Calls without these are refused. */
   readonly credentials?: { readonly username: string; readonly password: string };
+  /** The passwords of more users, by name. `admin` is in `$admins`. */
+  readonly users?: Readonly<Record<string, string>>;
   readonly faults?: Partial<Faults>;
 }
 
@@ -121,12 +123,25 @@ export class TestServer implements Host {
     for (const socket of this.sockets) if (socket.remotePort === port) socket.destroy();
   }
 
-  refuse(call?: { readonly metadata: { get(key: string): unknown[] } }): CallError | undefined {
+  refuse(call?: Call): CallError | undefined {
     if (this.faults.notReady) return notReady();
     if (this.faults.leaderless) return noLeader();
-    const { credentials } = this;
-    if (!credentials || !call) return undefined;
-    const wanted = `Basic ${Buffer.from(`${credentials.username}:${credentials.password}`).toString('base64')}`;
-    return call.metadata.get('authorization')[0] === wanted ? undefined : unauthenticated();
+    return this.credentials && call && this.userOf(call) === undefined ? unauthenticated() : undefined;
+  }
+
+  /** A server without credentials is insecure, and ignores ACLs. */
+  mayRead(call: Call, stream: string): boolean {
+    const readers = this.store.readersOf(stream);
+    const user = this.userOf(call);
+    return user === undefined || user === 'admin' || readers === undefined || readers.includes(user);
+  }
+
+  private userOf(call: Call): string | undefined {
+    if (!this.credentials) return undefined;
+    const passwords = { ...this.options.users, [this.credentials.username]: this.credentials.password };
+    const [given] = call.metadata.get('authorization');
+    return Object.entries(passwords).find(
+      (user) => given === `Basic ${Buffer.from(user.join(':')).toString('base64')}`,
+    )?.[0];
   }
 }

@@ -24,6 +24,10 @@ import { fail, read, Subscription, type ReadCall, type ServerVersion } from './r
 import { MAX_APPEND_SIZE, type AppendOutcome, type Proposed, type Store } from './store.ts';
 import * as wire from './wire.ts';
 
+export interface Call {
+  readonly metadata: { get(key: string): unknown[] };
+}
+
 /** What the services see of the server they run in. */
 export interface Host {
   readonly store: Store;
@@ -34,7 +38,8 @@ export interface Host {
   /** Cuts the connection a call came on. */
   dropPeer(peer: string): void;
   /** Returns undefined if the call is allowed. Credentials are checked only if the call is given. */
-  refuse(call?: { readonly metadata: { get(key: string): unknown[] } }): wire.CallError | undefined;
+  refuse(call?: Call): wire.CallError | undefined;
+  mayRead(call: Call, stream: string): boolean;
   readonly port: number;
 }
 
@@ -98,7 +103,8 @@ function readOrSubscribe(host: Host, call: ReadCall): void {
   const subscribes = call.request.getOptions()!.hasSubscription();
   host.counts[subscribes ? 'subscribe' : 'read']++;
   if (host.faults.hang || (subscribes && takeOne(host.faults, 'ignoreSubscriptions'))) return;
-  const isDenied = host.faults.deniesAll && call.request.getOptions()!.hasAll();
+  const stream = call.request.getOptions()!.getStream()?.getStreamIdentifier();
+  const isDenied = stream ? !host.mayRead(call, wire.streamNameOf(stream)) : host.faults.deniesAll;
   const refused = host.refuse(call) ?? (isDenied ? wire.accessDenied() : undefined);
   // During a leader election, each call is delayed separately.
   if (refused && host.faults.leaderless) return void setTimeout(() => fail(call, refused), Math.random() * ELECTION);

@@ -38,6 +38,7 @@ interface StreamMetadata {
   readonly $tb?: number;
   readonly $maxCount?: number;
   readonly $maxAge?: number;
+  readonly $acl?: { readonly $r?: readonly string[] };
 }
 
 interface StreamState {
@@ -75,6 +76,14 @@ export class Store {
       for (const record of decodeRecords(readFileSync(file))) this.take(record);
     if (file !== undefined) this.descriptor = openSync(file, 'a');
     if (this.records.length === 0) this.writeSystemEvents();
+  }
+
+  /** Another store in memory, with the same records. */
+  copy(): Store {
+    const copy = new Store(undefined, this.now);
+    copy.rollBackTo(0);
+    for (const record of this.records) copy.take(record);
+    return copy;
   }
 
   close(): void {
@@ -138,6 +147,17 @@ export class Store {
 
   eventAt(stream: string, revision: number): StoreRecord | undefined {
     return this.streams.get(stream)?.events[revision];
+  }
+
+  /** What a link points to, if it is still there. Its data is `REVISION@STREAM`. */
+  targetOf(link: StoreRecord): StoreRecord | undefined {
+    const [, revision, stream = ''] = /^(\d+)@(.+)$/s.exec(Buffer.from(link.data).toString()) ?? [];
+    return this.eventAt(stream, Number(revision));
+  }
+
+  /** Who may read a stream, if its own ACL says so. */
+  readersOf(stream: string): readonly string[] | undefined {
+    return this.streams.get(stream)?.metadata.$acl?.$r;
   }
 
   /** Index in $all of the first record at or after a position. */

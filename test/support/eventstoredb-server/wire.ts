@@ -99,10 +99,19 @@ export function wrongExpectedVersion(expected: Expected, actual: number | 'no_st
 
 /** The record as one answer of a read, serialized once. */
 export function eventMessage(record: StoreRecord): Buffer {
-  return (record.wire ??= serializeEvent(record));
+  return (record.wire ??= messageOf(new streams.ReadResp.ReadEvent().setEvent(recordedEventOf(record)), record));
 }
 
-function serializeEvent(record: StoreRecord): Buffer {
+/** A resolved link as one answer of a read. It has no event if its target is gone. */
+export function linkMessage(link: StoreRecord, target: StoreRecord | undefined): Buffer {
+  const read = new streams.ReadResp.ReadEvent().setLink(recordedEventOf(link));
+  return messageOf(target ? read.setEvent(recordedEventOf(target)) : read, link);
+}
+
+const messageOf = (read: Streams.ReadResp.ReadEvent, { position }: StoreRecord): Buffer =>
+  bytesOf(new streams.ReadResp().setEvent(read.setCommitPosition(String(position))));
+
+function recordedEventOf(record: StoreRecord): Streams.ReadResp.ReadEvent.RecordedEvent {
   const event = new streams.ReadResp.ReadEvent.RecordedEvent();
   event.setId(new shared.UUID().setString(record.id));
   event.setStreamIdentifier(
@@ -115,8 +124,7 @@ function serializeEvent(record: StoreRecord): Buffer {
   event.setCustomMetadata(Uint8Array.from(record.metadata));
   const system = event.getMetadataMap();
   system.set('type', record.type).set('content-type', record.contentType).set('created', record.created);
-  const read = new streams.ReadResp.ReadEvent().setEvent(event).setCommitPosition(String(record.position));
-  return Buffer.from(new streams.ReadResp().setEvent(read).serializeBinary());
+  return event;
 }
 
 const bytesOf = (answer: Streams.ReadResp): Buffer => Buffer.from(answer.serializeBinary());
