@@ -8,7 +8,6 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { readConfig } from '#app/config.ts';
-import { RevisionConflict } from '#event-log';
 import { createLogger } from '#engine/http/opening';
 import { instantOf } from '#kernel';
 import { startService, type Service } from '#app/service.ts';
@@ -20,6 +19,7 @@ import type { Townsperson } from '../support/person.ts';
 import { call, done } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
+import { appendVoid } from '../support/void-append.ts';
 
 journey();
 
@@ -82,19 +82,12 @@ function takeIn(material: string, amount: string, unit: string): Promise<string>
 async function repeatAsVoid(): Promise<void> {
   const { log } = service.stores;
   const type = 'custody.lot-registered.v1';
-  const { data, stream, metadata } = log.readAll(0).findLast((event) => event.type === type)!;
-  const commandId = randomUUID();
-  const append = log.append({
+  const { data, metadata } = log.readAll(0).findLast((event) => event.type === type)!;
+  await appendVoid(cluster, log, {
     stream: `lot-${randomUUID()}`,
-    expected: 'none',
     events: [{ type, data }],
-    guards: [{ stream, revision: 'none' }],
-    commandId,
-    attempt: 0,
     metadata: { actor: metadata.actor },
   });
-  await expect(append).rejects.toThrow(RevisionConflict);
-  expect(log.findCommand(commandId)?.events).toMatchObject([{ void: true }]);
 }
 
 /** Starts the projection, and gives a way to wait for the lines that it prints. */

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { verifyCaseFile } from '#history/case-files';
-import { logFileIn, openLogReader, RestoreUnfinished, RevisionConflict } from '#event-log';
+import { logFileIn, openLogReader, RestoreUnfinished } from '#event-log';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../support/case-file.ts';
 import { TestServer } from '../support/eventstoredb-server/index.ts';
@@ -18,6 +18,7 @@ import { temporaryDirectory } from '../support/temporary.ts';
 import { until } from '../support/until.ts';
 import type { Townsperson } from '../support/person.ts';
 import { done, type Reply } from '../support/requests.ts';
+import { appendVoid } from '../support/void-append.ts';
 import { TestTown } from '../support/town.ts';
 import { kg } from '../support/town-builders.ts';
 import { begin, biolithic } from './biolithic.ts';
@@ -77,16 +78,7 @@ afterAll(async () => {
 async function splitOnStaleGrounds(): Promise<void> {
   const { log } = service.service.stores;
   const { stream, type, data } = log.readAll((firstSplit.body['position'] as number) - 1, 1)[0]!;
-  const append = log.append({
-    stream,
-    expected: log.streamHead(stream)?.revision ?? 'none',
-    events: [{ type, data }],
-    guards: [{ stream: 'log-opened', revision: 'none' }],
-    commandId: randomUUID(),
-    attempt: 0,
-    metadata: { actor: kim.id },
-  });
-  await expect(append).rejects.toThrow(RevisionConflict);
+  await appendVoid(first, log, { stream, events: [{ type, data }], metadata: { actor: kim.id } });
 }
 
 async function whatKimSees() {

@@ -17,6 +17,7 @@ import {
   type EventLog,
 } from '#event-log';
 import { systemClock } from '#kernel';
+import { appendVoid } from '../../support/void-append.ts';
 import { NAMESPACE, Place, foreignEvent, notes, request, settled } from './eventstoredb-place.ts';
 
 let origin: Place;
@@ -64,13 +65,11 @@ async function newReplica(): Promise<EventLog> {
   return replica;
 }
 
-const STALE = [{ stream: 'log-opened', revision: 7 }];
-
 test('void rows, touches and the largest append keep their chain, through SQLite and into another cluster', async () => {
   await log.append(request({ stream: 'heap' }));
   const touching = [{ type: 'test.split.v1', data: { text: 'Åse \ud800 "x"', 7: 1e21 }, touches: ['heap'] }];
   const touch = await log.append(request({ events: touching, guards: [{ stream: 'heap', revision: 0 }] }));
-  await settled(log.append(request({ stream: 'heap', expected: 0, events: notes(2) })));
+  await appendVoid(origin.server, log, request({ stream: 'heap', events: notes(2) }));
   const guards = [{ stream: 'heap', revision: 0, touchedAt: touch.lastPosition }];
   await log.append(request({ stream: 'heap', expected: 2, guards }));
   await log.append(request({ events: [{ type: 'test.long.v1', data: { text: 'x'.repeat(MAX_APPEND_BYTES - 400) } }] }));
@@ -88,11 +87,11 @@ test('void rows, touches and the largest append keep their chain, through SQLite
 });
 
 test('a command that was void on the cluster takes effect on SQLite with its next attempt, and only once', async () => {
-  const command = request({ guards: STALE });
-  await settled(log.append(command));
+  const command = request();
+  await appendVoid(origin.server, log, command);
   await restoreLog(await backUp(), origin.copyOf('local'));
   const local = await onSqlite(origin.copyOf('local'));
-  const again = { ...command, guards: [], expected: 0 };
+  const again = { ...command, expected: 0 };
   expect(await settled(local.append(again))).toBeInstanceOf(RevisionConflict);
   const appended = await local.append({ ...again, attempt: 1 });
   expect(await local.append({ ...again, attempt: 1 })).toEqual(appended);

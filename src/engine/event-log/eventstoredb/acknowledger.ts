@@ -51,6 +51,9 @@ export class Acknowledger {
   async append(request: AppendRequest, encoded: EncodedAppend, until: number): Promise<Appended> {
     const before = this.findEarlierResult(request, encoded);
     if (before) return before;
+    // The cluster would store this append, and it would be void.
+    const broken = findBrokenGuard(this.copy.reader, request);
+    if (broken) throw broken;
     const at = this.clock.monotonic();
     const expected = skipOver(request.expected, this.copy.countSkipped(request.stream));
     const outcome = await this.sendAndAwaitOutcome({ ...encoded, expected }, until);

@@ -2,7 +2,7 @@
 // serves reads.
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
-import { encodeAppend } from '../append-encoding.ts';
+import { encodeAppend, type EncodedAppend } from '../append-encoding.ts';
 import { LogError, LogTooNew, LogUnavailable } from '../errors.ts';
 import { raisingFormatFirst } from '../event-format.ts';
 import type {
@@ -29,6 +29,7 @@ import { disconnect } from './connection.ts';
 import { Follower } from './follower.ts';
 import { Lag } from './lag.ts';
 import { Progress } from './progress.ts';
+import { Turns } from './turns.ts';
 import { addTrace, type StreamNaming } from './wire.ts';
 import { WriteAccess } from './write-access.ts';
 
@@ -58,6 +59,7 @@ export class EventStoreDbLog implements EventLog {
   private readonly writeAccess: WriteAccess;
   private readonly progress: Progress;
   private readonly acknowledger: Acknowledger;
+  private readonly turns: Turns;
   private readonly appends = new Set<Promise<Appended>>();
   private readonly outcomes = new Outcomes();
   private readonly appendInOwnFormat: EventLog['append'];
@@ -88,6 +90,7 @@ export class EventStoreDbLog implements EventLog {
     );
     this.clusterClock = new ClusterClock(client, naming.namespace, clock, () => this.progress.notifyAdvanced());
     this.writeAccess = new WriteAccess(client);
+    this.turns = new Turns(clock);
     this.appendInOwnFormat = raisingFormatFirst(copy.reader, (request) => this.appendChecked(request));
     this.follower.start();
     this.lag.start();
@@ -233,6 +236,10 @@ export class EventStoreDbLog implements EventLog {
     const until = this.clock.monotonic() + this.limits.patience;
     const isReady = (): boolean => this.lag.caughtUp && this.clusterClock.hasCompared;
     if (!isReady()) await this.progress.waitUntil(() => isReady() || this.refusal !== undefined, until);
+    return this.turns.take(encoded, until, () => this.appendInTurn(request, encoded, until));
+  }
+
+  private async appendInTurn(request: AppendRequest, encoded: EncodedAppend, until: number): Promise<Appended> {
     this.assertCanAppend();
     const [cause] = request.causedAt === undefined ? [] : this.readAll(request.causedAt - 1, 1);
     try {
