@@ -16,7 +16,7 @@ import {
   RevisionConflict,
   type EventLog,
 } from '#event-log';
-import { systemClock } from '#kernel';
+import { SimulatedClock, systemClock } from '#kernel';
 import { appendVoid } from '../../support/void-append.ts';
 import { NAMESPACE, Place, foreignEvent, notes, request, settled } from './eventstoredb-place.ts';
 
@@ -106,6 +106,16 @@ test('a restore adds no tracing ids to events that have none, and keeps those of
   const replica = await newReplica();
   expect(replica.readAll(6).map(({ metadata }) => '$correlationId' in metadata)).toEqual([true, false]);
   expect(replica.head()).toEqual(local.head());
+});
+
+test('a log with a simulated clock is refused, and the namespace stays free', async () => {
+  const clock = new SimulatedClock('2147-01-01T00:00:00.000Z');
+  const trial = await openSqliteLog({ directory: origin.copyOf('trial'), namespace: NAMESPACE, clock });
+  opened.push(trial);
+  const { end } = target.server.store;
+  await expect(restore(await backUp(trial))).rejects.toThrow(/has a simulated clock.*Nothing was written/);
+  expect(target.server.store.end).toBe(end);
+  expect(await restore(await backUp())).toMatchObject({ written: 7 });
 });
 
 test('lost replies and dropped connections write nothing twice', async () => {

@@ -4,7 +4,8 @@
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
 import { systemClock } from '#kernel';
-import { LogDiverged, LogUnavailable, NamespaceTaken } from '../errors.ts';
+import { LogDiverged, LogFileRejected, LogUnavailable, NamespaceTaken } from '../errors.ts';
+import type { LogOpened } from '../log-opened.ts';
 import { restoreThroughDraft, type RestoreOptions } from '../sqlite/backup.ts';
 import type { ChainedRow } from '../sqlite/chain.ts';
 import { openCheckedReader } from '../sqlite/file-check.ts';
@@ -57,6 +58,7 @@ export function restoreToCluster(
     let copy: LocalCopy | undefined;
     try {
       backup = openCheckedReader(from);
+      assertRealClock(backup);
       copy = await openLocalCopy({ directory: draft, namespace: backup.namespace });
       const written = await new Restore(client, backup, copy, options.onStep).run(prepare);
       return { ...verified, written, held: copy.reader.head().position };
@@ -66,6 +68,17 @@ export function restoreToCluster(
       await disconnect(client);
     }
   });
+}
+
+/** A simulated clock needs a new log on a cluster, so this one would only use up the namespace. */
+function assertRealClock(backup: SqliteLogReader): void {
+  const opened = backup.readAll(0, 1)[0]?.data as LogOpened | undefined;
+  if (opened?.clock !== 'simulated') return;
+  throw new LogFileRejected(
+    backup.file,
+    'other-clock',
+    'this log has a simulated clock, as the example and trials do, so no service could start on it in a cluster. Nothing was written. To restore it to a local log, leave out --event-log',
+  );
 }
 
 class Restore {
