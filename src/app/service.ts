@@ -103,6 +103,10 @@ export async function startService(
       viewFailed: (view, reason) => logger.error({ view, reason }, 'a view has failed'),
       skipped: ({ stream, type }) =>
         logger.warn({ stream: `${config.namespace}.${stream}`, type }, 'a foreign event was skipped'),
+      linking: (reason) =>
+        reason === undefined
+          ? logger.info('events are being linked again')
+          : logger.warn({ stream: `${config.namespace}-events`, reason }, 'events are not being linked'),
     },
     clock,
   ).catch((error: unknown) => {

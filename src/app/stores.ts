@@ -42,6 +42,8 @@ export interface StoresObserver {
   readonly viewFailed?: (view: string, reason: string) => void;
   /** Called for each event that somebody else wrote into the log's namespace in the cluster. */
   readonly skipped?: (event: { readonly stream: string; readonly type: string }) => void;
+  /** Called with the reason when the cluster's stream of links cannot be written, and without one when it can again. */
+  readonly linking?: (obstacle?: string) => void;
 }
 
 /** How long to wait for the first events of a cluster's log, in ms. */
@@ -177,7 +179,7 @@ async function isLogEmpty(log: EventLog): Promise<boolean> {
 async function openLog(
   { data, eventLog, namespace, maxLag }: Config,
   clock: Clock,
-  { committed, checked, skipped }: StoresObserver,
+  { committed, checked, skipped, linking }: StoresObserver,
 ): Promise<EventLog> {
   const knowsType = (type: string): boolean => registry.catalogue.knows(type);
   const options = { directory: data, namespace, clock, knowsType, ...(committed ? { onCommit: committed } : {}) };
@@ -189,5 +191,6 @@ async function openLog(
     connectionString: eventLog,
     maxLag,
     ...(skipped ? { onSkipped: skipped } : {}),
+    ...(linking ? { onLinking: linking } : {}),
   });
 }

@@ -40,7 +40,7 @@ export function addLogCommands(program: Command, verify: Command): void {
     verify
       .command('log')
       .description(
-        'Check the log’s hash chain, order and indexes. With --event-log esdb://…, also compare the local copy with the cluster',
+        'Check the log’s hash chain, order and indexes. With --event-log esdb://…, also compare the local copy with the cluster, and check the links in NAMESPACE-events',
       ),
     VERIFY_OPTIONS,
   ).action(async () => {
@@ -50,7 +50,9 @@ export function addLogCommands(program: Command, verify: Command): void {
     const progress = new Progress('Checking the log', 'events');
     const { position, chain } = await verifyLog(file, ({ position: done, of }) => progress.update(done, of));
     printLine(`The log is whole: ${progress.end(position)}. Head ${formatNumber(position)}, chain ${chain}`);
-    if (config.eventLog !== 'sqlite') await compareLocalCopyWithCluster(config);
+    if (config.eventLog === 'sqlite') return;
+    await compareLocalCopyWithCluster(config);
+    await checkClusterLinks(config);
   });
 }
 
@@ -77,6 +79,27 @@ async function compareLocalCopyWithCluster(config: Config): Promise<void> {
   } finally {
     reader.close();
   }
+}
+
+/** Links that are still to come are no fault, since they are written in the background. @throws Failure LinksDiffer; LogUnavailable */
+async function checkClusterLinks(config: Config): Promise<void> {
+  const { verifyLinks } = await import('#engine/event-log/eventstoredb');
+  const stream = `${config.namespace}-events`;
+  const reader = openConfiguredLog(config);
+  const check = await verifyLinks(config.eventLog, reader).finally(() => reader.close());
+  if (check === 'denied')
+    return printLine(`${stream} was not checked: the user of the connection string may not read it.`);
+  const { linked, unlinked, fault } = check;
+  if (fault !== undefined)
+    throw new Failure(
+      'LinksDiffer',
+      `${stream} is wrong: ${fault}. The log itself is whole; see "The stream of links" in the operations manual`,
+    );
+  printLine(
+    unlinked === 0
+      ? `${stream} links all ${formatNumber(linked)} events that took effect.`
+      : `${stream} is behind: it lacks the last ${formatNumber(unlinked)} of ${formatNumber(linked + unlinked)} events that took effect. If that lasts, search the service’s output for "not being linked".`,
+  );
 }
 
 async function printLog(command: Command, { follow, stream, type, from, to, last }: LogOptions): Promise<void> {

@@ -1,5 +1,6 @@
 // The command line beside a replica: its copy of the log is compared with the cluster.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,6 +8,7 @@ import { SYSTEM_ACTOR } from '#kernel';
 import { Store, TestServer } from '../support/eventstoredb-server/index.ts';
 import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
+import { until } from '../support/until.ts';
 import { TestTown } from '../support/town.ts';
 import { begin, biolithic } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
@@ -40,6 +42,33 @@ test('a copy that matches the cluster is reported as matching, even while the se
   const { code, stdout } = await verify();
   expect(stdout).toMatch(/The log is whole: .*\n.*The copy is what the cluster holds/s);
   expect(code).toBe(0);
+});
+
+test('the links are counted, and one that somebody else has added is reported', async () => {
+  const { log } = replica.service.stores;
+  const links = () => server.store.records.filter(({ stream }) => stream === 'biolithic-events');
+  await replica.service.obligations.clockMoved();
+  await until(() => links().length === log.head().position, 'the last link');
+  // A second cluster, which has the same events, and no service that links them.
+  const own = await TestServer.start({ store: server.store.copy() });
+  const check = () => biolithic('verify', 'log', '--data', replica.data, '--event-log', own.connectionString);
+  try {
+    expect((await check()).stdout).toContain(`biolithic-events links all ${links().length} events that took effect.`);
+    own.store.append('biolithic-events', 'any', [{ ...links()[0]!, id: randomUUID() }]);
+    expect(await check()).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining(
+        `LinksDiffer: biolithic-events is wrong: its event ${links().length} is one too many`,
+      ),
+    });
+    own.store.delete('biolithic-events', 'any');
+    expect(await check()).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining(`biolithic-events is behind: it lacks the last ${links().length} of`),
+    });
+  } finally {
+    await own.stop();
+  }
 });
 
 test('what a process does is traced to the command that caused it', () => {

@@ -10,6 +10,7 @@ import { SpawnedServer } from '../support/eventstoredb-server/index.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { describeEventLogContract } from './event-log.contract.ts';
 import type { LogUnderTest } from './harness.ts';
+import { describeLinks } from './links.contract.ts';
 
 /** How long an append may be of unknown outcome before the caller is told, ms: an outage of ten seconds shows, a busy machine does not. */
 const PATIENCE = 8_000;
@@ -33,6 +34,7 @@ function logsOn(connectionString: string) {
   };
   let replicas = 0;
   return {
+    connectionString,
     open: () => open('copy'),
     openReplica: () => open(`replica-${++replicas}`),
     async deleteCopy() {
@@ -49,9 +51,11 @@ function logsOn(connectionString: string) {
 const serverPlace = temporaryDirectory();
 let started: Promise<SpawnedServer> | undefined;
 
+const testServer = () =>
+  (started ??= SpawnedServer.start({ version: '23.10', file: join(serverPlace.path, 'records') }));
+
 async function makeOnTestServer(): Promise<LogUnderTest> {
-  started ??= SpawnedServer.start({ version: '23.10', file: join(serverPlace.path, 'records') });
-  const server = await started;
+  const server = await testServer();
   return {
     ...logsOn(server.connectionString),
     goAway: () => server.kill(),
@@ -70,6 +74,7 @@ describeEventLogContract('EventStoreDB (test server)', {
   capabilities: ['openReplica', 'goAway', 'loseReplies', 'dropSubscriptions', 'deleteCopy'],
   make: makeOnTestServer,
 });
+describeLinks('EventStoreDB (test server)', async () => logsOn((await testServer()).connectionString));
 
 const real = process.env['BIOLITHIC_TEST_EVENTSTOREDB'];
 if (real) {
@@ -77,4 +82,5 @@ if (real) {
     capabilities: ['openReplica', 'deleteCopy'],
     make: async () => logsOn(real),
   });
+  describeLinks('EventStoreDB (real server)', async () => logsOn(real));
 }

@@ -4,7 +4,12 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { compareWithCluster, openEventStoreDbLog, type EventStoreDbLog } from '#engine/event-log/eventstoredb';
+import {
+  compareWithCluster,
+  openEventStoreDbLog,
+  verifyLinks,
+  type EventStoreDbLog,
+} from '#engine/event-log/eventstoredb';
 import {
   CommandAlreadyAppended,
   LogUnavailable,
@@ -14,6 +19,7 @@ import {
 } from '#event-log';
 import { systemClock } from '#kernel';
 import { SpawnedServer } from '../../support/eventstoredb-server/index.ts';
+import { positionsInEffect } from '../../support/links.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { NAMESPACE, notes, request, settled } from './eventstoredb-place.ts';
 import { until } from '../../support/until.ts';
@@ -108,6 +114,9 @@ describe('a server killed under load', () => {
     const head = ada.head().position;
     for (const copy of [ada, ben])
       expect(await compareWithCluster(running.connectionString, copy)).toEqual({ compared: head });
+    const check = () => verifyLinks(running.connectionString, ada);
+    await until(async () => JSON.stringify(await check()).includes('"unlinked":0'), 'the last link');
+    expect(await check()).toEqual({ linked: positionsInEffect(ada).length, unlinked: 0 });
   });
 
   it('a process that shut its log down ends by itself: no timer, stream or connection is left', async () => {

@@ -17,6 +17,7 @@ import {
   type EventLog,
 } from '#event-log';
 import { SimulatedClock, systemClock } from '#kernel';
+import { linkedPositions } from '../../support/links.ts';
 import { appendVoid } from '../../support/void-append.ts';
 import { NAMESPACE, Place, foreignEvent, notes, request, settled } from './eventstoredb-place.ts';
 
@@ -116,6 +117,14 @@ test('a log with a simulated clock is refused, and the namespace stays free', as
   await expect(restore(await backUp(trial))).rejects.toThrow(/has a simulated clock.*Nothing was written/);
   expect(target.server.store.end).toBe(end);
   expect(await restore(await backUp())).toMatchObject({ written: 7 });
+});
+
+test('a restored log gets its links from the first replica that starts', async () => {
+  await appendVoid(origin.server, log, request());
+  await log.append(request());
+  await restore(await backUp());
+  const replica = await newReplica();
+  expect(await linkedPositions(target.other(), replica)).toEqual([1, 2, 3, 4, 5, 6, 7, 9]);
 });
 
 test('lost replies and dropped connections write nothing twice', async () => {

@@ -12,7 +12,7 @@ import { randomUUID } from 'node:crypto';
 import { LogError } from '../errors.ts';
 import { PERMISSION_DENIED } from './client-errors.ts';
 import { openBatchAppend, withTimeout, type BatchAppendCall } from './connection.ts';
-import type { WireEvent } from './wire.ts';
+import { LINK_TYPE, type WireEvent } from './wire.ts';
 
 export interface StreamedAppend {
   /** The stream's name in the cluster, with the namespace. */
@@ -101,7 +101,8 @@ function toBatchAppendRequest(
   for (const { id, type, data, metadata } of events) {
     const message = request.addProposedMessages();
     message.setId(new shared.UUID().setString(id)).setData(utf8.encode(data)).setCustomMetadata(utf8.encode(metadata));
-    message.getMetadataMap().set('type', type).set('content-type', 'application/json');
+    const contentType = type === LINK_TYPE ? 'application/octet-stream' : 'application/json';
+    message.getMetadataMap().set('type', type).set('content-type', contentType);
   }
   return request;
 }

@@ -12,7 +12,7 @@ const CERTIFICATE_FAULT = /(?:^|Error: |error: )((?:(?![Ee]rror: ).)*?certificat
 const MAY_NOT_READ =
   'may not read $all, which is for members of $admins unless the cluster’s access rules say otherwise, or may not read the namespace’s streams';
 
-const hasCode = (error: unknown, code: number): boolean =>
+export const hasCode = (error: unknown, code: number): boolean =>
   typeof error === 'object' && error !== null && 'code' in error && error.code === code;
 
 /**
@@ -35,9 +35,12 @@ export function describeRefusal(error: unknown, act?: string): string | undefine
   );
 }
 
-/** Describes a client error. They are all named 'Error', and some have no message. */
-export function describeClientError(error: unknown): string {
-  const refusal = describeRefusal(error);
+/**
+ * Describes a client error. They are all named 'Error', and some have no message.
+ * @param act as for `describeRefusal`
+ */
+export function describeClientError(error: unknown, act?: string): string {
+  const refusal = describeRefusal(error, act);
   if (refusal !== undefined) return refusal;
   if (!(error instanceof Error)) return String(error);
   const type = 'type' in error && typeof error.type === 'string' ? error.type : '';

@@ -19,6 +19,10 @@ export function connect(connectionString: string): EventStoreDBClient {
   return patchClient(EventStoreDBClient.connectionString(connectionString), options);
 }
 
+/** The user that a connection string names, if any. */
+export const userOf = (connectionString: string): string | undefined =>
+  parseOptions(connectionString).defaultCredentials?.username;
+
 function parseOptions(connectionString: string): ConnectionOptions {
   try {
     return parseConnectionString(connectionString);

@@ -8,6 +8,7 @@ import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { withTimeout } from './connection.ts';
 import { Handover } from './handover.ts';
 import { verifyLastCopied } from './history.ts';
+import { LinkTargets } from './link-targets.ts';
 import { toClusterPosition, START, type StreamNaming } from './wire.ts';
 
 /** The delay before reconnecting, in ms. It doubles each time, up to the maximum, with jitter. */
@@ -30,6 +31,8 @@ export class Follower {
   halted: LogDiverged | LogTooNew | undefined;
   /** While disconnected: the reason, and the monotonic time at which the interruption began. */
   interruption: { readonly reason: Error; readonly since: number } | undefined;
+  /** What the subscription has delivered lately. */
+  readonly targets: LinkTargets;
   private readonly client: EventStoreDBClient;
   private readonly naming: StreamNaming;
   private readonly copy: LocalCopy;
@@ -48,6 +51,7 @@ export class Follower {
     this.copy = copy;
     this.clock = clock;
     this.onProgress = onProgress;
+    this.targets = new LinkTargets(client, naming);
     this.noteInterruption(new LogUnavailable('not connected yet', 'none'));
   }
 
@@ -64,6 +68,10 @@ export class Follower {
   /** Replaces a stalled subscription with a new one. */
   resubscribe(reason: Error): void {
     this.endSubscription?.(reason);
+  }
+
+  get isConnected(): boolean {
+    return !this.interruption && !this.stopping.signal.aborted;
   }
 
   /** Every event up to this position in $all is either in the local copy or belongs to another application. */
@@ -97,7 +105,8 @@ export class Follower {
   /** Runs one subscription until it ends, then waits until its events are in the local copy. */
   private async followOnce(onConfirmed: () => void): Promise<void> {
     const from = this.copy.sourcePosition();
-    const handing = new Handover(this.client, this.naming, this.copy, this.onProgress, (position) =>
+    this.targets.resumeAfter(from);
+    const handing = new Handover(this.client, this.naming, this.copy, this.targets, this.onProgress, (position) =>
       this.notePassedPosition(position),
     );
     const subscription = this.client.subscribeToAll({

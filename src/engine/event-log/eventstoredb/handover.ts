@@ -6,6 +6,7 @@ import { findTooNew } from '../event-format.ts';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
 import type { ClusterEvent, LocalCopy } from '../sqlite/local-copy.ts';
 import { assertNoRetention, assertRestoreFinished } from './history.ts';
+import type { LinkTargets } from './link-targets.ts';
 import { isContinued, toClusterEvent, type StreamNaming } from './wire.ts';
 
 /** With this many events buffered, the subscription must stop until the local copy has stored them. */
@@ -25,6 +26,7 @@ export class Handover {
   private readonly client: EventStoreDBClient;
   private readonly naming: StreamNaming;
   private readonly copy: LocalCopy;
+  private readonly targets: LinkTargets;
   private readonly onNumbered: () => void;
   private readonly fail: (error: Error) => void;
   private waiting: (ClusterEvent | Check)[] = [];
@@ -50,12 +52,14 @@ export class Handover {
     client: EventStoreDBClient,
     naming: StreamNaming,
     copy: LocalCopy,
+    targets: LinkTargets,
     onNumbered: () => void,
     onPassed: (position: bigint) => void,
   ) {
     this.client = client;
     this.naming = naming;
     this.copy = copy;
+    this.targets = targets;
     this.onNumbered = onNumbered;
     this.onPassed = onPassed;
     const { promise, reject } = Promise.withResolvers<never>();
@@ -79,6 +83,7 @@ export class Handover {
       if ('foreign' in followed && event.position.commit <= this.copy.reachedPosition()) return true;
       if (stream === LOG_OPENED_STREAM && 'wasVoid' in followed)
         this.enqueue(() => assertRestoreFinished(this.client, this.naming));
+      if (!('foreign' in followed)) this.targets.keep(followed);
       this.tooNew = 'foreign' in followed ? undefined : findTooNew(followed, this.copy.knowsType);
       if (this.tooNew) this.failAfterBuffered(this.tooNew);
       else this.enqueue(followed);

@@ -1,19 +1,15 @@
 // Checks that the cluster and the local copy have the same history. The quick checks look at the last copied event and
 // at retention settings. The full check compares every event.
 import { StreamDeletedError, StreamNotFoundError } from '@eventstore/db-client';
-import type { AllStreamResolvedEvent, EventStoreDBClient, RecordedEvent } from '@eventstore/db-client';
+import type { EventStoreDBClient, RecordedEvent } from '@eventstore/db-client';
 import { eventIdOf } from '#kernel';
 import { LogDiverged, RestoreUnfinished } from '../errors.ts';
 import type { LogReader, StoredEvent } from '../event-log.ts';
 import { TOMBSTONE } from '../sqlite/following.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { collectEvents } from './connection.ts';
-import { isForeign, toFollowedEvent, toClusterPosition, START, type StreamNaming } from './wire.ts';
-
-/** The timeout for reading one page, in ms. */
-const READ_TIMEOUT = 10_000;
-/** Events per page of the comparison. */
-const PAGE = 1_000;
+import { PAGE, READ_TIMEOUT, readLastEvent, readNamespaceEvents, readPage } from './reads.ts';
+import { isForeign, toFollowedEvent, toClusterPosition, type StreamNaming } from './wire.ts';
 
 const RETENTION = ['$maxCount', '$maxAge', '$tb'] as const;
 
@@ -52,14 +48,14 @@ export async function verifyLastCopied(
     );
   const found = await readOwnEvent(client, stream, last.revision, copy.countSkipped(last.stream), divergedError);
   if (!found) throw divergedError('is missing');
-  if (!hasExpectedId(found, last)) throw divergedError('is another one');
+  if (!hasExpectedId(found.id, last)) throw divergedError('is another one');
   const source = copy.sourcePosition();
   if (found.position !== undefined && found.position.commit.toString() !== source)
     throw divergedError('is at another position');
 }
 
 /** Void events always pass this check, because an event may be void precisely because its id is wrong. */
-const hasExpectedId = ({ id }: RecordedEvent, copied: StoredEvent): boolean =>
+export const hasExpectedId = (id: string, copied: StoredEvent): boolean =>
   copied.void || id === eventIdOf(copied.commandId, copied.attempt, copied.index);
 
 /** Reads our last event in a stream. Each of the stream's foreign events may have come before it or after it. */
@@ -93,23 +89,16 @@ export async function assertNoRetention(
 ): Promise<void> {
   if (!copy.reader.streamHead(name)) return;
   const stream = naming.toClusterName(name);
-  const read = client.readStream(`$$${stream}`, { fromRevision: 'end', direction: 'backwards', maxCount: 1 });
-  const [last] = await collectEvents(read, READ_TIMEOUT);
-  const metadata = (last?.event?.data ?? {}) as Readonly<Record<string, unknown>>;
+  const last = await readLastEvent(client, `$$${stream}`);
+  const metadata = (last?.data ?? {}) as Readonly<Record<string, unknown>>;
   const set = RETENTION.filter((key) => metadata[key] !== undefined && metadata[key] !== null);
   if (set.length > 0)
     throw new LogDiverged(`stream ${stream} was deleted or may lose events in the cluster: ${set.join(', ')} is set`);
 }
 
 /** @throws the client's errors */
-export async function hasEvents(client: EventStoreDBClient, stream: string): Promise<boolean> {
-  try {
-    return (await collectEvents(client.readStream(stream, { maxCount: 1 }), READ_TIMEOUT)).length > 0;
-  } catch (error) {
-    if (error instanceof StreamNotFoundError) return false;
-    throw error;
-  }
-}
+export const hasEvents = async (client: EventStoreDBClient, stream: string): Promise<boolean> =>
+  (await readPage(client, stream, { maxCount: 1 })).length > 0;
 
 /** Whether a restore into the namespace has been verified against its backup. @throws the client's errors */
 export const isRestoreFinished = (client: EventStoreDBClient, naming: StreamNaming): Promise<boolean> =>
@@ -132,7 +121,7 @@ export async function compareHistories(
   onProgress: (compared: number, total: number) => void,
 ): Promise<Comparison> {
   const total = copy.head().position;
-  const mine = readCopiedEvents(copy, total);
+  const mine = readCopiedEvents(copy, 0, total);
   let expected = mine.next().value;
   let compared = 0;
   let behind = 0;
@@ -162,46 +151,18 @@ export async function compareHistories(
   };
 }
 
-function* readCopiedEvents(copy: Pick<LogReader, 'readAll'>, total: number): Generator<StoredEvent, undefined> {
-  for (let after = 0; after < total;) {
+/** Yields the copy's events after position `start`, up to position `total`. */
+export function* readCopiedEvents(
+  copy: Pick<LogReader, 'readAll'>,
+  start: number,
+  total: number,
+): Generator<StoredEvent, undefined> {
+  for (let after = start; after < total;) {
     const page = copy.readAll(after, PAGE);
     for (const event of page) if (event.position <= total) yield event;
     after = page.at(-1)?.position ?? total;
   }
   return undefined;
-}
-
-/** Yields every event of our namespace in $all, in order. */
-async function* readNamespaceEvents(
-  client: EventStoreDBClient,
-  naming: StreamNaming,
-): AsyncGenerator<[RecordedEvent, string]> {
-  for await (const page of readAllInPages(client)) {
-    for (const { event } of page) {
-      const stream = event && naming.fromClusterName(event.streamId);
-      if (event && stream !== undefined) yield [event, stream];
-    }
-  }
-}
-
-/** Reads $all in pages, from its start or from after a position. */
-export async function* readAllInPages(
-  client: EventStoreDBClient,
-  after?: string,
-): AsyncGenerator<AllStreamResolvedEvent[]> {
-  for (let from = after; ;) {
-    const fromPosition = from === undefined ? START : toClusterPosition(from);
-    const page: AllStreamResolvedEvent[] = await collectEvents(
-      client.readAll({ fromPosition, maxCount: PAGE }),
-      READ_TIMEOUT,
-    );
-    // A read includes its start position, so drop the event that ended the previous page.
-    const fresh = from === undefined ? page : page.slice(1);
-    const last = fresh.at(-1)?.event?.position?.commit;
-    if (last === undefined) return;
-    yield fresh;
-    from = last.toString();
-  }
 }
 
 function describeDifference(
@@ -214,7 +175,7 @@ function describeDifference(
   const describeMismatch = (name: string, theirs: unknown): string => `${name} is ${String(theirs)} in the cluster`;
   if (stream !== copied.stream) return describeMismatch('stream', stream);
   if (Number(event.revision) !== copied.revision + skipped) return describeMismatch('revision', event.revision);
-  if (!hasExpectedId(event, copied)) return describeMismatch('event id', event.id);
+  if (!hasExpectedId(event.id, copied)) return describeMismatch('event id', event.id);
   const followed = toFollowedEvent(event, stream, toClusterPosition('0'));
   if (followed.type !== copied.type) return describeMismatch('type', followed.type);
   if (followed.recordedAt !== copied.recordedAt) return describeMismatch('recorded time', followed.recordedAt);

@@ -5,9 +5,10 @@ import { LogFileRejected, LogUnavailable } from '../errors.ts';
 import type { LogReader } from '../event-log.ts';
 import { createOpeningAppend, type LogOpened } from '../log-opened.ts';
 import { openLocalCopy, type LocalCopyOptions } from '../sqlite/local-copy.ts';
-import { connect, disconnect } from './connection.ts';
+import { connect, disconnect, userOf } from './connection.ts';
 import { compareHistories, hasEvents, type Comparison } from './history.ts';
-import { describeClientError } from './client-errors.ts';
+import { describeClientError, hasCode, PERMISSION_DENIED } from './client-errors.ts';
+import { checkLinks, type LinkCheck } from './links.ts';
 import { EventStoreDbLog } from './log.ts';
 import { StreamNaming } from './wire.ts';
 
@@ -29,6 +30,8 @@ export interface EventStoreDbOptions extends Pick<LocalCopyOptions, 'knowsType' 
   readonly maxLag?: number;
   /** The timeout after which an append's outcome counts as unknown, in ms. Defaults to 10,000. */
   readonly patience?: number;
+  /** Called with the reason when NAMESPACE-events cannot be written, and without one when it can again. */
+  readonly onLinking?: (obstacle?: string) => void;
 }
 
 const DEFAULT_WAIT = 10_000;
@@ -58,7 +61,8 @@ export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise
     await disconnect(client);
     throw error;
   });
-  const log = new EventStoreDbLog(client, naming, copy, withRealTimeouts(clock), { maxLag, patience });
+  const linking = { user: userOf(connectionString), onLinking: options.onLinking };
+  const log = new EventStoreDbLog(client, naming, copy, withRealTimeouts(clock), { maxLag, patience }, linking);
   try {
     // If the log was already opened, by any replica, the cluster treats this append as a resend.
     if (log.head().position === 0) await log.writeOpeningEvent(createOpeningAppend(namespace, clock.kind));
@@ -82,6 +86,23 @@ export async function compareWithCluster(
 ): Promise<Comparison> {
   return readCluster(connectionString, (client) =>
     compareHistories(client, new StreamNaming(copy.namespace), copy, onProgress),
+  );
+}
+
+/**
+ * Checks NAMESPACE-events against a local copy that matches its cluster. Safe while a service is running.
+ * @returns 'denied' if the connection string's user may not read that stream
+ * @throws the same errors as `compareWithCluster`
+ */
+export function verifyLinks(
+  connectionString: string,
+  copy: Pick<LogReader, 'head' | 'readAll'> & { readonly namespace: string },
+): Promise<LinkCheck | 'denied'> {
+  return readCluster(connectionString, (client) =>
+    checkLinks(client, new StreamNaming(copy.namespace), copy).catch((error: unknown) => {
+      if (hasCode(error, PERMISSION_DENIED)) return 'denied' as const;
+      throw error;
+    }),
   );
 }
 

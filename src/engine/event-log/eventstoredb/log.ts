@@ -28,6 +28,7 @@ import { ClusterClock } from './cluster-clock.ts';
 import { disconnect } from './connection.ts';
 import { Follower } from './follower.ts';
 import { Lag } from './lag.ts';
+import { Linker, type LinkerOptions } from './linker.ts';
 import { Progress } from './progress.ts';
 import { Turns } from './turns.ts';
 import { addTrace, type StreamNaming } from './wire.ts';
@@ -60,6 +61,7 @@ export class EventStoreDbLog implements EventLog {
   private readonly progress: Progress;
   private readonly acknowledger: Acknowledger;
   private readonly turns: Turns;
+  private readonly linker: Linker;
   private readonly appends = new Set<Promise<Appended>>();
   private readonly outcomes = new Outcomes();
   private readonly appendInOwnFormat: EventLog['append'];
@@ -71,6 +73,7 @@ export class EventStoreDbLog implements EventLog {
     copy: LocalCopy,
     clock: Clock,
     limits: EventStoreDbLimits,
+    linking: LinkerOptions,
   ) {
     this.client = client;
     this.naming = naming;
@@ -91,10 +94,20 @@ export class EventStoreDbLog implements EventLog {
     this.clusterClock = new ClusterClock(client, naming.namespace, clock, () => this.progress.notifyAdvanced());
     this.writeAccess = new WriteAccess(client);
     this.turns = new Turns(clock);
+    this.linker = new Linker({
+      ...linking,
+      client,
+      naming,
+      copy,
+      clock,
+      follower: this.follower,
+      progress: this.progress,
+    });
     this.appendInOwnFormat = raisingFormatFirst(copy.reader, (request) => this.appendChecked(request));
     this.follower.start();
     this.lag.start();
     this.clusterClock.start();
+    this.linker.start();
   }
 
   append(request: AppendRequest): Promise<Appended> {
@@ -224,6 +237,7 @@ export class EventStoreDbLog implements EventLog {
   private async finishAppendsAndClose(): Promise<void> {
     await Promise.allSettled(this.appends);
     this.writeAccess.stop();
+    await this.linker.stop();
     await Promise.all([this.lag.stop(), this.clusterClock.stop(), this.follower.stop()]);
     this.stopFollowing('the log is closed');
     await this.copy.shutdown();

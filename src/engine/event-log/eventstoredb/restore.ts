@@ -16,7 +16,8 @@ import { AppendStream, type StreamedAppend } from './append-stream.ts';
 import { Appender, skipOver, type SendResult } from './appender.ts';
 import { describeClientError } from './client-errors.ts';
 import { connect, disconnect } from './connection.ts';
-import { isRestoreFinished, readAllInPages, assertNoRetention } from './history.ts';
+import { isRestoreFinished, assertNoRetention } from './history.ts';
+import { readAllInPages } from './reads.ts';
 import { toClusterEvent, StreamNaming, toRestoredEvent } from './wire.ts';
 
 /** How long to retry one append, in ms. A cluster replaces a hung leader in less time. */

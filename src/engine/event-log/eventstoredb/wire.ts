@@ -1,5 +1,5 @@
 // The format of events in the cluster: stream names, event ids and metadata.
-import { BACKWARDS, END, jsonEvent, START } from '@eventstore/db-client';
+import { BACKWARDS, binaryEvent, END, jsonEvent, START } from '@eventstore/db-client';
 import type { EventData, JSONType, Position, RecordedEvent } from '@eventstore/db-client';
 import { eventIdOf, isUuid, type Clock } from '#kernel';
 import { LogDiverged, LogError } from '../errors.ts';
@@ -59,6 +59,8 @@ export class StreamNaming {
   readonly metadataPrefix: string;
   /** A marker stream outside the prefix. It gets one event when a restore has been verified. */
   readonly restored: string;
+  /** The stream that links every event that took effect. It is outside the prefix too, so no replica follows it. */
+  readonly links: string;
 
   constructor(namespace: string) {
     if (!NAMESPACE.test(namespace))
@@ -67,6 +69,7 @@ export class StreamNaming {
     this.prefix = `${namespace}.`;
     this.metadataPrefix = `$$${this.prefix}`;
     this.restored = `${namespace}-restored`;
+    this.links = `${namespace}-events`;
   }
 
   toClusterName(stream: string): string {
@@ -83,6 +86,9 @@ export class StreamNaming {
     return wire.startsWith(this.metadataPrefix) ? wire.slice(this.metadataPrefix.length) : undefined;
   }
 }
+
+/** The type of a link. It is the only event whose data is not JSON. */
+export const LINK_TYPE = '$>';
 
 /** An event ready to send to the cluster, with its data and metadata as JSON text. */
 export interface WireEvent {
@@ -140,13 +146,12 @@ export function toRestoredEvent(row: ChainedRow): WireEvent {
 }
 
 /** Converts an event for the client's own append method, which serialises the JSON again. */
-export const toClientEvent = ({ id, type, data, metadata }: WireEvent): EventData =>
-  jsonEvent({
-    id,
-    type,
-    data: JSON.parse(data) as JSONType,
-    metadata: JSON.parse(metadata) as Record<string, unknown>,
-  });
+export function toClientEvent({ id, type, data, metadata: text }: WireEvent): EventData {
+  const metadata = JSON.parse(text) as Record<string, unknown>;
+  return type === LINK_TYPE
+    ? binaryEvent({ id, type, data: Buffer.from(data), metadata })
+    : jsonEvent({ id, type, data: JSON.parse(data) as JSONType, metadata });
+}
 
 const OUR_PROPERTIES = ['actor', 'attempt', 'index'];
 
