@@ -138,7 +138,7 @@ export const bench: Bench = {
     const server = eventStoreDb === undefined ? await SpawnedServer.start() : undefined;
     const connectionString = eventStoreDb ?? (server as SpawnedServer).connectionString;
     const client = EventStoreDBClient.connectionString(connectionString);
-    const which = eventStoreDb === undefined ? 'wire-level server' : 'EventStoreDB';
+    const which = eventStoreDb === undefined ? 'the stand-in' : 'the named server';
     try {
       const some = quick ? 1_000 : 5_000;
       const direct = (perCall: boolean) => () => {
@@ -180,7 +180,7 @@ export const bench: Bench = {
             against: `driver directly, one call per append, ${which}`,
             bound: ['at least', 0.8],
           }),
-          'Appending to EventStoreDB, against its driver',
+          `Appending to ${which}, against the driver`,
         );
         emit(
           compared({
@@ -245,7 +245,7 @@ export const bench: Bench = {
           against: `bare subscribeToAll, ${which}`,
           bound: ['at least', 0.8],
         }),
-        'Following EventStoreDB, against its driver',
+        `Following ${which}, against the driver`,
       );
     } finally {
       await client.dispose();

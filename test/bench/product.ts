@@ -1,5 +1,6 @@
 // The product as shipped, for benches: a store filled with made-up history, the built service as a process of its own, and votes for it.
 import { fork, spawn, type ChildProcess } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import {
   closeSync,
   cpSync,
@@ -17,6 +18,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { readConfig } from '#app/config.ts';
+import { openEventStoreDbLog } from '#engine/event-log/eventstoredb';
 import { openSqliteLog } from '#event-log';
 import { SigningIssuer } from '#engine/http/signing';
 import { derivedId, instantOf, systemClock } from '#kernel';
@@ -45,8 +47,26 @@ export function newDirectory(): string {
   return directory;
 }
 
-export const configOf = (data: string) =>
-  readConfig(['--data', data, '--port', '0', '--rate-limit', '0', '--log-level', 'silent'], {});
+/** @param flags more of the service's flags, such as those of `onCluster` */
+export const configOf = (data: string, flags: readonly string[] = []) =>
+  readConfig(['--data', data, '--port', '0', '--rate-limit', '0', '--log-level', 'silent', ...flags], {});
+
+/** The flags for a new log on an EventStoreDB. Replicas that are started with the same ones share it. */
+export function onCluster(connectionString: string): string[] {
+  const shared = newDirectory();
+  return [
+    `--event-log=${connectionString}`,
+    `--namespace=bench-${randomUUID().slice(0, 8)}`,
+    '--shared',
+    `--secrets=${join(shared, 'secrets')}`,
+    `--evidence=${join(shared, 'evidence')}`,
+  ];
+}
+
+export function issuerOf(data: string, flags: readonly string[] = []): SigningIssuer {
+  const { secrets, namespace, audience } = configOf(data, flags);
+  return new SigningIssuer(openSecretsDirectory(secrets, { create: false }), namespace, audience);
+}
 
 /** Appends in flight while a store is filled. */
 const FILLING = 512;
@@ -55,13 +75,17 @@ const FILLING = 512;
 export async function filledStore(
   size: Omit<HistorySize, 'sealedName'>,
   more: Iterable<Chapter> | ((sealedText: string) => Iterable<Chapter>) = [],
+  flags: readonly string[] = [],
 ): Promise<string> {
   const data = newDirectory();
-  const config = configOf(data);
+  const config = configOf(data, flags);
   const sealedName = openSecretsDirectory(config.secrets, { create: true }).seal(memberOf(0), 'Somebody');
   let time = size.foundedAt;
   const clock = { ...systemClock, now: () => time ?? systemClock.now() };
-  const log = await openSqliteLog({ directory: data, namespace: config.namespace, clock });
+  const options = { directory: data, namespace: config.namespace, clock };
+  const log = await (config.eventLog === 'sqlite'
+    ? openSqliteLog(options)
+    : openEventStoreDbLog({ ...options, connectionString: config.eventLog }));
   const chapters = (function* () {
     yield* historyOf({ ...size, sealedName });
     yield* typeof more === 'function' ? more(sealedName) : more;
@@ -158,11 +182,17 @@ export async function listening(child: ChildProcess, pattern: RegExp): Promise<n
 
 /**
  * The built service on a store. It has no rate limit, unless it is to keep the one that it ships with.
- * `root` is the checkout to run, if it is not this one.
+ * `root` is the checkout to run, if it is not this one, and `more` are more flags.
  */
 export async function startProduct(
   data: string,
-  { isRateLimited = false, isExample = false, waitsUntilReady = true, root = ROOT } = {},
+  {
+    isRateLimited = false,
+    isExample = false,
+    waitsUntilReady = true,
+    root = ROOT,
+    more = [] as readonly string[],
+  } = {},
 ): Promise<Running> {
   const began = performance.now();
   const flags = [
@@ -176,6 +206,7 @@ export async function startProduct(
     '--keep-backups=0',
     ...(isRateLimited ? [] : ['--rate-limit', '0']),
     ...(isExample ? ['--example'] : []),
+    ...more,
   ];
   const child = spawn(join(root, 'bin/biolithic'), ['start', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] });
   const port = await listening(child, /(?:listens on|^Open) http:\/\/127\.0\.0\.1:(\d+)/);
@@ -242,13 +273,8 @@ export class Voters {
   }
 
   /** Tokens for the first members of a store. */
-  static async of(data: string, members: number): Promise<Voters> {
-    const config = configOf(data);
-    const issuer = new SigningIssuer(
-      openSecretsDirectory(config.secrets, { create: false }),
-      config.namespace,
-      config.audience,
-    );
+  static async of(data: string, members: number, flags: readonly string[] = []): Promise<Voters> {
+    const issuer = issuerOf(data, flags);
     const until = instantOf(Date.now() + 86_400_000);
     const tokens: string[] = [];
     for (let n = 0; n < members; n += 1)
@@ -273,14 +299,8 @@ export class Voters {
 }
 
 /** A token of whoever runs the service on a store. */
-export function operatorToken(data: string): Promise<string> {
-  const config = configOf(data);
-  return new SigningIssuer(
-    openSecretsDirectory(config.secrets, { create: false }),
-    config.namespace,
-    config.audience,
-  ).operatorToken(instantOf(Date.now() + 86_400_000));
-}
+export const operatorToken = (data: string): Promise<string> =>
+  issuerOf(data).operatorToken(instantOf(Date.now() + 86_400_000));
 
 interface Rebuild {
   readonly running: boolean;

@@ -19,6 +19,7 @@ const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
   ['peers', () => import('./peers.bench.ts')],
   ['rebuild', () => import('./rebuild.bench.ts')],
   ['record', () => import('./record.bench.ts')],
+  ['sales', () => import('./sales.bench.ts')],
   ['startup', () => import('./startup.bench.ts')],
   ['tally', () => import('./tally.bench.ts')],
   ['uploads', () => import('./uploads.bench.ts')],
@@ -50,7 +51,7 @@ const program: Command = new Command('npm run bench --')
   .option('--keep <directory>', 'keep the large stores here, and reuse them in later runs', parseDirectory)
   .option(
     '--baseline <directory>',
-    'a built checkout of 1.0 or later, to compare with for votes, for handovers and on the slow phone',
+    'a built checkout of 1.0 or later, to compare with for votes, sales, handovers and on the slow phone',
     parseCheckout,
   )
   .showHelpAfterError()

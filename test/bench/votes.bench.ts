@@ -1,24 +1,36 @@
 // Durable votes over HTTP by the product as shipped, against a bare route with the same guard and body class that does nothing;
-// and on a store with a million events against an almost empty one.
+// and on a store with a million events against an almost empty one. If an EventStoreDB is named, also there against SQLite.
 import { compared, interleaved, median, quantile, stated, type Bench, type Emit } from './harness.ts';
-import { copyOf, cpuSecondsOf, load, startBare, startProduct, Voters, type Running } from './product.ts';
+import {
+  copyOf,
+  cpuSecondsOf,
+  filledStore,
+  load,
+  onCluster,
+  startBare,
+  startProduct,
+  Voters,
+  type Running,
+} from './product.ts';
 import { prepareStore, TOWN } from './stores.ts';
+
+/** Starts a service on a store, and warms it up. `play` returns the votes a second. */
+async function startVoting(data: string, votes: number, options: { root?: string; more?: readonly string[] } = {}) {
+  const server = await startProduct(data, options);
+  const voters = await Voters.of(data, TOWN.members, options.more);
+  const play = async () => {
+    const { requests, seconds } = await load(server.port, voters.next(votes), 200);
+    return requests / seconds;
+  };
+  await play();
+  return { server, play };
+}
 
 /** The other build must know this one's event format. */
 async function compareWithBaseline(root: string, rounds: number, votes: number, emit: Emit): Promise<void> {
   const store = await prepareStore('town', 0);
-  const start = async (data: string, options = {}) => {
-    const server = await startProduct(data, options);
-    const voters = await Voters.of(data, TOWN.members);
-    const play = async () => {
-      const { requests, seconds } = await load(server.port, voters.next(votes), 200);
-      return requests / seconds;
-    };
-    await play();
-    return { server, play };
-  };
-  const theirs = await start(copyOf(store), { root });
-  const ours = await start(store);
+  const theirs = await startVoting(copyOf(store), votes, { root });
+  const ours = await startVoting(store, votes);
   const rates = await interleaved(rounds, { ours: ours.play, theirs: theirs.play });
   emit(
     compared({ name: 'votes/rate-against-baseline', unit: 'requests/s', ...rates, against: 'the baseline build' }),
@@ -27,9 +39,21 @@ async function compareWithBaseline(root: string, rounds: number, votes: number, 
   for (const { server } of [ours, theirs]) await server.stop();
 }
 
+async function compareWithCluster(connectionString: string, rounds: number, votes: number, emit: Emit): Promise<void> {
+  const more = onCluster(connectionString);
+  const ours = await startVoting(await filledStore({ ...TOWN, events: 0 }, [], more), votes, { more });
+  const theirs = await startVoting(await prepareStore('town', 0), votes);
+  const rates = await interleaved(rounds, { ours: ours.play, theirs: theirs.play });
+  emit(
+    compared({ name: 'votes/rate-eventstoredb', unit: 'requests/s', ...rates, against: 'the same on SQLite' }),
+    'Durable votes on the named server, against SQLite',
+  );
+  for (const { server } of [ours, theirs]) await server.stop();
+}
+
 export const bench: Bench = {
   name: 'votes',
-  async run({ quick, keep, baseline }, emit) {
+  async run({ quick, keep, baseline, eventStoreDb }, emit) {
     const rounds = quick ? 3 : 11;
     const votes = quick ? 2_000 : 6_000;
     const small = await prepareStore('town', 0);
@@ -99,6 +123,7 @@ export const bench: Bench = {
     );
     emit(compared({ name: 'votes/cpu-1M', unit: 'µs CPU/request', ours: cpu.large, theirs: cpu.ours, against }));
     for (const server of Object.values(servers)) await server.stop();
+    if (eventStoreDb !== undefined) await compareWithCluster(eventStoreDb, rounds, votes, emit);
     if (baseline !== undefined) await compareWithBaseline(baseline, rounds, votes, emit);
   },
 };
