@@ -35,7 +35,8 @@ x-biolithic-environment: &biolithic-environment
   BIOLITHIC_BACKUPS: ${BIOLITHIC_BACKUPS:-/data/backups}
 
 x-eventstoredb: &eventstoredb
-  image: eventstore/eventstore:23.10.8-bookworm-slim
+  # docs/operations.md says which versions have been tried.
+  image: ${ESDB_IMAGE:-eventstore/eventstore:23.10.8-bookworm-slim}
   restart: unless-stopped
   stop_grace_period: 30s
   healthcheck:

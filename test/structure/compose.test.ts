@@ -29,6 +29,6 @@ test.each(servicesOf('biolithic:'))(
   },
 );
 
-test.each(servicesOf('eventstore/'))('%s sends no telemetry', (_, { environment }) => {
+test.each(servicesOf('${ESDB_IMAGE:-eventstore/'))('%s sends no telemetry', (_, { environment }) => {
   expect(environment).toMatchObject({ EVENTSTORE_TELEMETRY_OPTOUT: 'true' });
 });
