@@ -1,0 +1,116 @@
+// The subscriber in the API guide and the grant that it needs, run as printed against a cluster with users.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { CHILD_ENV } from '../support/child-env.ts';
+import { TestServer } from '../support/eventstoredb-server/index.ts';
+import { testCertificate } from '../support/eventstoredb-server/tls.ts';
+import { journey } from '../support/journey.ts';
+import type { Townsperson } from '../support/person.ts';
+import { temporaryDirectory } from '../support/temporary.ts';
+import { kg, openTown } from '../support/town-builders.ts';
+import type { TestTown } from '../support/town.ts';
+import { until } from '../support/until.ts';
+import { appendVoid } from '../support/void-append.ts';
+import { biolithic } from './biolithic.ts';
+
+journey();
+
+const guide = readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8');
+const section = guide.slice(guide.indexOf('## Subscribe to the cluster'));
+const [program = '', grant = ''] = [...section.matchAll(/^```js\n(.*?)^```/gms)].map(([, code]) => code);
+
+const place = temporaryDirectory();
+const at = (name: string): string => join(place.path, name);
+let cluster: TestServer;
+let town: TestTown;
+let meridian: string;
+let rana: Townsperson;
+let subscriber: ChildProcess | undefined;
+const output = { stdout: '', stderr: '' };
+
+const as = (user: string): string => `esdb://${user}:${user}-word@127.0.0.1:${cluster.port}?tlsCAFile=${at('ca.crt')}`;
+
+beforeAll(async () => {
+  const users = { admin: 'admin-word', reports: 'reports-word' };
+  cluster = await TestServer.start({
+    tls: testCertificate,
+    credentials: { username: 'yard', password: 'yard-word' },
+    users,
+  });
+  writeFileSync(at('ca.crt'), testCertificate.certificate);
+  writeFileSync(at('siphons.mjs'), program);
+  symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), at('node_modules'));
+  town = await openTown({ argv: ['--event-log', as('yard'), '--shared', '--max-lag', '600000'] });
+  await town.addsMaterial('copper');
+  await town.enacts('keep-it', [
+    { kind: 'untouchable', id: 'copper', materials: ['copper'], parties: 'all-external', exceptions: [] },
+  ]);
+  meridian = await town.party('external', 'Meridian');
+  rana = await town.representative(meridian, 'Rana');
+});
+
+afterAll(async () => {
+  subscriber?.kill('SIGKILL');
+  await town?.close();
+  await cluster?.stop();
+  place.remove();
+});
+
+/** Returns the line that the program should print. */
+async function siphon(amount: number): Promise<string> {
+  const body = { party: meridian, material: 'copper', quantity: kg(amount), purpose: 'Resale' };
+  await town.refuses('DeniedByProtocol', rana, 'POST /requests', body);
+  return `${lastAttempt().position} ${meridian} copper { amount: '${amount}', unit: 'KGM' }`;
+}
+
+const lastAttempt = () =>
+  town.service.service.stores.log.readAll(0).findLast(({ type }) => type === 'defence.siphon-attempted.v1')!;
+
+async function printed(count: number): Promise<string[]> {
+  const lines = (): string[] => output.stdout.split('\n').slice(0, -1);
+  await until(() => lines().length >= count, `${count} lines from the subscriber`);
+  return lines();
+}
+
+test('the program has at most ten lines', () => {
+  expect(program.trimEnd().split('\n').length).toBeLessThanOrEqual(10);
+});
+
+test('a user whom nobody has named may not read the links, and a check by that user says so', async () => {
+  await until(() => cluster.store.readable('biolithic-events') !== 'missing', 'the first link');
+  expect(cluster.store.readersOf('biolithic-events')).toEqual(['$admins', 'yard']);
+  subscriber = spawn(process.execPath, ['siphons.mjs'], {
+    cwd: place.path,
+    env: { ...CHILD_ENV, ESDB: as('reports') },
+  });
+  for (const name of ['stdout', 'stderr'] as const)
+    subscriber[name]!.setEncoding('utf8').on('data', (text: string) => (output[name] += text));
+  await until(() => output.stderr.includes('Access Denied'), 'the refusal');
+  expect(await biolithic('verify', 'log', '--data', town.service.data, '--event-log', as('reports'))).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('biolithic-events was not checked'),
+  });
+});
+
+test('once granted, it prints each siphon attempt once, despite a void one and a dropped subscription', async () => {
+  const expected = [await siphon(500)];
+  const connect = program.split('\n').slice(0, 2).join('\n');
+  writeFileSync(at('grant.mjs'), `${connect}\n${grant}\nprocess.exit();`);
+  await promisify(execFile)(process.execPath, ['grant.mjs'], {
+    cwd: place.path,
+    env: { ...CHILD_ENV, ESDB: as('admin') },
+  });
+  expect(await printed(1)).toEqual(expected);
+
+  const { type, data, metadata } = lastAttempt();
+  const lost = { stream: `attempt-${randomUUID()}`, events: [{ type, data }], metadata: { actor: metadata.actor } };
+  await appendVoid({ connectionString: as('yard') }, town.service.service.stores.log, lost);
+  cluster.dropSubscriptions();
+  expected.push(await siphon(20), await siphon(7));
+  expect(await printed(3)).toEqual(expected);
+});
