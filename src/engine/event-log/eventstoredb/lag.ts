@@ -17,7 +17,7 @@ const CHECK_TIMEOUT = 3_000;
  * filtered subscription skips between two checkpoints.
  */
 const BACK = 64;
-/** A subscription that stays behind the cluster for this long is restarted, in ms. */
+/** A subscription that is behind the cluster and does not advance for this long is restarted, in ms. */
 const STALLED = 5_000;
 
 /** The cluster's last position at one moment. */
@@ -42,6 +42,8 @@ export class Lag {
   private confirmedAt: number | undefined;
   private confirmedEnd: bigint | undefined;
   private awaited: HeadSample | undefined;
+  /** The follower's progress at the last poll, and the monotonic time at which it was first seen there. */
+  private advanced = { to: -1n, at: 0 };
   private timer: NodeJS.Timeout | undefined;
   private looking: Promise<void> = Promise.resolve();
   private stopped = false;
@@ -167,8 +169,12 @@ export class Lag {
     return collectEvents(this.client.readAll({ direction: BACKWARDS, fromPosition: END, maxCount }), CHECK_TIMEOUT);
   }
 
+  /** Passing other streams' events counts as advancing. A new subscription would have to pass them all again. */
   private restartSubscriptionIfStalled(): void {
-    if (!this.awaited || this.follower.interruption || this.clock.monotonic() - this.awaited.at < STALLED) return;
+    const { progress, interruption } = this.follower;
+    const now = this.clock.monotonic();
+    if (progress !== this.advanced.to) this.advanced = { to: progress, at: now };
+    if (!this.awaited || interruption || now - Math.max(this.awaited.at, this.advanced.at) < STALLED) return;
     this.follower.resubscribe(new LogUnavailable('the subscription delivers nothing', 'none'));
     this.awaited = undefined;
   }
