@@ -89,10 +89,14 @@ export function describeLinks(name: string, make: () => Promise<Cluster>): void 
       expect(await linkedPositions(client, log)).toEqual(positionsInEffect(log));
     });
 
-    test('finds the links closed to users whom nobody has named', async () => {
-      await linkedPositions(client, log);
+    async function expectClosed(): Promise<void> {
       const { metadata } = await client.getStreamMetadata(`${log.namespace}-events`);
       expect(metadata?.acl).toMatchObject({ readRoles: expect.arrayContaining(['$admins']), deleteRoles: ['$admins'] });
+    }
+
+    test('finds the links closed to users whom nobody has named', async () => {
+      await linkedPositions(client, log);
+      await expectClosed();
     });
 
     test('gets all links again after an admin has deleted them', async () => {
@@ -102,6 +106,7 @@ export function describeLinks(name: string, make: () => Promise<Cluster>): void 
       await log.append(request());
       expect(await linkedPositions(client, log)).toEqual([1, 2, 3, 4]);
       expect((await readLinks(client, log.namespace))[0]?.link?.revision).toBe(3n);
+      await expectClosed();
     });
   });
 }

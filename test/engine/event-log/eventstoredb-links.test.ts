@@ -1,10 +1,12 @@
 // The stream of links when something is in its way: missing rights, lost replies, rollbacks and other writers.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { randomUUID } from 'node:crypto';
 import { verifyLinks, type EventStoreDbLog } from '#engine/event-log/eventstoredb';
 import { LinkTargets } from '#engine/event-log/eventstoredb/link-targets.ts';
 import { listDueLinks, toLinkEvent } from '#engine/event-log/eventstoredb/links.ts';
 import { StreamNaming, toClientEvent } from '#engine/event-log/eventstoredb/wire.ts';
 import { collect, linkedPositions, positionOfLink, positionsInEffect, readLinks } from '../../support/links.ts';
+import { withShortWaits } from '../../support/patience.ts';
 import { until } from '../../support/until.ts';
 import { appendVoid } from '../../support/void-append.ts';
 import { foreignEvent, NAMESPACE, notes, Place, request } from './eventstoredb-place.ts';
@@ -64,6 +66,19 @@ test('a replica that stops links its last events first', async () => {
   expect((await readLinks(place.other(), NAMESPACE)).map(positionOfLink)).toEqual([1, 2]);
 });
 
+test('a replica stops without waiting for slow links, and the next start goes on', async () => {
+  const log = await open();
+  await linked(log);
+  place.server.fault({ hangAfterCommit: true });
+  await log.append(request({ events: notes(700) }));
+  await until(() => recordsOf(LINKS).length === 501, 'the first batch');
+  await withShortWaits(() => log.shutdown());
+  expect(recordsOf(LINKS)).toHaveLength(501);
+  place.server.fault({ hangAfterCommit: false });
+  const again = await open();
+  expect(await linked(again)).toEqual(positionsInEffect(again));
+});
+
 test('links whose reply is lost are not written twice', async () => {
   const log = await open();
   await linked(log);
@@ -80,9 +95,43 @@ test('links whose reply is lost are not written twice', async () => {
 });
 
 test('readers that an admin has named beforehand stay', async () => {
-  await place.other().setStreamMetadata(LINKS, { acl: { readRoles: ['reports'] } });
+  await place.other().setStreamMetadata(LINKS, { acl: { readRoles: ['$admins', 'reports'] } });
   await linked(await open());
-  expect(place.server.store.readersOf(LINKS)).toEqual(['reports']);
+  expect(place.server.store.readersOf(LINKS)).toEqual(['$admins', 'reports']);
+});
+
+test('settings that name no readers are kept, but the stream is closed again', async () => {
+  const log = await open();
+  await linked(log);
+  await place.other().setStreamMetadata(LINKS, { cacheControl: 10, acl: { writeRoles: ['linkers'] } });
+  await log.append(request());
+  expect(await linked(log)).toEqual([1, 2]);
+  expect((await place.other().getStreamMetadata(LINKS)).metadata).toMatchObject({
+    cacheControl: 10,
+    acl: { readRoles: ['$admins'], writeRoles: ['linkers'] },
+  });
+});
+
+test('a new replica gets past a run of links that takes the cluster many seconds to scan', async () => {
+  const log = await open();
+  await linked(log);
+  await log.shutdown();
+  const link = recordsOf(LINKS)[0]!;
+  for (let n = 0; n < 800; n++) place.server.store.append(LINKS, 'any', [{ ...link, id: randomUUID() }]);
+  const again = await open();
+  await again.append(request());
+  await again.shutdown();
+  place.server.fault({ trickle: 10 });
+  const before = place.server.counts.subscribe;
+  const fresh = await place.openAtOnce('ben');
+  await until(() => fresh.head().position === 2, 'the event behind the links');
+  expect(place.server.counts.subscribe - before).toBe(1);
+});
+
+test('the check names a tombstone', async () => {
+  const log = await open();
+  await place.other().tombstoneStream(LINKS);
+  expect(await verify(log)).toMatchObject({ fault: 'it is tombstoned' });
 });
 
 test('links that were all truncated are written again, once', async () => {

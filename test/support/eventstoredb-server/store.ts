@@ -115,14 +115,19 @@ export class Store {
     if (again !== 'write') return again;
     if (proposed.length === 0) return { kind: 'ok', revision: Math.max(current, 0), position: 0, again: false };
     if (state && isSoftDeleted(state)) this.writeMetadata(stream, { ...state.metadata, $tb: current + 1 });
-    return this.write(stream, current + 1, proposed);
+    const described = stream.startsWith('$$') ? this.streams.get(stream.slice(2)) : undefined;
+    const reopens = described !== undefined && isSoftDeleted(described);
+    const outcome = this.write(stream, current + 1, proposed);
+    // Writing a deleted stream's metadata reopens it, without its events.
+    if (reopens) this.writeMetadata(stream.slice(2), { ...described.metadata, $tb: described.events.length });
+    return outcome;
   }
 
-  /** Soft delete: the stream reads as missing, and later appends continue its revisions. */
+  /** Soft delete: the stream reads as missing and loses its other metadata, and later appends continue its revisions. */
   delete(stream: string, expected: Expected): AppendOutcome {
     const refused = this.refuseDelete(stream, expected);
     if (refused) return refused;
-    return this.writeMetadata(stream, { ...this.streams.get(stream)?.metadata, $tb: SOFT_DELETED });
+    return this.writeMetadata(stream, { $tb: SOFT_DELETED });
   }
 
   /** Hard delete: nothing can be appended to the stream any more. */

@@ -1,5 +1,5 @@
 // Opens the event log on EventStoreDB.
-import type { EventStoreDBClient } from '@eventstore/db-client';
+import { StreamDeletedError, type EventStoreDBClient } from '@eventstore/db-client';
 import { systemClock, type Clock } from '#kernel';
 import { LogFileRejected, LogUnavailable } from '../errors.ts';
 import type { LogReader } from '../event-log.ts';
@@ -101,6 +101,7 @@ export function verifyLinks(
   return readCluster(connectionString, (client) =>
     checkLinks(client, new StreamNaming(copy.namespace), copy).catch((error: unknown) => {
       if (hasCode(error, PERMISSION_DENIED)) return 'denied' as const;
+      if (error instanceof StreamDeletedError) return { linked: 0, unlinked: 0, fault: 'it is tombstoned' };
       throw error;
     }),
   );

@@ -3,7 +3,7 @@
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Clock } from '#kernel';
+import { patience, type Clock } from '#kernel';
 import { LogError } from '../errors.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { AppendStream } from './append-stream.ts';
@@ -53,10 +53,13 @@ interface LinkerParts extends LinkerOptions {
 
 type Expected = number | 'none';
 
-/** A stream's metadata, as the cluster stores it: who may read the stream, and before which revision it is truncated. */
+/** A stream's metadata in the cluster. */
 interface StreamSettings {
-  readonly $acl?: { readonly $r?: unknown };
-  readonly $tb?: number;
+  /** The revision of the metadata itself. */
+  readonly revision: Expected;
+  readonly truncatedBefore: number | undefined;
+  readonly acl: { readonly $r?: unknown };
+  readonly others: object;
 }
 
 export class Linker {
@@ -86,7 +89,7 @@ export class Linker {
   async stop(): Promise<void> {
     this.stopping.abort();
     this.parts.progress.notifyAdvanced();
-    await withTimeout(LAST_ROUND, this.running).catch(() => {});
+    await withTimeout(patience(LAST_ROUND), this.running).catch(() => {});
     this.stopped.abort();
   }
 
@@ -118,7 +121,7 @@ export class Linker {
     } catch (error) {
       this.reached = 0;
       if (++this.failures >= FAILURES_TO_WARN)
-        this.report(describeClientError(error, `read ${this.stream} or its metadata`));
+        this.report(describeClientError(error, `read ${this.stream}, its metadata or its targets`));
       return Math.min(FIRST_PAUSE * 2 ** (this.failures - 1), MAX_PAUSE);
     }
   }
@@ -132,10 +135,14 @@ export class Linker {
   private async linkNewEvents(): Promise<number> {
     const { client, naming, copy, follower } = this.parts;
     const { position } = copy.reader.head();
-    const last = await readLastEvent(client, this.stream);
+    const [settings, last] = await Promise.all([readSettings(client, this.stream), readLastEvent(client, this.stream)]);
+    // Resolving a link skips its target's ACL, so whoever reads this stream reads the whole log. A new stream has no
+    // ACL, and deleting one or setting other metadata removes it.
+    if (!settings.acl.$r) return (await this.restrict(settings)) ? 0 : GIVING_WAY;
     const lastLink = last && parseLink(last);
     if (last && !lastLink) throw new LogError(`somebody else wrote event ${last.revision} of ${this.stream}`);
-    let expected = last ? Number(last.revision) : await this.prepareStream();
+    const start = settings.truncatedBefore ? settings.truncatedBefore - 1 : 'none';
+    let expected: Expected = last ? Number(last.revision) : start;
     for await (const links of inBatches(listDueLinks(follower.targets, naming, copy.reader, position, lastLink))) {
       if (!(await this.append(this.stream, expected, links.map(toLinkEvent)))) {
         if (last) return GIVING_WAY;
@@ -158,27 +165,26 @@ export class Linker {
     return kind === 'written';
   }
 
-  /**
-   * Restricts a stream that has no links yet, unless an admin has chosen its readers. Resolving a link skips the ACL of
-   * its target, so whoever reads this stream reads the whole log.
-   * @returns the revision that the first link must expect
-   */
-  private async prepareStream(): Promise<Expected> {
-    const { client, user } = this.parts;
-    const metastream = `$$${this.stream}`;
-    const settings = await readLastEvent(client, metastream);
-    const { $acl, $tb = 0 } = (settings?.data ?? {}) as StreamSettings;
-    // A truncated stream goes on with its revisions. A deleted one, whose `$tb` is the largest long, counts as new.
-    const isTruncated = $tb > 0 && Number.isSafeInteger($tb);
-    if ($acl?.$r === undefined) {
-      const own = user === undefined ? [ADMINS] : [ADMINS, user];
-      const data = { $acl: { $r: own, $w: own, $mr: own, $mw: own, $d: [ADMINS] }, ...(isTruncated && { $tb }) };
-      const event = { id: randomUUID(), type: '$metadata', data: JSON.stringify(data), metadata: '{}' };
-      if (!(await this.append(metastream, settings ? Number(settings.revision) : 'none', [event])))
-        throw new LogError(`somebody else is changing the metadata of ${this.stream}`);
-    }
-    return isTruncated ? $tb - 1 : 'none';
+  /** @returns false if somebody else has changed the settings first */
+  private restrict({ revision, truncatedBefore, acl, others }: StreamSettings): Promise<boolean> {
+    const { user } = this.parts;
+    const own = user === undefined ? [ADMINS] : [ADMINS, user];
+    const $acl = { $w: own, $mr: own, $mw: own, $d: [ADMINS], ...acl, $r: own };
+    const data = JSON.stringify({ ...others, $tb: truncatedBefore, $acl });
+    return this.append(`$$${this.stream}`, revision, [{ id: randomUUID(), type: '$metadata', data, metadata: '{}' }]);
   }
+}
+
+async function readSettings(client: EventStoreDBClient, stream: string): Promise<StreamSettings> {
+  const last = await readLastEvent(client, `$$${stream}`);
+  const { $acl, $tb, ...others } = (last?.data ?? {}) as Record<string, unknown>;
+  return {
+    revision: last ? Number(last.revision) : 'none',
+    // A deleted stream has the largest long here.
+    truncatedBefore: typeof $tb === 'number' && Number.isSafeInteger($tb) ? $tb : undefined,
+    acl: typeof $acl === 'object' ? { ...$acl } : {},
+    others,
+  };
 }
 
 async function* inBatches(links: AsyncIterable<Link>): AsyncGenerator<Link[]> {
