@@ -77,6 +77,15 @@ async function printed(count: number): Promise<string[]> {
   return lines();
 }
 
+async function grantAccess(): Promise<void> {
+  const connect = program.split('\n').slice(0, 2).join('\n');
+  writeFileSync(at('grant.mjs'), `${connect}\n${grant}\nprocess.exit();`);
+  await promisify(execFile)(process.execPath, ['grant.mjs'], {
+    cwd: place.path,
+    env: { ...CHILD_ENV, ESDB: as('admin') },
+  });
+}
+
 test('the program has at most ten lines', () => {
   expect(program.trimEnd().split('\n').length).toBeLessThanOrEqual(10);
 });
@@ -99,12 +108,7 @@ test('a user whom nobody has named may not read the links, and a check by that u
 
 test('once granted, it prints each siphon attempt once, despite a void one and a dropped subscription', async () => {
   const expected = [await siphon(500)];
-  const connect = program.split('\n').slice(0, 2).join('\n');
-  writeFileSync(at('grant.mjs'), `${connect}\n${grant}\nprocess.exit();`);
-  await promisify(execFile)(process.execPath, ['grant.mjs'], {
-    cwd: place.path,
-    env: { ...CHILD_ENV, ESDB: as('admin') },
-  });
+  await grantAccess();
   expect(await printed(1)).toEqual(expected);
 
   const { type, data, metadata } = lastAttempt();
@@ -113,4 +117,15 @@ test('once granted, it prints each siphon attempt once, despite a void one and a
   cluster.dropSubscriptions();
   expected.push(await siphon(20), await siphon(7));
   expect(await printed(3)).toEqual(expected);
+});
+
+test('it gets past somebody else’s event, and prints nothing twice when the links are written again', async () => {
+  const expected = await printed(3);
+  const foreign = { id: randomUUID(), type: 'Noted', contentType: 'application/json' };
+  cluster.store.append('biolithic-events', 'any', [{ ...foreign, data: Buffer.from('{}'), metadata: Buffer.from('') }]);
+  cluster.store.delete('biolithic-events', 'any');
+  expected.push(await siphon(3));
+  await until(() => cluster.store.readersOf('biolithic-events') !== undefined, 'the new ACL');
+  await grantAccess();
+  expect(await printed(4)).toEqual(expected);
 });

@@ -114,7 +114,7 @@ test('a log with a simulated clock is refused, and the namespace stays free', as
   const trial = await openSqliteLog({ directory: origin.copyOf('trial'), namespace: NAMESPACE, clock });
   opened.push(trial);
   const { end } = target.server.store;
-  await expect(restore(await backUp(trial))).rejects.toThrow(/has a simulated clock.*Nothing was written/);
+  await expect(restore(await backUp(trial))).rejects.toThrow(/has a simulated clock.*The cluster is unchanged/);
   expect(target.server.store.end).toBe(end);
   expect(await restore(await backUp())).toMatchObject({ written: 7 });
 });

@@ -235,5 +235,10 @@ function start(store: Store, options: Streams.ReadReq.Options): { after: number;
   const name = wire.streamNameOf(stream.getStreamIdentifier());
   const after = stream.hasEnd() ? store.end - 1 : -1;
   const revision = stream.hasRevision() ? Number(stream.getRevision()) : -1;
-  return { after, wanted: (record) => record.stream === name && record.revision > revision, midRecord: false };
+  const isReadable = (record: StoreRecord): boolean => {
+    const readable = store.readable(name);
+    return typeof readable === 'string' ? readable === 'deleted' : record.revision >= readable.first;
+  };
+  const wanted: Wanted = (record) => record.stream === name && record.revision > revision && isReadable(record);
+  return { after, wanted, midRecord: false };
 }

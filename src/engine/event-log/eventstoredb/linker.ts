@@ -34,6 +34,7 @@ const WRITE_TIMEOUT = 10_000;
 const LAST_ROUND = 1_000;
 
 const ADMINS = '$admins';
+const SEE_THE_MANUAL = 'see "The stream of links" in the operations manual';
 
 export interface LinkerOptions {
   /** The user of the connection string, if it names one. */
@@ -140,13 +141,14 @@ export class Linker {
     // ACL, and deleting one or setting other metadata removes it.
     if (!settings.acl.$r) return (await this.restrict(settings)) ? 0 : GIVING_WAY;
     const lastLink = last && parseLink(last);
-    if (last && !lastLink) throw new LogError(`somebody else wrote event ${last.revision} of ${this.stream}`);
+    if (last && !lastLink)
+      throw new LogError(`somebody else wrote event ${last.revision} of ${this.stream}; ${SEE_THE_MANUAL}`);
     const start = settings.truncatedBefore ? settings.truncatedBefore - 1 : 'none';
     let expected: Expected = last ? Number(last.revision) : start;
     for await (const links of inBatches(listDueLinks(follower.targets, naming, copy.reader, position, lastLink))) {
       if (!(await this.append(this.stream, expected, links.map(toLinkEvent)))) {
         if (last) return GIVING_WAY;
-        throw new LogError(`${this.stream} shows no link, but is not empty`);
+        throw new LogError(`${this.stream} shows no link, but is not empty; ${SEE_THE_MANUAL}`);
       }
       // A stream that was deleted goes on with its old revisions, which only the next round can read.
       if (expected === 'none') return 0;

@@ -78,7 +78,7 @@ function assertRealClock(backup: SqliteLogReader): void {
   throw new LogFileRejected(
     backup.file,
     'other-clock',
-    'this log has a simulated clock, as the example and trials do, so no service could start on it in a cluster. Nothing was written. To restore it to a local log, leave out --event-log',
+    'this log has a simulated clock, as the example and trials do, so no service could start on it in a cluster. The cluster is unchanged. To restore it to a local log, leave out --event-log',
   );
 }
 
