@@ -81,7 +81,7 @@ async function compareLocalCopyWithCluster(config: Config): Promise<void> {
   }
 }
 
-/** Links that are still to come are no fault, since they are written in the background. @throws Failure LinksDiffer; LogUnavailable */
+/** Missing links at the end are not an error, since links are written in the background. @throws Failure LinksDiffer; LogUnavailable */
 async function checkClusterLinks(config: Config): Promise<void> {
   const { verifyLinks } = await import('#engine/event-log/eventstoredb');
   const stream = `${config.namespace}-events`;

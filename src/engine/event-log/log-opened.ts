@@ -1,7 +1,7 @@
 // The first event of every log. It names the first format, and fixes the namespace and the kind of clock.
 import { v5 } from 'uuid';
 import { LOG_OPENED_TYPE, OWN_FORMAT, type FormatNotice } from './event-format.ts';
-import type { AppendRequest } from './event-log.ts';
+import type { AppendRequest, LogReader } from './event-log.ts';
 import { SYSTEM_ACTOR } from '#kernel';
 
 export const LOG_OPENED_STREAM = 'log-opened';
@@ -12,6 +12,10 @@ export interface LogOpened extends FormatNotice {
   readonly namespace: string;
   readonly clock: 'system' | 'simulated';
 }
+
+/** The kind of clock that a log was opened with. Undefined for an empty log. */
+export const readClockKind = (log: Pick<LogReader, 'readAll'>): LogOpened['clock'] | undefined =>
+  (log.readAll(0, 1)[0]?.data as LogOpened | undefined)?.clock;
 
 /**
  * Builds the append that writes a log's first event. Every replica builds the same request, so the first to arrive

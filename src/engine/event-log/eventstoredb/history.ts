@@ -8,7 +8,7 @@ import type { LogReader, StoredEvent } from '../event-log.ts';
 import { TOMBSTONE } from '../sqlite/following.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { collectEvents } from './connection.ts';
-import { PAGE, READ_TIMEOUT, readLastEvent, readNamespaceEvents, readPage } from './reads.ts';
+import { PAGE, READ_TIMEOUT, readMetadata, readNamespaceEvents, readPage } from './reads.ts';
 import { isForeign, toFollowedEvent, toClusterPosition, type StreamNaming } from './wire.ts';
 
 const RETENTION = ['$maxCount', '$maxAge', '$tb'] as const;
@@ -89,8 +89,7 @@ export async function assertNoRetention(
 ): Promise<void> {
   if (!copy.reader.streamHead(name)) return;
   const stream = naming.toClusterName(name);
-  const last = await readLastEvent(client, `$$${stream}`);
-  const metadata = (last?.data ?? {}) as Readonly<Record<string, unknown>>;
+  const { metadata } = await readMetadata(client, stream);
   const set = RETENTION.filter((key) => metadata[key] !== undefined && metadata[key] !== null);
   if (set.length > 0)
     throw new LogDiverged(`stream ${stream} was deleted or may lose events in the cluster: ${set.join(', ')} is set`);

@@ -3,7 +3,7 @@ import { StreamDeletedError, type EventStoreDBClient } from '@eventstore/db-clie
 import { systemClock, type Clock } from '#kernel';
 import { LogFileRejected, LogUnavailable } from '../errors.ts';
 import type { LogReader } from '../event-log.ts';
-import { createOpeningAppend, type LogOpened } from '../log-opened.ts';
+import { createOpeningAppend, readClockKind } from '../log-opened.ts';
 import { openLocalCopy, type LocalCopyOptions } from '../sqlite/local-copy.ts';
 import { connect, disconnect, userOf } from './connection.ts';
 import { compareHistories, hasEvents, type Comparison } from './history.ts';
@@ -125,11 +125,11 @@ async function readCluster<T>(connectionString: string, read: (client: EventStor
 }
 
 function assertSameClockKind(log: EventStoreDbLog, clock: Clock): void {
-  const opened = log.readAll(0, 1)[0]?.data as LogOpened | undefined;
-  if (opened?.clock === clock.kind) return;
+  const kind = readClockKind(log);
+  if (kind === clock.kind) return;
   throw new LogFileRejected(
     log.location.file,
     'foreign',
-    `the log was opened with a ${opened?.clock} clock, not a ${clock.kind} one`,
+    `the log was opened with a ${kind} clock, not a ${clock.kind} one`,
   );
 }

@@ -1,5 +1,5 @@
-// The log's events as $all holds them, for links to point at. The latest are kept from the follower's subscription:
-// reading them from the cluster a second time would cost nearly as much as appending them.
+// The log's events as $all holds them, for links to point at. The latest are kept from the follower's subscription,
+// so that a busy replica need not read every event from the cluster a second time.
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import { isLater } from '../sqlite/following.ts';
 import type { FollowedEvent } from '../sqlite/local-copy.ts';

@@ -1,7 +1,6 @@
 // Keeps NAMESPACE-events up to date, in the background. Every replica does so: each round continues after the stream's
 // last link, and the expected revision lets only one writer through.
 import type { EventStoreDBClient } from '@eventstore/db-client';
-import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { patience, type Clock } from '#kernel';
 import { LogError } from '../errors.ts';
@@ -11,6 +10,7 @@ import { Appender } from './appender.ts';
 import { describeClientError } from './client-errors.ts';
 import { withTimeout } from './connection.ts';
 import type { Follower } from './follower.ts';
+import { readSettings, toRestrictingEvent } from './link-settings.ts';
 import { listDueLinks, parseLink, toLinkEvent, type Link } from './links.ts';
 import type { Progress } from './progress.ts';
 import { readLastEvent } from './reads.ts';
@@ -33,7 +33,6 @@ const WRITE_TIMEOUT = 10_000;
 /** How long stopping waits for the last round, in ms. */
 const LAST_ROUND = 1_000;
 
-const ADMINS = '$admins';
 const SEE_THE_MANUAL = 'see "The stream of links" in the operations manual';
 
 export interface LinkerOptions {
@@ -53,15 +52,6 @@ interface LinkerParts extends LinkerOptions {
 }
 
 type Expected = number | 'none';
-
-/** A stream's metadata in the cluster. */
-interface StreamSettings {
-  /** The revision of the metadata itself. */
-  readonly revision: Expected;
-  readonly truncatedBefore: number | undefined;
-  readonly acl: { readonly $r?: unknown };
-  readonly others: object;
-}
 
 export class Linker {
   private readonly parts: LinkerParts;
@@ -134,12 +124,15 @@ export class Linker {
 
   /** @returns the delay before the next round, in ms */
   private async linkNewEvents(): Promise<number> {
-    const { client, naming, copy, follower } = this.parts;
+    const { client, naming, copy, follower, user } = this.parts;
     const { position } = copy.reader.head();
     const [settings, last] = await Promise.all([readSettings(client, this.stream), readLastEvent(client, this.stream)]);
-    // Resolving a link skips its target's ACL, so whoever reads this stream reads the whole log. A new stream has no
-    // ACL, and deleting one or setting other metadata removes it.
-    if (!settings.acl.$r) return (await this.restrict(settings)) ? 0 : GIVING_WAY;
+    if (!settings.acl.$r) {
+      const isRestricted = await this.append(`$$${this.stream}`, settings.revision, [
+        toRestrictingEvent(settings, user),
+      ]);
+      return isRestricted ? 0 : GIVING_WAY;
+    }
     const lastLink = last && parseLink(last);
     if (last && !lastLink)
       throw new LogError(`somebody else wrote event ${last.revision} of ${this.stream}; ${SEE_THE_MANUAL}`);
@@ -166,27 +159,6 @@ export class Linker {
     const { kind } = await this.appender.sendEvents({ stream, expected, events }, until, signal);
     return kind === 'written';
   }
-
-  /** @returns false if somebody else has changed the settings first */
-  private restrict({ revision, truncatedBefore, acl, others }: StreamSettings): Promise<boolean> {
-    const { user } = this.parts;
-    const own = user === undefined ? [ADMINS] : [ADMINS, user];
-    const $acl = { $w: own, $mr: own, $mw: own, $d: [ADMINS], ...acl, $r: own };
-    const data = JSON.stringify({ ...others, $tb: truncatedBefore, $acl });
-    return this.append(`$$${this.stream}`, revision, [{ id: randomUUID(), type: '$metadata', data, metadata: '{}' }]);
-  }
-}
-
-async function readSettings(client: EventStoreDBClient, stream: string): Promise<StreamSettings> {
-  const last = await readLastEvent(client, `$$${stream}`);
-  const { $acl, $tb, ...others } = (last?.data ?? {}) as Record<string, unknown>;
-  return {
-    revision: last ? Number(last.revision) : 'none',
-    // A deleted stream has the largest long here.
-    truncatedBefore: typeof $tb === 'number' && Number.isSafeInteger($tb) ? $tb : undefined,
-    acl: typeof $acl === 'object' ? { ...$acl } : {},
-    others,
-  };
 }
 
 async function* inBatches(links: AsyncIterable<Link>): AsyncGenerator<Link[]> {

@@ -35,6 +35,15 @@ export async function readLastEvent(client: EventStoreDBClient, stream: string):
   return last;
 }
 
+/** A stream's latest settings, and their revision in the metadata stream. */
+export async function readMetadata(
+  client: EventStoreDBClient,
+  stream: string,
+): Promise<{ readonly revision: number | 'none'; readonly metadata: Readonly<Record<string, unknown>> }> {
+  const last = await readLastEvent(client, `$$${stream}`);
+  return { revision: last ? Number(last.revision) : 'none', metadata: (last?.data ?? {}) as Record<string, unknown> };
+}
+
 export async function* readWholeStream(
   client: EventStoreDBClient,
   stream: string,

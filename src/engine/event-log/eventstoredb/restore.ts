@@ -5,7 +5,7 @@ import type { EventStoreDBClient } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
 import { systemClock } from '#kernel';
 import { LogDiverged, LogFileRejected, LogUnavailable, NamespaceTaken } from '../errors.ts';
-import type { LogOpened } from '../log-opened.ts';
+import { readClockKind } from '../log-opened.ts';
 import { restoreThroughDraft, type RestoreOptions } from '../sqlite/backup.ts';
 import type { ChainedRow } from '../sqlite/chain.ts';
 import { openCheckedReader } from '../sqlite/file-check.ts';
@@ -73,8 +73,7 @@ export function restoreToCluster(
 
 /** A simulated clock needs a new log on a cluster, so this one would only use up the namespace. */
 function assertRealClock(backup: SqliteLogReader): void {
-  const opened = backup.readAll(0, 1)[0]?.data as LogOpened | undefined;
-  if (opened?.clock !== 'simulated') return;
+  if (readClockKind(backup) !== 'simulated') return;
   throw new LogFileRejected(
     backup.file,
     'other-clock',
