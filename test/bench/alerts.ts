@@ -4,18 +4,16 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SigningIssuer } from '#engine/http/signing';
 import { ALARM_KINDS } from '#defence/incidents';
 import { derivedId, instantOf, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { openSecretsDirectory } from '#runtime';
 import { openStores } from '#app/stores.ts';
 import { smtpServer } from '../support/smtp-server.ts';
 import { done } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 import { stated, type BenchOptions, type Emit } from './harness.ts';
-import { configOf, filledStore, newDirectory, startProduct, Voters } from './product.ts';
+import { configOf, filledStore, issuerOf, newDirectory, startProduct, Voters } from './product.ts';
 import { keepStore, TOWN } from './stores.ts';
 
 /** Each is owed a letter about a vote. Half of these letters may go out before the last alarm. */
@@ -24,8 +22,7 @@ const WAITING = 1_000;
 
 async function foundTown(data: string): Promise<TestTown> {
   const product = await startProduct(data);
-  const { secrets, namespace, audience } = configOf(data);
-  const issuer = new SigningIssuer(openSecretsDirectory(secrets, { create: false }), namespace, audience);
+  const issuer = issuerOf(data);
   const founderToken = () => issuer.firstFounderToken(instantOf(Date.now() + 86_400_000));
   const rules = { reading: { seconds: 0 }, voting: { days: 1 } };
   const town = await TestTown.found({ url: `http://127.0.0.1:${product.port}`, founderToken }, rules);

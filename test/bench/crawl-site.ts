@@ -2,12 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { SigningIssuer } from '#engine/http/signing';
 import type { ExampleCast } from '#http';
-import { openSecretsDirectory } from '#runtime';
 import { LENT_LOT } from './beyond-the-story.ts';
 import { idOf } from './history.ts';
-import { configOf, startProduct, type Running } from './product.ts';
+import { issuerOf, startProduct, type Running } from './product.ts';
 
 /** The service's clock goes on from the story's end, in January 2028. */
 const TOKENS_END = '2029-01-01T00:00:00.000Z';
@@ -33,8 +31,7 @@ export class Site {
   }
 
   static async start(data: string): Promise<Site> {
-    const { secrets, namespace, audience } = configOf(data);
-    const issuer = new SigningIssuer(openSecretsDirectory(secrets, { create: false }), namespace, audience);
+    const issuer = issuerOf(data);
     const { cast } = JSON.parse(readFileSync(join(data, 'example.json'), 'utf8')) as ExampleCast;
     const tokens = new Map<string, string>();
     for (const { key, person } of cast) tokens.set(key, (await issuer.mint(person, idOf(key, 0), TOKENS_END)).token);

@@ -182,7 +182,7 @@ export async function listening(child: ChildProcess, pattern: RegExp): Promise<n
 
 /**
  * The built service on a store. It has no rate limit, unless it is to keep the one that it ships with.
- * `root` is the checkout to run, if it is not this one, and `more` are more flags.
+ * `root` is the checkout to run, if it is not this one, and `more` holds extra flags.
  */
 export async function startProduct(
   data: string,

@@ -51,7 +51,7 @@ const program: Command = new Command('npm run bench --')
   .option('--keep <directory>', 'keep the large stores here, and reuse them in later runs', parseDirectory)
   .option(
     '--baseline <directory>',
-    'a built checkout of 1.0 or later, to compare with for votes, sales, handovers and on the slow phone',
+    'a built checkout of 1.0 or later, to compare with for votes, sales and handovers, and on the slow phone',
     parseCheckout,
   )
   .showHelpAfterError()
