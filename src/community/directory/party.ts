@@ -117,6 +117,8 @@ export type Party =
       readonly proposedJoin?: ProposedJoin | undefined;
       /** Whether another entry was joined to this one. */
       readonly hasDoubles?: true;
+      /** The entry that this one was joined to, as its double. */
+      readonly joinedTo?: PartyId;
       /** The id of the proposal that expelled the party. */
       readonly expelledBy?: string;
       readonly representatives: readonly Representative[];
@@ -158,7 +160,7 @@ export const representativesOf = (state: Party, now: Instant): readonly PersonId
 export const isRepresentedBy = (state: Party, person: PersonId, now: Instant, scope: Scope): boolean =>
   appointmentOf(state, person, now)?.scope.includes(scope) ?? false;
 
-const retire = (state: KnownParty): Party => ({
+const retire = (state: KnownParty): KnownParty => ({
   ...state,
   status: 'retired',
   proposedName: undefined,
@@ -199,7 +201,9 @@ function evolve(state: Party, event: Recorded<PartyEvent>): Party {
     case 'PartyRetired':
       return retire(state);
     case 'PartyJoined':
-      return event.data.into === state.party ? { ...state, hasDoubles: true } : retire(state);
+      return event.data.into === state.party
+        ? { ...state, hasDoubles: true }
+        : { ...retire(state), joinedTo: event.data.into };
     case 'PartyAllied':
       return { ...state, status: 'allied', carriedOut: [...state.carriedOut, event.data.proposal] };
     case 'PartyExpelled': {

@@ -42,6 +42,13 @@ function lostAndFoundBookings(trail: Trail, measurement: Entry, change: Quantity
   return both.filter((one) => one.change.amount !== '0');
 }
 
+/** The bookings that undo all that was lost or found on the receiver's scale. The trail starts at the arrival. */
+export function differenceReversalBookings(trail: Trail): Booking[] {
+  const { entry } = trail;
+  const difference = correctedChanges(trail).get(entry.position) ?? entry.change;
+  return lostAndFoundBookings(trail, entry, negated(difference)).map((one) => ({ ...one, corrects: entry.position }));
+}
+
 function bookingsForEntry(trail: Trail, change: Quantity): Booking[] {
   const arrival = findArrivalDetails(trail);
   if (!arrival) return [{ cause: trail.entry.cause, change }];

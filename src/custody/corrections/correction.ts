@@ -197,7 +197,8 @@ export function buildCorrectionTerms(
   const arrival = findArrivalDetails(trail);
   const custodian = entryPartyOf(trail);
   const cause = arrival ? 'arrival' : entryCauseOf(trail.entry);
-  if (cause === 'made' || (partOf && !arrival) || corrects !== undefined) throw rejections.NoEntryToCorrect();
+  const belongsToOtherAct = cause === 'made' || (partOf && !arrival) || corrects !== undefined;
+  if (belongsToOtherAct || trail.isCancelled) throw rejections.NoEntryToCorrect();
   const was = currentEntryAmount(trail);
   const quantity = stated ? plain(stated.amount, stated.unit) : { ...was, amount: '0' };
   if (compare(quantity, was) === 0) throw rejections.EntrySaysSoAlready();
@@ -246,7 +247,8 @@ export const correctionDecider = decider<Events, Correction>()({
       const terms = requireWaitingCorrection(state);
       if (!context.seconds.includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
       if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
-      if (compare(currentEntryAmount(context.trail), terms.was) !== 0) return refuse(rejections.CorrectionOvertaken());
+      const isOvertaken = context.trail.isCancelled || compare(currentEntryAmount(context.trail), terms.was) !== 0;
+      if (isOvertaken) return refuse(rejections.CorrectionOvertaken());
       return accept(...carryOutCorrection(terms, context));
     },
 

@@ -134,6 +134,7 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
         ...quantityOf(arrived),
       });
     },
+    TransferCancelled: ({ data }, rows) => rows.entry.close(String(data.corrects)),
     LotSplit: updateHeldAmounts,
     LotMerged(event, rows) {
       const { lot, into } = event.data;

@@ -73,8 +73,13 @@ interface History {
    * booking.
    */
   readonly excess?: Readonly<Record<number, Quantity>> | undefined;
+  /** The log positions of the handovers that were cancelled. */
+  readonly cancelled?: readonly number[];
   readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
 }
+
+/** The log position of the entry that a step corrects or, if it corrects none, its own. */
+const entryPositionOf = (step: Step): number => ('corrects' in step ? step.corrects : undefined) ?? step.position;
 
 function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
   const signed = { lot: lot.lot, position, at: instantOf(time), by: actor, owner: lot.owner, custodian: lot.custodian };
@@ -163,15 +168,19 @@ const historyFold: Fold<AnyLotEvent, History> = {
       const { into, explains, occurredAt = instantOf(event.time) } = event.data;
       return { ...history, merged: { into, position: event.position, occurredAt, explains } };
     }
+    if (event.type === 'TransferCancelled')
+      return { ...history, cancelled: [...(history.cancelled ?? []), event.data.corrects] };
     const last = toStep(event, lot);
     return last ? { ...history, steps: { last, earlier: history.steps } } : history;
   },
 };
 
-function stepsSincePosition({ steps }: History, position: number): Step[] {
+/** Leaves out the later handovers that were cancelled, and the corrections of their weights, which add up to nothing. */
+function stepsSincePosition({ steps, cancelled = [] }: History, position: number): Step[] {
   const found = [];
   for (let next = steps; next && next.last.position >= position; next = next.earlier) found.push(next.last);
-  return found.toReversed();
+  const skipped = cancelled.filter((one) => one > position);
+  return found.filter((step) => !skipped.includes(entryPositionOf(step))).toReversed();
 }
 
 /**
@@ -241,6 +250,8 @@ export interface Trail {
     | undefined;
   /** The lot that has the material now. */
   readonly end: LotId;
+  /** Whether the entry is a handover that was cancelled. */
+  readonly isCancelled: boolean;
 }
 
 /** @param position The entry's log position. Defaults to the lot's registration. */
@@ -249,6 +260,7 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   const start = position ?? history.registeredAt;
   const [first, ...later] = start === undefined ? [] : stepsSincePosition(history, start);
   if (!first || first.position !== start || !('occurredAt' in first)) return undefined;
+  const isCancelled = history.cancelled?.includes(start) ?? false;
   const legs: Leg[] = [
     { lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later, excess: history.excess },
   ];
@@ -267,7 +279,7 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   const end = history.lot;
   if (!entry || end.status === 'absent') return undefined;
   const [measurement] = legs.flatMap((leg) => findMeasurement(leg, corrections) ?? []);
-  return { entry, since, measurement, explained: findExplainedCount(entry, legs, end), end: end.lot };
+  return { entry, since, measurement, explained: findExplainedCount(entry, legs, end), end: end.lot, isCancelled };
 }
 
 /** If the entry is a weight on arrival, returns the handover's details. `arrived` includes all corrections so far. */
@@ -292,7 +304,7 @@ export function correctedChanges({ entry, since }: Trail): ReadonlyMap<number, Q
   const changes = new Map<number, Quantity>();
   for (const step of [entry, ...since]) {
     if (!('change' in step)) continue;
-    const position = ('corrects' in step ? step.corrects : undefined) ?? step.position;
+    const position = entryPositionOf(step);
     const before = changes.get(position);
     changes.set(position, before ? add(before, step.change) : step.change);
   }

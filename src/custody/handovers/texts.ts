@@ -26,6 +26,7 @@ export const handovers = {
       declined: 'Declined',
       withdrawn: 'Withdrawn',
       lapsed: 'Expired',
+      cancelled: 'Cancelled',
     },
     older: 'Older handovers',
   },

@@ -78,6 +78,7 @@ const LOT_EVENT_TYPES = [
   'CustodyOffered',
   'TransferConfirmed',
   'OfferAccepted',
+  'TransferCancelled',
   'OfferDeclined',
   'OfferWithdrawn',
   'OfferLapsed',
@@ -305,6 +306,11 @@ export class ReplayState {
           party: event.type === 'CustodyReturned' ? person : community,
           since: instantOf(event.time),
         });
+        return undefined;
+      }
+      case 'TransferCancelled': {
+        const { lot, material, from: party, heldFrom: since } = event.data;
+        if (this.stays.has(lot)) this.stays.set(lot, { material, party, since });
         return undefined;
       }
       case 'StayJudged':

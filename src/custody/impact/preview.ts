@@ -14,6 +14,7 @@ import { defineRejections, instantOf, msOf, type Instant } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { toClauseInput, type TransferCheck } from '../enforcement/check-transfer.ts';
 import { ReplayState, isEventOfType, REPLAYED_EVENT_TYPES, type ReplayedEvent } from './preview.replay.ts';
+import type { TransferCancelled } from '../lot-state/lot.events.ts';
 import { PreviewedShares } from './preview.shares.ts';
 import { QUANTITY_EVENTS, type QuantityEvent } from '../lot-state/quantities.ts';
 
@@ -132,16 +133,17 @@ function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: 
   const shares = new PreviewedShares(proposed, since);
   const tally = new Tally();
   const checkStay = createStayCheck(proposed, since, tally);
+  const cancellations = log.events<TransferCancelled>(['TransferCancelled'], 0, Infinity);
+  const cancelled = new Set(Array.from(cancellations, ({ data }) => data.transfer));
   let last = { position: 0, time: from };
   for (const event of log.events<ReplayedEvent>(REPLAYED_EVENT_TYPES, 0, Infinity)) {
     last = event;
+    const isHandover = event.type === 'CustodyOffered' || event.type === 'OfferAccepted';
+    if (isHandover && cancelled.has(event.data.transfer)) continue;
     shares.addOpeningStockOnce(event.time);
     if (event.type === 'LotRegistered' || isEventOfType<QuantityEvent>(QUANTITY_EVENTS, event))
       shares.recordStockChange(event, replay.community);
-    const allotted =
-      event.type === 'CustodyOffered' || event.type === 'OfferAccepted'
-        ? shares.shareUsedBy(event, replay.community)
-        : undefined;
+    const allotted = isHandover ? shares.shareUsedBy(event, replay.community) : undefined;
     if (event.type === 'OfferAccepted' || event.type === 'CustodyEntrusted' || event.type === 'CustodyReturned')
       checkStay(event.data.lot, replay.stays.get(event.data.lot), event.position, event.time);
     const moved = replay.apply(event);

@@ -2,7 +2,7 @@
 // counts on the day of the entry that it corrects.
 import { countingDayOf, FIRST_DAY, msOf, type Day, type Recorded } from '#kernel';
 import { json, temporal, type ReaderOf, type Row, type RowsOf } from '#runtime';
-import type { LedgerEvent } from './entries.ts';
+import { correctedPositionOf, type LedgerEvent } from './entries.ts';
 
 export const calendarTables = {
   /** One row, with the number of stretches so far and the day of the last one. The time zone never changes. */
@@ -59,8 +59,10 @@ export function findDayOfEntry({ calendar, stretch }: Rows, position: number): D
 }
 
 /** Returns the day on which an event's entries count, and remembers it for later corrections. */
-export function recordDayOfEntry(rows: Rows, { type, data, time, position }: Recorded<LedgerEvent>): Day {
-  if (type === 'QuantityBooked' && data.corrects !== undefined) return findDayOfEntry(rows, data.corrects);
+export function recordDayOfEntry(rows: Rows, event: Recorded<LedgerEvent>): Day {
+  const { data, time, position } = event;
+  const corrects = correctedPositionOf(event);
+  if (corrects !== undefined) return findDayOfEntry(rows, corrects);
   const calendar = rows.calendar.current(CALENDAR) ?? openCalendar(rows);
   const occurredAt = 'occurredAt' in data ? data.occurredAt : undefined;
   const day = localDay(occurredAt === undefined ? time : msOf(occurredAt), calendar.timeZone);

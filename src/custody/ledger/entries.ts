@@ -26,6 +26,7 @@ export const LEDGER_EVENTS = [
   'LotMoved',
   'LotPacked',
   'OfferAccepted',
+  'TransferCancelled',
   'CustodyEntrusted',
   'CustodyReturned',
   'OwnershipGivenUp',
@@ -48,7 +49,13 @@ export interface Entry {
   readonly otherLot?: string;
   readonly formerOwner?: string;
   readonly formerCustodian?: string;
+  /** The log position of the handover that this one cancels. */
+  readonly cancels?: number;
 }
+
+/** The log position of the entry that the event corrects, if it is a correction. */
+export const correctedPositionOf = ({ data }: LedgerEvent): number | undefined =>
+  'corrects' in data ? data.corrects : undefined;
 
 export const quantityInUnit = (unit: Unit, amount = '0'): Quantity => ({ amount, unit });
 
@@ -109,6 +116,10 @@ export function toLedgerEntries({ type, data }: LedgerEvent): readonly Entry[] {
       const { owner, to, from, passes } = data;
       const owned = passes === 'ownership-and-custody' && to !== owner ? { owner: to, formerOwner: owner } : { owner };
       return [{ lot, kind: 'handed-over', custodian: to, formerCustodian: from, ...owned }];
+    }
+    case 'TransferCancelled': {
+      const { owner, from: custodian, to, corrects: cancels } = data;
+      return [{ lot, kind: 'handed-over', owner, custodian, formerOwner: to, formerCustodian: to, cancels }];
     }
     case 'CustodyEntrusted':
       return [{ lot, kind: 'entrusted', owner: data.owner, custodian: data.community, formerCustodian: data.person }];

@@ -36,13 +36,16 @@ const ownershipTransferPostings = (what: Omit<Posting, 'term'>, from: string, to
 /**
  * The postings that explain why an owner has more or less material. Splits and merges post nothing.
  * A correction is posted to whoever owned the lot at the corrected entry. It is then posted as given and received from
- * each former owner (`givers`) to the next, ending with the current owner.
+ * each former owner (`givers`) to the next, ending with the current owner. A cancelled handover is no return: it takes
+ * back what was posted as given and received.
  */
 function postingsExplainingChange(
-  { kind, owner, formerOwner, change }: Entry,
+  { kind, owner, formerOwner, change, cancels }: Entry,
   lot: AccountBalance,
   givers: readonly FormerOwner[],
 ): Posting[] {
+  if (formerOwner !== undefined && cancels !== undefined)
+    return ownershipTransferPostings({ ...lot, quantity: negated(lot.quantity) }, owner, formerOwner);
   if (formerOwner !== undefined) return ownershipTransferPostings(lot, formerOwner, owner);
   if (!change) return [];
   const changed = { ...lot, owner: givers[0]?.owner ?? owner, quantity: change };

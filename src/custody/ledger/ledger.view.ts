@@ -6,7 +6,14 @@ import type { LotMerged, QuantityBooked } from '../lot-state/movement.events.ts'
 import type { SourceCorrected } from '../names/source.events.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
 import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';
-import { quantityInUnit, toLedgerEntries, type Entry, type LedgerEvent, type EntryKind } from './entries.ts';
+import {
+  correctedPositionOf,
+  quantityInUnit,
+  toLedgerEntries,
+  type Entry,
+  type LedgerEvent,
+  type EntryKind,
+} from './entries.ts';
 import { accountKey, applyPosting, postingsOf, type Posting } from './equation.ts';
 import { addToFigures, figureTables } from './figures.rows.ts';
 import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage.ts';
@@ -145,6 +152,7 @@ function toEntryDetailColumns({ type, data, commandId }: Recorded<LedgerEvent>, 
     const run = data.cause === 'made' ? rows.run.current(commandId)?.run : undefined;
     return { ...none, provenance: data.provenance, ticket: data.ticket ?? null, run: run ?? null };
   }
+  if (type === 'TransferCancelled') return { ...none, corrects: data.corrects };
   if (type !== 'QuantityBooked') return none;
   const { partOf, reason = null, operation = null, corrects = null } = data;
   const idIfPartOf = (kind: 'run' | 'count') => (partOf?.kind === kind ? partOf.id : null);
@@ -180,9 +188,9 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const { data, position, time, actor } = event;
   const recordedAt = instantOf(time);
   const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
-  const correction = event.type === 'QuantityBooked' && event.data.corrects !== undefined ? event.data : undefined;
+  const corrects = correctedPositionOf(event);
   const day = recordDayOfEntry(rows, event);
-  const { operation, partOf } = event.type === 'QuantityBooked' ? event.data : {};
+  const { operation, partOf, load } = event.type === 'QuantityBooked' ? event.data : {};
   for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
@@ -192,8 +200,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const key = `${position}.${index}`;
     if (partOf?.kind === 'transfer') rows.arrival.open(key, {});
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
-    for (const posting of postings)
-      addToFigures(rows, { key, day, datedBy: correction?.corrects ?? position, operation }, posting);
+    for (const posting of postings) addToFigures(rows, { key, day, datedBy: corrects ?? position, operation }, posting);
     rows.entry.add({
       at,
       lot,
@@ -219,8 +226,8 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     for (const party of new Set([owner, custodian, formerOwner, formerCustodian])) {
       if (party !== null) rows.mention.add({ party, entry: key });
     }
-    if (!correction && !isLate(at, recordedAt)) continue;
-    for (const changed of new Set([lot, correction?.load ?? lot])) {
+    if (corrects === undefined && !isLate(at, recordedAt)) continue;
+    for (const changed of new Set([lot, load ?? lot])) {
       rows.belated.add({ lot: changed, entry: key });
     }
   }
@@ -297,6 +304,7 @@ export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEven
     LotMoved: projectLedgerEntries,
     LotPacked: projectLedgerEntries,
     OfferAccepted: projectLedgerEntries,
+    TransferCancelled: projectLedgerEntries,
     CustodyEntrusted: projectLedgerEntries,
     CustodyReturned: projectLedgerEntries,
     OwnershipGivenUp: projectLedgerEntries,

@@ -20,10 +20,12 @@ const NEW_LOT: Lineage = { mergedInto: null, mergedAt: null, formerOwners: [] };
 export function lineageAfter(
   { type, data }: LedgerEvent,
   position: number,
-  { lot, formerOwner }: Entry,
+  { lot, formerOwner, cancels }: Entry,
   before = NEW_LOT,
 ): Lineage {
   if (type === 'LotMerged' && data.lot === lot) return { ...before, mergedInto: data.into, mergedAt: position };
+  if (cancels !== undefined)
+    return { ...before, formerOwners: before.formerOwners.filter(({ until }) => until !== cancels) };
   return formerOwner === undefined
     ? before
     : { ...before, formerOwners: [...before.formerOwners, { owner: formerOwner, until: position }] };

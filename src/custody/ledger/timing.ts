@@ -27,7 +27,8 @@ interface Dated {
 export function timingOf({ type, data, time }: Recorded, timeAt: (position: number) => Instant): Timing | undefined {
   const { occurredAt, corrects, entry } = data as Dated;
   const recordedAt = instantOf(time);
-  const corrected = type === 'CorrectionMade' ? entry : type === 'QuantityBooked' ? corrects : undefined;
+  const correctsEntry = type === 'QuantityBooked' || type === 'TransferCancelled';
+  const corrected = type === 'CorrectionMade' ? entry : correctsEntry ? corrects : undefined;
   if (corrected !== undefined) return { kind: 'correction', happenedAt: timeAt(corrected), recordedAt };
   return occurredAt !== undefined && isLate(occurredAt, recordedAt)
     ? { kind: 'late', happenedAt: occurredAt, recordedAt }

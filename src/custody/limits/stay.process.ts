@@ -16,6 +16,7 @@ export const stayDeadlineProcess = process<AnyLotEvent | GrandfatheringEvent>()(
   opens: {
     LotRegistered: stayDeadlineTask,
     OfferAccepted: stayDeadlineTask,
+    TransferCancelled: stayDeadlineTask,
     StayJudged: stayDeadlineTask,
     QuantityBooked: stayDeadlineTask,
     LotSplit: ({ data: { part, leaveBy } }) => stayDeadlineTask({ data: { lot: part, leaveBy } }),
@@ -27,6 +28,7 @@ export const stayDeadlineProcess = process<AnyLotEvent | GrandfatheringEvent>()(
   },
   discharges: {
     OfferAccepted: ({ data }) => data.lot,
+    TransferCancelled: ({ data }) => data.lot,
     StayJudged: ({ data }) => data.lot,
     LotMerged: ({ data }) => data.lot,
   },
@@ -45,6 +47,7 @@ export const overdueNotingProcess = process<AnyLotEvent | AccountEvent, NoteOver
     LotMerged: ({ data: { custodian, lot, overdue } }) => (overdue ? overdueNoteTask(custodian, lot) : undefined),
     QuantityBooked: ({ data: { custodian, lot, overdue } }) => (overdue ? overdueNoteTask(custodian, lot) : undefined),
     OfferAccepted: ({ data: { from, lot, overdue } }) => (overdue ? overdueNoteTask(from, lot) : undefined),
+    TransferCancelled: ({ data: { to, lot, overdue } }) => (overdue ? overdueNoteTask(to, lot) : undefined),
     CustodyEntrusted: ({ data: { person, lot, overdue } }) => (overdue ? overdueNoteTask(person, lot) : undefined),
     CustodyReturned: ({ data: { community, lot, overdue } }) => (overdue ? overdueNoteTask(community, lot) : undefined),
   },

@@ -177,8 +177,33 @@ type LoanExtended = Event<
   }
 >;
 
+/**
+ * The accepted transfer never happened, because its sale was entered by mistake. The lot is with `from` and `owner`
+ * again, as if it had never left.
+ */
+export type TransferCancelled = Event<
+  'TransferCancelled',
+  TransferEnds & {
+    /** The log position of the acceptance. */
+    readonly corrects: number;
+    /** Where the lot was kept before, in words. */
+    readonly location: string;
+    /** Id of that place, if it is a registered one. */
+    readonly place?: string;
+    /** The log position at which `from` took the lot over. */
+    readonly heldSince: number;
+    /** When `from` took the lot over. Time limits count from then. */
+    readonly heldFrom: Instant;
+    /** The deadline by which `from` must pass the lot on, if a clause sets one. It may have passed. */
+    readonly leaveBy?: Instant;
+    /** Set if the lot was overdue with `to`. */
+    readonly overdue?: true;
+  }
+>;
+
 export type LotEvent =
   | LoanExtended
+  | TransferCancelled
   | Event<
       'LotRegistered',
       {
@@ -318,6 +343,11 @@ export const lotEvents = describeEvents<LotEvent>({
   OfferAccepted: {
     wire: 'custody.offer-accepted.v1',
     touches: ({ lot, frees }) => (frees ? [lotStream(lot), accountStream(frees.party)] : [lotStream(lot)]),
+    visibility: whoMaySeeTransferEvent,
+  },
+  TransferCancelled: {
+    wire: 'custody.transfer-cancelled.v1',
+    touches: touchesLotStream,
     visibility: whoMaySeeTransferEvent,
   },
   OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },

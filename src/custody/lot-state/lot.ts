@@ -194,6 +194,11 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
         met: request === undefined ? held.met : [...held.met, request],
       };
     }
+    case 'TransferCancelled': {
+      const { from: custodian, owner, location, place, heldSince, heldFrom } = event.data;
+      const { overdue: _late, movedUnder: _free, place: _theirs, ...held } = lot;
+      return { ...held, custodian, owner, location, ...defined({ place }), heldSince, heldFrom };
+    }
     case 'LoanExtended': {
       const { offer, loan } = lot;
       const { returnBy } = event.data;
@@ -228,6 +233,7 @@ type TrustOrStayEvent = Exclude<
       | 'TransferConfirmed'
       | 'LoanExtended'
       | 'OfferAccepted'
+      | 'TransferCancelled'
       | 'OfferDeclined'
       | 'OfferWithdrawn'
       | 'OfferLapsed';

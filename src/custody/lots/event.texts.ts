@@ -22,6 +22,7 @@ export const materialsEvents = {
     RequestAnswered: null,
     RequestLapsed: null,
     StayJudged: null,
+    TransferCancelled: null,
     TrustSettled: null,
   },
   recordSentences: {
@@ -52,6 +53,7 @@ export const materialsEvents = {
     'OfferAccepted loan': '{to} [accepted](/transfers/{transfer}) {what} (lot {lot}) as a loan from {from}.',
     'OfferAccepted loanStep=returned':
       '{to} [accepted](/transfers/{transfer}) the return of the loan of {what} (lot {lot}) from {from}.',
+    TransferCancelled: 'The handover of {what} (lot {lot}) to {to} was cancelled.',
     OfferLapsed: 'The offer of lot {lot} to {to} expired.',
     LoanExtended: '{actor} set the day for {borrower} to give back lot {lot}: {returnBy}.',
     'LoanExtended formerReturnBy':

@@ -181,6 +181,7 @@ export const materials = {
     entrusted: message<{ who: string }>('<capital>{who}</capital> left or was suspended. We took it into safekeeping.'),
     returned: message<{ who: string }>('<capital>{who}</capital> is back, and has it again.'),
     givenUp: message<{ who: string }>('<capital>{who}</capital> gave it up. Ownership passed to all of us.'),
+    cancelled: message<{ buyer: string }>('The sale to {buyer} was cancelled. The lot never left.'),
     cameIn: 'Came in',
   },
 

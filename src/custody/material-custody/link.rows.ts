@@ -2,7 +2,16 @@
 import { instantOf, type Recorded } from '#kernel';
 import { facts, json, oneOf, type Row, type RowsOf } from '#runtime';
 
-type LinkKind = 'taken-in' | 'found' | 'made' | 'split-off' | 'handed-over' | 'entrusted' | 'returned' | 'given-up';
+type LinkKind =
+  | 'taken-in'
+  | 'found'
+  | 'made'
+  | 'split-off'
+  | 'handed-over'
+  | 'entrusted'
+  | 'returned'
+  | 'given-up'
+  | 'cancelled';
 
 export const linkTables = {
   /** One row for the intake, and one for each change of custodian or owner. */

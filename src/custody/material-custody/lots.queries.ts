@@ -221,12 +221,19 @@ export const chainOfCustody = (
 ): readonly LinkRow[] =>
   link.list({ where: { lot }, limit: MAX_LINKS }).rows.filter((row) => maySee(viewer, whoMaySeeCustodyLink(row)));
 
+/** The chain as if the handovers that were cancelled had never been entered. */
+export function withoutCancelledLinks(chain: readonly LinkRow[]): LinkRow[] {
+  const cancelled = new Set(chain.filter(({ how }) => how === 'cancelled').map(({ transfer }) => transfer));
+  return chain.filter(({ transfer }) => !cancelled.has(transfer));
+}
+
 /** The first party to whom a lot was handed over. */
 export const findFirstRecipient = (
   tables: Pick<CustodyTables, 'link'>,
   viewer: Viewer,
   lot: string,
-): string | undefined => chainOfCustody(tables, viewer, lot).find(({ how }) => how === 'handed-over')?.custodian;
+): string | undefined =>
+  withoutCancelledLinks(chainOfCustody(tables, viewer, lot)).find(({ how }) => how === 'handed-over')?.custodian;
 
 export interface Balance {
   readonly material: string;

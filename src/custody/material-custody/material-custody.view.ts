@@ -26,6 +26,7 @@ import { reassignRequests, projectMaterialRequested, requestTables, settleReques
 import {
   projectOfferAccepted,
   projectOfferEnded,
+  projectTransferCancelled,
   projectTransferConfirmed,
   projectDifferenceExplained,
   projectCustodyOffered,
@@ -156,6 +157,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
     CustodyOffered: projectCustodyOffered,
     TransferConfirmed: projectTransferConfirmed,
     OfferAccepted: projectOfferAccepted,
+    TransferCancelled: projectTransferCancelled,
     DifferenceExplained: projectDifferenceExplained,
     ArrivalPhotosAdded: projectPhotosAdded,
     OfferDeclined: projectOfferEnded,

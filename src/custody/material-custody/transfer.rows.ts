@@ -10,7 +10,7 @@ import { addCustodyLink, type linkTables } from './link.rows.ts';
 import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
 import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
 
-export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed'] as const;
+export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed', 'cancelled'] as const;
 export type TransferState = (typeof TRANSFER_STATES)[number];
 
 export const transferTables = {
@@ -196,6 +196,15 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
   rows.onOffer.close(lot);
   if (location !== undefined) updateLotRow(rows, lot, { location, place });
   if (request !== undefined) settleRequest(rows, request, 'met');
+  reassignRequests(rows, lot, custodian);
+}
+
+/** The transfer keeps its amounts and dates, so that the record can still say what was cancelled. */
+export function projectTransferCancelled(event: RecordedLotEvent<'TransferCancelled'>, rows: Rows): void {
+  const { lot, transfer, from: custodian, owner, to, location, place = null, heldFrom, leaveBy = null } = event.data;
+  addCustodyLink(rows, event, 'cancelled', { lot, custodian, owner, from: to, formerOwner: to, transfer });
+  rows.transfer.change(transfer, { state: 'cancelled' });
+  updateLotRow(rows, lot, { custodian, owner, location, place, heldFrom, leaveBy, overdue: null });
   reassignRequests(rows, lot, custodian);
 }
 

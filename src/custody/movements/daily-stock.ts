@@ -38,7 +38,9 @@ export interface DailyStock {
   /** The net change on each day that had one, oldest first. */
   readonly days: readonly (Day & { readonly change: Quantity })[];
   /** When the lot was last handed over. Its holder had none of it before that day. */
-  readonly handedOverAt?: Instant;
+  readonly handedOverAt?: Instant | undefined;
+  /** The handover before that one. It is the last again if that one is cancelled. */
+  readonly earlierHandoverAt?: Instant | undefined;
 }
 
 export type DailyStocks = ReadonlyMap<LotId, DailyStock>;
@@ -86,7 +88,9 @@ export function evolveDailyStock(stock: DailyStock, event: Recorded<AnyLotEvent>
   const after = book.lot;
   if (after.status === 'absent') return stock;
   if (event.type === 'OfferAccepted' && before.status === 'held' && before.custodian !== after.custodian)
-    return { ...stock, book, handedOverAt: occurredOrRecordedAt(event) };
+    return { ...stock, book, handedOverAt: occurredOrRecordedAt(event), earlierHandoverAt: stock.handedOverAt };
+  if (event.type === 'TransferCancelled' && event.data.lot === after.lot)
+    return { ...stock, book, handedOverAt: stock.earlierHandoverAt };
   const change = before.status === 'held' ? subtract(after.quantity, before.quantity) : after.quantity;
   if (change.amount === '0') return { ...stock, book };
   return { ...stock, book, days: addChange(stock.days, dayOf(timeOfChange(event, change, stock.book), stock), change) };

@@ -62,9 +62,16 @@ function appendChange(book: LotBook, change: Change): LotBook {
   };
 }
 
+/** The change itself stays, because it dates the corrections of its weight. */
+const withoutMove = (book: LotBook, position: number): LotBook => ({
+  ...book,
+  changes: book.changes.map((change) => (change.position === position ? { ...change, from: undefined } : change)),
+});
+
 function applyLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   const lot = evolveLot(book.lot, event);
   if (lot === book.lot || lot.status === 'absent') return book;
+  if (event.type === 'TransferCancelled') return { ...withoutMove(book, event.data.corrects), lot };
   if (book.lot.status === 'absent') return { ...book, lot, begunAt: occurredOrRecordedAt(event) };
   const { owner, custodian, location, place, quantity } = book.lot;
   const hasMoved =

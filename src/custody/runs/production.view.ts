@@ -54,7 +54,7 @@ function addHistoryStep({ type, data, actor, time }: Recorded<RunEvent>, rows: R
 
 const projectDeliveryOutcome =
   (state: 'delivered' | 'back') =>
-  ({ data, time }: Recorded<Extract<LotEvent, { type: `Offer${string}` }>>, rows: Rows) => {
+  ({ data, time }: Recorded<Extract<LotEvent, { type: `Offer${string}` | 'TransferCancelled' }>>, rows: Rows) => {
     if (rows.delivery.current(data.transfer))
       rows.delivery.change(data.transfer, { state, lot: data.lot, at: instantOf(time) });
   };
@@ -119,5 +119,6 @@ export const productionView = view<FacilityEvent | RunEvent | LotEvent>()({
     OfferDeclined: projectDeliveryOutcome('back'),
     OfferWithdrawn: projectDeliveryOutcome('back'),
     OfferLapsed: projectDeliveryOutcome('back'),
+    TransferCancelled: projectDeliveryOutcome('back'),
   },
 });

@@ -5,14 +5,14 @@ import type { Act, Fold } from '#kernel';
 import type { Load } from '#runtime';
 import { correctionFold, correctionStream } from '../corrections/correction.events.ts';
 import { loadCorrectionContext } from '../corrections/corrections.context.ts';
-import { loadHolder } from '../lot-state/holder.ts';
+import { loadHolder, type Holder } from '../lot-state/holder.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { saleIdOf, type LineChange, type OnLine, type Sale } from './sale.events.ts';
 import { assertDifferentLots } from './selling.context.ts';
 
-interface OfferedLine extends OnLine {
+export interface OfferedLine extends OnLine {
   readonly sale: string;
   readonly owner: PartyId;
   readonly to: PartyId;
@@ -40,25 +40,30 @@ const offeredLinesFold: Fold<AnyLotEvent, readonly OfferedLine[]> = {
   },
 };
 
-interface Asked {
+export const loadOfferedLine = (sale: string, lot: string, load: Load): OfferedLine | undefined =>
+  load(offeredLinesFold, lotStream(lot)).find((one) => one.sale === sale && one.lot === lot);
+
+export const isOurs = ({ kind }: Holder): boolean => kind === 'community' || kind === 'facility';
+
+export interface AskedCorrection {
   readonly sale: string;
   readonly lines: readonly LineChange[];
   readonly proposedBy: string;
 }
 
 export function loadSaleCorrectionContext(
-  { sale, lines: changes, proposedBy }: Asked,
+  { sale, lines: changes, proposedBy }: AskedCorrection,
   load: Load,
   act: Act,
   state: Sale,
 ) {
   assertDifferentLots(changes);
   const standing = loadCharterAndMembership(load, act);
-  const isOurs = (party: PartyId) => ['community', 'facility'].includes(loadHolder(party, standing.charter, load).kind);
+  const isOurParty = (party: PartyId) => isOurs(loadHolder(party, standing.charter, load));
   const lines = changes.map((change) => {
     const { lot } = change;
-    const line = load(offeredLinesFold, lotStream(lot)).find((one) => one.sale === sale && one.lot === lot);
-    const isSale = line && (state.lines.length > 0 || (isOurs(line.owner) && !isOurs(line.to)));
+    const line = loadOfferedLine(sale, lot, load);
+    const isSale = line && (state.lines.length > 0 || (isOurParty(line.owner) && !isOurParty(line.to)));
     if (!isSale) throw rejections.NoSuchSaleLine({ lot });
     if (line.entry === undefined) throw rejections.LineNotSold({ lot });
     // Each new weight is an ordinary correction. The append touches its stream, and so must be guarded on it.

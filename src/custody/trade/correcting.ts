@@ -1,5 +1,5 @@
-// Decides on the buyer's weights and on later prices. A keeper enters them for a whole sale, and one second person
-// confirms them all. No refusal here records an event, so the checks throw and the decisions only accept.
+// Decides on a sale's corrections: the buyer's weights, later prices, or its cancellation. A keeper enters one for a whole
+// sale, and one second person confirms it. No refusal here records an event, so the checks throw and the decisions only accept.
 import { holdsRole, isOnlyEligibleConfirmer } from '#community';
 import {
   accept,
@@ -19,6 +19,8 @@ import { isInNameOf } from '../lot-state/holder.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { namingLot } from '../lots/all-or-none.ts';
 import { assertOneIncreasePerAccount } from '../runs/recording/correcting.ts';
+import type { LineToCancel } from './cancelling.context.ts';
+import { cancelSale } from './cancelling.ts';
 import type { loadSaleCorrectionContext } from './correcting.context.ts';
 import { isSamePrice, requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
@@ -28,13 +30,13 @@ import {
   type LineChange,
   type Sale,
   type SaleCorrection,
+  type SaleCorrectionTerms as Terms,
   type SaleEvent,
 } from './sale.events.ts';
-import type { ConfirmSaleCorrection, CorrectSale, DropSaleCorrection } from './trade.commands.ts';
+import type { CancelSale, ConfirmSaleCorrection, CorrectSale, DropSaleCorrection } from './trade.commands.ts';
 
-type Context = Act & ReturnType<typeof loadSaleCorrectionContext>;
+type Context = Act & ReturnType<typeof loadSaleCorrectionContext> & { readonly toCancel?: readonly LineToCancel[] };
 type Line = Context['lines'][number];
-type Terms = Omit<SaleCorrection, 'lines'>;
 
 /** A weight may rise to at most twice what was sent. */
 function assertPlausibleWeight(arrived: Quantity, { context: { trail } }: Line): void {
@@ -136,7 +138,14 @@ function assertInOwnName(context: Context): void {
 function assertMayPropose(sale: Sale, context: Context): void {
   if (!holdsRole(context.membership, 'keeper')) throw rejections.OnlyKeepersCorrectSales();
   assertInOwnName(context);
+  if (sale.isCancelled) throw rejections.SaleIsCancelled();
   if (sale.waiting) throw rejections.SaleCorrectionWaits();
+}
+
+/** The events are worked out before a correction is proposed, so that nobody is asked to confirm what is impossible. */
+function carryOutOrPropose(correction: SaleCorrection, events: readonly Event[], context: Context) {
+  if (isOnlyEligibleConfirmer(context)) return accept(...events);
+  return accept<SaleEvent>({ type: 'SaleCorrectionProposed', data: correction });
 }
 
 /** @param people those who may give this answer */
@@ -153,16 +162,23 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
       const lines = requireDifferences(context.lines, state);
       const { to } = lines[0].line;
       const terms = { sale, to, correction: context.newId(), proposedBy: context.actor };
-      // Work out the events first, so that nobody is asked to confirm what is impossible.
-      const events = correctSale(terms, lines);
-      if (isOnlyEligibleConfirmer(context)) return accept(...events);
       const changes = lines.map(({ change }) => change);
-      return accept<SaleEvent>({ type: 'SaleCorrectionProposed', data: { ...terms, lines: changes } });
+      return carryOutOrPropose({ ...terms, lines: changes }, correctSale(terms, lines), context);
+    },
+
+    CancelSale({ sale, reason }: CancelSale, state, context: Context) {
+      assertMayPropose(state, context);
+      const { toCancel = [], lines } = context;
+      if (!lines[0]) throw rejections.NothingToCancel();
+      const terms = { sale, to: lines[0].line.to, correction: context.newId(), proposedBy: context.actor };
+      const correction = { ...terms, lines: lines.map(({ change }) => change), cancellation: { reason } };
+      return carryOutOrPropose(correction, cancelSale({ ...terms, reason }, toCancel), context);
     },
 
     ConfirmSaleCorrection(command: ConfirmSaleCorrection, state, context: Context) {
-      const { lines: _, ...terms } = requireWaiting(command, state);
+      const { lines: _, cancellation, ...terms } = requireWaiting(command, state);
       assertMayAnswer(context.seconds, context);
+      if (cancellation) return accept(...cancelSale({ ...terms, ...cancellation }, context.toCancel ?? []));
       return accept(...correctSale(terms, context.lines));
     },
 

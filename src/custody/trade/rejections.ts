@@ -24,12 +24,33 @@ export const tradeRejections = defineRejections({
     'this line has not been sold, so its price and weight cannot change',
     'Wait for the answer or the confirmation, or withdraw the offer and make a new one.',
   ],
-  OnlyKeepersCorrectSales: [403, 'only a keeper can change a sale’s weights and prices', 'Ask a keeper.'],
+  OnlyKeepersCorrectSales: [403, 'only a keeper can correct or cancel a sale', 'Ask a keeper.'],
   SaleSaysSoAlready: [422, 'the sale already has these weights and prices', 'Change what differs, or go back.'],
   SaleCorrectionWaits: [
     409,
-    'other weights or prices for this sale are waiting for a second person',
-    'Have them confirmed or withdrawn first.',
+    'another correction of this sale is waiting for a second person',
+    'Have it confirmed or withdrawn first.',
+  ],
+  SaleIsCancelled: [409, 'this sale has been cancelled', 'If it did take place, enter it again.'],
+  NothingToCancel: [
+    409,
+    'only a sale that has gone through, with no line left on offer, can be cancelled',
+    'Withdraw what is still on offer.',
+  ],
+  BuyerAcceptedSale: [
+    409,
+    'the buyer accepted this sale in person, so it cannot be cancelled',
+    'Correct its weights and prices, or ask the buyer to hand the material back.',
+  ],
+  SoldLotHasChanged: [
+    409,
+    'some of this lot has been returned, passed on or changed since, so the sale cannot be cancelled',
+    'Correct its weights and prices, or record a return.',
+  ],
+  NotSoldFromStock: [
+    409,
+    'this lot was on loan, or not in our own stock, so its sale cannot be cancelled',
+    'Take its price away, and record a return.',
   ],
   LinesShareAHeap: [
     422,

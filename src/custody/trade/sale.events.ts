@@ -40,7 +40,14 @@ export interface SaleCorrection extends OnSale {
   readonly correction: string;
   readonly proposedBy: string;
   readonly lines: readonly LineChange[];
+  /** Set if the sale is to be cancelled. Its `lines` then only name their lots. */
+  readonly cancellation?: {
+    /** What was wrong, in words. */
+    readonly reason: string;
+  };
 }
+
+export type SaleCorrectionTerms = Omit<SaleCorrection, 'lines' | 'cancellation'>;
 
 export type PriceSet = Event<
   'PriceSet',
@@ -67,7 +74,9 @@ export type SaleEvent =
     >
   | Event<'SaleCorrectionProposed', SaleCorrection>
   /** Each new weight and price follows as an event of its own. */
-  | Event<'SaleCorrected', Omit<SaleCorrection, 'lines'>>
+  | Event<'SaleCorrected', SaleCorrectionTerms>
+  /** The sale was entered by mistake. Each line's transfer is cancelled by an event of its own. */
+  | Event<'SaleCancelled', SaleCorrectionTerms & { readonly reason: string }>
   | Event<'SaleCorrectionDropped', OnSale & { readonly correction: string }>;
 
 export const whoMaySeePrice = ({ to, isPrivate }: { readonly to: PartyId; readonly isPrivate?: boolean }) =>
@@ -78,6 +87,7 @@ export const saleEvents = describeEvents<SaleEvent>({
   PriceSet: { wire: 'custody.price-set.v1', visibility: whoMaySeePrice },
   SaleCorrectionProposed: { wire: 'custody.sale-correction-proposed.v1', visibility: 'community' },
   SaleCorrected: { wire: 'custody.sale-corrected.v1', visibility: ({ to }) => membersAnd(to) },
+  SaleCancelled: { wire: 'custody.sale-cancelled.v1', visibility: ({ to }) => membersAnd(to) },
   SaleCorrectionDropped: { wire: 'custody.sale-correction-dropped.v1', visibility: 'community' },
 });
 
@@ -91,6 +101,7 @@ export interface Sale {
   readonly lines: readonly OnLine[];
   readonly prices: Readonly<Record<LotId, Price | undefined>>;
   readonly waiting?: SaleCorrection | undefined;
+  readonly isCancelled?: true;
 }
 
 export const saleFold: Fold<Event, Sale> = {
@@ -106,6 +117,8 @@ export const saleFold: Fold<Event, Sale> = {
         return { ...state, prices: { ...state.prices, [data.lot]: data.price } };
       case 'SaleCorrectionProposed':
         return { ...state, waiting: data };
+      case 'SaleCancelled':
+        return { ...state, waiting: undefined, isCancelled: true };
       case 'SaleCorrected':
       case 'SaleCorrectionDropped':
         return { ...state, waiting: undefined };

@@ -27,7 +27,7 @@ function toSaleLine(row: LineRow, viewer: Viewer): SaleLine {
     ...line
   } = row;
   const price = maySee(viewer, whoMaySeePrice(row)) ? row.price : null;
-  const amount = subtractAmounts(row.arrived ?? '0', row.refused);
+  const amount = row.state === 'cancelled' ? '0' : subtractAmounts(row.arrived ?? '0', row.refused);
   const value = row.state === 'accepted' ? valueAt(price, { amount, unit: row.unit }) : undefined;
   return { ...line, amount, price, value: value ?? null };
 }
@@ -55,6 +55,7 @@ export function saleById(tables: SalesTables, viewer: Viewer, sale: string) {
     lines: rows.map((row) => toSaleLine(row, viewer)),
     changes: changes.toSorted((a, b) => a.since - b.since),
     waiting: (maySee(viewer, ['community']) && tables.waiting.get(sale)) || null,
+    cancellation: tables.cancellation.get(sale) ?? null,
   };
 }
 
@@ -65,6 +66,8 @@ export interface SalesFilter {
   readonly material?: string | undefined;
   readonly buyer?: string | undefined;
   readonly isPricedOrWeighed?: true;
+  /** Also lists the lines of cancelled sales, which count in no total. */
+  readonly withCancelled?: true;
 }
 
 const LINES_PER_TURN = 250;
@@ -77,7 +80,7 @@ const LINES_PER_TURN = 250;
 export function* readSoldLines(
   tables: SalesTables,
   viewer: Viewer,
-  { period, material, buyer, isPricedOrWeighed }: SalesFilter,
+  { period, material, buyer, isPricedOrWeighed, withCancelled }: SalesFilter,
   isEnough?: (lines: readonly SaleLine[]) => boolean,
 ): Generator<void, SaleLine[]> {
   const span = { from: period.from.slice(0, 7), to: period.to.slice(0, 7) };
@@ -93,6 +96,7 @@ export function* readSoldLines(
     const found: SaleLine[] = [];
     for (const row of tables.line.scan({ month, ...(isPricedOrWeighed && { isPricedOrWeighed }) })) {
       if (++read % LINES_PER_TURN === 0) yield;
+      if (row.state === 'cancelled' && !withCancelled) continue;
       const to = countedAs(row.to);
       const isAsked = (material ?? row.material) === row.material && countedAs(buyer ?? to) === to;
       if (isAsked && isInPeriod(row.day, period)) found.push({ ...toSaleLine(row, viewer), to });

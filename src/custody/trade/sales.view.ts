@@ -24,6 +24,12 @@ import { accountKey } from '../ledger/equation.ts';
 
 export const SALE_KINDS = ['outside', 'member', 'other'] as const;
 
+interface LastPrice {
+  readonly price: Price;
+  readonly day: string;
+  readonly sale: string;
+}
+
 const tables = {
   /** Keyed by transfer. */
   line: temporal(
@@ -59,7 +65,14 @@ const tables = {
   /** The months that have sales. */
   month: temporal({}),
   /** The correction that waits for a second person, keyed by sale. */
-  waiting: temporal({ correction: 'text', proposedBy: 'text', lines: json<readonly LineChange[]>() }),
+  waiting: temporal({
+    correction: 'text',
+    proposedBy: 'text',
+    lines: json<readonly LineChange[]>(),
+    cancellation: nullable(json<{ readonly reason: string }>()),
+  }),
+  /** Keyed by sale. */
+  cancellation: temporal({ at: 'instant', proposedBy: 'text', confirmedBy: 'text', reason: 'text' }),
   /** A later change of a line's weight or, if `arrived` is null, of its price. */
   change: facts(
     {
@@ -76,8 +89,8 @@ const tables = {
   ),
   /** What buyers' scales have taken off each seller's books, by `accountKey`. */
   shortfall: temporal({ amount: 'text', unit: oneOf<Unit>() }),
-  /** The last price for a unit of each material, by `lastPriceKey`. */
-  lastPrice: temporal({ price: json<Price>(), day: 'text' }),
+  /** The last price for a unit of each material, by `lastPriceKey`. `earlier` returns if its sale is cancelled. */
+  lastPrice: temporal({ price: json<Price>(), day: 'text', sale: 'text', earlier: nullable(json<LastPrice>()) }),
   /** One row. `currency` is that of the last price. */
   settings: temporal({ timeZone: 'text', currency: 'text?' }),
   party: temporal({ isOurs: 'boolean' }),
@@ -104,8 +117,10 @@ const isOurs = (rows: Rows, party: string): boolean => rows.party.cell(party, 'i
 const dayOfEvent = ({ data, time }: Of<'CustodyOffered' | 'OfferAccepted'>, rows: Rows): string =>
   countingDayOf(data.occurredAt ? msOf(data.occurredAt) : time, rows.settings.cell(SETTINGS, 'timeZone') ?? 'UTC');
 
+/** A cancelled line stays as it last stood. */
 function addToLine(rows: Rows, transfer: string, column: 'sent' | 'arrived' | 'returned', change: Quantity): void {
-  const { unit, [column]: before } = rows.line.require(transfer);
+  const { unit, state, [column]: before } = rows.line.require(transfer);
+  if (state === 'cancelled') return;
   rows.line.change(transfer, { [column]: add({ amount: before ?? '0', unit }, change).amount });
 }
 
@@ -225,6 +240,29 @@ const endAs =
     if (rows.line.current(transfer)) rows.line.change(transfer, { state });
   };
 
+function rememberPrice({ lastPrice }: Rows, key: string, latest: LastPrice): void {
+  const before = lastPrice.current(key);
+  if (!before) return lastPrice.open(key, { ...latest, earlier: null });
+  const { earlier, ...last } = before;
+  if (latest.day >= last.day) lastPrice.change(key, { ...latest, earlier: last.sale === latest.sale ? earlier : last });
+}
+
+/** A price that was entered by mistake is not suggested for the next sale. */
+function forgetPrice({ lastPrice, cancellation }: Rows, key: string, sale: string): void {
+  const last = lastPrice.current(key);
+  if (last?.sale !== sale) return;
+  const { earlier } = last;
+  if (earlier && !cancellation.current(earlier.sale)) lastPrice.change(key, { ...earlier, earlier: null });
+  else lastPrice.close(key);
+}
+
+function projectCancelledLine({ data: { lot, transfer, material } }: Of<'TransferCancelled'>, rows: Rows): void {
+  const { sale, unit } = rows.line.require(transfer);
+  rows.line.change(transfer, { state: 'cancelled' });
+  rows.lot.change(lot, { boughtBy: null });
+  forgetPrice(rows, lastPriceKey(material, unit), sale);
+}
+
 function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
   if (rows.waiting.current(sale)) rows.waiting.close(sale);
 }
@@ -242,7 +280,7 @@ const emptyChange = ({ actor, time }: Recorded, transfer: string, proposedBy: st
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 3,
+  version: 4,
   tables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -265,30 +303,34 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     SaleRecorded: ({ data }, rows) => rows.whole.open(data.sale, {}),
     CustodyOffered: projectOffer,
     OfferAccepted: projectAcceptance,
+    TransferCancelled: projectCancelledLine,
     OfferDeclined: endAs('declined'),
     OfferWithdrawn: endAs('withdrawn'),
     OfferLapsed: endAs('lapsed'),
     OwnershipGivenUp: (event, rows) => passOwnership(event, event.data.community, rows),
     PriceSet(event, rows) {
-      const { transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
+      const { sale, transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
       const { price: formerPrice, unit, day, kind } = rows.line.require(transfer);
       rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });
       if (proposedBy) rows.change.add({ ...emptyChange(event, transfer, proposedBy), formerPrice, price });
       // What a member asks for their own lot must not become what keepers are offered as our price.
       if (price?.currency === undefined || kind === 'other') return;
       rows.settings.change(SETTINGS, { currency: price.currency });
-      const key = lastPriceKey(material, unit);
-      if (price.per !== 'line' && day >= (rows.lastPrice.cell(key, 'day') ?? day))
-        rows.lastPrice.put(key, { price, day });
+      if (price.per !== 'line') rememberPrice(rows, lastPriceKey(material, unit), { price, day, sale });
     },
     CorrectionMade(event, rows) {
       const { entry, proposedBy, was, quantity: arrived } = event.data;
       const transfer = rows.entry.cell(String(entry), 'transfer');
       if (transfer) rows.change.add({ ...emptyChange(event, transfer, proposedBy), was, arrived });
     },
-    SaleCorrectionProposed: ({ data: { sale, correction, proposedBy, lines } }, rows) =>
-      rows.waiting.open(sale, { correction, proposedBy, lines }),
+    SaleCorrectionProposed: ({ data: { sale, correction, proposedBy, lines, cancellation = null } }, rows) =>
+      rows.waiting.open(sale, { correction, proposedBy, lines, cancellation }),
     SaleCorrected: endWaiting,
+    SaleCancelled(event, rows) {
+      const { sale, proposedBy, reason } = event.data;
+      rows.cancellation.open(sale, { at: instantOf(event.time), proposedBy, confirmedBy: event.actor, reason });
+      endWaiting(event, rows);
+    },
     SaleCorrectionDropped: endWaiting,
   },
 });

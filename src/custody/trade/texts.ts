@@ -1,5 +1,5 @@
 // Texts for sales with lines and prices.
-import { message, sentence } from '#messages';
+import { message, sentence, type Link } from '#messages';
 import { tradeEvents } from './event.texts.ts';
 
 export const trade = {
@@ -69,6 +69,7 @@ export const trade = {
       offered: sentence<{ buyer: string; total: string | undefined }>(
         'On offer to <b>{buyer}</b>{hasTotal, select, true { for {total}} other {}}.',
       ),
+      cancelled: sentence<{ buyer: string }>('This sale to {buyer} <b>was cancelled.</b>'),
       ended: sentence<{ buyer: string }>('This sale to {buyer} <b>did not go through.</b>'),
     },
     seller: message<{ seller: string; day: string }>('From {seller}, {day}.'),
@@ -105,7 +106,7 @@ export const trade = {
   },
   weights: {
     open: 'Enter the buyer’s weights, or change prices',
-    how: 'Leave a weight empty if it stays as it is. If the sale was a mistake, empty its prices here, and record a return on each lot’s page.',
+    how: 'Enter each weight that the buyer gave, even if it equals ours. Leave the others empty.',
     shortfall:
       'A lower weight is booked as a difference at the buyer’s scale, and does not go back into stock. If some of it never left, record that as a find. A higher weight is booked as found, and takes nothing out of stock.',
     second: 'It takes effect once a second person confirms it.',
@@ -115,8 +116,31 @@ export const trade = {
       '{name} asks you to confirm new weights or prices for a sale to {buyer}.',
     ),
   },
+  cancel: {
+    open: 'Cancel this sale',
+    when: 'For a sale that never happened as it was entered, such as one to the wrong buyer. If material really came back, record a return on its lot’s page.',
+    why: 'What was wrong?',
+    whyHint: 'The buyer can read this.',
+    effect:
+      'Each line is ours again, as a lot of its own at its former place. The sale counts in no figure and towards no quota. It stays in the record, marked as cancelled.',
+    laterCount: sentence<{ link: Link; place: string; day: string }>(
+      '<link>{place} was counted on {day}</link>, after the sale. That count stays. If it found the same material, the books then have it twice, so count again.',
+    ),
+    act: 'Cancel the sale',
+    task: message<{ name: string; buyer: string }>('{name} asks you to confirm that a sale to {buyer} is cancelled.'),
+    asks: 'Should this sale be cancelled?',
+    waits: 'Its cancellation is waiting.',
+    confirm: 'Yes, cancel it',
+    decline: 'No, keep it',
+    withdraw: 'Keep the sale after all',
+    cancelledBy: message<{ name: string; reason: string }>('Cancelled by {name}: “{reason}”'),
+    done: 'Each line is ours again, as a lot of its own. The sale counts nowhere.',
+    again: 'Enter it again',
+  },
   note: {
     title: 'Delivery note',
+    cancelled: 'Cancelled: this delivery note is void',
+    cancelledOn: message<{ day: string; reason: string }>('The sale was cancelled on {day}: “{reason}”'),
     print: 'Print',
     showPrices: 'Show prices',
     hidePrices: 'Leave prices out',

@@ -1,6 +1,6 @@
 // Commands for selling several lots at once, answering such a sale, and correcting any sale.
 import { ArrayMinSize, IsBoolean, IsIn, IsUUID, Matches } from 'class-validator';
-import { Doc, IsInstant, ListOf, Nested, Optional } from '#validation';
+import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '#validation';
 import { IsPurpose, StatedQuantity } from '../lots/lot.commands.ts';
 import { PRICE_AMOUNT, PRICE_BASES, type PriceBasis } from './price.ts';
 import { MAX_LINES } from './sale.events.ts';
@@ -101,6 +101,12 @@ export class CorrectSale extends OnSale {
   @ListOf(() => CorrectedLine, MAX_LOTS)
   @ArrayMinSize(1)
   readonly lines!: readonly CorrectedLine[];
+}
+
+export class CancelSale extends OnSale {
+  @Doc('What was wrong. The buyer can read it.')
+  @IsText(500)
+  readonly reason!: string;
 }
 
 class OnSaleCorrection extends OnSale {

@@ -33,6 +33,7 @@ import { salesView, SETTINGS } from './sales.view.ts';
 import { sumSales, sumValues } from './totals.ts';
 import {
   AcceptSale,
+  CancelSale,
   ConfirmSale,
   ConfirmSaleCorrection,
   CorrectSale,
@@ -68,6 +69,7 @@ const BY_RULES = ['DeniedByProtocol', 'DeniedByBarrier', 'LotOnHold', 'CannotHol
 const BY_LIMITS = ['TakingNotReserved', 'TooManyLimitedLines'];
 const BY_AMOUNTS = ['LotOnTwoLines', 'PiecesAreWhole', 'UnitsDoNotAgree'];
 const BY_LATER_ENTRIES = ['CorrectionBlocked', 'HeldInTrust', 'RaiseOneLotAtATime', 'LinesShareAHeap'];
+const BY_CANCELLING = ['BuyerAcceptedSale', 'SoldLotHasChanged', 'NotSoldFromStock', 'LotOnHold'];
 
 @Controller('sales')
 export class TradeController {
@@ -98,7 +100,7 @@ export class TradeController {
   @ForLinkedPersons()
   @Describes(
     'List the lines that we sold',
-    'For members. All that the community and its facilities sold or gave to others, newest first.',
+    'For members. All that the community and its facilities sold or gave to others, newest first. Cancelled sales are left out.',
   )
   @Answers('SaleLine', lineSchema, 'page')
   @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart')
@@ -179,14 +181,29 @@ export class TradeController {
   @Creates()
   @Rejects('NoSuchSaleLine', 'LineNotSold', 'OnlyKeepersCorrectSales', 'SaleCorrectionWaits', 'SaleSaysSoAlready')
   @Rejects('PriceDoesNotFit', 'CurrencyNeeded', 'ArrivalTooSmall', ...BY_AMOUNTS, ...BY_RULES, ...BY_LATER_ENTRIES)
-  @Rejects('FarMoreThanSent')
+  @Rejects('FarMoreThanSent', 'SaleIsCancelled')
   correct(@Command(CorrectSale) command: CorrectSale, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':sale/cancellation')
+  @ForLinkedPersons()
+  @Describes(
+    'Cancel a sale that was entered by mistake',
+    'For keepers, unless the buyer accepted it in person. It is one of the sale’s corrections, and waits for a second ' +
+      'person like the others. Each line is then ours again at its former place, and the sale counts nowhere.',
+  )
+  @Creates()
+  @Rejects('OnlyKeepersCorrectSales', 'InAnotherName', 'SaleCorrectionWaits', 'SaleIsCancelled', 'NothingToCancel')
+  @Rejects(...BY_CANCELLING)
+  cancel(@Command(CancelSale) command: CancelSale, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
   @Post(':sale/corrections/:correction/confirmation')
   @ForLinkedPersons()
-  @Describes('Confirm a sale’s new weights and prices', 'For another keeper or, if there is none, a steward.')
+  @Describes('Confirm a sale’s correction or cancellation', 'For another keeper or, if there is none, a steward.')
+  @Rejects(...BY_CANCELLING)
   @Rejects('CorrectionSettled', 'MayNotSecondCorrection', 'CorrectionOvertaken', ...BY_RULES, ...BY_LATER_ENTRIES)
   confirmCorrection(@Command(ConfirmSaleCorrection) command: ConfirmSaleCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -195,8 +212,8 @@ export class TradeController {
   @Post(':sale/corrections/:correction/refusal')
   @ForLinkedPersons()
   @Describes(
-    'Decline or withdraw a sale’s new weights and prices',
-    'For anyone who could confirm them, and their author.',
+    'Decline or withdraw a sale’s correction or cancellation',
+    'For anyone who could confirm it, and its author.',
   )
   @Rejects('CorrectionSettled', 'MayNotSecondCorrection', 'InAnotherName')
   dropCorrection(@Command(DropSaleCorrection) command: DropSaleCorrection, @Acting() acting: Acting) {

@@ -2,6 +2,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { defined } from '#kernel';
 import type { StreamsOf } from '#runtime';
+import { loadCancellationContext, loadSoldLines } from './cancelling.context.ts';
 import { loadSaleCorrectionContext } from './correcting.context.ts';
 import { requireWaiting, saleCorrectionDecider } from './correcting.ts';
 import { saleStream } from './sale.events.ts';
@@ -9,6 +10,7 @@ import { loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
 import { saleAnswerDecider, sellingDecider } from './selling.ts';
 import {
   AcceptSale,
+  CancelSale,
   ConfirmSale,
   ConfirmSaleCorrection,
   CorrectSale,
@@ -45,18 +47,29 @@ export class WithdrawSaleHandler extends DeciderHandler(saleAnswerDecider, Withd
 
 const correctionStreams: StreamsOf<typeof saleCorrectionDecider> = {
   stream: ({ sale }) => saleStream(sale),
-  context(command, load, act, state) {
-    if ('correction' in command) return loadSaleCorrectionContext(requireWaiting(command, state), load, act, state);
+  async context(command, load, act, state) {
+    const { sale } = command;
+    if ('correction' in command) {
+      const waiting = requireWaiting(command, state);
+      return (waiting.cancellation ? loadCancellationContext : loadSaleCorrectionContext)(waiting, load, act, state);
+    }
+    if ('reason' in command) {
+      const sold = await loadSoldLines(sale, load, act, state);
+      return loadCancellationContext({ sale, lines: sold, proposedBy: act.actor }, load, act, state);
+    }
     const lines = command.lines.map(({ lot, arrived, clearPrice, price = clearPrice ? null : undefined }) => ({
       lot,
       ...defined({ arrived, price }),
     }));
-    return loadSaleCorrectionContext({ sale: command.sale, lines, proposedBy: act.actor }, load, act, state);
+    return loadSaleCorrectionContext({ sale, lines, proposedBy: act.actor }, load, act, state);
   },
 };
 
 @CommandHandler(CorrectSale)
 export class CorrectSaleHandler extends DeciderHandler(saleCorrectionDecider, CorrectSale, correctionStreams) {}
+
+@CommandHandler(CancelSale)
+export class CancelSaleHandler extends DeciderHandler(saleCorrectionDecider, CancelSale, correctionStreams) {}
 
 @CommandHandler(ConfirmSaleCorrection)
 export class ConfirmSaleCorrectionHandler extends DeciderHandler(

@@ -46,7 +46,7 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
   sent: text('How much was sent.'),
   arrived: textOrNull('What the buyer’s scale showed, or else what was sent. Null unless the line is accepted.'),
   refused: text('How much of that the buyer refused.'),
-  amount: text('How much was accepted, after all corrections.'),
+  amount: text('How much was accepted, after all corrections. Zero if the sale was cancelled.'),
   returned: text('How much the buyer has given back since. It changes neither the amount nor the value.'),
   price: orNull(price('The agreed price.'), 'Null if none was recorded, or you may not see it.'),
   value: orNull(objectOf<Money>(money), 'Null for a gift, without a price, or unless the line is accepted.'),
@@ -54,12 +54,14 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
 });
 
 const proposedBy = 'Id of the person who entered it.';
+const confirmedBy = 'Id of the person who confirmed it.';
+const reason = 'What was wrong with the sale.';
 
 const change = rowOf(salesView.tables.change, {
   key: 'A unique key for this row.',
   at: instant('When it took effect.'),
   proposedBy,
-  confirmedBy: 'Id of the person who confirmed it.',
+  confirmedBy,
   was: quantity('The weight before. Null if the price changed.'),
   arrived: quantity('The new weight. Null if the price changed.'),
   formerPrice: price('The price before, if there was one.'),
@@ -80,6 +82,15 @@ const waiting = rowOf(salesView.tables.waiting, {
   correction: uuid('The correction’s id.'),
   proposedBy,
   lines: listOf(lineChange, 'What would change.'),
+  cancellation: orNull(objectOf({ reason: text(reason) }), 'Null unless the sale is to be cancelled.'),
+});
+
+const cancellation = rowOf(salesView.tables.cancellation, {
+  key: sale,
+  at: instant('When it took effect.'),
+  proposedBy,
+  confirmedBy,
+  reason,
 });
 
 const total = listOf(objectOf<Money>(money), 'The sum of the lines’ values in each currency.');
@@ -91,6 +102,7 @@ export const saleSchema = objectOf<SaleShown & { total: unknown; names: unknown 
   total,
   changes: listOf(change, 'Later changes of weights and prices, oldest first.'),
   waiting: orNull(waiting, 'The correction that waits for a second person. Only members see it.'),
+  cancellation: orNull(cancellation, 'Null unless the sale was cancelled.'),
   names: namesSchema(['to']),
 });
 

@@ -125,5 +125,6 @@ export const networkView = view<PartyEvent | PlaceEvent | AnyLotEvent | GateEven
     QuantityBooked: ({ data: { lot, left } }, rows) => changeLot(rows, lot, { isEmpty: isZero(left) }),
     LotMoved: ({ data: { lot, place } }, rows) => moveLot(rows, lot, place),
     OfferAccepted: ({ data: { lot, place, location } }, rows) => moveLot(rows, lot, place ?? location),
+    TransferCancelled: ({ data: { lot, place, location } }, rows) => changeLot(rows, lot, { spot: place ?? location }),
   },
 });

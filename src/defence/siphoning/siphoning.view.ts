@@ -137,6 +137,12 @@ function recordQuantityChange({ data: { lot, left, reweighed } }: RecordedOfType
   addToReceived(rows, before, quantity, negated(before.quantity));
 }
 
+function removeHandover({ data: { transfer } }: RecordedOfType<'TransferCancelled'>, rows: Rows): void {
+  const handover = rows.handover.require(transfer);
+  rows.handover.close(transfer);
+  addToReceived(rows, handover, negated(handover.quantity));
+}
+
 const toCountedReport = (id: string, { party, occurredAt }: Pick<Report, 'party' | 'occurredAt'>) =>
   ({ kind: 'report', id, time: msOf(occurredAt), group: { party: party ?? undefined } }) as const;
 
@@ -185,6 +191,7 @@ export const siphoningView = view<SiphoningEvent>()({
     MaterialRequested: recordRequest,
     SiphonAttempted: recordRefusal,
     OfferAccepted: recordHandover,
+    TransferCancelled: removeHandover,
     AttemptReported: recordReport,
     AttemptReportWithdrawn: removeReport,
   },

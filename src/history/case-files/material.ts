@@ -85,7 +85,7 @@ export interface HandoverFound {
   readonly to: string;
   readonly offered: Quantity;
   /** `entered` means that a keeper recorded the handover without the receiver confirming it. */
-  readonly state: 'offered' | 'entered' | End;
+  readonly state: 'offered' | 'entered' | 'cancelled' | End;
   /** The amount that arrived, after any corrections. `refused` is the part of it that the receiver turned down. */
   readonly arrived?: Quantity;
   readonly refused?: Quantity;
@@ -160,6 +160,7 @@ export function deriveHandoverFindings(
   const { material, from, to } = offer.data;
   const [end = 'offered'] = events.flatMap(({ type }) => ENDS[type] ?? []);
   const { arrival, entered } = filterEventsByType(events, 'OfferAccepted')[0]?.data ?? {};
+  const isCancelled = events.some(({ type }) => type === 'TransferCancelled');
   const correction = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed);
   const reweighed = correction?.data.reweighed;
   const [explained] = filterEventsByType(events, 'DifferenceExplained');
@@ -169,7 +170,7 @@ export function deriveHandoverFindings(
     from,
     to,
     offered,
-    state: entered?.for.includes(to) ? 'entered' : end,
+    state: isCancelled ? 'cancelled' : entered?.for.includes(to) ? 'entered' : end,
     ...defined({
       arrived: (reweighed ?? arrival)?.arrived,
       firstRecorded: reweighed && (arrival?.arrived ?? offered),

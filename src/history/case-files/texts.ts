@@ -90,6 +90,7 @@ export const caseFiles = {
       declined: 'The offer was declined.',
       withdrawn: 'The offer was withdrawn.',
       lapsed: 'The offer expired.',
+      cancelled: 'A keeper recorded the handover by mistake, and it was cancelled.',
     },
     arrived: message<{ amount: string }>('Recorded on arrival: {amount}.'),
     corrected: message<{ first: string; last: string }>(

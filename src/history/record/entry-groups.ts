@@ -26,6 +26,7 @@ const LESSER = [
   'PriceSet',
   'CustodyOffered',
   'OfferAccepted',
+  'TransferCancelled',
   'ContainerMoved',
   'PlaceRegistered',
   'AlarmJoined',

@@ -72,6 +72,8 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   OfferWithdrawn: 'The party `from` took back its offer of `lot`.',
   OfferAccepted: 'The party `to` accepted `lot`. `passes` says whether ownership passed along with custody.',
   SaleRecorded: 'The `lines` were sold or offered together to the party `to`. Each has its own events as a handover.',
+  SaleCancelled: '`sale` was entered by mistake, and counts nowhere. Each of its lines has its own event.',
+  TransferCancelled: 'The accepted `transfer` never happened. `lot` is with `from` and `owner` again.',
   PriceSet: 'The line `transfer` of `sale` got its `price` or, without one, lost it.',
   LotPacked: '`lot` was packed into `container` or, if that is null, unpacked.',
   StayJudged: 'The service checked how long `custodian` has held `lot`. `clauses` lists the time limits exceeded.',

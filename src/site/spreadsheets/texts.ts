@@ -191,6 +191,7 @@ export const spreadsheets = {
     declined: 'Declined',
     withdrawn: 'Taken back',
     lapsed: 'Lapsed',
+    cancelled: 'Cancelled',
   },
   sabotage: {
     reported: 'Reported',

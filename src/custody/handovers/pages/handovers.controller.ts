@@ -139,12 +139,13 @@ export class HandoverPages {
     ) {
       return this.pages.show(visit, { ...page, alone: true, scripts: ['arrival'], main: ArrivalPage(seen) });
     }
+    const sold = saleLineOf(await visit.read(salesView), viewer, transfer.key);
+    if (sold?.state === 'cancelled') return new SeeOther(visit.to(`/sales/${sold.sale}`));
     if (transfer.state !== 'accepted' && !refused) return new SeeOther(visit.to(`/lots/${transfer.lot}`));
     const defence = await visit.read(defenceLogView);
     const photos = (transfer.evidence ?? []).flatMap((hash) => findEvidence(defence, viewer, hash) ?? []);
     const cases = await renderHandoverCases(visit, transfer);
-    const line =
-      transfer.state === 'accepted' ? saleLineOf(await visit.read(salesView), viewer, transfer.key) : undefined;
+    const line = transfer.state === 'accepted' ? sold : undefined;
     const title = line ? formatSaleName(visit, line.sale) : page.title;
     return this.pages.show(visit, { title, main: RecordPage({ ...seen, photos, cases, line }) });
   }

@@ -73,7 +73,7 @@ function OutcomeBadge({
   readonly row: TransferRow;
 }) {
   const { outcomes } = visit.words.custody.handovers.overview;
-  if (state === 'declined' || state === 'withdrawn' || state === 'lapsed') return <Badge>{outcomes[state]}</Badge>;
+  if (state !== 'offered' && state !== 'accepted') return <Badge>{outcomes[state]}</Badge>;
   if (passes === 'custody') return <LoanStepBadge visit={visit} loans={loans} transfer={key} />;
   return <Badge tone="good">{line ? visit.words.custody.trade.deals[dealOf([line])] : outcomes.newOwner}</Badge>;
 }

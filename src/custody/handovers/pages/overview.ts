@@ -72,7 +72,7 @@ function listSettledOffers(visit: Visit, tables: CustodyTables): Page<TransferRo
   if (!viewer.member)
     return paginate(
       visit,
-      listOwnTransfers(visit, tables, ['accepted', 'declined', 'withdrawn', 'lapsed']),
+      listOwnTransfers(visit, tables, ['accepted', 'declined', 'withdrawn', 'lapsed', 'cancelled']),
       SETTLED_PER_PAGE,
     );
   const page = listTransfers(tables, viewer, { after: query['cursor'] || undefined, limit: SETTLED_PER_PAGE });

@@ -50,6 +50,8 @@ function EntryDescription({
       </a>
     );
   }
+  if (kind === 'handed-over' && row.corrects !== null)
+    return <>{visit.words.materials.signed.cancelled({ buyer: visit.name(row.formerOwner ?? '') })}</>;
   const onArrival = movements.onArrival[kind === 'found' ? 'found' : 'lost'];
   const { difference } = visit.words.custody.trade;
   if (ledger.arrival.get(row.key))
@@ -174,9 +176,11 @@ function describePassedOn(visit: Visit, row: MovementRow, measure: MovementFilte
   const { corrects, outsideParty, day, amount, counted } = row;
   if (corrects === null || outsideParty === null || day === null) return undefined;
   const { passedOn, passedBack } = visit.words.custody.ledger.movements;
+  const when = { name: visit.name(outsideParty), day: formatDay(visit, day) };
+  if (row.kind === 'handed-over') return passedOn(when);
   // More material that went out raises these measures and lowers the stock. More that came back does the opposite.
   const wentOut = (counted === amount) === (measure === 'wentOut' || measure === 'passedOn');
-  return (wentOut ? passedOn : passedBack)({ name: visit.name(outsideParty), day: formatDay(visit, day) });
+  return (wentOut ? passedOn : passedBack)(when);
 }
 
 /** For a handover to or from an outside party, says which way the material went. */

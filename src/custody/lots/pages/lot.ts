@@ -99,6 +99,8 @@ export function describeCustodyLink(
       return signed.returned({ who: visit.name(custodian) });
     case 'given-up':
       return signed.givenUp({ who: visit.name(formerOwner ?? '') });
+    case 'cancelled':
+      return signed.cancelled({ buyer: visit.name(from ?? '') });
     default: {
       const [to, party] = nameSigner(visit, by, custodian);
       const [giver] = offeredBy === null || from === null ? [undefined] : nameSigner(visit, offeredBy, from);

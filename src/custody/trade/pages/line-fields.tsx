@@ -69,7 +69,7 @@ export const LineChoice = ({ lot, isChosen, title, detail, children }: ChoicePro
 );
 
 /** Writes a price so that it can be read in only one way. */
-function toFieldValue({ say }: Visit, { amount }: Price): string {
+export function toFieldValue({ say }: Visit, { amount }: Price): string {
   const text = amount.replace('.', say.decimal(0.5).charAt(1));
   return isAmbiguous(text) || /[.,]\d$/.test(text) ? `${text}0` : text;
 }
@@ -204,6 +204,7 @@ export function LinesRefusal({ visit, refusal, lines }: RefusalProps) {
     amount: sales.amount,
     when: sales.when,
     currency: trade.columns.currency,
+    reason: trade.cancel.why,
   };
   return (
     <>

@@ -10,6 +10,7 @@ import { formatAmounts, formatMoney, formatPrice } from './wording.ts';
 
 export const isOnOffer = ({ state }: SaleLine): boolean => state === 'offered';
 export const isSold = ({ state }: SaleLine): boolean => state === 'accepted';
+export const isCancelled = ({ state }: SaleLine): boolean => state === 'cancelled';
 
 /** What the lines would fetch if they were accepted as they were sent. */
 export const sumAsOffered = (lines: readonly SaleLine[]): Money[] =>

@@ -6,9 +6,12 @@ import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
-import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
+import type { SaleLine } from '../sales.queries.ts';
+import { amountColumns, isCancelled, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
 import { formatSaleName, materialNameOf, nameLine } from './wording.ts';
+
+export const isOnNote = (line: SaleLine): boolean => isSold(line) || isOnOffer(line) || isCancelled(line);
 
 /** A copy must match the signed note, so it has the names of its day. People's are today's, since they can be erased. */
 export async function loadNamesOfNote({ visit, sales, lines }: SaleProps) {
@@ -30,10 +33,10 @@ export async function loadNamesOfNote({ visit, sales, lines }: SaleProps) {
 
 type NoteProps = SaleProps & { readonly names: Awaited<ReturnType<typeof loadNamesOfNote>> };
 
-export function DeliveryNotePage({ visit, custody, sale, to, lines: all, names }: NoteProps) {
+export function DeliveryNotePage({ visit, custody, sale, to, lines: all, cancellation, names }: NoteProps) {
   const { say, community } = visit;
   const { note: words, columns } = visit.words.custody.trade;
-  const lines = all.filter((line) => isSold(line) || isOnOffer(line));
+  const lines = all.filter(isOnNote);
   const showsPrices = visit.query['prices'] === 'yes';
   const listOnce = (texts: readonly string[]) => say.list([...new Set(texts)]);
   const sellers = [...new Set([community?.community ?? '', ...lines.map(({ owner }) => owner)])];
@@ -43,6 +46,9 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, names }
     [columns.day, listOnce(lines.map(({ sentOn }) => say.dayAndYear(say.noonOn(sentOn))))],
     [columns.reference, formatNonBreakingLotNumber(sale)],
   ];
+  const detail = cancellation
+    ? words.cancelledOn({ day: say.dayAndYear(cancellation.at), reason: cancellation.reason })
+    : lines.some(isOnOffer) && words.waits;
   const actions = (
     <>
       <PrintButton text={words.print} isMain />
@@ -58,10 +64,10 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, names }
       <p class="when no-print">
         <a href={visit.to(`/sales/${sale}`)}>{formatSaleName(visit, sale)}</a>
       </p>
-      <Headline actions={actions} detail={lines.some(isOnOffer) && words.waits}>
-        <b>{words.title}</b>
+      <Headline actions={actions} detail={detail}>
+        <b>{cancellation ? words.cancelled : words.title}</b>
       </Headline>
-      <section>
+      <section class={cancellation ? 'is-cancelled' : undefined}>
         <dl>
           {facts.map(([name, text]) => (
             <div>
@@ -83,10 +89,12 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, names }
           ]}
         />
         {showsPrices && <SaleTotal visit={visit} lines={lines} />}
-        <div class="sign-here">
-          <span>{words.handedOver}</span>
-          <span>{words.received}</span>
-        </div>
+        {!cancellation && (
+          <div class="sign-here">
+            <span>{words.handedOver}</span>
+            <span>{words.received}</span>
+          </div>
+        )}
       </section>
     </div>
   );

@@ -11,6 +11,7 @@ import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { tradeRejections } from '../rejections.ts';
 import {
   AcceptSale,
+  CancelSale,
   ConfirmSale,
   ConfirmSaleCorrection,
   CorrectSale,
@@ -25,15 +26,18 @@ import {
   parseChangedPrice,
   parseLineAmount,
 } from './lines.form.ts';
-import { isOnOffer, isSold } from './lines.tsx';
-import { DeliveryNotePage, loadNamesOfNote } from './note.page.tsx';
+import { isCancelled, isOnOffer, isSold } from './lines.tsx';
+import { findLaterCounts } from './later-counts.ts';
+import { DeliveryNotePage, isOnNote, loadNamesOfNote } from './note.page.tsx';
 import { SalePage } from './sale.page.tsx';
 import { loadSale, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
 import { formatSaleName } from './wording.ts';
 
 const tabOf = ({ visit, lines }: SaleProps): Tab =>
-  visit.viewer.member && lines.some((line) => isSold(line) && line.kind !== 'other') ? 'sales' : 'handovers';
+  visit.viewer.member && lines.some((line) => (isSold(line) || isCancelled(line)) && line.kind !== 'other')
+    ? 'sales'
+    : 'handovers';
 
 @Controller('sales/:sale')
 export class TradePages {
@@ -54,15 +58,14 @@ export class TradePages {
       title: formatSaleName(visit, seen.sale),
       tab: tabOf(seen),
       scripts: visit.actsAs('keeper') ? ['prices'] : [],
-      main: SalePage({ ...seen, refusal }),
+      main: SalePage({ ...seen, refusal, laterCounts: await findLaterCounts(seen) }),
     });
   }
 
   @Page('note')
   async note(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const seen = await loadSale(visit);
-    if (!seen.lines.some((line) => isSold(line) || isOnOffer(line)))
-      return new SeeOther(visit.to(`/sales/${seen.sale}`));
+    if (!seen.lines.some(isOnNote)) return new SeeOther(visit.to(`/sales/${seen.sale}`));
     const { title } = visit.words.custody.trade.note;
     return this.pages.show(visit, {
       title,
@@ -128,6 +131,12 @@ export class TradePages {
       })),
     );
     return this.carryOut(Object.assign(new CorrectSale(), { sale, lines }), acting);
+  }
+
+  @Form('cancellation', 'sale')
+  @ForLinkedPersons()
+  cancel(@Command(CancelSale) command: CancelSale, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.carryOut(command, acting);
   }
 
   @Form('corrections/:correction/confirmation', 'sale')

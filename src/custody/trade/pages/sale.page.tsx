@@ -12,22 +12,26 @@ import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorde
 import type { SaleLine } from '../sales.queries.ts';
 import { sumShortfalls, sumSurpluses, sumValues } from '../totals.ts';
 import { Answers } from './answers.tsx';
+import { CancelForm, Cancellation, EnterAgainButton, type WithLaterCounts } from './cancellation.tsx';
+import { LaterChanges, WaitingCorrection } from './changes.tsx';
 import { LinesRefusal } from './line-fields.tsx';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { LaterChanges, WaitingWeights, WeightsForm } from './weights.tsx';
+import { WeightsForm } from './weights.tsx';
 import { dealOf, formatMoney, formatSaleName, nameLine } from './wording.ts';
 import { hasNoAccount } from '#custody';
 import { mayInviteRepresentative } from '#community/parties/pages/parties.ts';
 
-function SaleHeadline({ visit, custody, sale, to, lines }: SaleProps) {
+function SaleHeadline(props: SaleProps) {
+  const { visit, custody, sale, to, lines, cancellation } = props;
   const { say, words } = visit;
   const { sale: texts, note } = words.custody.trade;
   const sold = lines.filter(isSold);
   const open = lines.filter(isOnOffer);
   const [first] = [...sold, ...lines];
   const total = sold.length > 0 ? sumValues(sold) : sumAsOffered(open);
-  const heading = texts.headings[sold.length > 0 ? dealOf(sold) : open.length > 0 ? 'offered' : 'ended'];
+  const unsold = open.length > 0 ? 'offered' : cancellation ? 'cancelled' : 'ended';
+  const heading = texts.headings[sold.length > 0 ? dealOf(sold) : unsold];
   const transfer = first && custody.transfer.get(first.key);
   const seconds = transfer?.confirmedBy.flatMap((person) => visit.nameOf(person) ?? []) ?? [];
   const detail = [
@@ -39,10 +43,16 @@ function SaleHeadline({ visit, custody, sale, to, lines }: SaleProps) {
     describeRecordedOnBehalf(visit, transfer),
     seconds.length > 0 && words.materials.offered.confirmed({ who: say.list(seconds) }),
   ];
-  const actions = sold.length + open.length > 0 && (
-    <ButtonLink href={visit.to(`/sales/${sale}/note`)} variant={open.length > 0 ? 'secondary' : 'primary'}>
-      {note.title}
-    </ButtonLink>
+  const actions = (sold.length + open.length > 0 || cancellation) && (
+    <>
+      <EnterAgainButton {...props} />
+      <ButtonLink
+        href={visit.to(`/sales/${sale}/note`)}
+        variant={open.length > 0 || cancellation ? 'secondary' : 'primary'}
+      >
+        {note.title}
+      </ButtonLink>
+    </>
   );
   return (
     <Headline detail={detail.filter(Boolean).join(' ')} actions={actions}>
@@ -56,7 +66,7 @@ function SaleHeadline({ visit, custody, sale, to, lines }: SaleProps) {
   );
 }
 
-function Lines({ visit, lines }: SaleProps) {
+function Lines({ visit, lines, cancellation }: SaleProps) {
   const { trade, handovers } = visit.words.custody;
   const differences = [
     ...sumShortfalls(lines).map((sum) => trade.less({ amount: formatExactQuantity(visit, sum) })),
@@ -68,7 +78,7 @@ function Lines({ visit, lines }: SaleProps) {
     if (state === 'accepted') return <a href={visit.to(`/transfers/${key}/arrival`)}>{name}</a>;
     return (
       <>
-        {state === 'offered' ? <a href={visit.to(`/lots/${lot}`)}>{name}</a> : name}{' '}
+        {state === 'offered' || state === 'cancelled' ? <a href={visit.to(`/lots/${lot}`)}>{name}</a> : name}{' '}
         <Badge tone={state === 'offered' ? 'due' : undefined}>{states[state]}</Badge>
       </>
     );
@@ -76,7 +86,7 @@ function Lines({ visit, lines }: SaleProps) {
   const formatReturned = ({ returned: amount, unit }: SaleLine) =>
     amount !== '0' && formatExactQuantity(visit, { amount, unit });
   return (
-    <section>
+    <section class={cancellation ? 'is-cancelled' : undefined}>
       <FiguresTable
         rows={lines}
         columns={[
@@ -87,25 +97,33 @@ function Lines({ visit, lines }: SaleProps) {
         ]}
       />
       <SaleTotal visit={visit} lines={lines} />
-      {differences.length > 0 && <p class="quote">{`${trade.difference}: ${visit.say.list(differences)}`}</p>}
+      {differences.length > 0 && !cancellation && (
+        <p class="quote">{`${trade.difference}: ${visit.say.list(differences)}`}</p>
+      )}
     </section>
   );
 }
 
-export function SalePage({ refusal, ...props }: SaleProps & { readonly refusal: RefusalExplained | undefined }) {
-  const { visit, sale, to, lines } = props;
+interface Props extends SaleProps, WithLaterCounts {
+  readonly refusal: RefusalExplained | undefined;
+}
+
+export function SalePage({ refusal, ...props }: Props) {
+  const { visit, sale, to, lines, cancellation } = props;
   const buyer = visit.people.party.get(to);
   return (
     <div class="sale">
       <p class="when">{formatSaleName(visit, sale)}</p>
       <SaleHeadline {...props} />
       <LinesRefusal visit={visit} refusal={refusal} lines={lines} />
-      <WaitingWeights {...props} />
+      <WaitingCorrection {...props} />
+      <Cancellation {...props} />
       <Lines {...props} />
       <Answers {...props} />
       <WeightsForm {...props} />
+      <CancelForm {...props} />
       <LaterChanges {...props} />
-      {buyer && hasNoAccount(visit, to) && mayInviteRepresentative(visit, { ...buyer, party: to }) && (
+      {buyer && !cancellation && hasNoAccount(visit, to) && mayInviteRepresentative(visit, { ...buyer, party: to }) && (
         <section class="fold no-print">
           <details>
             <summary>{visit.words.custody.trade.sale.invite}</summary>

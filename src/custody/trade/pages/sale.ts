@@ -1,6 +1,6 @@
 // Loads what a sale's pages show.
 import { assertMembersOnly } from '#community';
-import { materialCustodyView } from '#custody';
+import { materialCustodyView, possibleConfirmersOf } from '#custody';
 import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
@@ -19,6 +19,12 @@ export async function loadSale(visit: Visit) {
     governance: await visit.read(protocolStatusView),
     ...(saleById(sales, visit.viewer, id) ?? notFound('sale', id)),
   };
+}
+
+/** A community's only officer confirms their own corrections. */
+export function needsSecondPerson({ people, viewer }: Visit): boolean {
+  const proposedBy = viewer.person ?? '';
+  return !possibleConfirmersOf(people, { proposedBy }).includes(proposedBy);
 }
 
 export type SaleProps = Awaited<ReturnType<typeof loadSale>>;

@@ -25,11 +25,12 @@ export class SalesReportPages {
       material: visit.query['material'] || undefined,
       buyer: visit.query['buyer'] || undefined,
     };
-    const lines = await runInSteps(readSoldLines(await visit.read(salesView), visit.viewer, filter));
+    const sales = await visit.read(salesView);
+    const listed = await runInSteps(readSoldLines(sales, visit.viewer, { ...filter, withCancelled: true }));
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.sales,
       status: picked.wrongDates?.status ?? 200,
-      main: SalesPage({ visit, custody: await visit.read(materialCustodyView), filter, lines }),
+      main: SalesPage({ visit, sales, custody: await visit.read(materialCustodyView), filter, listed }),
     });
   }
 }

@@ -5,7 +5,7 @@ import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import { List, ListItem } from '#web/kit/list.tsx';
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager, paginate } from '#web/kit/pager.tsx';
 import { PeriodPicker, type PickedPeriod } from '#web/kit/period-picker.tsx';
@@ -15,8 +15,10 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { basesFor, sumMoney } from '../price.ts';
-import type { SaleLine, SalesFilter } from '../sales.queries.ts';
+import type { SaleLine, SalesFilter, SalesTables } from '../sales.queries.ts';
 import { sumSales, sumValues, type MaterialTotal, type SalesTotals } from '../totals.ts';
+import { describeCancellation } from './cancellation.tsx';
+import { isSold } from './lines.tsx';
 import { describeGoods } from './offers.ts';
 import { dealOf, formatAmounts, formatMoney, formatPrice, materialNameOf, sortByMaterial } from './wording.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
@@ -25,9 +27,11 @@ const SALES_PER_PAGE = 10;
 
 interface Props {
   readonly visit: Visit;
+  readonly sales: SalesTables;
   readonly custody: CustodyTables;
   readonly filter: SalesFilter & PickedPeriod;
-  readonly lines: readonly SaleLine[];
+  /** Includes the lines of cancelled sales. */
+  readonly listed: readonly SaleLine[];
 }
 
 const pathOf = (visit: Visit, { period: { from, to }, material, buyer }: SalesFilter, path = '/sales'): string =>
@@ -78,32 +82,49 @@ function Buyers({ visit, filter, byBuyer }: Pick<Props, 'visit' | 'filter'> & Pi
   ));
 }
 
-function SaleList({ visit, custody, lines }: Props) {
+function ListedSale({ visit, sales, custody, lines }: Props & { readonly lines: readonly SaleLine[] }) {
   const { say } = visit;
-  const { report, price } = visit.words.custody.trade;
-  const { rows, next } = paginate(visit, [...Map.groupBy(lines, ({ sale }) => sale).values()], SALES_PER_PAGE);
+  const { trade, handovers } = visit.words.custody;
+  const [last] = lines;
+  if (!last) return null;
+  const href = visit.to(`/sales/${last.sale}`);
+  const title = `${visit.name(last.to)}, ${say.day(say.noonOn(last.day))}`;
+  const cancellation = sales.cancellation.get(last.sale);
+  const describeLine = ({ amount, sent, unit, material }: SaleLine) =>
+    describeExactAmount(
+      visit,
+      { amount: cancellation ? sent : amount, unit },
+      materialInSentence(visit, custody, material),
+    );
+  const goods = describeGoods(visit, lines.toReversed().map(describeLine));
+  if (cancellation) {
+    const detail = (
+      <>
+        <del>{goods}</del> · {describeCancellation(visit, cancellation)}
+      </>
+    );
+    return (
+      <ListItem href={href} title={<del>{title}</del>} detail={detail}>
+        <Badge>{handovers.overview.outcomes.cancelled}</Badge>
+      </ListItem>
+    );
+  }
   return (
-    <Section id="each" title={report.each}>
+    <ListItem href={href} title={title} detail={goods}>
+      <span>{formatMoney(visit, ...sumValues(lines)) || trade.price[dealOf(lines) === 'given' ? 'gift' : 'none']}</span>
+    </ListItem>
+  );
+}
+
+function SaleList(props: Props) {
+  const { visit, listed } = props;
+  const { rows, next } = paginate(visit, [...Map.groupBy(listed, ({ sale }) => sale).values()], SALES_PER_PAGE);
+  return (
+    <Section id="each" title={visit.words.custody.trade.report.each}>
       <List>
-        {rows.map((some) => {
-          const [last] = some;
-          const goods = some
-            .toReversed()
-            .map((line) => describeExactAmount(visit, line, materialInSentence(visit, custody, line.material)));
-          return (
-            last && (
-              <ListItem
-                href={visit.to(`/sales/${last.sale}`)}
-                title={`${visit.name(last.to)}, ${say.day(say.noonOn(last.day))}`}
-                detail={describeGoods(visit, goods)}
-              >
-                <span>
-                  {formatMoney(visit, ...sumValues(some)) || (dealOf(some) === 'given' ? price.gift : price.none)}
-                </span>
-              </ListItem>
-            )
-          );
-        })}
+        {rows.map((lines) => (
+          <ListedSale {...props} lines={lines} />
+        ))}
       </List>
       <Pager visit={visit} next={next} query={visit.query} anchor="each" />
     </Section>
@@ -111,7 +132,8 @@ function SaleList({ visit, custody, lines }: Props) {
 }
 
 export function SalesPage(props: Props) {
-  const { visit, filter, lines } = props;
+  const { visit, filter, listed } = props;
+  const lines = listed.filter(isSold);
   const { trade, sales } = visit.words.custody;
   const { report: words } = trade;
   const { period, material, buyer } = filter;
@@ -162,7 +184,7 @@ export function SalesPage(props: Props) {
           <Totals {...props} rows={toMembers} />
         </Section>
       )}
-      {lines.length > 0 && <SaleList {...props} />}
+      {listed.length > 0 && <SaleList {...props} />}
     </>
   );
 }

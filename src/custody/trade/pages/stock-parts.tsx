@@ -16,10 +16,10 @@ export const tradeParts: StockParts = {
     return sales.waiting
       .list()
       .rows.filter((row) => possibleConfirmersOf(people, row).some((person) => person === viewer.person))
-      .map(({ key, proposedBy }) => ({
+      .map(({ key, proposedBy, cancellation }) => ({
         kind: 'corrections',
         urgency: 'normal',
-        title: trade.weights.task({
+        title: trade[cancellation ? 'cancel' : 'weights'].task({
           name: visit.name(proposedBy),
           buyer: visit.name(saleById(sales, viewer, key)?.to ?? ''),
         }),

@@ -40,7 +40,8 @@ const LINK = /^\[(.+)\]\((.+)\)$/;
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const SLOT = /\{(\w+)\}/g;
 /** A second person's command writes these, if somebody else proposed them. */
-const CONFIRMED = ['CorrectionMade', 'SaleCorrected', 'PriceSet'];
+const CONFIRMED = ['CorrectionMade', 'SaleCorrected', 'SaleCancelled', 'PriceSet'];
+const WITH_REASON = ['QuantityBooked', 'SaleCancelled'];
 const LOTS = ['lot', 'part', 'into'];
 
 const valueAt = (data: Data, path: string): unknown =>
@@ -95,7 +96,7 @@ class SentenceBuilder {
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
-      ...(type === 'QuantityBooked' && typeof reason === 'string' ? [` ${people.said({ text: reason })}`] : []),
+      ...(WITH_REASON.includes(type) && typeof reason === 'string' ? [` ${people.said({ text: reason })}`] : []),
       ...(isSigned ? [] : [` ${signed({ name })}`]),
     ];
   }

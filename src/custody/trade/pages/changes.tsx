@@ -1,0 +1,119 @@
+// A sale's corrections on its page: the one that waits for a second person, and those that were made.
+import { possibleConfirmersOf } from '#custody';
+import type { Quantity } from '#kernel';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { sumMoney, valueAt, type Price } from '../price.ts';
+import { LaterCounts, type WithLaterCounts } from './cancellation.tsx';
+import { isSold } from './lines.tsx';
+import type { SaleProps } from './sale.ts';
+import { acceptedWith } from './weights.tsx';
+import { formatMoney, formatPrice, nameLine } from './wording.ts';
+
+type Waiting = NonNullable<SaleProps['waiting']>;
+
+const describeNewWeight = (visit: Visit, right: Quantity, wrong: Quantity): string =>
+  visit.words.custody.corrections.insteadOf({
+    right: formatExactQuantity(visit, right),
+    wrong: formatExactQuantity(visit, wrong),
+  });
+
+const describeNewPrice = (visit: Visit, right: Price | null, wrong: Price | null): string =>
+  wrong
+    ? visit.words.custody.corrections.insteadOf({ right: formatPrice(visit, right), wrong: formatPrice(visit, wrong) })
+    : formatPrice(visit, right);
+
+function ProposedFigures({ visit, lines, waiting }: SaleProps & { readonly waiting: Waiting }) {
+  const changed = lines.filter(isSold).map((line) => ({ line, ...waiting.lines.find(({ lot }) => lot === line.lot) }));
+  const total = sumMoney(
+    changed.map(({ line, arrived, price = line.price }) => valueAt(price, acceptedWith(line, arrived))),
+  );
+  return (
+    <>
+      <ul>
+        {changed.flatMap(({ line, arrived, was, price }) =>
+          [
+            arrived && was && describeNewWeight(visit, arrived, was),
+            price !== undefined && describeNewPrice(visit, price, line.price),
+          ].map(
+            (text) =>
+              text && (
+                <li>
+                  <b>{nameLine(visit, lines, line)}:</b> {text}
+                </li>
+              ),
+          ),
+        )}
+      </ul>
+      {total.length > 0 && <p>{visit.words.custody.trade.weights.newTotal({ total: formatMoney(visit, ...total) })}</p>}
+    </>
+  );
+}
+
+export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
+  const { visit, sale, waiting } = props;
+  if (!waiting) return null;
+  const { trade, corrections } = visit.words.custody;
+  const { cancellation, proposedBy } = waiting;
+  const words = cancellation
+    ? trade.cancel
+    : { ...corrections, asks: corrections.isItRight, waits: corrections.states.waiting };
+  const reader = visit.isPast ? undefined : visit.viewer.person;
+  const seconds = possibleConfirmersOf(visit.people, waiting);
+  const mayConfirm = seconds.some((person) => person === reader);
+  const path = `/sales/${sale}/corrections/${waiting.correction}`;
+  return (
+    <Section class={mayConfirm ? 'yours' : undefined} title={mayConfirm ? words.asks : words.waits}>
+      <p>
+        {corrections.enteredBy({ name: visit.name(proposedBy) })}: {cancellation && <q>{cancellation.reason}</q>}
+      </p>
+      {cancellation ? (
+        <>
+          <p>{trade.cancel.effect}</p>
+          <LaterCounts {...props} />
+        </>
+      ) : (
+        <ProposedFigures {...props} waiting={waiting} />
+      )}
+      {!mayConfirm && seconds.length > 0 && (
+        <p>{corrections.whoCan({ names: visit.say.list(seconds.map((person) => visit.name(person))) })}</p>
+      )}
+      <div class="acts">
+        {mayConfirm && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
+        {(mayConfirm || reader === proposedBy) && (
+          <ActionButton action={`${path}/refusal`} variant="secondary">
+            {mayConfirm ? words.decline : words.withdraw}
+          </ActionButton>
+        )}
+      </div>
+    </Section>
+  );
+}
+
+export function LaterChanges({ visit, sales, lines, changes }: SaleProps) {
+  const { corrections: words } = visit.words.custody;
+  return changes.length === 0 ? null : (
+    <Section title={words.title}>
+      <List>
+        {changes.map(({ transfer, at, proposedBy, confirmedBy, was, arrived, formerPrice, price }) => {
+          const text =
+            arrived && was ? describeNewWeight(visit, arrived, was) : describeNewPrice(visit, price, formerPrice);
+          const detail = [
+            visit.say.dayAndTime(at),
+            words.enteredBy({ name: visit.name(proposedBy) }),
+            ...(confirmedBy === proposedBy ? [] : [words.confirmedBy({ name: visit.name(confirmedBy) })]),
+          ];
+          return (
+            <ListItem
+              title={`${nameLine(visit, lines, sales.line.require(transfer))}: ${text}`}
+              detail={detail.join(' · ')}
+            />
+          );
+        })}
+      </List>
+    </Section>
+  );
+}
