@@ -79,7 +79,7 @@ export const amountCarriedForward = (trail: Trail, change: Quantity): Quantity =
   subtract(change, changeInExplainedAmount(trail, change));
 
 /** The handovers that recorded a wrong amount: those after the entry and before the next measurement. */
-const affectedHandovers = ({ since, measurement }: Trail) =>
+export const affectedHandovers = ({ since, measurement }: Trail) =>
   since
     .filter((step) => step.kind === 'handed-over')
     .filter(({ position }) => position < (measurement?.position ?? Infinity));
@@ -182,6 +182,12 @@ function findBlockingRecoveries({ entry, since }: Trail, change: Quantity): Step
   return isPositive(surplus) ? bookings.filter((step) => step.corrects === undefined && isPositive(step.change)) : [];
 }
 
+/** How much less than nothing the correction would leave in the lot. Undefined if there is enough. */
+export function amountMissingFor(trail: Trail, lot: HeldLot, change: Quantity): Quantity | undefined {
+  const left = add(lot.quantity, amountCarriedForward(trail, change));
+  return !trail.measurement && isNegative(left) ? negated(left) : undefined;
+}
+
 /** The later steps that block the correction, or undefined if it can be made. */
 export function findBlockingSteps(trail: Trail, lot: HeldLot, change: Quantity): readonly Step[] | undefined {
   const latestStepOfKind = (kind: Step['kind']) => trail.since.filter((step) => step.kind === kind).slice(-1);
@@ -189,9 +195,7 @@ export function findBlockingSteps(trail: Trail, lot: HeldLot, change: Quantity):
   if (lot.container !== undefined) return latestStepOfKind('packed');
   const recoveries = findBlockingRecoveries(trail, change);
   if (recoveries.length > 0) return recoveries;
-  return !trail.measurement && isNegative(add(lot.quantity, amountCarriedForward(trail, change)))
-    ? outflowsSinceEntry(trail)
-    : undefined;
+  return amountMissingFor(trail, lot, change) && outflowsSinceEntry(trail);
 }
 
 /** A step that blocks a correction, as listed in the `CorrectionBlocked` rejection. */

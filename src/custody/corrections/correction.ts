@@ -26,6 +26,7 @@ import {
   toBlockingAct,
   correctionBookings,
   amountCarriedForward,
+  amountMissingFor,
   entryCauseOf,
   takingCorrectionEvents,
   isWithinOffer,
@@ -72,6 +73,14 @@ const MAX_BLOCKING_STEPS = 20;
 export const currentEntryAmount = (trail: Trail): Quantity =>
   findArrivalDetails(trail)?.arrived ??
   absoluteQuantity(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
+
+/** By how much the lot changes if its entry is corrected to this amount. */
+export function changeToReach(quantity: Quantity, trail: Trail): Quantity {
+  const was = currentEntryAmount(trail);
+  const isOutflow = !findArrivalDetails(trail) && isNegative(trail.entry.change);
+  return isOutflow ? subtract(was, quantity) : subtract(quantity, was);
+}
+
 export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
 
 function whyConfirmationIsNeeded(
@@ -125,7 +134,9 @@ function assertCorrectionPossible(change: Quantity, context: CorrectionContext):
   const steps = findBlockingSteps(trail, lot, change);
   if (steps) {
     const visible = steps.filter(({ custodian }) => isMember(membership) || custodian === heldBy.id);
-    throw rejections.CorrectionBlocked({ acts: visible.slice(-MAX_BLOCKING_STEPS).map(toBlockingAct) });
+    const acts = visible.slice(-MAX_BLOCKING_STEPS).map(toBlockingAct);
+    const missing = isMember(membership) ? amountMissingFor(trail, lot, change) : undefined;
+    throw rejections.CorrectionBlocked({ acts, ...(missing && { missing, heap: lot.lot }) });
   }
   assertLotUnlocked(lot);
   assertIncreaseAllowed(change, context);
@@ -173,9 +184,8 @@ export const correctionMadeEvent = (terms: CorrectionTerms, context: TrailContex
 
 export function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext): Events[] {
   const { trail, lot } = context;
-  const { correction: id, was, quantity, reason } = terms;
-  const change =
-    terms.cause !== 'arrival' && isNegative(trail.entry.change) ? subtract(was, quantity) : subtract(quantity, was);
+  const { correction: id, quantity, reason } = terms;
+  const change = changeToReach(quantity, trail);
   assertCorrectionPossible(change, context);
   const movement = new Movement(context, [lot]);
   for (const booking of correctionBookings(trail, change)) {

@@ -4,6 +4,7 @@ import { add, instantOf, negated, subtract, type Fold, type Instant, type Quanti
 import type { Load } from '#runtime';
 import {
   lotStream,
+  saleStream,
   type Arrival,
   type ClauseInForce,
   type FreedRation,
@@ -12,6 +13,8 @@ import {
 } from '../lot-state/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import type { Booking, Cause } from '../lot-state/movement.events.ts';
+
+type Acceptance = Extract<AnyLotEvent, { type: 'OfferAccepted' }>;
 
 interface StepHeader {
   readonly lot: LotId;
@@ -46,6 +49,8 @@ interface Handover extends StepHeader {
   readonly occurredAt: Instant;
   readonly giver: Pick<StepHeader, 'owner' | 'custodian'>;
   readonly arrival: Arrival;
+  /** Whether a buyer gave a weight that equals the offer. Any other weight is booked as a difference. */
+  readonly isStated: boolean;
   /** Ids of the quota and share accounts that the handover counted against. */
   readonly accounts: readonly string[];
   readonly frees: (FreedRation & { readonly accepted: Quantity }) | undefined;
@@ -75,13 +80,22 @@ interface History {
   readonly excess?: Readonly<Record<number, Quantity>> | undefined;
   /** The log positions of the handovers that were cancelled. */
   readonly cancelled?: readonly number[];
+  /** The transfers for which a keeper entered a buyer's weight that equals the offer. */
+  readonly stated?: readonly TransferId[];
   readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
 }
 
 /** The log position of the entry that a step corrects or, if it corrects none, its own. */
 const entryPositionOf = (step: Step): number => ('corrects' in step ? step.corrects : undefined) ?? step.position;
 
-function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
+/** Older acceptances lack `isStated`. Only those of a whole sale never carried a prefilled amount. */
+export function statesEqualWeight({ data: { arrival, passes }, stream }: Recorded<Acceptance>): boolean {
+  if (!arrival || arrival.difference || passes === 'custody') return false;
+  return arrival.isStated ?? stream.startsWith(saleStream(''));
+}
+
+function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
+  const { type, data, position, time, actor } = event;
   const signed = { lot: lot.lot, position, at: instantOf(time), by: actor, owner: lot.owner, custodian: lot.custodian };
   switch (type) {
     case 'LotRegistered': {
@@ -133,6 +147,7 @@ function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lo
         occurredAt,
         giver: { owner, custodian: from },
         arrival,
+        isStated: statesEqualWeight(event),
         accounts,
         frees: frees && { ...frees, accepted: lot.quantity },
       };
@@ -170,17 +185,21 @@ const historyFold: Fold<AnyLotEvent, History> = {
     }
     if (event.type === 'TransferCancelled')
       return { ...history, cancelled: [...(history.cancelled ?? []), event.data.corrects] };
+    if (event.type === 'WeightStated') return { ...history, stated: [...(history.stated ?? []), event.data.transfer] };
     const last = toStep(event, lot);
     return last ? { ...history, steps: { last, earlier: history.steps } } : history;
   },
 };
 
 /** Leaves out the later handovers that were cancelled, and the corrections of their weights, which add up to nothing. */
-function stepsSincePosition({ steps, cancelled = [] }: History, position: number): Step[] {
+function stepsSincePosition({ steps, cancelled = [], stated = [] }: History, position: number): Step[] {
   const found = [];
   for (let next = steps; next && next.last.position >= position; next = next.earlier) found.push(next.last);
   const skipped = cancelled.filter((one) => one > position);
-  return found.filter((step) => !skipped.includes(entryPositionOf(step))).toReversed();
+  return found
+    .filter((step) => !skipped.includes(entryPositionOf(step)))
+    .map((step) => (step.kind === 'handed-over' && stated.includes(step.transfer) ? { ...step, isStated: true } : step))
+    .toReversed();
 }
 
 /**
@@ -207,10 +226,13 @@ interface Leg {
   readonly excess: History['excess'];
 }
 
+/** Whether a handover that booked no difference has a weight of its own all the same. */
+const hasOwnWeight = ({ isStated, position }: Handover, steps: readonly Step[]): boolean =>
+  isStated || steps.some((step) => 'cause' in step && step.corrects === position);
+
 function findMeasurement({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
   const found = steps.find((step) => {
-    if (step.kind === 'handed-over')
-      return step.position > start.position && corrections.some(({ corrects }) => corrects === step.position);
+    if (step.kind === 'handed-over') return step.position > start.position && hasOwnWeight(step, corrections);
     if (!('cause' in step) || step.corrects !== undefined) return false;
     // Ignore a count that was entered late if it took place before the material came into this lot.
     return step.partOf?.kind === 'transfer' || (step.partOf?.kind === 'count' && step.occurredAt >= start.occurredAt);
@@ -237,8 +259,8 @@ export interface Trail {
   readonly entry: Entry;
   readonly since: readonly Step[];
   /**
-   * The first stock count or weighing on arrival, after the entry, that found a difference. From then on the lot's
-   * amount comes from that measurement, not from the entry.
+   * The first measurement after the entry: a stock count or weighing on arrival that found a difference, or any weight
+   * that a buyer gave. From then on the lot's amount comes from that measurement, not from the entry.
    */
   readonly measurement: Entry | undefined;
   /**
@@ -293,6 +315,7 @@ export function findArrivalDetails({ entry, since }: Trail) {
     ...(corrected?.weighed ?? entry.weighed),
     refused: acceptance.arrival.refused,
     receiver: acceptance.custodian,
+    isWeighed: acceptance.arrival.difference !== undefined || hasOwnWeight(acceptance, since),
   };
 }
 

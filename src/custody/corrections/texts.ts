@@ -33,6 +33,16 @@ export const corrections = {
   reason: 'What went wrong? (optional)',
   save: 'Correct the amount',
   next: 'A second person has to confirm if the change is large, the entry is not yours, or later entries depend on it.',
+  short: {
+    missing: message<{ amount: string; lot: string }>(
+      '{lot} would be {amount} short: more has left it than would then have come in.',
+    ),
+    whatHelps: 'Do one of these, and then correct this entry again:',
+    takeIn: 'If a load is missing from the books, take it in',
+    find: message<{ amount: string }>('If the material really was there, record a find of {amount}'),
+    undo: 'If one of these is wrong, correct it. After cancelling a sale, merge its lot back in.',
+    soldTo: message<{ buyer: string }>('Sold or given to {buyer}'),
+  },
   never: 'This never happened',
   why: 'Why should it be struck out?',
   whyHint: 'For example: entered twice, or the wrong material.',

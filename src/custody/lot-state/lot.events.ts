@@ -7,6 +7,7 @@ export type TransferId = string;
 export type RequestId = string;
 
 export const lotStream = (lot: LotId): string => `lot-${lot}`;
+export const saleStream = (sale: string): string => `sale-${sale}`;
 export const accountStream = (party: PartyId): string => `account-${party}`;
 
 /**
@@ -89,6 +90,8 @@ export interface LapseReason {
 export interface Arrival {
   /** Includes the refused part. */
   readonly arrived: Quantity;
+  /** Set if the receiver gave this amount, although it equals the offer. */
+  readonly isStated?: true;
   readonly refused?: Quantity;
   /** The new lot made from the refused part. It stays with the giver. */
   readonly refusedLot?: LotId;
@@ -201,8 +204,20 @@ export type TransferCancelled = Event<
   }
 >;
 
+/** The buyer's scale showed exactly what was sent. So `arrived` stays if an earlier entry of the lot is corrected. */
+export type WeightStated = Event<
+  'WeightStated',
+  Pick<TransferEnds, 'lot' | 'material' | 'transfer' | 'owner' | 'to'> & {
+    /** Includes any refused part. */
+    readonly arrived: Quantity;
+    /** Id of the keeper who entered the weight. */
+    readonly proposedBy: string;
+  }
+>;
+
 export type LotEvent =
   | LoanExtended
+  | WeightStated
   | TransferCancelled
   | Event<
       'LotRegistered',
@@ -349,6 +364,11 @@ export const lotEvents = describeEvents<LotEvent>({
     wire: 'custody.transfer-cancelled.v1',
     touches: touchesLotStream,
     visibility: whoMaySeeTransferEvent,
+  },
+  WeightStated: {
+    wire: 'custody.weight-stated.v1',
+    touches: touchesLotStream,
+    visibility: ({ owner, to }) => membersAnd(owner, to),
   },
   OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
   OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },

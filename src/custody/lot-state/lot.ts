@@ -267,6 +267,7 @@ function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<TrustOrStayEvent>):
     }
     case 'LotRegistered':
     case 'TrustSettled':
+    case 'WeightStated':
       return lot;
     default:
       return ignoreUnknown(lot, event);

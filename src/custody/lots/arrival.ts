@@ -60,5 +60,6 @@ export function bookArrival(
       partOf: { kind: 'transfer', id: transfer },
     });
   if (found.refused) movement.split(lot, refusedLot, found.refused);
-  return { ...found, ...defined({ refusedLot: found.refused && refusedLot, reason, evidence }) };
+  const isStated = stated.arrived && !found.difference ? (true as const) : undefined;
+  return { ...found, ...defined({ isStated, refusedLot: found.refused && refusedLot, reason, evidence }) };
 }

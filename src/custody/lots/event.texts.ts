@@ -24,6 +24,7 @@ export const materialsEvents = {
     StayJudged: null,
     TransferCancelled: null,
     TrustSettled: null,
+    WeightStated: null,
   },
   recordSentences: {
     MaterialRegistered: '{actor} added {material} to the materials.',
@@ -54,6 +55,7 @@ export const materialsEvents = {
     'OfferAccepted loanStep=returned':
       '{to} [accepted](/transfers/{transfer}) the return of the loan of {what} (lot {lot}) from {from}.',
     TransferCancelled: 'The handover of {what} (lot {lot}) to {to} was cancelled.',
+    WeightStated: 'The scale of {to} showed {arrived} for lot {lot}, as was sent.',
     OfferLapsed: 'The offer of lot {lot} to {to} expired.',
     LoanExtended: '{actor} set the day for {borrower} to give back lot {lot}: {returnBy}.',
     'LoanExtended formerReturnBy':

@@ -9,7 +9,7 @@ import {
   type Clause,
 } from '#community';
 import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, type Rejection } from '#kernel';
-import type { Inquiry, Load, WholeLog } from '#runtime';
+import type { Inquiry, Load, StreamCache, WholeLog } from '#runtime';
 import { checkTransfer, leavesCommunity, toRejection } from '../enforcement/check-transfer.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import { isOutside, type Holder } from '../lot-state/holder.ts';
@@ -159,6 +159,10 @@ export function createCachingLoader(log: Pick<WholeLog, 'fold'>): Load {
   };
   return load as Load;
 }
+
+/** Reads the cached streams that commands use, so its cost does not grow with the log. */
+export const loaderOfCachedStreams = (folds: Pick<StreamCache, 'load'>): Load =>
+  createCachingLoader({ fold: (fold, stream) => folds.load(fold, stream).state });
 
 export const dryRunAct = (now: Instant): Act => ({ actor: SYSTEM_ACTOR, now, commandId: NIL, newId: () => NIL });
 

@@ -160,7 +160,10 @@ export class AcceptOffer extends OnOffer {
   @IsUUID()
   readonly place?: string;
 
-  @Doc('How much arrived, including any refused part. Defaults to the amount offered, and can be at most twice that.')
+  @Doc(
+    'How much arrived, including any refused part. Defaults to the amount offered, and can be at most twice that. ' +
+      'A buyer’s weight stays if the lot’s intake is corrected later, so send it only if it was weighed.',
+  )
   @Optional()
   @Nested(() => StatedQuantity)
   readonly arrived?: StatedQuantity;

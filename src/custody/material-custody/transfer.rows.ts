@@ -147,8 +147,9 @@ function markTransferAccepted({ data, actor, time }: RecordedLotEvent<'OfferAcce
     ...keeperEntryColumns(data),
   });
   if (!arrival) return;
+  const { isStated: _, ...columns } = arrival;
   rows.transfer.change(transfer, {
-    ...arrival,
+    ...columns,
     arrived: arrival.arrived.amount,
     refused: arrival.refused?.amount ?? null,
   });

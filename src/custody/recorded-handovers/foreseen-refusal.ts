@@ -4,7 +4,7 @@ import { defined, type Instant, type Quantity, type Rejection } from '#kernel';
 import type { StreamCache } from '#runtime';
 import { checkTransfer, type Violations } from '../enforcement/check-transfer.ts';
 import { buildRecipientCheck } from '../lots/receiving.ts';
-import { ANY_OUTSIDER, createCachingLoader, dryRunAct, UNREGISTERED_OUTSIDER } from '../lots/leaving.ts';
+import { ANY_OUTSIDER, loaderOfCachedStreams, dryRunAct, UNREGISTERED_OUTSIDER } from '../lots/leaving.ts';
 import { isUnrepresented } from '../lot-state/holder.ts';
 import { lotStream, type Passes } from '../lot-state/lot.events.ts';
 import { lotFold } from '../lot-state/lot.ts';
@@ -23,12 +23,11 @@ interface PlannedHandover {
   readonly now: Instant;
 }
 
-/** Reads the cached streams that commands use, so its cost does not grow with the log. */
 export function foreseeRefusal(
   { lot: id, quantity, now, ...terms }: PlannedHandover,
   folds: Pick<StreamCache, 'load'>,
 ): Rejection | undefined {
-  const load = createCachingLoader({ fold: (fold, stream) => folds.load(fold, stream).state });
+  const load = loaderOfCachedStreams(folds);
   const act = dryRunAct(now);
   const whole = load(lotFold, lotStream(id));
   if (whole.status === 'absent') return undefined;
@@ -49,7 +48,7 @@ export function foreseeTaking(
   { lot: id, to, quantity, now }: Required<Pick<PlannedHandover, 'lot' | 'to' | 'quantity' | 'now'>>,
   folds: Pick<StreamCache, 'load'>,
 ): Violations | undefined {
-  const load = createCachingLoader({ fold: (fold, stream) => folds.load(fold, stream).state });
+  const load = loaderOfCachedStreams(folds);
   const act = { ...dryRunAct(now), actor: to };
   const lot = load(lotFold, lotStream(id));
   if (lot.status === 'absent') return undefined;

@@ -14,8 +14,10 @@ import {
   type Quantity,
 } from '#kernel';
 import { buildCorrectionTerms, carryOutCorrection, currentEntryAmount } from '../corrections/correction.ts';
+import { findArrivalDetails } from '../corrections/history.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
+import type { WeightStated } from '../lot-state/lot.events.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { namingLot } from '../lots/all-or-none.ts';
 import { assertOneIncreasePerAccount } from '../runs/recording/correcting.ts';
@@ -47,14 +49,15 @@ function assertPlausibleWeight(arrived: Quantity, { context: { trail } }: Line):
   if (isRaised && compare(arrived, add(sent, sent)) > 0) throw rejections.FarMoreThanSent();
 }
 
-/** Returns undefined if the line states no weight, or the one that it has. */
+/** Returns undefined if the line states no weight, or the one that the buyer has already given. */
 function findWeightChange(line: Line): Pick<LineChange, 'arrived' | 'was'> | undefined {
   const stated = line.change.arrived;
   if (!stated) return undefined;
   const arrived = quantity(stated.amount, stated.unit);
   assertPlausibleWeight(arrived, line);
   const was = currentEntryAmount(line.context.trail);
-  return compare(arrived, was) === 0 ? undefined : { arrived, was };
+  const isKnown = compare(arrived, was) === 0 && findArrivalDetails(line.context.trail)?.isWeighed;
+  return isKnown ? undefined : { arrived, was };
 }
 
 /** Returns undefined if the line states no price, or the one that it has. A price of null clears it. */
@@ -79,17 +82,15 @@ function requireDifferences(lines: readonly Line[], sale: Sale): [Line, ...Line[
   return [first, ...others];
 }
 
-function raisesWeight({ change: { arrived, was } }: Line): boolean {
-  if (!arrived || !was) return false;
-  return compare(arrived, was) > 0;
-}
+/** Above zero if the line's weight rises, below if it falls. */
+const compareWeights = ({ change: { arrived, was } }: Line): number => (arrived && was ? compare(arrived, was) : 0);
 
 /** Each weight is checked and booked by itself, so no two may draw on one quota or change one heap. */
 function assertIndependent(lines: readonly Line[]): void {
-  const weighed = lines.filter(({ change }) => change.arrived);
+  const weighed = lines.filter((line) => compareWeights(line) !== 0);
   const heaps = new Set(weighed.map(({ context }) => context.lot.lot));
   if (heaps.size < weighed.length) throw rejections.LinesShareAHeap();
-  const raised = weighed.filter(raisesWeight);
+  const raised = weighed.filter((line) => compareWeights(line) > 0);
   assertOneIncreasePerAccount(raised.map(({ context }) => context.trail));
 }
 
@@ -100,9 +101,19 @@ function assertNotOvertaken({ change: { was }, context }: Line): void {
   if (compare(was, current) !== 0) throw correctionRejections.CorrectionOvertaken();
 }
 
-function correctWeight({ proposedBy }: Terms, { line, change, context }: Line): readonly Event[] {
-  if (!change.arrived) return [];
-  const terms = buildCorrectionTerms({ lot: line.lot, quantity: change.arrived }, context);
+function correctWeight({ proposedBy }: Terms, one: Line): readonly Event[] {
+  const { line, change, context } = one;
+  const { lot, material, transfer, owner, to } = line;
+  const { arrived } = change;
+  if (!arrived) return [];
+  if (compareWeights(one) === 0) {
+    const stated: WeightStated = {
+      type: 'WeightStated',
+      data: { lot, material, transfer, owner, to, arrived, proposedBy },
+    };
+    return [stated];
+  }
+  const terms = buildCorrectionTerms({ lot, quantity: arrived }, context);
   return carryOutCorrection({ ...terms, proposedBy }, context);
 }
 

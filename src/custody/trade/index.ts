@@ -3,7 +3,7 @@ import { saleEvents } from './sale.events.ts';
 import { salesView } from './sales.view.ts';
 
 export { valueAt, type Price } from './price.ts';
-export { saleIdOf, saleStream, type PriceSet } from './sale.events.ts';
+export { saleIdOf, type PriceSet } from './sale.events.ts';
 export { saleLineOf, type SaleLine, type SalesTables } from './sales.queries.ts';
 export { sumSales, sumShortfalls, type MaterialTotal } from './totals.ts';
 export { salesView };

@@ -15,6 +15,7 @@ export const tradeRejections = defineRejections({
     'Choose a unit that fits the lot, or give a price for the whole line.',
   ],
   FigureInDoubt: [422, 'an amount or a price may be mistyped', 'Check it, and send the form again.'],
+  SaleWouldChange: [422, 'this correction changes what a sale fetched', 'Check it, and send the form again.'],
   FarMoreThanSent: [422, 'that is more than twice what was sent', 'If more was sent, record the rest as a new sale.'],
   CurrencyNeeded: [422, 'a price needs a known currency', 'Choose one, such as BRL or EUR.'],
   OnlyMembersSetPrices: [403, 'only a member can record a price', 'Leave it out, and ask a keeper to add it later.'],

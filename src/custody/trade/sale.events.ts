@@ -5,8 +5,6 @@ import { derivedId, describeEvents, type Event, type Fold, type Quantity, type R
 import { membersAnd, type LotId, type TransferId } from '../lot-state/lot.events.ts';
 import type { Price } from './price.ts';
 
-export const saleStream = (sale: string): string => `sale-${sale}`;
-
 /** The id that the offer's command returned. So a container, or a lot that was handed over alone, is a sale too. */
 export const saleIdOf = (offered: Pick<Recorded, 'commandId'>): string => derivedId(offered.commandId);
 
@@ -30,7 +28,7 @@ export interface LineChange {
   readonly lot: LotId;
   /** What the buyer’s scale showed. Left out if that stays. */
   readonly arrived?: Quantity;
-  /** The amount that `arrived` replaces. */
+  /** The amount that `arrived` replaces, or confirms. */
   readonly was?: Quantity;
   /** Null takes the price away. Left out if it stays. */
   readonly price?: Price | null;

@@ -44,11 +44,11 @@ export function saleById(tables: SalesTables, viewer: Viewer, sale: string) {
   const rows = [...tables.line.scan({ sale })].filter((row) => isVisible(viewer, row));
   const [first] = rows;
   if (!first) return undefined;
-  const changes = rows.flatMap((row) =>
-    [...tables.change.scan({ transfer: row.key })].filter(
-      ({ arrived }) => arrived ?? maySee(viewer, whoMaySeePrice(row)),
-    ),
-  );
+  const changes = rows.flatMap((row) => {
+    const all = [...tables.change.scan({ transfer: row.key })];
+    if (maySee(viewer, whoMaySeePrice(row))) return all;
+    return all.filter(({ arrived }) => arrived).map((change) => ({ ...change, formerValue: null, value: null }));
+  });
   return {
     sale,
     to: first.to,

@@ -13,98 +13,17 @@ import {
   type Recorded,
   type Unit,
 } from '#kernel';
-import { facts, json, nullable, oneOf, temporal, view, type RowsOf } from '#runtime';
+import { view } from '#runtime';
 import type { CorrectionEvent } from '../corrections/correction.events.ts';
+import { statesEqualWeight } from '../corrections/history.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 import type { Booking } from '../lot-state/movement.events.ts';
 import type { TransferState } from '../material-custody/transfer.rows.ts';
-import type { Price } from './price.ts';
-import { saleIdOf, type LineChange, type SaleEvent } from './sale.events.ts';
+import { addToLine, followEarlierEntry, recordChange } from './change.rows.ts';
+import { saleIdOf, type SaleEvent } from './sale.events.ts';
+import { salesTables, type LastPrice, type SalesRows as Rows } from './sales.tables.ts';
 import { accountKey } from '../ledger/equation.ts';
 
-export const SALE_KINDS = ['outside', 'member', 'other'] as const;
-
-interface LastPrice {
-  readonly price: Price;
-  readonly day: string;
-  readonly sale: string;
-}
-
-const tables = {
-  /** Keyed by transfer. */
-  line: temporal(
-    {
-      sale: 'text',
-      lot: 'text',
-      material: 'text',
-      from: 'text',
-      owner: 'text',
-      to: 'text',
-      kind: oneOf<(typeof SALE_KINDS)[number]>(),
-      state: oneOf<TransferState>(),
-      sentOn: 'text',
-      day: 'text',
-      unit: oneOf<Unit>(),
-      sent: 'text',
-      arrived: 'text?',
-      refused: 'text',
-      returned: 'text',
-      price: nullable(json<Price>()),
-      isPrivate: 'boolean',
-      /** The log position of the offer. The delivery note has the names of that moment. */
-      offeredAt: 'integer',
-      /** Set once the line counts among our sales. */
-      month: 'text?',
-      /** The dashboard reads only these lines. */
-      isPricedOrWeighed: 'boolean',
-    },
-    [['sale'], ['month'], ['month', 'isPricedOrWeighed']],
-  ),
-  /** The sales that were made with `Sell`, and so are answered as a whole. */
-  whole: temporal({}),
-  /** The months that have sales. */
-  month: temporal({}),
-  /** The correction that waits for a second person, keyed by sale. */
-  waiting: temporal({
-    correction: 'text',
-    proposedBy: 'text',
-    lines: json<readonly LineChange[]>(),
-    cancellation: nullable(json<{ readonly reason: string }>()),
-  }),
-  /** Keyed by sale. */
-  cancellation: temporal({ at: 'instant', proposedBy: 'text', confirmedBy: 'text', reason: 'text' }),
-  /** A later change of a line's weight or, if `arrived` is null, of its price. */
-  change: facts(
-    {
-      transfer: 'text',
-      at: 'instant',
-      proposedBy: 'text',
-      confirmedBy: 'text',
-      was: nullable(json<Quantity>()),
-      arrived: nullable(json<Quantity>()),
-      formerPrice: nullable(json<Price>()),
-      price: nullable(json<Price>()),
-    },
-    [['transfer']],
-  ),
-  /** What buyers' scales have taken off each seller's books, by `accountKey`. */
-  shortfall: temporal({ amount: 'text', unit: oneOf<Unit>() }),
-  /** The last price for a unit of each material, by `lastPriceKey`. `earlier` returns if its sale is cancelled. */
-  lastPrice: temporal({ price: json<Price>(), day: 'text', sale: 'text', earlier: nullable(json<LastPrice>()) }),
-  /** One row. `currency` is that of the last price. */
-  settings: temporal({ timeZone: 'text', currency: 'text?' }),
-  party: temporal({ isOurs: 'boolean' }),
-  /** The parties that were entered twice, each with the entry under which its sales count. */
-  double: temporal({ joinedTo: 'text' }),
-  /** Each lot's amount, and the line by which its owner bought it. */
-  lot: temporal({ amount: 'text', unit: oneOf<Unit>(), boughtBy: 'text?' }),
-  /** Corrections name an acceptance or a weighing by its log position. This finds the line that it sold. */
-  entry: temporal({ transfer: 'text' }),
-  /** Likewise, the line that it returned. */
-  returning: temporal({ transfer: 'text' }),
-};
-
-type Rows = RowsOf<typeof tables>;
 type Of<T extends AnyLotEvent['type']> = Recorded<Extract<AnyLotEvent, { type: T }>>;
 
 export const SETTINGS = 'settings';
@@ -117,13 +36,6 @@ const isOurs = (rows: Rows, party: string): boolean => rows.party.cell(party, 'i
 const dayOfEvent = ({ data, time }: Of<'CustodyOffered' | 'OfferAccepted'>, rows: Rows): string =>
   countingDayOf(data.occurredAt ? msOf(data.occurredAt) : time, rows.settings.cell(SETTINGS, 'timeZone') ?? 'UTC');
 
-/** A cancelled line stays as it last stood. */
-function addToLine(rows: Rows, transfer: string, column: 'sent' | 'arrived' | 'returned', change: Quantity): void {
-  const { unit, state, [column]: before } = rows.line.require(transfer);
-  if (state === 'cancelled') return;
-  rows.line.change(transfer, { [column]: add({ amount: before ?? '0', unit }, change).amount });
-}
-
 function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   const { transfer, lot, material, from, owner, to, passes } = event.data;
   if (passes === 'custody') return;
@@ -131,7 +43,7 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   const kind = !isOurs(rows, owner) || isOurs(rows, to) ? 'other' : rows.party.current(to) ? 'outside' : 'member';
   if (kind === 'other' && !rows.whole.current(sale)) return;
   const { amount: sent, unit } = rows.lot.require(lot);
-  const amounts = { unit, sent, arrived: null, refused: '0', returned: '0' };
+  const amounts = { unit, sent, arrived: null, isWeighed: false, refused: '0', returned: '0' };
   const open = {
     state: 'offered',
     offeredAt: event.position,
@@ -163,7 +75,15 @@ function projectAcceptance(event: Of<'OfferAccepted'>, rows: Rows): void {
   const day = dayOfEvent(event, rows);
   const month = line.kind === 'other' ? null : day.slice(0, 7);
   const arrived = convert(arrival?.arrived ?? rows.lot.require(lot), line.unit).amount;
-  rows.line.change(transfer, { state: 'accepted', day, month, arrived, refused: arrival?.refused?.amount ?? '0' });
+  const isWeighed = arrival?.difference !== undefined || statesEqualWeight(event);
+  rows.line.change(transfer, {
+    state: 'accepted',
+    day,
+    month,
+    arrived,
+    isWeighed,
+    refused: arrival?.refused?.amount ?? '0',
+  });
   rows.entry.open(String(event.position), { transfer });
   if (month === null) return;
   rows.lot.change(lot, { boughtBy: transfer });
@@ -185,7 +105,7 @@ function weighedTransferOf({ partOf, reweighed }: Booking): string | undefined {
 function projectWeighing({ data, position }: Of<'QuantityBooked'>, rows: Rows): void {
   const transfer = weighedTransferOf(data);
   if (transfer === undefined || !rows.line.current(transfer)) return;
-  rows.line.change(transfer, { isPricedOrWeighed: true });
+  rows.line.change(transfer, { isWeighed: true, isPricedOrWeighed: true });
   if (data.reweighed) addToLine(rows, transfer, 'arrived', data.change);
   else rows.entry.open(String(position), { transfer });
 }
@@ -198,20 +118,21 @@ function projectShortfall({ data, position }: Of<'QuantityBooked'>, rows: Rows):
 }
 
 /** An earlier entry of the lot was wrong. If the buyer has weighed it since, that only changes what was sent. */
-function correctSentAmount({ corrects, reweighed, change }: Booking, rows: Rows): void {
+function correctSentAmount(event: Of<'QuantityBooked'>, rows: Rows): void {
+  const { corrects, reweighed, change } = event.data;
   if (corrects === undefined || reweighed) return;
   const entry = rows.entry.current(String(corrects));
-  if (entry) addToLine(rows, entry.transfer, 'sent', negated(change));
+  if (entry) followEarlierEntry(rows, event, entry.transfer, negated(change), ['sent']);
 }
 
 /** Corrects the lines that passed on the wrong amount, apart from the one that the booking weighs. */
-function correctPassedOnLines(booking: Booking, rows: Rows): void {
+function correctPassedOnLines(event: Of<'QuantityBooked'>, rows: Rows): void {
+  const booking = event.data;
   const weighed = weighedTransferOf(booking);
   for (const position of booking.passedOn ?? []) {
     const entry = rows.entry.current(String(position));
     if (!entry || entry.transfer === weighed) continue;
-    addToLine(rows, entry.transfer, 'sent', booking.change);
-    addToLine(rows, entry.transfer, 'arrived', booking.change);
+    followEarlierEntry(rows, event, entry.transfer, booking.change, ['sent', 'arrived']);
   }
 }
 
@@ -229,8 +150,8 @@ function projectBooking(event: Of<'QuantityBooked'>, rows: Rows): void {
   rows.lot.change(booking.lot, booking.left);
   projectWeighing(event, rows);
   projectShortfall(event, rows);
-  correctSentAmount(booking, rows);
-  correctPassedOnLines(booking, rows);
+  correctSentAmount(event, rows);
+  correctPassedOnLines(event, rows);
   correctReturns(booking, rows);
 }
 
@@ -267,21 +188,10 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
   if (rows.waiting.current(sale)) rows.waiting.close(sale);
 }
 
-const emptyChange = ({ actor, time }: Recorded, transfer: string, proposedBy: string) => ({
-  transfer,
-  at: instantOf(time),
-  proposedBy,
-  confirmedBy: actor,
-  was: null,
-  arrived: null,
-  formerPrice: null,
-  price: null,
-});
-
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
   version: 4,
-  tables,
+  tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
       rows.settings.open(SETTINGS, { timeZone, currency: null });
@@ -311,8 +221,8 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     PriceSet(event, rows) {
       const { sale, transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
       const { price: formerPrice, unit, day, kind } = rows.line.require(transfer);
+      if (proposedBy) recordChange(rows, event, { transfer, proposedBy, formerPrice, price });
       rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });
-      if (proposedBy) rows.change.add({ ...emptyChange(event, transfer, proposedBy), formerPrice, price });
       // What a member asks for their own lot must not become what keepers are offered as our price.
       if (price?.currency === undefined || kind === 'other') return;
       rows.settings.change(SETTINGS, { currency: price.currency });
@@ -321,7 +231,13 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     CorrectionMade(event, rows) {
       const { entry, proposedBy, was, quantity: arrived } = event.data;
       const transfer = rows.entry.cell(String(entry), 'transfer');
-      if (transfer) rows.change.add({ ...emptyChange(event, transfer, proposedBy), was, arrived });
+      rows.proposer.put(event.commandId, { person: proposedBy });
+      if (transfer) recordChange(rows, event, { transfer, proposedBy, was, arrived });
+    },
+    WeightStated(event, rows) {
+      const { transfer, proposedBy, arrived } = event.data;
+      recordChange(rows, event, { transfer, proposedBy, was: arrived, arrived });
+      rows.line.change(transfer, { isWeighed: true });
     },
     SaleCorrectionProposed: ({ data: { sale, correction, proposedBy, lines, cancellation = null } }, rows) =>
       rows.waiting.open(sale, { correction, proposedBy, lines, cancellation }),

@@ -111,9 +111,28 @@ export const trade = {
       'A lower weight is booked as a difference at the buyer’s scale, and does not go back into stock. If some of it never left, record that as a find. A higher weight is booked as found, and takes nothing out of stock.',
     second: 'It takes effect once a second person confirms it.',
     act: 'Record weights and prices',
+    asSent: message<{ amount: string }>('{amount} on the buyer’s scale, as was sent'),
     newTotal: message<{ total: string }>('The sale then comes to {total}.'),
     task: message<{ name: string; buyer: string }>(
       '{name} asks you to confirm new weights or prices for a sale to {buyer}.',
+    ),
+  },
+  reached: {
+    title: 'This material was sold',
+    sale: message<{ sale: string; buyer: string; day: string }>('{sale} to {buyer}, {day}'),
+    willFollow: message<{ goods: string }>('It has {goods}, and will change with this amount.'),
+    follows: message<{ material: string; amounts: string }>('{material} changes with it: {amounts}.'),
+    stays: message<{ goods: string }>(
+      'The buyer weighed {goods}, and that stays. The difference is booked as lost or found.',
+    ),
+    total: message<{ total: string }>('The sale comes to {total}.'),
+    newTotal: sentence<{ before: string; after: string }>('The sale then comes to <b>{after}</b> instead of {before}.'),
+    check: 'This changes what a sale fetched',
+    notRecordedYet:
+      'Nothing is recorded yet. If that is right, send the form again. If the buyer weighed the material, first enter that weight on the sale.',
+    followed: message<{ amounts: string }>('{amounts}, because an earlier entry was corrected'),
+    stayed: message<{ amounts: string; arrived: string }>(
+      'sent {amounts}, because an earlier entry was corrected. The buyer’s {arrived} stay',
     ),
   },
   cancel: {
@@ -141,6 +160,7 @@ export const trade = {
     title: 'Delivery note',
     cancelled: 'Cancelled: this delivery note is void',
     cancelledOn: message<{ day: string; reason: string }>('The sale was cancelled on {day}: “{reason}”'),
+    corrected: message<{ day: string }>('What was sent was corrected on {day}, so an earlier copy may differ.'),
     print: 'Print',
     showPrices: 'Show prices',
     hidePrices: 'Leave prices out',

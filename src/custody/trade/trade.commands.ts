@@ -66,7 +66,7 @@ export class WeighedLine {
   @IsUUID()
   readonly lot!: string;
 
-  @Doc('What the buyer’s scale shows, including any refused part. Leave it out if it agrees.')
+  @Doc('What the buyer’s scale shows, including any refused part. It stays if the lot’s intake is corrected later.')
   @Optional()
   @Nested(() => StatedQuantity)
   readonly arrived?: StatedQuantity;

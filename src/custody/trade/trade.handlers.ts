@@ -2,10 +2,10 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { defined } from '#kernel';
 import type { StreamsOf } from '#runtime';
+import { saleStream } from '../lot-state/lot.events.ts';
 import { loadCancellationContext, loadSoldLines } from './cancelling.context.ts';
 import { loadSaleCorrectionContext } from './correcting.context.ts';
 import { requireWaiting, saleCorrectionDecider } from './correcting.ts';
-import { saleStream } from './sale.events.ts';
 import { loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
 import { saleAnswerDecider, sellingDecider } from './selling.ts';
 import {

@@ -6,7 +6,8 @@ import type { Money } from './money.ts';
 import { PRICE_BASES, type Price } from './price.ts';
 import type { LineChange } from './sale.events.ts';
 import type { SaleLine, SaleShown } from './sales.queries.ts';
-import { SALE_KINDS, salesView } from './sales.view.ts';
+import { SALE_KINDS } from './sales.tables.ts';
+import { salesView } from './sales.view.ts';
 import type { MaterialTotal, Proceeds, SalesTotals } from './totals.ts';
 
 export const NAMED = ['owner', 'to'] as const;
@@ -45,6 +46,10 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
   unit: { enum: UNITS },
   sent: text('How much was sent.'),
   arrived: textOrNull('What the buyer’s scale showed, or else what was sent. Null unless the line is accepted.'),
+  isWeighed: {
+    type: 'boolean',
+    description: 'Whether `arrived` is the buyer’s own weight, which stays if the intake is corrected.',
+  },
   refused: text('How much of that the buyer refused.'),
   amount: text('How much was accepted, after all corrections. Zero if the sale was cancelled.'),
   returned: text('How much the buyer has given back since. It changes neither the amount nor the value.'),
@@ -64,6 +69,10 @@ const change = rowOf(salesView.tables.change, {
   confirmedBy,
   was: quantity('The weight before. Null if the price changed.'),
   arrived: quantity('The new weight. Null if the price changed.'),
+  formerSent: quantity('What counted as sent before. Null unless an earlier entry, such as the intake, was corrected.'),
+  sent: quantity('What counts as sent since. Null like `formerSent`.'),
+  formerValue: { ...objectOf<Money>(money), description: 'The line’s value before, if it had one that you may see.' },
+  value: { ...objectOf<Money>(money), description: 'The line’s value afterwards, if it has one that you may see.' },
   formerPrice: price('The price before, if there was one.'),
   price: price('The new price, if there is one.'),
 });
@@ -100,7 +109,7 @@ export const saleSchema = objectOf<SaleShown & { total: unknown; names: unknown 
   to,
   lines: listOf(lineSchema, 'The lines that you may see.'),
   total,
-  changes: listOf(change, 'Later changes of weights and prices, oldest first.'),
+  changes: listOf(change, 'Every later change of a line’s amounts or price, oldest first.'),
   waiting: orNull(waiting, 'The correction that waits for a second person. Only members see it.'),
   cancellation: orNull(cancellation, 'Null unless the sale was cancelled.'),
   names: namesSchema(['to']),

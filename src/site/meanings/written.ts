@@ -73,6 +73,8 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   OfferAccepted: 'The party `to` accepted `lot`. `passes` says whether ownership passed along with custody.',
   SaleRecorded: 'The `lines` were sold or offered together to the party `to`. Each has its own events as a handover.',
   SaleCancelled: '`sale` was entered by mistake, and counts nowhere. Each of its lines has its own event.',
+  WeightStated:
+    'The scale of the buyer `to` showed `arrived`, as was sent. Corrections of earlier entries leave that amount.',
   TransferCancelled: 'The accepted `transfer` never happened. `lot` is with `from` and `owner` again.',
   PriceSet: 'The line `transfer` of `sale` got its `price` or, without one, lost it.',
   LotPacked: '`lot` was packed into `container` or, if that is null, unpacked.',

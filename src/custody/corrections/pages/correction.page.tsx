@@ -1,4 +1,5 @@
 // The page for one correction: what it changes, who entered and confirmed it, and what the reader has to do.
+import type { ComponentChildren } from 'preact';
 import { possibleConfirmersOf, type CorrectionRow } from '../index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -71,14 +72,14 @@ function CorrectionTimeline({
   );
 }
 
-export function CorrectionPage({
-  visit,
-  custody,
-  ledger,
-  row,
-  isUnread,
-  told,
-}: CorrectionPageProps & WithLedger & Props & { readonly isUnread: boolean; readonly told: readonly string[] }) {
+interface PageProps extends CorrectionPageProps, WithLedger, Props {
+  readonly isUnread: boolean;
+  readonly told: readonly string[];
+  /** The sales that the correction would reach. */
+  readonly sales: ComponentChildren;
+}
+
+export function CorrectionPage({ visit, custody, ledger, row, isUnread, told, sales }: PageProps) {
   const words = visit.words.custody.corrections;
   const isMade = row.state === 'made';
   const [before, after] = isMade ? words.figures.made : words.figures.proposed;
@@ -90,7 +91,7 @@ export function CorrectionPage({
         {formatEntryTitle(visit, custody, row)}. <b>{words.states[row.state]}</b>
       </h1>
       <Load visit={visit} ledger={ledger} entry={row.entry} />
-      <CorrectionErrors visit={visit} />
+      <CorrectionErrors visit={visit} custody={custody} />
       <dl class="before-after">
         <dt>{before}</dt>
         <dd>{isMade ? <del>{formatExactQuantity(visit, row.was)}</del> : formatExactQuantity(visit, row.was)}</dd>
@@ -104,6 +105,7 @@ export function CorrectionPage({
           <q>{row.reason}</q>
         </p>
       )}
+      {sales}
       {row.state === 'waiting' && !visit.isPast && <AnswerCorrectionForm visit={visit} row={row} />}
       {isUnread && !visit.isPast && (
         <PostForm action={`/corrections/${row.key}/acknowledgement`} class="yours">

@@ -1,7 +1,7 @@
 // Page routes for choosing an entry, correcting it, and confirming, declining or acknowledging a correction.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
-import { AcknowledgeCorrection, ConfirmCorrection, DropCorrection } from '../correction.commands.ts';
+import { AcknowledgeCorrection, ConfirmCorrection, DropCorrection, type CorrectEntry } from '../correction.commands.ts';
 import {
   correctionById,
   correctionsView,
@@ -13,11 +13,13 @@ import {
 } from '../index.ts';
 import { findLotUnchecked, materialCustodyView, ledgerView, type CustodyTables, type LedgerTables } from '#custody';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
+import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { assertSalesChecked, renderReachedSales } from '../../trade/pages/reached-sales.tsx';
 import { CorrectionPage } from './correction.page.tsx';
 import { toCorrectEntryCommand, FilledCorrection, FilledStrikingOut } from './entry.form.ts';
 import { EntryPage } from './entry.page.tsx';
@@ -31,6 +33,7 @@ export class CorrectionPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
+    private readonly executor: CommandExecutor,
   ) {}
 
   @Page('lots/:lot/entries')
@@ -52,13 +55,14 @@ export class CorrectionPages {
       viewer,
       params: { lot = '', entry: position = '' },
     } = visit;
-    return this.showToSignedInReader(visit, (tables, custody, ledger) => {
+    return this.showToSignedInReader(visit, async (tables, custody, ledger) => {
       const entry = findLotEntry(tables, viewer, lot, Number(position)) ?? notFound('entry', position);
       return EntryPage({
         visit,
         custody,
         ledger,
         entry,
+        sales: await renderReachedSales(visit, this.executor, [{ lot, entry: entry.entry }]),
         rows: findCorrections(tables, viewer, { lot, entry: entry.entry }).rows,
       });
     });
@@ -72,13 +76,17 @@ export class CorrectionPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const quantity = parseTypedQuantity(visit, 'amount', filled.amount, filled.unit);
-    return this.forms.carryOut(toCorrectEntryCommand(filled, filled.reason, quantity), acting, correctionPathOf);
+    return this.correctEntry(toCorrectEntryCommand(filled, filled.reason, quantity), acting, visit);
   }
 
   @Form('lots/:lot/entries/:entry/striking', 'entry')
   @ForLinkedPersons()
-  strike(@Command(FilledStrikingOut) filled: FilledStrikingOut, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(toCorrectEntryCommand(filled, filled.why), acting, correctionPathOf);
+  strike(
+    @Command(FilledStrikingOut) filled: FilledStrikingOut,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    return this.correctEntry(toCorrectEntryCommand(filled, filled.why), acting, visit);
   }
 
   @Page('corrections/:correction')
@@ -94,6 +102,7 @@ export class CorrectionPages {
         custody,
         ledger,
         row,
+        sales: await renderReachedSales(visit, this.executor, row.state === 'waiting' ? [row] : []),
         told: await listPartiesTold(visit, row),
         isUnread: isUnread(tables, viewer, id),
       });
@@ -119,6 +128,11 @@ export class CorrectionPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, '/');
+  }
+
+  private async correctEntry(command: CorrectEntry, acting: Acting, visit: Visit): Promise<SeeOther> {
+    await assertSalesChecked(visit, this.executor, [{ ...command, quantity: command.quantity ?? null }]);
+    return this.forms.carryOut(command, acting, correctionPathOf);
   }
 
   /**

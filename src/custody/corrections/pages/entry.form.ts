@@ -1,5 +1,5 @@
 // The fields of the forms that correct an entry or strike it out.
-import { IsIn, IsUUID, Matches } from 'class-validator';
+import { IsIn, IsString, IsUUID, Matches } from 'class-validator';
 import { CorrectEntry } from '../correction.commands.ts';
 import { defined, UNITS, type Quantity, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
@@ -10,6 +10,11 @@ class OnEntry {
 
   @Matches(/^[1-9]\d{0,14}$/)
   readonly entry!: string;
+
+  /** The sales' new totals that have been shown. */
+  @Optional()
+  @IsString()
+  readonly checked?: string;
 }
 
 export class FilledCorrection extends OnEntry {

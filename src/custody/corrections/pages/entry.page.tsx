@@ -1,8 +1,10 @@
 // One entry, with the forms that correct it or strike it out.
+import type { ComponentChildren } from 'preact';
 import { mayCorrect, type CorrectionRow, type EntryRow } from '../index.ts';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { CheckedSalesField } from '../../trade/pages/reached-sales.tsx';
 import { formatEntryTitle, entryPath, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot, CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
@@ -17,6 +19,7 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
     <>
       <PostForm action={`${entryPath(entry)}/amount`}>
         <input type="hidden" name="unit" value={entry.unit} />
+        <CheckedSalesField visit={visit} />
         <AmountField visit={visit} name="amount" label={words.amount} unit={entry.unit} required />
         <Field visit={visit} name="reason" label={words.reason} autocomplete="off" />
         <div class="acts">
@@ -28,6 +31,7 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
         <details open={visit.refused?.typed.has('why')}>
           <summary>{words.never}</summary>
           <PostForm action={`${entryPath(entry)}/striking`}>
+            <CheckedSalesField visit={visit} />
             <Field visit={visit} name="why" label={words.why} hint={words.whyHint} required autocomplete="off" />
             <div class="acts">
               <button class="btn line">{words.strike}</button>
@@ -39,11 +43,14 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
   );
 }
 
-export function EntryPage({
-  entry,
-  ledger,
-  ...shown
-}: CorrectionPageProps & WithLedger & { readonly entry: EntryRow; readonly rows: readonly CorrectionRow[] }) {
+interface Props extends CorrectionPageProps, WithLedger {
+  readonly entry: EntryRow;
+  readonly rows: readonly CorrectionRow[];
+  /** The sales that a correction would reach. */
+  readonly sales: ComponentChildren;
+}
+
+export function EntryPage({ entry, ledger, sales, ...shown }: Props) {
   const { visit, custody } = shown;
   const words = visit.words.custody.corrections;
   return (
@@ -57,8 +64,9 @@ export function EntryPage({
       <p class="quote">
         {words.enteredBy({ name: visit.name(entry.by) })}, {visit.formatDayAndTime(entry.at)}
       </p>
-      <CorrectionErrors visit={visit} />
+      <CorrectionErrors visit={visit} custody={custody} />
       <WaitingCorrections {...shown} />
+      {sales}
       {!visit.isPast && mayCorrect(visit.viewer, entry) && <EntryForms visit={visit} entry={entry} />}
       {!visit.isPast && mayCorrectSource(visit, entry) && (
         <p class="foot">

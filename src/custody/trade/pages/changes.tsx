@@ -1,6 +1,6 @@
 // A sale's corrections on its page: the one that waits for a second person, and those that were made.
 import { possibleConfirmersOf } from '#custody';
-import type { Quantity } from '#kernel';
+import { compare, type Quantity } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -11,15 +11,15 @@ import { LaterCounts, type WithLaterCounts } from './cancellation.tsx';
 import { isSold } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
-import { formatMoney, formatPrice, nameLine } from './wording.ts';
+import { describeNewAmount, formatMoney, formatPrice, nameLine } from './wording.ts';
 
+type Change = SaleProps['changes'][number];
 type Waiting = NonNullable<SaleProps['waiting']>;
 
 const describeNewWeight = (visit: Visit, right: Quantity, wrong: Quantity): string =>
-  visit.words.custody.corrections.insteadOf({
-    right: formatExactQuantity(visit, right),
-    wrong: formatExactQuantity(visit, wrong),
-  });
+  compare(right, wrong) === 0
+    ? visit.words.custody.trade.weights.asSent({ amount: formatExactQuantity(visit, right) })
+    : describeNewAmount(visit, right, wrong);
 
 const describeNewPrice = (visit: Visit, right: Price | null, wrong: Price | null): string =>
   wrong
@@ -93,23 +93,39 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
   );
 }
 
+function describeChange(visit: Visit, { was, arrived, formerSent, sent, formerPrice, price }: Change): string {
+  if (!arrived || !was) return describeNewPrice(visit, price, formerPrice);
+  if (!sent || !formerSent) return describeNewWeight(visit, arrived, was);
+  const { followed, stayed } = visit.words.custody.trade.reached;
+  const amounts = describeNewAmount(visit, sent, formerSent);
+  return compare(arrived, was) === 0
+    ? stayed({ amounts, arrived: formatExactQuantity(visit, arrived) })
+    : followed({ amounts });
+}
+
+function describeNewValue(visit: Visit, { formerValue, value }: Change): string | undefined {
+  if (!formerValue || !value) return undefined;
+  const [right = '', wrong = ''] = [value, formerValue].map((one) => formatMoney(visit, one));
+  return right === wrong ? undefined : visit.words.custody.corrections.insteadOf({ right, wrong });
+}
+
 export function LaterChanges({ visit, sales, lines, changes }: SaleProps) {
   const { corrections: words } = visit.words.custody;
   return changes.length === 0 ? null : (
     <Section title={words.title}>
       <List>
-        {changes.map(({ transfer, at, proposedBy, confirmedBy, was, arrived, formerPrice, price }) => {
-          const text =
-            arrived && was ? describeNewWeight(visit, arrived, was) : describeNewPrice(visit, price, formerPrice);
+        {changes.map((change) => {
+          const { transfer, at, proposedBy, confirmedBy } = change;
           const detail = [
+            describeNewValue(visit, change),
             visit.say.dayAndTime(at),
             words.enteredBy({ name: visit.name(proposedBy) }),
-            ...(confirmedBy === proposedBy ? [] : [words.confirmedBy({ name: visit.name(confirmedBy) })]),
+            confirmedBy !== proposedBy && words.confirmedBy({ name: visit.name(confirmedBy) }),
           ];
           return (
             <ListItem
-              title={`${nameLine(visit, lines, sales.line.require(transfer))}: ${text}`}
-              detail={detail.join(' · ')}
+              title={`${nameLine(visit, lines, sales.line.require(transfer))}: ${describeChange(visit, change)}`}
+              detail={detail.filter(Boolean).join(' · ')}
             />
           );
         })}

@@ -18,12 +18,12 @@ export const sumAsOffered = (lines: readonly SaleLine[]): Money[] =>
 
 export function amountColumns(visit: Visit, lines: readonly SaleLine[]): Column<SaleLine>[] {
   const { columns } = visit.words.custody.trade;
-  const isWeighed = lines.some(({ sent, arrived }) => (arrived ?? sent) !== sent);
+  const hasWeights = lines.some(({ isWeighed }) => isWeighed);
   const format = (amount: string | null, { unit }: SaleLine) =>
     amount !== null && formatExactQuantity(visit, { amount, unit });
   return [
     { heading: columns.sent, of: (line) => format(line.sent, line) },
-    { heading: columns.arrived, of: (line) => isWeighed && format(line.arrived, line) },
+    { heading: columns.arrived, of: (line) => hasWeights && format(line.arrived, line) },
     { heading: columns.refused, of: (line) => line.refused !== '0' && format(line.refused, line) },
   ];
 }

@@ -33,7 +33,7 @@ export async function loadNamesOfNote({ visit, sales, lines }: SaleProps) {
 
 type NoteProps = SaleProps & { readonly names: Awaited<ReturnType<typeof loadNamesOfNote>> };
 
-export function DeliveryNotePage({ visit, custody, sale, to, lines: all, cancellation, names }: NoteProps) {
+export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes, cancellation, names }: NoteProps) {
   const { say, community } = visit;
   const { note: words, columns } = visit.words.custody.trade;
   const lines = all.filter(isOnNote);
@@ -46,9 +46,12 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, cancell
     [columns.day, listOnce(lines.map(({ sentOn }) => say.dayAndYear(say.noonOn(sentOn))))],
     [columns.reference, formatNonBreakingLotNumber(sale)],
   ];
+  const corrected = changes.findLast(({ sent }) => sent);
   const detail = cancellation
     ? words.cancelledOn({ day: say.dayAndYear(cancellation.at), reason: cancellation.reason })
-    : lines.some(isOnOffer) && words.waits;
+    : [lines.some(isOnOffer) && words.waits, corrected && words.corrected({ day: say.dayAndYear(corrected.at) })]
+        .filter(Boolean)
+        .join(' ');
   const actions = (
     <>
       <PrintButton text={words.print} isMain />

@@ -23,6 +23,13 @@ export function formatPrice(reader: Reader, price: Price | null | undefined): st
 export const formatAmounts = (visit: Visit, amounts: readonly Quantity[]): string =>
   visit.say.list(amounts.map((one) => formatExactQuantity(visit, one)));
 
+/** `90 kg instead of 100 kg`. */
+export const describeNewAmount = (visit: Visit, right: Quantity, wrong: Quantity): string =>
+  visit.words.custody.corrections.insteadOf({
+    right: formatExactQuantity(visit, right),
+    wrong: formatExactQuantity(visit, wrong),
+  });
+
 export const materialNameOf = (visit: Visit, { material }: { readonly material: string }): string =>
   visit.materialName(material) ?? material;
 

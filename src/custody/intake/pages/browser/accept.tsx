@@ -70,7 +70,15 @@ function checkAcceptance({ say, offer }: Arrival, fields: Fields): CheckResult {
     refused: isUnreadable ? say.noAmount(unit) : arrived && !accepted ? words.allRefused : undefined,
     ...(refused && (fields['reason'] ? { ownReason: validateText(say, reason ?? '') } : { reason: words.choose })),
   };
-  const body = { transfer, arrived, refused, reason, place: fields['place'] || undefined };
+  // The field is prefilled, so an unchanged amount does not show that anybody weighed.
+  const isAsOffered = arrived && !exceeds(arrived, offer.quantity) && !exceeds(offer.quantity, arrived);
+  const body = {
+    transfer,
+    arrived: isAsOffered ? undefined : arrived,
+    refused,
+    reason,
+    place: fields['place'] || undefined,
+  };
   return toCheckResult(
     faults,
     accepted && { kind: 'acceptance', material, quantity: accepted, lot, party, hasMoved: true, body },

@@ -1,0 +1,100 @@
+// The tables of the view of sales.
+import type { Quantity, Unit } from '#kernel';
+import { json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
+import type { TransferState } from '../material-custody/transfer.rows.ts';
+import type { Money } from './money.ts';
+import type { Price } from './price.ts';
+import type { LineChange } from './sale.events.ts';
+
+export const SALE_KINDS = ['outside', 'member', 'other'] as const;
+
+export interface LastPrice {
+  readonly price: Price;
+  readonly day: string;
+  readonly sale: string;
+}
+
+export const salesTables = {
+  /** Keyed by transfer. */
+  line: temporal(
+    {
+      sale: 'text',
+      lot: 'text',
+      material: 'text',
+      from: 'text',
+      owner: 'text',
+      to: 'text',
+      kind: oneOf<(typeof SALE_KINDS)[number]>(),
+      state: oneOf<TransferState>(),
+      sentOn: 'text',
+      day: 'text',
+      unit: oneOf<Unit>(),
+      sent: 'text',
+      arrived: 'text?',
+      /** Whether `arrived` is the buyer's own weight. */
+      isWeighed: 'boolean',
+      refused: 'text',
+      returned: 'text',
+      price: nullable(json<Price>()),
+      isPrivate: 'boolean',
+      /** The log position of the offer. The delivery note has the names of that moment. */
+      offeredAt: 'integer',
+      /** Set once the line counts among our sales. */
+      month: 'text?',
+      /** The dashboard reads only these lines. */
+      isPricedOrWeighed: 'boolean',
+    },
+    [['sale'], ['month'], ['month', 'isPricedOrWeighed']],
+  ),
+  /** The sales that were made with `Sell`, and so are answered as a whole. */
+  whole: temporal({}),
+  /** The months that have sales. */
+  month: temporal({}),
+  /** The correction that waits for a second person, keyed by sale. */
+  waiting: temporal({
+    correction: 'text',
+    proposedBy: 'text',
+    lines: json<readonly LineChange[]>(),
+    cancellation: nullable(json<{ readonly reason: string }>()),
+  }),
+  /** Keyed by sale. */
+  cancellation: temporal({ at: 'instant', proposedBy: 'text', confirmedBy: 'text', reason: 'text' }),
+  /** A later change of a line's amounts or, if `arrived` is null, of its price. */
+  change: temporal(
+    {
+      transfer: 'text',
+      at: 'instant',
+      proposedBy: 'text',
+      confirmedBy: 'text',
+      was: nullable(json<Quantity>()),
+      arrived: nullable(json<Quantity>()),
+      /** Set, like `sent`, if the change follows from the correction of an earlier entry, such as the intake. */
+      formerSent: nullable(json<Quantity>()),
+      sent: nullable(json<Quantity>()),
+      formerPrice: nullable(json<Price>()),
+      price: nullable(json<Price>()),
+      formerValue: nullable(json<Money>()),
+      value: nullable(json<Money>()),
+    },
+    [['transfer']],
+  ),
+  /** Who proposed each correction of an entry, keyed by the command that carried it out. Its bookings do not say. */
+  proposer: temporal({ person: 'text' }),
+  /** What buyers' scales have taken off each seller's books, by `accountKey`. */
+  shortfall: temporal({ amount: 'text', unit: oneOf<Unit>() }),
+  /** The last price for a unit of each material, by `lastPriceKey`. `earlier` returns if its sale is cancelled. */
+  lastPrice: temporal({ price: json<Price>(), day: 'text', sale: 'text', earlier: nullable(json<LastPrice>()) }),
+  /** One row. `currency` is that of the last price. */
+  settings: temporal({ timeZone: 'text', currency: 'text?' }),
+  party: temporal({ isOurs: 'boolean' }),
+  /** The parties that were entered twice, each with the entry under which its sales count. */
+  double: temporal({ joinedTo: 'text' }),
+  /** Each lot's amount, and the line by which its owner bought it. */
+  lot: temporal({ amount: 'text', unit: oneOf<Unit>(), boughtBy: 'text?' }),
+  /** Corrections name an acceptance or a weighing by its log position. This finds the line that it sold. */
+  entry: temporal({ transfer: 'text' }),
+  /** Likewise, the line that it returned. */
+  returning: temporal({ transfer: 'text' }),
+};
+
+export type SalesRows = RowsOf<typeof salesTables>;
