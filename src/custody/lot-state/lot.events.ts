@@ -270,6 +270,8 @@ export type LotEvent =
         readonly loan?: Loan;
         /** Id of a request that this load partly meets. The request stays open whatever happens to the offer. */
         readonly towards?: RequestId;
+        /** Set if it waits only because another line of its sale needs a second person. It is completed with that sale. */
+        readonly waitsForSale?: true;
         /** When the offer lapses unless it is accepted. */
         readonly expiresAt?: Instant;
         /** When it happened, if it was recorded later. */

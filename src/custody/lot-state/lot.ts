@@ -30,6 +30,8 @@ export interface OpenOffer extends OfferEnds {
   readonly occurredAt?: Instant;
   /** Set if the offer is to lend the lot. */
   readonly loan?: Loan;
+  /** Set if another line of its sale needs a second person. Only the sale's own commands can complete it. */
+  readonly waitsForSale?: true;
 }
 
 export type Whereabouts = Pick<HeldLot, 'location' | 'place'>;
@@ -170,8 +172,9 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
 function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
   switch (event.type) {
     case 'CustodyOffered': {
-      const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered, occurredAt, loan } = event.data;
-      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan });
+      const { transfer, from, owner, to, passes } = event.data;
+      const { request, purpose, expiresAt, entered, occurredAt, loan, waitsForSale } = event.data;
+      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan, waitsForSale });
       return {
         ...lot,
         offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },

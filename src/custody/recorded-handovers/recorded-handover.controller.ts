@@ -48,6 +48,7 @@ export class SaleController {
   )
   @Rejects('NoSuchLot', 'NoSuchOffer', 'OnlyKeepersRecord', 'AnswersForItself', 'OfferExpired', 'LotIsPacked')
   @Rejects('CannotHold', 'CustodyHasMoved', 'DeniedByProtocol', 'DeniedByBarrier', 'LotOnHold', 'TakingNotReserved')
+  @Rejects('SaleLeavesAsAWhole')
   collected(@Command(RecordAcceptance) command: RecordAcceptance, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

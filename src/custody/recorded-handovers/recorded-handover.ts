@@ -124,12 +124,12 @@ export function withoutTwoPersonClauses(charter: Charter, violations: Violations
   return violations && (clauses.length > 0 || violations.barriers) ? { ...violations, clauses } : undefined;
 }
 
-const confirmerMemberships = ({ seconds }: AnswerContext, except?: string): Membership[] =>
+export const confirmerMemberships = ({ seconds }: AnswerContext, except?: string): Membership[] =>
   seconds.filter(({ person }) => person !== except).map(({ standing }) => standing);
 
 /**
- * Completes a recorded handover once it is confirmed. Returns undefined if it still waits for another role, or for a
- * newly appointed representative to accept.
+ * Completes a recorded handover once it is confirmed. Returns undefined if it still waits for another role, for the
+ * rest of its sale, or for a newly appointed representative to accept.
  */
 export function completeRecordedHandover(
   open: LotWithOffer,
@@ -138,6 +138,7 @@ export function completeRecordedHandover(
 ): Decision<AnyLotEvent> | undefined {
   const { lot, offer } = open;
   const { charter, recipient, keeper, now } = context;
+  if (offer.waitsForSale) return undefined;
   if (!offer.entered || (offer.entered.for.includes(recipient.id) && !isUnrepresented(recipient, now)))
     return undefined;
   const unfit = whyOfferCannotBeAccepted(open, context);
@@ -227,6 +228,7 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
       const { charter, actor, recipient, now } = context;
       if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.OnlyKeepersRecord());
       if (!isUnrepresented(recipient, now)) return refuse(rejections.AnswersForItself({ party: recipient.id }));
+      if (open.offer.waitsForSale) return refuse(rejections.SaleLeavesAsAWhole());
       const unfit = whyOfferCannotBeAccepted(open, context);
       if (unfit) return refuse(unfit);
       const { asked, by } = checkRecordedHandover(open, undefined, confirmerMemberships(context, actor), context);

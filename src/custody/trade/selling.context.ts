@@ -10,7 +10,7 @@ import { loadOfferContext, type TransferContext } from '../lots/transfer.context
 import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { tradeRejections } from './rejections.ts';
 import type { Sale } from './sale.events.ts';
-import type { AcceptSale, Sell } from './trade.commands.ts';
+import type { AcceptSale, Sell, WeighedLine } from './trade.commands.ts';
 
 const passes = 'ownership-and-custody' as const;
 
@@ -59,6 +59,14 @@ function requireLot(id: string, load: Load): HeldLot {
   return lot;
 }
 
+/** A sale's own commands see to it that its lines leave together. */
+function requireLineOfSale(id: string, load: Load): HeldLot {
+  const lot = requireLot(id, load);
+  if (!lot.offer) return lot;
+  const { waitsForSale: _, ...offer } = lot.offer;
+  return { ...lot, offer };
+}
+
 export function loadLinesToSell({ to, lines, occurredAt }: Sell, load: Load, act: Act) {
   assertDifferentLots(lines);
   const planned = new PlannedTakings();
@@ -73,19 +81,24 @@ export function loadLinesToSell({ to, lines, occurredAt }: Sell, load: Load, act
   });
 }
 
-/** The lines that the command names or, if it names none, all that are still on offer. */
-export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: Act, sale: Sale) {
-  const chosen: NonNullable<AcceptSale['lines']> =
-    named ?? sale.lines.filter(({ lot, transfer }) => requireLot(lot, load).offer?.transfer === transfer);
-  if (chosen.length === 0) throw custodyRejections.NoSuchOffer();
+function loadLinesToAnswer(chosen: readonly WeighedLine[], load: Load, act: Act, sale: Sale) {
   assertDifferentLots(chosen);
   const planned = new PlannedTakings();
   return chosen.map(({ lot: id, arrived }) => {
     const { transfer } = sale.lines.find(({ lot }) => lot === id) ?? {};
     if (transfer === undefined) throw tradeRejections.NoSuchSaleLine({ lot: id });
-    const lot = requireLot(id, load);
+    const lot = requireLineOfSale(id, load);
     const terms = { lot: id, transfer, ...defined({ arrived }) };
     const context = { ...loadRecordedHandoverContext(lot, terms, planned.addTo(load), act), ...act };
     return { lot, terms, context, isLimited: planned.plan(lot, arrived, transfer, context) };
   });
+}
+
+/** `lines` are those that the command names or, if it names none, all that are still on offer. `others` stay on offer. */
+export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: Act, sale: Sale) {
+  const open = sale.lines.filter(({ lot, transfer }) => requireLot(lot, load).offer?.transfer === transfer);
+  const chosen = named ?? open;
+  if (chosen.length === 0) throw custodyRejections.NoSuchOffer();
+  const others = open.filter(({ lot }) => !chosen.some((one) => one.lot === lot));
+  return { lines: loadLinesToAnswer(chosen, load, act, sale), others: loadLinesToAnswer(others, load, act, sale) };
 }

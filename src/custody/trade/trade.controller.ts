@@ -148,7 +148,10 @@ export class TradeController {
 
   @Post(':sale/acceptance')
   @ForLinkedPersons()
-  @Describes('Accept some or all lines of a sale', 'For the buyer or, if the buyer has no representative, a keeper.')
+  @Describes(
+    'Accept some or all lines of a sale',
+    'For the buyer or, if the buyer has no representative, a keeper. While one line lacks its second person, none can be accepted.',
+  )
   @Rejects('NoSuchOffer', 'NoSuchSaleLine', 'NotTheRecipient', 'CustodyHasMoved', 'NothingAccepted')
   @Rejects('FarMoreThanOffered', ...BY_AMOUNTS, ...BY_RULES, ...BY_LIMITS)
   accept(@Command(AcceptSale) command: AcceptSale, @Acting() acting: Acting) {

@@ -29,7 +29,7 @@ export class SellHandler extends DeciderHandler(sellingDecider, Sell, {
 
 const answerStreams: StreamsOf<typeof saleAnswerDecider> = {
   stream: ({ sale }) => saleStream(sale),
-  context: (command, load, act, sale) => ({ lines: loadLinesOnOffer(command, load, act, sale) }),
+  context: loadLinesOnOffer,
 };
 
 /** An outsider's acceptance that a protocol forbids is recorded as a siphon attempt. */
