@@ -19,6 +19,8 @@
 // `net-figures.json.br` has a report and quotes that 1.0.0 published in a year with a large gift from an outsider.
 // `gross-figures.json.br` has the first gross report and quotes, public outflows, dated factor and rejects.
 // `event-format-4.json.br` has the first joined party with its takings, renamed community, readmission and struck double.
+// `corrected-sales.json.br` has two sales that their buyer weighed in 1.1.0, one of which then followed its corrected load.
+// `cancelled-sale.json.br` has the first equal weight of a buyer, and the first sale that was cancelled and entered again.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -433,6 +435,26 @@ test('a sale from before there were prices is listed, and can be given one', asy
   const members = (await read('/members'))['rows'] as { person: string; roles: string[] }[];
   await post(`/sales/${sale}/corrections`, { lines }, members.find(({ roles }) => roles.includes('keeper'))!.person);
   expect(await read(`/sales/${sale}`)).toMatchObject({ waiting: { lines } });
+});
+
+test('sales that 1.1 stored keep their values, list what changed them, and follow today’s rule from now on', async () => {
+  const { read, post } = await openedAsFounder('corrected-sales.json.br');
+  const [weighed, followed] = (await read('/sales'))['rows'] as { sale: string; lot: string }[];
+  expect(await read(`/sales/${followed!.sale}`)).toMatchObject({
+    total: [{ amount: '2000.00' }],
+    changes: [{ formerValue: { amount: '200.00' }, value: { amount: '2000.00' } }],
+  });
+  const members = (await read('/members'))['rows'] as { person: string; roles: string[] }[];
+  const keeper = members.find(({ roles }) => roles.includes('keeper'))!.person;
+  const { body } = await post(`/lots/${weighed!.lot}/corrections`, { quantity: { amount: '400', unit: 'KGM' } }, keeper);
+  await post(`/corrections/${body['id']}/confirmation`, {});
+  expect(await read(`/sales/${weighed!.sale}`)).toMatchObject({ total: [{ amount: '80.00' }], lines: [{ sent: '400' }] });
+});
+
+test('a sale that was cancelled and entered again counts once', async () => {
+  const { read, rows } = await openedAsFounder('cancelled-sale.json.br');
+  expect(await read('/sales/totals')).toMatchObject({ total: [{ amount: '240.00' }] });
+  expect(await rows('/transfers')).toMatchObject([{ state: 'accepted' }, { state: 'cancelled' }]);
 });
 
 /** What a visitor reads of a sample's report and story. */

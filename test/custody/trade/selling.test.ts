@@ -111,6 +111,26 @@ describe('a sale', () => {
     expect(await totalOf(sale)).toBe('60.00');
     await refusal('DeniedByProtocol', dealer, await line(1, gold));
   });
+
+  test('that waits lets no free line leave before the others, by any route', async () => {
+    const { kim, lee, mara, rana } = town;
+    const gold = await materialUnder({ kind: 'two-person', second: 'keeper' });
+    const [free, guarded] = [await line(), await line(10, gold)];
+    const onlyFree = { lines: [{ lot: free.lot }] };
+    const offered = await sell(town, town.meridian, free, guarded);
+    await town.refuses('DeniedByProtocol', rana, `POST ${offered}/acceptance`, onlyFree);
+    await town.does(kim, `POST ${offered}/withdrawal`);
+
+    const sale = await sell(town, dealer, free, guarded);
+    const { body } = await town.refuses('DeniedByProtocol', kim, `POST ${sale}/acceptance`, onlyFree);
+    expect(body).toMatchObject({ details: { lot: guarded.lot } });
+    const offer = `/lots/${free.lot}/offers/${(await town.reads(kim, `/lots/${free.lot}`))['transfer']}`;
+    await town.refuses('SaleLeavesAsAWhole', kim, `POST ${offer}/collection`);
+    await town.does(mara, `POST ${offer}/confirmation`);
+    expect(await statesOf(sale)).toBe('offered,offered');
+    await town.does(lee, `POST ${sale}/confirmation`);
+    expect(await statesOf(sale)).toBe('accepted,accepted');
+  });
 });
 
 describe('lines are checked together', () => {

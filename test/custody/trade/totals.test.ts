@@ -1,14 +1,15 @@
-// In a random history, the tables of sales equal a plain list of the lines, at every moment.
+// In a random history with mistakes, the tables of sales equal a plain list of the lines, at every moment.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { Dashboard } from '#chronicle/dashboards';
 import type { SaleLine } from '#custody';
+import type { SaleShown } from '#custody/trade/sales.queries.ts';
 import type { MaterialTotal, SalesTotals } from '#custody/trade/totals.ts';
 import { differingViews } from '../../support/rebuilt.ts';
 import { SEED } from '../../support/seed.ts';
 import { THOROUGH } from '../../support/thorough.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
-import { correct, OWN } from './selling.ts';
+import { cancel, correct, correctIntake, faultInBooks, OWN } from './selling.ts';
 
 const PRICES = [
   undefined,
@@ -39,11 +40,12 @@ const TIMES = [
   ['2147-05-31T23:30:00Z', '2147-06-01'],
   [undefined, TODAY],
 ] as const;
-const KINDS = ['sell', 'accept', 'member', 'decline', 'facility', 'weigh', 'price', 'intake', 'return'] as const;
+const SALES = ['sell', 'accept', 'member', 'decline', 'facility'] as const;
+const KINDS = [...SALES, 'weigh', 'agree', 'price', 'intake', 'return', 'cancel', 'again', 'mend'] as const;
 
 const steps = fc.sample(
   fc.record({
-    kind: fc.constantFrom('sell', 'weigh', ...KINDS),
+    kind: fc.constantFrom('sell', 'sell', 'weigh', 'intake', 'cancel', ...KINDS),
     pick: fc.nat(),
     amount: fc.integer({ min: 200, max: 399 }).map((quarters) => quarters / 4),
     prices: fc.array(fc.constantFrom(...PRICES), { minLength: 1, maxLength: 3 }),
@@ -56,7 +58,11 @@ type Step = (typeof steps)[number];
 let town: TownWithYard;
 let dealers = [''];
 let materials = [''];
-const lines: Line[] = [];
+let lines: Line[] = [];
+/** The lines of each cancelled sale that has not been entered again. */
+const cancelled: Line[][] = [];
+/** What each line was worth when it was sold, by sale and lot. */
+const firstCents = new Map<string, number>();
 const done = new Set<string>();
 const moments: { position: number; known: Line[] }[] = [];
 
@@ -84,19 +90,20 @@ async function playSale({ kind, pick, amount, prices, time: [occurredAt, day] }:
   const made = (await town.reads<{ lines: SaleLine[] }>(kim, sale)).lines;
   if (kind === 'decline') return does(rana, `POST ${sale}/refusal`);
   if (kind === 'facility') return does(kim, `POST ${sale}/acceptance`);
-  // A buyer with an account weighs the first line, and leaves the others on offer.
+  // A buyer with an account weighs the first line, and leaves the others on offer. Her scale may agree with ours.
+  const weighed = pick % 2 === 0 ? 100 : amount;
   if (kind === 'accept')
-    await does(rana, `POST ${sale}/acceptance`, { lines: [{ lot: made[0]!.lot, arrived: kg(amount) }] });
+    await does(rana, `POST ${sale}/acceptance`, { lines: [{ lot: made[0]!.lot, arrived: kg(weighed) }] });
   if (kind === 'member') await does(mara, `POST ${sale}/acceptance`);
   const ofSale = {
     sale,
     to,
     day: kind === 'sell' ? day : TODAY,
     returned: 0,
-    ...(kind === 'accept' && { weighed: amount }),
+    ...(kind === 'accept' && { weighed }),
   };
-  return lines.push(
-    ...made.slice(0, kind === 'accept' ? 1 : 3).map(({ lot, material }, n) => ({
+  return addLines(
+    made.slice(0, kind === 'accept' ? 1 : 3).map(({ lot, material }, n) => ({
       ...ofSale,
       lot,
       material,
@@ -105,6 +112,41 @@ async function playSale({ kind, pick, amount, prices, time: [occurredAt, day] }:
       sent: n === 1 ? amount : 100,
     })),
   );
+}
+
+function addLines(sold: readonly Line[]) {
+  for (const line of sold) firstCents.set(line.sale + line.lot, centsOf(line));
+  return lines.push(...sold);
+}
+
+async function cancelSale({ sale, to }: Line) {
+  const own = lines.filter((line) => line.sale === sale);
+  if (!dealers.includes(to) || own.some(({ returned }) => returned > 0)) return false;
+  await cancel(town, sale);
+  lines = lines.filter((line) => !own.includes(line));
+  return cancelled.push(own);
+}
+
+/** To the other dealer, with the same lines, prices and day. */
+async function enterAgain() {
+  const own = cancelled.pop();
+  if (!own) return false;
+  const to = dealers.find((dealer) => dealer !== own[0]!.to)!;
+  const [occurredAt] = TIMES.find(([, day]) => day === own[0]!.day)!;
+  const id = await town.makes(town.kim, 'POST /sales', {
+    to,
+    lines: own.map(({ lot, price }) => ({ lot, price })),
+    occurredAt,
+  });
+  return addLines(own.map(({ weighed: _, ...line }) => ({ ...line, to, sale: `/sales/${id}` })));
+}
+
+/** Corrects the load of a sale that was cancelled. */
+async function mendLoad(amount: number) {
+  const line = cancelled.at(-1)?.[0];
+  if (!line || line.sent === amount) return false;
+  await correctIntake(town, line.lot, (line.sent = amount));
+  return true;
 }
 
 const amountOf = ({ weighed, sent }: Line) => weighed ?? sent;
@@ -117,19 +159,23 @@ async function play(step: Step) {
     amount,
     prices: [price],
   } = step;
-  if (KINDS.indexOf(kind) < KINDS.indexOf('weigh')) return playSale(step);
+  if (SALES.some((one) => one === kind)) return playSale(step);
+  if (kind === 'again') return enterAgain();
+  if (kind === 'mend') return mendLoad(amount);
   // Recent lines, so that several steps meet on one.
   const line = lines.at(-1 - (pick % 4));
   if (!line) return false;
   const { sale, lot } = line;
+  if (kind === 'cancel') return cancelSale(line);
   if (kind === 'weigh' && amount !== amountOf(line))
     await correct(town, sale, { lot, arrived: kg((line.weighed = amount)) });
+  else if (kind === 'agree' && line.weighed === undefined)
+    await correct(town, sale, { lot, arrived: kg((line.weighed = line.sent)) });
   else if (kind === 'price' && price?.amount !== line.price?.amount)
     await correct(town, sale, { lot, clearPrice: true, price: (line.price = price) });
-  else if (kind === 'intake' && line.isWhole && amount !== line.sent) {
-    const id = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg((line.sent = amount)) });
-    await town.does(town.lee, `POST /corrections/${id}/confirmation`);
-  } else if (kind === 'return' && dealers.includes(line.to)) {
+  else if (kind === 'intake' && line.isWhole && amount !== line.sent)
+    await correctIntake(town, lot, (line.sent = amount));
+  else if (kind === 'return' && dealers.includes(line.to)) {
     await town.does(town.kim, `POST /lots/${lot}/handovers`, { to: town.community, passes: OWN, quantity: kg(2) });
     line.returned += 2;
   } else return false;
@@ -137,9 +183,14 @@ async function play(step: Step) {
 }
 
 beforeAll(async () => {
-  town = await openTownWithYard({ begins: `${TODAY}T09:00:00.000Z` });
+  town = await openTownWithYard({ begins: '2147-06-20T09:00:00.000Z' });
   dealers = [await town.party('external', 'North'), await town.party('external', 'South')];
   materials = [await town.material('PET'), await town.material('Cans')];
+  const quotas = [...dealers, town.meridian].map((party) => ({ party, quantity: kg(100_000), window: { days: 300 } }));
+  await town.enacts('cans', [
+    { kind: 'untouchable', id: 'cans', materials: [materials[1]], parties: 'all-external', quotas },
+  ]);
+  await town.passes({ seconds: (Date.parse(`${TODAY}T09:00:00Z`) - Date.parse(town.in({}))) / 1000 });
   for (const [n, step] of steps.entries()) {
     if (await play(step)) done.add(step.kind);
     if (n % 40 === 39) moments.push({ position: await town.head(), known: structuredClone(lines) });
@@ -218,10 +269,40 @@ test.each([
     expect((await readLines(query)).toSorted()).toEqual(
       counted.map(({ lot, day, sent }) => `${lot} ${day} ${sent}`).toSorted(),
     );
-    expect((await town.reads<Dashboard>(town.mara, `/dashboard?${query}`)).custody?.passedOn).toBe(
-      String(sum(outside)),
-    );
+    const { custody } = await town.reads<Dashboard>(town.mara, `/dashboard?${query}`);
+    const returns = known.filter(() => to === TODAY);
+    expect(custody).toMatchObject({
+      passedOn: String(sum(outside)),
+      received: String(sum(returns, ({ returned }) => returned)),
+      lost: String(sum(counted, (line) => Math.max(0, line.sent - amountOf(line)))),
+    });
   }
+});
+
+test('each quota counts what its party was sold, and nothing that was cancelled', async () => {
+  const { rows } = await town.reads<{ rows: { party: string; taken: { amount: string } }[] }>(town.mara, '/quotas');
+  expect(rows).toHaveLength(3);
+  for (const { party, taken } of rows)
+    expect(Number(taken.amount)).toBe(
+      sum(lines.filter(({ to, material }) => to === party && material === materials[1])),
+    );
+});
+
+test('each line’s history leads from its first value to its last, without a gap', async () => {
+  const cents = (value: { amount: string } | null | undefined) => Math.round(100 * Number(value?.amount ?? 0));
+  for (const line of lines) {
+    const sale = await town.reads<SaleShown>(town.mara, line.sale);
+    const { key } = sale.lines.find(({ lot }) => lot === line.lot)!;
+    const changes = sale.changes.filter(({ transfer }) => transfer === key);
+    expect([...changes.map(({ formerValue }) => cents(formerValue)), centsOf(line)]).toEqual([
+      firstCents.get(line.sale + line.lot),
+      ...changes.map(({ value }) => cents(value)),
+    ]);
+  }
+});
+
+test('the books add up at every position', () => {
+  expect(faultInBooks(town)).toBeUndefined();
 });
 
 test('rebuilt views equal the live ones', async () => {

@@ -2,7 +2,7 @@
 import { kg } from '../../support/town-builders.ts';
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
-import { brl } from './selling.ts';
+import { brl, cancel, correct, correctIntake, sell } from './selling.ts';
 
 const AND_THE_BUYER = { ...MEMBERS, parties: ['to'] };
 
@@ -13,6 +13,9 @@ export const trade: YardTour = {
     SaleCorrectionProposed: MEMBERS,
     SaleCorrected: AND_THE_BUYER,
     SaleCorrectionDropped: MEMBERS,
+    SaleCancelled: AND_THE_BUYER,
+    TransferCancelled: { ...MEMBERS, parties: ['from', 'owner', 'to'] },
+    WeightStated: { ...MEMBERS, parties: ['owner', 'to'] },
   },
   async walk(town) {
     const { kim, lee, rana, meridian: to, does, makes, reads } = town;
@@ -30,6 +33,11 @@ export const trade: YardTour = {
       await reads(kim, sale);
       await does(lee, `POST ${sale}/corrections/${id}/${answer}`);
     }
-    for (const path of ['/sales', '/sales/totals', sale]) await reads(kim, path);
+    const cans = await town.lot(await town.material('Cans'), 40);
+    const mistake = await sell(town, await town.party('external', 'Birch Metals'), { lot: cans, price: brl('1') });
+    await correct(town, mistake, { lot: cans, arrived: kg(40) });
+    await correctIntake(town, cans, 42);
+    await cancel(town, mistake);
+    for (const path of ['/sales', '/sales/totals', sale, mistake]) await reads(kim, path);
   },
 };
