@@ -446,9 +446,16 @@ test('sales that 1.1 stored keep their values, list what changed them, and follo
   });
   const members = (await read('/members'))['rows'] as { person: string; roles: string[] }[];
   const keeper = members.find(({ roles }) => roles.includes('keeper'))!.person;
-  const { body } = await post(`/lots/${weighed!.lot}/corrections`, { quantity: { amount: '400', unit: 'KGM' } }, keeper);
+  const { body } = await post(
+    `/lots/${weighed!.lot}/corrections`,
+    { quantity: { amount: '400', unit: 'KGM' } },
+    keeper,
+  );
   await post(`/corrections/${body['id']}/confirmation`, {});
-  expect(await read(`/sales/${weighed!.sale}`)).toMatchObject({ total: [{ amount: '80.00' }], lines: [{ sent: '400' }] });
+  expect(await read(`/sales/${weighed!.sale}`)).toMatchObject({
+    total: [{ amount: '80.00' }],
+    lines: [{ sent: '400' }],
+  });
 });
 
 test('a sale that was cancelled and entered again counts once', async () => {

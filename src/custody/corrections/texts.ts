@@ -40,7 +40,7 @@ export const corrections = {
     whatHelps: 'Do one of these, and then correct this entry again:',
     takeIn: 'If a load is missing from the books, take it in',
     find: message<{ amount: string }>('If the material really was there, record a find of {amount}'),
-    undo: 'If one of these is wrong, correct it. After cancelling a sale, merge its lot back in.',
+    undo: 'If an entry below is wrong, correct it. After cancelling a sale, merge its lot back in.',
     soldTo: message<{ buyer: string }>('Sold or given to {buyer}'),
   },
   never: 'This never happened',

@@ -121,7 +121,7 @@ export const trade = {
     title: 'This material was sold',
     sale: message<{ sale: string; buyer: string; day: string }>('{sale} to {buyer}, {day}'),
     willFollow: message<{ goods: string }>('It has {goods}, and will change with this amount.'),
-    follows: message<{ material: string; amounts: string }>('{material} changes with it: {amounts}.'),
+    follows: message<{ material: string; amounts: string }>('{material}: {amounts}.'),
     stays: message<{ goods: string }>(
       'The buyer weighed {goods}, and that stays. The difference is booked as lost or found.',
     ),
@@ -132,7 +132,7 @@ export const trade = {
       'Nothing is recorded yet. If that is right, send the form again. If the buyer weighed the material, first enter that weight on the sale.',
     followed: message<{ amounts: string }>('{amounts}, because an earlier entry was corrected'),
     stayed: message<{ amounts: string; arrived: string }>(
-      'sent {amounts}, because an earlier entry was corrected. The buyer’s {arrived} stay',
+      'sent {amounts}, because an earlier entry was corrected. The buyer’s weight stays: {arrived}',
     ),
   },
   cancel: {
@@ -141,7 +141,7 @@ export const trade = {
     why: 'What was wrong?',
     whyHint: 'The buyer can read this.',
     effect:
-      'Each line is ours again, as a lot of its own at its former place. The sale counts in no figure and towards no quota. It stays in the record, marked as cancelled.',
+      'Each line will be ours again, as a lot of its own at its former place. The sale will count in no figure and towards no quota. It stays in the record, marked as cancelled.',
     laterCount: sentence<{ link: Link; place: string; day: string }>(
       '<link>{place} was counted on {day}</link>, after the sale. That count stays. If it found the same material, the books then have it twice, so count again.',
     ),
@@ -153,7 +153,7 @@ export const trade = {
     decline: 'No, keep it',
     withdraw: 'Keep the sale after all',
     cancelledBy: message<{ name: string; reason: string }>('Cancelled by {name}: “{reason}”'),
-    done: 'Each line is ours again, as a lot of its own. The sale counts nowhere.',
+    done: 'Each line went back into stock, as a lot of its own. The sale counts nowhere.',
     again: 'Enter it again',
   },
   note: {

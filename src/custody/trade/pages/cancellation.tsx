@@ -20,7 +20,7 @@ type Props = SaleProps & WithLaterCounts;
 export const LaterCounts = ({ visit, laterCounts }: Props) => (
   <>
     {laterCounts.map(({ key, location: place, occurredAt }) => (
-      <p class="wait">
+      <p class="later-count">
         <Phrase
           of={visit.words.custody.trade.cancel.laterCount({
             link: linkTo(visit.to(`/counts/${key}`)),
