@@ -129,6 +129,7 @@ const co2e = {
 const method = {
   title: 'How this is counted',
   days: 'The figures cover what the community, its facilities and its members own. An entry counts on the day it happened, even if it was entered later.',
+  returns: 'What a buyer returns counts as “Came from outsiders”. The sale stays under “Went to outsiders”.',
   withheld: 'Only members see what was found, used, disposed of, lost or stolen.',
   keptHere: '“Kept here” is what came in, less what went to outsiders or was disposed of, lost or stolen.',
   diverted:
@@ -138,7 +139,7 @@ const method = {
   usedHere:
     '“Used here” is what was used, less what was made from it, so it includes the water and gas that runs lose. A run’s rejects are a material of their own, and count as disposed of.',
   kept: '“Kept from outsiders” counts outsiders’ siphon attempts, and our own offers to them that were blocked.',
-  co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
+  co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. What came from outsiders adds to it, and so does a buyer’s return. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
 };
 
 const beforeAndAfter = {

@@ -10,6 +10,7 @@ export function Method({ open = false, ...props }: ChartProps & { readonly open?
   if (!custody || custody.materials.length === 0) return null;
   const paragraphs = [
     method.days,
+    method.returns,
     ...(showsLosses(custody) ? [method.keptHere, method.diverted, method.shares, method.usedHere] : [method.withheld]),
     ...(protocols.length > 0 ? [method.kept] : []),
     ...(hasEstimate(custody) ? [method.co2e] : []),

@@ -238,3 +238,7 @@ describe('a finished sale that weighed less', () => {
       expect(strFromU8(parts[`xl/worksheets/sheet${n}.xml`]!)).toMatch(/<v>9<.*<v>2<.*<v>18(.00)?</);
   });
 });
+
+test('the dashboard says that a buyer’s return counts as coming in', async () => {
+  expect(await textOf('/dashboard')).toContain('What a buyer returns counts as “Came from outsiders”');
+});
