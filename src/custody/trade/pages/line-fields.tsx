@@ -7,7 +7,8 @@ import type { Visit } from '#web/visit.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
-import { basesFor, CURRENCIES, valueAt, type Price } from '../price.ts';
+import { basesFor, valueAt, type Price } from '../price.ts';
+import { listCurrencies } from './currencies.ts';
 import {
   fieldOf,
   isAmbiguous,
@@ -120,25 +121,11 @@ export function PriceFields({ visit, lot, quantity: { unit }, price, currency, h
   );
 }
 
-const optionsByLocale = new Map<string, (readonly [string, string])[]>();
-
-/** Leaves out the currencies whose name says in which years they were used. */
-function listCurrencies(locale: string) {
-  const names = new Intl.DisplayNames(locale, { type: 'currency' });
-  const options =
-    optionsByLocale.get(locale) ??
-    CURRENCIES.map((code) => [code, `${names.of(code)} (${code})`] as const)
-      .filter(([, name]) => !/\d/.test(name))
-      .toSorted(([, a], [, b]) => a.localeCompare(b, locale));
-  optionsByLocale.set(locale, options);
-  return options;
-}
-
 /** The currency, which is folded away once there has been a price, and the total that the script fills in. */
 export function CurrencyAndTotal({ visit, currency }: Pick<PriceProps, 'visit' | 'currency'>) {
   const { price: words, columns } = visit.words.custody.trade;
   const value = typedIn(visit, 'currency') ?? currency;
-  const options = [['', visit.words.materials.offer.choose] as const, ...listCurrencies(visit.say.locale)];
+  const options = [['', visit.words.materials.offer.choose] as const, ...listCurrencies(visit.say.locale, value)];
   const field = (
     <Select
       visit={visit}

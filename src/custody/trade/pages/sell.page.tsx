@@ -13,13 +13,12 @@ import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { allocationPurposesFor } from '../../lots/pages/actions.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
-import { lastPriceKey, SETTINGS } from '../sales.view.ts';
+import { lastPriceKey } from '../sales.view.ts';
+import { findUsualCurrency } from './currencies.ts';
 import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields } from './line-fields.tsx';
 import { fieldOf, typedIn, typedOnLine } from './lines.form.ts';
 import type { SellForm } from './sell.ts';
 import { formatPrice, materialNameOf } from './wording.ts';
-
-const usualCurrencyOf = ({ sales }: SellForm) => sales.settings.get(SETTINGS)?.currency ?? undefined;
 
 function BuyerField({ visit, buyers, members }: SellForm) {
   const { sale: words } = visit.words.custody.sales;
@@ -55,7 +54,7 @@ function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
   const { words } = visit;
   const { offer } = words.materials;
   const line = { visit, lot: row.key, quantity: quantityOf(row) };
-  const currency = usualCurrencyOf(form);
+  const currency = findUsualCurrency(sales);
   const last = sales.lastPrice.get(lastPriceKey(row.material, row.unit));
   const suggested = last?.price.currency === currency ? last : undefined;
   const hint = suggested && words.custody.trade.price.suggested({ price: formatPrice(visit, suggested.price) });
@@ -155,7 +154,7 @@ export function SellPage({ onHold, foreseen, ...form }: Props) {
           {foreseen}
           <Lots {...form} />
           <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />
-          {visit.viewer.member && <CurrencyAndTotal visit={visit} currency={usualCurrencyOf(form)} />}
+          {visit.viewer.member && <CurrencyAndTotal visit={visit} currency={findUsualCurrency(form.sales)} />}
           <p class="consequence">{note}</p>
           <div class="acts">
             <button class="btn">{act}</button>

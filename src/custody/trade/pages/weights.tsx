@@ -3,7 +3,7 @@ import { subtract, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { SaleLine } from '../sales.queries.ts';
-import { SETTINGS } from '../sales.view.ts';
+import { findUsualCurrency } from './currencies.ts';
 import { CurrencyAndTotal, LineFields, PriceFields } from './line-fields.tsx';
 import { isSold } from './lines.tsx';
 import { needsSecondPerson, type SaleProps } from './sale.ts';
@@ -18,8 +18,7 @@ export function WeightsForm({ visit, sales, sale, lines, waiting }: SaleProps) {
   const sold = lines.filter(isSold);
   const isRefused = visit.refused?.typed.has('currency') === true;
   if (!visit.actsAs('keeper') || sold.length === 0 || (waiting && !isRefused)) return null;
-  const currency =
-    lines.find(({ value }) => value)?.value?.currency ?? sales.settings.get(SETTINGS)?.currency ?? undefined;
+  const currency = lines.find(({ value }) => value)?.value?.currency ?? findUsualCurrency(sales);
   return (
     <section class="fold no-print">
       <details open={isRefused}>

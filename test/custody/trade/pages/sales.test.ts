@@ -242,3 +242,14 @@ describe('a finished sale that weighed less', () => {
 test('the dashboard says that a buyer’s return counts as coming in', async () => {
   expect(await textOf('/dashboard')).toContain('What a buyer returns counts as “Came from outsiders”');
 });
+
+test('a withdrawn currency is not offered, but a sale in it can still be corrected', async () => {
+  const lot = await town.lot(await town.material(), 10);
+  const sale = await sell(town, dealer, { lot, price: { ...brl('2'), currency: 'HRK' } });
+  expect((await kim.open('/sales/new')).html).not.toMatch(/HRK|BGN/);
+  const { html } = await kim.open(sale);
+  expect(html).toMatch(/value="HRK" selected|selected value="HRK"/);
+  expect(html).not.toContain('BGN');
+  const sent = await kim.send(`${sale}/corrections`, { currency: 'HRK', ...lineFields(lot, { price: '3' }) });
+  expect(sent.status).toBe(303);
+});
