@@ -2,7 +2,7 @@
 import { Controller, Get, Put } from '@nestjs/common';
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsIn, IsString, IsUUID } from 'class-validator';
-import { assertMembersOnly } from '#community';
+import { assertMembersOnly, communityView } from '#community';
 import { Names } from '#community/directory/names.service.ts';
 import {
   Acting,
@@ -26,10 +26,13 @@ import type { Unit, Viewer } from '#kernel';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
+import { materialCustodyView } from '../material-custody/index.ts';
 import { CorrectBringer } from './bringer.commands.ts';
 import { listLoads, sumBrought } from './brought.queries.ts';
 import { BROUGHT, LOAD, LOAD_PARTIES } from './brought.schemas.ts';
 import { broughtView, CALENDAR } from './brought.view.ts';
+import { shareOut } from './sharing.queries.ts';
+import { parseSharingTerms, SharingQuery } from './sharing.schemas.ts';
 
 @DocsFrom(Paging, PeriodQuery)
 class LoadListing extends IntersectionType(Paging, PeriodQuery) {
@@ -71,10 +74,16 @@ export class BroughtController {
   )
   @Answers('Brought', BROUGHT)
   @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart')
-  async sums(@Reading() at: Reading, @Listing(PeriodQuery) query: PeriodQuery, @Viewing() viewer: Viewer) {
+  async sums(@Reading() at: Reading, @Listing(SharingQuery) query: SharingQuery, @Viewing() viewer: Viewer) {
     const { position, tables, period } = await this.read(at, query, viewer);
+    const terms = parseSharingTerms(query);
     const addNames = await this.names.createNameAdder(position, viewer, ['member']);
-    return answer(position, { sums: (await runInSteps(sumBrought(tables, period))).map(addNames) });
+    const sums = (await runInSteps(sumBrought(tables, period))).map(addNames);
+    if (!terms) return answer(position, { sums });
+    const then = { asOf: position, waitFor: position };
+    const { tables: custody } = await this.views.read(materialCustodyView, then);
+    const { tables: people } = await this.views.read(communityView, then);
+    return answer(position, { sums, sharing: await runInSteps(shareOut(tables, { custody, people }, period, terms)) });
   }
 
   @Get('brought/loads')

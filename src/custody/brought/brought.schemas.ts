@@ -2,6 +2,7 @@ import { namesSchema } from '#community/directory/names.service.ts';
 import { listOf, objectOf, orNull, rowOf, text, textOrNull, uuid } from '#http';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
 import { broughtView } from './brought.view.ts';
+import { SHARING } from './sharing.schemas.ts';
 
 export const LOAD_PARTIES = ['member', 'owner', 'by'] as const;
 
@@ -21,7 +22,7 @@ const sum = objectOf({
   names: namesSchema(['member']),
 });
 
-export const BROUGHT = objectOf({ sums: listOf(sum, 'One for each group, material and unit.') });
+export const BROUGHT = objectOf({ sums: listOf(sum, 'One for each group, material and unit.') }, { sharing: SHARING });
 
 export const LOAD = rowOf(
   broughtView.tables.load,

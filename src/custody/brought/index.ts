@@ -4,5 +4,6 @@ import { broughtView } from './brought.view.ts';
 
 export { broughtView };
 export type { BroughtSum } from './brought.queries.ts';
+export type { SharedAmount } from './sharing.queries.ts';
 
 export const broughtRegistry: Registered = { events: [bringerEvents], views: [broughtView] };

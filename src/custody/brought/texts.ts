@@ -25,8 +25,45 @@ export const brought = {
     print: 'Print',
     period: message<{ from: string; to: string }>('Loads brought from {from} to {to}'),
     stillOwned: message<{ name: string }>('Still owned by {name}'),
+    notGiven: 'Not given to the community',
     tooMany: 'The loads do not fit on this page. Choose a shorter period to list them.',
     asOf: message<{ day: string }>('As recorded on {day}, with all corrections.'),
+  },
+  sharing: {
+    title: 'Shares',
+    open: 'Share out an amount',
+    change: 'Change the amount or the method',
+    amount: 'Amount to share',
+    wrongAmount: message<{ example: string }>(
+      'Enter an amount above 0, such as {example}, with no further decimals and no currency sign.',
+    ),
+    method: 'How is it shared?',
+    methods: { weight: 'By the kilograms that each member brought', equally: 'Equally among those who brought any' },
+    submit: 'Work out the shares',
+    notStored: 'This records no payment, and nothing is stored. Print or download the shares to keep them.',
+    heading: sentence<{ total: string; count: number; when: string }>(
+      '<b>{total}</b> for what {count, plural, =1 {one member} other {{count} members}} brought {when}.',
+    ),
+    nobody: 'There are no shares: in this period, no member gave the community anything by weight.',
+    how: {
+      weight: message<{ total: string; kilograms: string; rate: string }>(
+        '{total} is shared by weight, over {kilograms} in all. That is about {rate} per kg.',
+      ),
+      equally: message<{ total: string; count: number }>(
+        '{total} is shared equally among the members who brought anything by weight: {count} in all.',
+      ),
+    },
+    rounding: 'Shares are rounded up or down, so that they add up to the amount.',
+    counted: 'Counted',
+    share: 'Share',
+    shareFor: message<{ kilograms: string }>('Share for {kilograms}'),
+    leftOut: {
+      unweighed: message<{ amount: string }>('Left out, because only kilograms count: {amount}.'),
+      keptByMembers: message<{ amount: string }>(
+        'Left out, because members still own it or passed it on themselves: {amount}.',
+      ),
+      withoutMember: message<{ amount: string }>('Left out, because no member is named: {amount}.'),
+    },
   },
   mine: { title: 'What you brought', latest: 'Your latest loads', all: 'See all your loads' },
   lot: {

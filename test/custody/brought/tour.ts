@@ -21,6 +21,6 @@ export const brought: YardTour = {
     await does(kim, `POST /lots/${lot}/corrections`, { quantity: kg(12) });
     await does(kim, `PUT /lots/${lot}/source`, { provenance: 'The quay' });
     for (const body of [{ member: lee.id }, {}, { member: mara.id }]) await does(kim, `PUT /lots/${lot}/bringer`, body);
-    for (const path of ['/brought', '/brought/loads']) await reads(mara, path);
+    for (const path of ['/brought', '/brought?share=100&currency=EUR', '/brought/loads']) await reads(mara, path);
   },
 };

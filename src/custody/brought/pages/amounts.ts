@@ -8,6 +8,7 @@ import type { Visit } from '#web/visit.ts';
 import { buildHref, materialName } from '../../ledger/pages/links.tsx';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import type { LoadFilter } from '../brought.queries.ts';
+import type { SharingTerms } from '../sharing.queries.ts';
 import { sumByUnit } from '../../ledger/figures.queries.ts';
 import { materialKey } from '../../ledger/figures.ts';
 
@@ -33,5 +34,9 @@ export const describeLoad = (visit: Visit, custody: CustodyTables, load: Amount)
 export const describeWhen = (visit: Visit, period: Period): string =>
   describePeriod(visit, period) ?? visit.words.custody.brought.ever;
 
-export const broughtHref = (visit: Visit, page: string, { period, ...filter }: LoadFilter): string =>
-  buildHref(visit, `/brought${page}`, { ...filter, ...period });
+type Asked = LoadFilter & { readonly sharing?: SharingTerms | undefined };
+
+export function broughtHref(visit: Visit, page: string, { period, sharing, ...filter }: Asked): string {
+  const terms = sharing && { share: sharing.amount, currency: sharing.currency, method: sharing.method };
+  return buildHref(visit, `/brought${page}`, { ...filter, ...period, ...terms });
+}

@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { assertMembersOnly } from '#community';
 import { FIGURE_UNITS, materialCustodyView } from '#custody';
-import { runInSteps, type Html } from '#http';
+import { runInSteps, SeeOther, type Html } from '#http';
 import { readPickedPeriod } from '#web/kit/period-picker.tsx';
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
@@ -11,17 +11,42 @@ import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { listLoads, sumBrought } from '../brought.queries.ts';
 import { broughtView, type BroughtTables } from '../brought.view.ts';
+import { shareOut, SHARING_METHODS } from '../sharing.queries.ts';
+import { parseSharingTerms } from '../sharing.schemas.ts';
+import { broughtHref } from './amounts.ts';
 import { LoadsPage } from './loads.page.tsx';
+import { SharesPage } from './shares.page.tsx';
+import { loadProceeds, readTypedTerms, SharingForm } from './sharing.form.tsx';
 import { loadStatements, StatementsPage } from './statements.page.tsx';
 import { BroughtPage, type BroughtProps } from './table.page.tsx';
+
+/** Undefined unless the address names an amount. Nothing is shared for a period that nobody asked for. */
+async function loadSharing({ visit, custody, period, wrongDates }: BroughtProps, tables: BroughtTables) {
+  const { share, currency } = visit.query;
+  const terms = parseSharingTerms({ share, currency, method: parseChoice(visit, 'method', SHARING_METHODS) });
+  if (!terms || wrongDates) return undefined;
+  return runInSteps(shareOut(tables, { custody, people: visit.people }, period, terms));
+}
 
 @Controller('brought')
 export class BroughtPages {
   constructor(private readonly pages: Pages) {}
 
   @Page('')
-  table(@Visiting() visit: Visit): Promise<Html> {
-    return this.show(visit, visit.words.custody.brought.title, BroughtPage);
+  async table(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    assertMembersOnly(visit.viewer);
+    const { terms, fault } = readTypedTerms(visit);
+    const { period, wrongDates } = readPickedPeriod(visit);
+    // What was typed is read by the reader's language. The new address means the same to everybody.
+    if (terms && !wrongDates) return new SeeOther(broughtHref(visit, '', { period, sharing: terms }));
+    const draw = async (props: BroughtProps, tables: BroughtTables) => {
+      const sharing = await loadSharing(props, tables);
+      const canShare = props.sums.some(({ member, unit }) => member !== null && unit === 'KGM');
+      if (!sharing && !canShare) return BroughtPage({ ...props, form: undefined });
+      const form = { visit, period, fault, proceeds: await loadProceeds(visit, period) };
+      return sharing ? SharesPage({ ...form, sharing }) : BroughtPage({ ...props, form: SharingForm(form) });
+    };
+    return this.show(visit, visit.words.custody.brought.title, draw, fault ? 400 : 200);
   }
 
   @Page('loads')
@@ -39,7 +64,7 @@ export class BroughtPages {
   statements(@Visiting() visit: Visit): Promise<Html> {
     return this.show(visit, visit.words.custody.brought.statements.title, async (props, tables) => {
       const page = await runInSteps(loadStatements(props, tables, visit.query['member'] || undefined));
-      return StatementsPage({ ...props, page });
+      return StatementsPage({ ...props, page, sharing: await loadSharing(props, tables) });
     });
   }
 
@@ -47,6 +72,7 @@ export class BroughtPages {
     visit: Visit,
     title: string,
     draw: (props: BroughtProps, tables: BroughtTables) => VNode | Promise<VNode>,
+    status = 200,
   ): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const tables = await visit.read(broughtView);
@@ -54,6 +80,6 @@ export class BroughtPages {
     const picked = readPickedPeriod(visit);
     const sums = await runInSteps(sumBrought(tables, picked.period));
     const main = await draw({ visit, custody, sums, ...picked }, tables);
-    return this.pages.show(visit, { title, main, status: picked.wrongDates?.status ?? 200 });
+    return this.pages.show(visit, { title, main, status: picked.wrongDates?.status ?? status });
   }
 }

@@ -6,23 +6,29 @@ import { Headline } from '#web/kit/headline.tsx';
 import { paginate } from '#web/kit/pager.tsx';
 import { PeriodPicker } from '#web/kit/period-picker.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
+import type { Visit } from '#web/visit.ts';
 import { LedgerPager, materialName } from '../../ledger/pages/links.tsx';
+import { formatMoney } from '../../trade/pages/wording.ts';
 import { listLoads } from '../brought.queries.ts';
 import type { BroughtTables, LoadRow } from '../brought.view.ts';
+import { findHeapOf, matchesGivenLoads, type SharedAmount } from '../sharing.queries.ts';
 import { broughtHref, describeTotal, sumByMaterial } from './amounts.ts';
-import { findHeapOf } from './bringers.ts';
+import { describeMethod, formatKilograms } from './sharing.ts';
 import { listLines, type BroughtProps } from './table.page.tsx';
 
 interface Statement {
+  readonly member: string;
   readonly name: string;
   readonly handedIn: readonly LoadRow[];
-  /** Taken in as the member's property, and in a lot that is theirs to this day. */
-  readonly stillOwned: readonly LoadRow[];
+  /** Taken in as a member's property, and not given to the community since. */
+  readonly kept: readonly LoadRow[];
 }
+
+type StatementsProps = BroughtProps & { readonly sharing: SharedAmount | undefined };
 
 const STATEMENTS_PER_PAGE = 100;
 /** What an A4 page has room for, counted in loads. They are set in columns, so a line of totals displaces several. */
-const ROOM = { page: 132, total: 5, heading: 15 };
+const ROOM = { page: 132, total: 5, heading: 15, share: 21 };
 
 export function* loadStatements(
   { visit, custody, period, sums }: BroughtProps,
@@ -31,13 +37,12 @@ export function* loadStatements(
 ): Generator<void, Page<Statement>> {
   const members = listLines(visit, sums).members.filter(({ id }) => (only ?? id) === id);
   const page = paginate(visit, members, STATEMENTS_PER_PAGE);
+  const isGiven = matchesGivenLoads({ custody, people: visit.people });
   const rows: Statement[] = [];
   for (const { id: member, name } of page.rows) {
     const loads = (yield* listLoads(tables, { member, period, limit: Infinity })).rows.toReversed();
-    const { handedIn = [], stillOwned = [] } = Object.groupBy(loads, ({ key, owner }) =>
-      owner === member && findHeapOf(custody, key)?.owner === member ? 'stillOwned' : 'handedIn',
-    );
-    rows.push({ name, handedIn, stillOwned });
+    const { handedIn = [], kept = [] } = Object.groupBy(loads, (load) => (isGiven(load) ? 'handedIn' : 'kept'));
+    rows.push({ member, name, handedIn, kept });
   }
   return { ...page, rows };
 }
@@ -78,14 +83,38 @@ function TotalsAndLoads({ visit, custody, loads, isListed }: PartProps) {
   );
 }
 
-function StatementSheet({ name, handedIn, stillOwned, ...props }: BroughtProps & Statement) {
+function OwnShare({
+  visit,
+  sharing,
+  member,
+}: {
+  readonly visit: Visit;
+  readonly sharing: SharedAmount;
+  readonly member: string;
+}) {
+  const { amount = '0', kilograms = '0' } = sharing.shares.find((share) => share.member === member) ?? {};
+  return (
+    <div class="own-share">
+      <p>
+        {visit.words.custody.brought.sharing.shareFor({ kilograms: formatKilograms(visit, kilograms) })}{' '}
+        <b>{formatMoney(visit, { amount, currency: sharing.currency })}</b>
+      </p>
+      <p>{describeMethod(visit, sharing)}</p>
+    </div>
+  );
+}
+
+function StatementSheet({ member, name, handedIn, kept, sharing, ...props }: StatementsProps & Statement) {
   const { visit, custody, period } = props;
   const { say, community, words } = visit;
   const { statements } = words.custody.brought;
   const roomFor = (loads: readonly LoadRow[]) => loads.length + ROOM.total * sumByMaterial(custody, loads).length;
-  const isListed = roomFor(handedIn) + (stillOwned.length > 0 ? ROOM.heading + roomFor(stillOwned) : 0) <= ROOM.page;
+  const isShared = sharing !== undefined && sharing.shares.length > 0;
+  const roomForKept = kept.length > 0 ? ROOM.heading + roomFor(kept) : 0;
+  const isListed = roomFor(handedIn) + roomForKept + (isShared ? ROOM.share : 0) <= ROOM.page;
+  const isStillOwned = kept.every(({ key }) => findHeapOf(custody, key)?.owner === member);
   const today = dayOf(say.now, say.timeZone);
-  const [first = today] = [handedIn[0]?.day ?? [], stillOwned[0]?.day ?? []].flat().toSorted();
+  const [first = today] = [handedIn[0]?.day ?? [], kept[0]?.day ?? []].flat().toSorted();
   const format = (day: string) => say.dayAndYear(say.noonOn(day));
   const from = format(period.from === FIRST_DAY ? first : period.from);
   return (
@@ -95,27 +124,28 @@ function StatementSheet({ name, handedIn, stillOwned, ...props }: BroughtProps &
       </p>
       <h2>{name}</h2>
       <p>{statements.period({ from, to: format(period.to === LAST_DAY ? today : period.to) })}</p>
+      {isShared && <OwnShare visit={visit} sharing={sharing} member={member} />}
       <TotalsAndLoads {...props} loads={handedIn} isListed={isListed} />
-      {stillOwned.length > 0 && <h3>{statements.stillOwned({ name })}</h3>}
-      <TotalsAndLoads {...props} loads={stillOwned} isListed={isListed} />
+      {kept.length > 0 && <h3>{isStillOwned ? statements.stillOwned({ name }) : statements.notGiven}</h3>}
+      <TotalsAndLoads {...props} loads={kept} isListed={isListed} />
       <p class="soft">{statements.asOf({ day: format(today) })}</p>
     </section>
   );
 }
 
-export function StatementsPage({ page, ...props }: BroughtProps & { readonly page: Page<Statement> }) {
-  const { visit, period } = props;
-  const { title, statements } = visit.words.custody.brought;
+export function StatementsPage({ page, ...props }: StatementsProps & { readonly page: Page<Statement> }) {
+  const { visit, period, sharing } = props;
+  const { title, statements, sharing: shares } = visit.words.custody.brought;
   return (
     <>
       <div class="no-print">
         <p class="when">
-          <a href={broughtHref(visit, '', { period })}>{title}</a>
+          <a href={broughtHref(visit, '', { period, sharing })}>{sharing ? shares.title : title}</a>
         </p>
         <Headline actions={page.rows.length > 0 && <PrintButton text={statements.print} isMain />}>
           {statements.heading({ count: page.rows.length })}
         </Headline>
-        <PeriodPicker {...props} keeps={['member']} />
+        {!sharing && <PeriodPicker {...props} keeps={['member']} />}
         <LedgerPager visit={visit} page={page} />
       </div>
       {page.rows.map((statement) => (

@@ -72,7 +72,7 @@ function BroughtTable({ visit, custody, period, sums }: BroughtProps) {
   );
 }
 
-export function BroughtPage(props: BroughtProps) {
+export function BroughtPage({ form, ...props }: BroughtProps & { readonly form: VNode | undefined }) {
   const { visit, period, sums } = props;
   const { brought: words } = visit.words.custody;
   const when = describeWhen(visit, period);
@@ -96,6 +96,7 @@ export function BroughtPage(props: BroughtProps) {
         </Headline>
       )}
       <PeriodPicker {...props} />
+      {form}
       {sums.length > 0 && <BroughtTable {...props} />}
     </>
   );

@@ -1,0 +1,32 @@
+// Says how an amount was shared. The page, the statements and the workbook use the same sentences.
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { sortByName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { PRICE_PLACES, roundProduct } from '../../trade/money.ts';
+import { formatAmounts, formatMoney } from '../../trade/pages/wording.ts';
+import type { SharedAmount } from '../sharing.queries.ts';
+import { nameBringer } from './bringers.ts';
+
+export const formatKilograms = (visit: Visit, amount: string): string =>
+  formatExactQuantity(visit, { amount, unit: 'KGM' });
+
+export const listSharesByName = (visit: Visit, { shares }: SharedAmount) =>
+  sortByName(shares.map((share) => ({ ...share, name: nameBringer(visit, share.member) })));
+
+/** Only for a sharing that has shares. */
+export function describeMethod(visit: Visit, sharing: SharedAmount): string {
+  const { how, rounding } = visit.words.custody.brought.sharing;
+  const { amount, currency, method, kilograms, shares } = sharing;
+  const sentence = how[method]({
+    total: formatMoney(visit, sharing),
+    count: shares.length,
+    kilograms: formatKilograms(visit, kilograms),
+    rate: formatMoney(visit, { amount: roundProduct([amount], PRICE_PLACES, kilograms), currency }),
+  });
+  return `${sentence} ${rounding}`;
+}
+
+export const describeLeftOut = (visit: Visit, { leftOut }: SharedAmount): string[] =>
+  (['unweighed', 'keptByMembers', 'withoutMember'] as const)
+    .filter((why) => leftOut[why].length > 0)
+    .map((why) => visit.words.custody.brought.sharing.leftOut[why]({ amount: formatAmounts(visit, leftOut[why]) }));
