@@ -7,6 +7,7 @@ import { journey } from '../support/journey.ts';
 import type { Somebody } from '../support/person.ts';
 import { positionOf } from '../support/requests.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { linesOf, sheetsOf, withoutFoot } from '../support/workbook.ts';
 
 journey();
 
@@ -55,7 +56,7 @@ const cellsOf = async (...asked: Parameters<typeof get>) =>
   readSheet(Buffer.from(await (await get(...asked)).arrayBuffer()));
 
 async function workbook(...asked: Parameters<typeof get>) {
-  const [headings = [], ...rows] = await cellsOf(...asked);
+  const [headings = [], ...rows] = withoutFoot(await cellsOf(...asked));
   return rows.map((row) => Object.fromEntries(headings.map((heading, i) => [String(heading), row[i]])));
 }
 
@@ -73,7 +74,7 @@ describe('a workbook', () => {
   });
 
   test('has kilograms in one column, codes and texts as they were written, and names', async () => {
-    expect(await workbook('/lots.xlsx?material=film')).toMatchObject([
+    expect((await workbook('/lots.xlsx?material=film')).toReversed()).toMatchObject([
       { Kilograms: 500, 'Waste code': '020104', Ticket: '007', Source: '=1+1', 'Held since': expect.any(Date) },
       { Kilograms: 1250, Litres: null, Measured: 'Weighed' },
       { Kilograms: null, Litres: 2000 },
@@ -130,6 +131,30 @@ describe('a workbook', () => {
     expect(await cellsOf('/record.xlsx?about=material:none')).toEqual([expect.arrayContaining(['Type', 'Time'])]);
   });
 
+  test('has its rows in the order of the page, while CSV keeps that of the API', async () => {
+    const lotsOnPage = (await (await get('/lots?material=film', town.mara, { accept: 'text/html' })).text()).matchAll(
+      /href="\/lots\/(\w{4})(\w{4})-/g,
+    );
+    const numbers = Array.from(lotsOnPage, ([, first, second]) => `${first} ${second}`);
+    expect((await workbook('/lots.xlsx?material=film&limit=3')).map(({ Lot }) => Lot)).toEqual(numbers);
+    expect((await csv('/lots.csv?material=film')).map(({ Lot }) => Lot)).toEqual(numbers.toReversed());
+    expect((await workbook('/members.xlsx')).map(({ Name }) => Name).join()).toBe('Iva,Kim,Lee,Mara,Oren,Zara');
+    expect((await workbook('/materials.xlsx')).map(({ Name }) => Name).join()).toBe('Compost,Film, from farms,Leaves');
+  });
+
+  test('has its period in its name and in a cell, with the material that it is limited to', async () => {
+    const response = await get('/movements.xlsx?from=2147-02-01&material=film');
+    expect(response.headers.get('content-disposition')).toBe(
+      `attachment; filename="movements.xlsx"; filename*=UTF-8''Movements%202147-02-01%20to%20${town.ago(0).slice(0, 10)}.xlsx`,
+    );
+    expect(linesOf((await sheetsOf(response))['Movements']).at(-1)).toMatch(/1 February 2147 to .* Film, from farms$/);
+    expect((await get(`/transfers.xlsx?to=${town.meridian}`)).status).toBe(200);
+  });
+
+  test('is named as its page is', async () => {
+    expect(Object.keys(await sheetsOf(await get('/sessions.xlsx')))).toEqual(['Meetings']);
+  });
+
   test('lists members with their roles', async () => {
     expect(await workbook('/members.xlsx')).toContainEqual(
       expect.objectContaining({ Name: 'Kim', Status: 'Member', Roles: 'Keeper' }),
@@ -182,11 +207,6 @@ describe('CSV', () => {
 
 describe('the figures', () => {
   const SPRING = 'from=2147-03-01&to=2147-05-31';
-
-  async function sheetsOf(response: Response) {
-    const sheets = await readWorkbook(Buffer.from(await response.arrayBuffer()));
-    return Object.fromEntries(sheets.map(({ sheet, data }) => [sheet, data]));
-  }
 
   test('of a period are a workbook in tonnes, whose total leaves out litres', async () => {
     const response = await get(`/dashboard.xlsx?${SPRING}`);

@@ -3,12 +3,14 @@ import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
+import { strFromU8, unzipSync } from 'fflate';
 import { readSheet } from 'read-excel-file/node';
 import type { Column, Row } from '#site/spreadsheets/columns.ts';
 import { writeCsv } from '#site/spreadsheets/csv.ts';
 import { sampleRows } from '#site/spreadsheets/survey.ts';
 import { buildWorkbook } from '#site/spreadsheets/workbook.ts';
 import { kg } from '../support/town-builders.ts';
+import { linesOf } from '../support/workbook.ts';
 import { COMMUNITY, reader } from '../web/reader.ts';
 
 const pagesOf = (...pages: readonly (readonly Row[])[]) => ({
@@ -114,4 +116,57 @@ test('a text that is too long for a cell continues in the next', async () => {
   const [headings, cells = []] = await readBack('Text', 'text', [prose]);
   expect(headings).toEqual(['Text', 'Text (continued)', 'Text (continued)']);
   expect(cells.join('')).toBe(prose);
+});
+
+const columnOf = (heading: string, kind: Column['kind'], more: Partial<Column> = {}): Column => ({
+  heading,
+  kind,
+  of: (row) => (row[heading] as string | undefined) ?? '',
+  ...more,
+});
+
+function buildSales(sold: readonly Row[], caption?: string) {
+  const [unit, currency] = [columnOf('unit', 'text'), columnOf('currency', 'text')];
+  const amount = columnOf('amount', 'number', { isSummed: true, unit });
+  const value = columnOf('value', 'number', { isSummed: true, currency });
+  const columns = [columnOf('what', 'text'), unit, amount, currency, value];
+  return buildWorkbook(reader(), [{ title: 'Ana’s', columns, rows: sold }], caption);
+}
+
+const partOf = (file: Buffer, name: string): string => strFromU8(unzipSync(file)[`xl/${name}.xml`]!);
+
+const GLASS = { what: 'Glass', unit: 'kg', amount: '0.1', currency: 'EUR', value: '0.10' };
+
+test('a total is exact, and stands apart from the rows', async () => {
+  const gift = { ...GLASS, currency: '', value: '0' };
+  const file = await buildSales([GLASS, { ...GLASS, value: '0.20' }, gift]);
+  expect(linesOf(await readSheet(file)).slice(4)).toEqual(['', 'Total | kg | 0.3 | EUR | 0.3']);
+});
+
+test('each unit and each currency has a total of its own', async () => {
+  const file = await buildSales([GLASS, GLASS, { ...GLASS, unit: 'pieces', amount: '2', currency: 'CLP', value: '9' }]);
+  expect(linesOf(await readSheet(file)).slice(5)).toEqual([
+    'Total | kg | 0.2',
+    'Total | pieces | 2',
+    'Total | EUR | 0.2',
+    'Total | CLP | 9',
+  ]);
+});
+
+test.each([
+  ['EUR', '5', '#,##0.00'],
+  ['EUR', '0.415', '#,##0.000'],
+  ['CLP', '5', '#,##0'],
+  ['TND', '5', '#,##0.000'],
+])('%s %s is shown as %s', async (currency, value, format) => {
+  const styles = partOf(await buildSales([{ ...GLASS, currency, value }]), 'styles');
+  expect(styles.match(/(?<=formatCode=")#[^"]*/g)).toEqual([format]);
+});
+
+test('a sheet prints one page wide, with its caption and headings on each page, and with room for wrapped text', async () => {
+  const file = await buildSales([{ ...GLASS, what: 'Green glass. '.repeat(20) }], 'Ana & Co.');
+  const sheet = partOf(file, 'worksheets/sheet1');
+  expect(sheet).toMatch(/fitToPage="1".*<row r="2" ht="45".*fitToWidth="1" fitToHeight="0".*LAna &amp;&amp; Co\./);
+  expect(partOf(file, 'workbook')).toContain('Print_Titles');
+  expect(partOf(file, 'styles')).toContain('wrapText="1"');
 });

@@ -56,7 +56,7 @@ const VOCABULARY = {
 };
 
 /** Spreadsheet headings and generated titles are read by programs, so they never change. */
-const FROZEN = /^(spreadsheets|generatedTitles)\.|\.generatedTitles\./;
+const FROZEN = /^(spreadsheets(?!\.titles)|generatedTitles)\.|\.generatedTitles\./;
 
 /** Some lists of texts have codes among them. */
 const CODE = /^[a-z-]+$/;

@@ -1,5 +1,6 @@
-// Makes an .xlsx file from rows of cells, by the names of its sheets.
+// Makes an .xlsx file from rows of cells, by the names of its sheets, and reads one that the service made.
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import readWorkbook from 'read-excel-file/node';
 import writeWorkbook from 'write-excel-file/node';
 
 type Cell = string | number | Date | null;
@@ -10,6 +11,22 @@ export const workbook = (sheets: Readonly<Record<string, readonly (readonly Cell
   writeWorkbook(
     Object.entries(sheets).map(([sheet, rows]) => ({ sheet, data: rows.map((row) => row.map(cellOf)) })),
   ).toBuffer();
+
+/** The rows of each sheet, by its name. */
+export async function sheetsOf(response: Response) {
+  const sheets = await readWorkbook(Buffer.from(await response.arrayBuffer()));
+  return Object.fromEntries(sheets.map(({ sheet, data }) => [sheet, data]));
+}
+
+/** The rows before the empty one, which totals and notes follow. */
+export function withoutFoot<R extends readonly unknown[]>(rows: readonly R[]): R[] {
+  const gap = rows.findIndex((row) => row.every((cell) => cell === null));
+  return rows.slice(0, gap < 0 ? undefined : gap);
+}
+
+/** Each row's filled cells, as one text. */
+export const linesOf = (rows: readonly (readonly unknown[])[] = []): string[] =>
+  rows.map((row) => row.filter((cell) => cell !== null).join(' | '));
 
 /** Rewrites the XML inside a workbook, for what the library cannot write. `edits` are keyed by the path below `xl/`. */
 export function editWorkbook(bytes: Buffer, edits: Readonly<Record<string, (xml: string) => string>>): Buffer {

@@ -7,7 +7,7 @@ export * from './equation.ts';
 export * from './figures.queries.ts';
 export * from './figures.ts';
 export * from './ledger.view.ts';
-export { listStockChanges } from './movements.queries.ts';
+export { listStockChanges, type MovementRow } from './movements.queries.ts';
 export * from './timing.ts';
 
 export const ledgerRegistry: Registered = { views: [ledgerView] };

@@ -1,26 +1,69 @@
-// Spreadsheet columns for who brought what.
-import type { BroughtSum } from '#custody';
-import type { Column, Columns } from './columns.ts';
+// The spreadsheets of who brought what, and of the members' shares.
+import type { BroughtSum, SharedAmount } from '#custody';
+import { describeLeftOut, describeMethod, listSharesByName } from '#custody/brought/pages/sharing.ts';
+import { listLines } from '#custody/brought/pages/table.page.tsx';
+import type { WholeList } from '#http';
+import { unitName } from '#web/kit/amount.tsx';
+import { sortByName } from '#web/kit/order.ts';
+import { summed, type Column, type Columns } from './columns.ts';
+import { columnOf } from './figures/about.ts';
 import type { ListSheets } from './list.ts';
+import { nameByPeriod, readAskedPeriod } from './naming.ts';
+import type { Table, Workbook } from './workbook.ts';
 
-/** The member's id tells namesakes apart. */
 const columnsAround = (make: Columns, ...more: Column[]): Column[] => [
   make.name('broughtBy', 'member'),
   make.text('provenance', ({ source }) => source),
   make.material(),
-  ...make.amount(),
+  ...make.amount().map(summed),
   ...more,
-  make.text('bringerId', ({ member }) => member),
 ];
 
 /** Gives each source one spelling, so that a pivot table groups as the page does. */
 function toSumRows(body: unknown) {
   const groups = Map.groupBy((body as { readonly sums: readonly BroughtSum[] }).sums, ({ group }) => group);
-  return [...groups.values()].flatMap((sums) => sums.map((sum) => ({ ...sum, source: sums[0]?.source })));
+  return [...groups.values()].flatMap((sums) => sums.map((sum) => ({ ...sum, source: sums[0]?.source ?? null })));
+}
+
+const sumColumns = (make: Columns): Column[] => columnsAround(make, summed(make.number('loads')));
+
+function tabulateShares({ visit }: Columns, sharing: SharedAmount): Table {
+  const { brought, trade } = visit.words.custody;
+  const rows = listSharesByName(visit, sharing);
+  const column = columnOf<(typeof rows)[number]>;
+  const currency = column(trade.columns.currency, 'text', () => sharing.currency);
+  const method = rows.length > 0 ? describeMethod(visit, sharing) : brought.sharing.nobody;
+  return {
+    title: brought.sharing.title,
+    columns: [
+      column(brought.member, 'text', ({ name }) => name),
+      summed(column(`${brought.sharing.counted} (${unitName(visit, 'KGM')})`, 'number', ({ kilograms }) => kilograms)),
+      currency,
+      summed({ ...column(brought.sharing.share, 'number', ({ amount }) => amount), currency }),
+    ],
+    rows,
+    notes: [method, ...describeLeftOut(visit, sharing)],
+  };
+}
+
+function broughtWorkbook(make: Columns, { answer }: WholeList): Workbook {
+  const { visit } = make;
+  const { sharing } = answer.body as { readonly sharing?: SharedAmount };
+  const byMaterial = sortByName(
+    toSumRows(answer.body).map((sum) => ({ ...sum, name: make.materialName(sum.material) })),
+  );
+  const { members, sources } = listLines(visit, byMaterial);
+  const title = visit.words.spreadsheets.titles.brought;
+  const sums = { title, columns: sumColumns(make), rows: [...members, ...sources].flatMap(({ amounts }) => amounts) };
+  return nameByPeriod(visit, title, sharing ? [tabulateShares(make, sharing), sums] : [sums], readAskedPeriod(visit));
 }
 
 export const BROUGHT_LISTS: ListSheets = {
-  '/brought': { title: 'brought', rowsIn: toSumRows, columns: (make) => columnsAround(make, make.number('loads')) },
+  '/brought': {
+    rowsIn: toSumRows,
+    columns: (make) => [...sumColumns(make), make.text('bringerId', ({ member }) => member)],
+    workbook: broughtWorkbook,
+  },
   '/brought/loads': {
     title: 'brought',
     columns: (make) => [

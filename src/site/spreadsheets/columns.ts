@@ -19,6 +19,12 @@ export interface Column {
   readonly of: (row: Row) => string;
   /** Makes the column optional: it is left out unless some row needs it. */
   readonly isNeededBy?: (row: Row) => boolean;
+  /** In a workbook, the column gets a total. */
+  readonly isSummed?: true;
+  /** The column that says what each amount is measured in. Each unit gets a total of its own. */
+  readonly unit?: Column;
+  /** Likewise for money, which is also shown with its currency's decimals. */
+  readonly currency?: Column;
 }
 
 /** The tables used to look up names for codes and ids. */
@@ -32,6 +38,11 @@ export interface Lookups {
   /** By session. Empty except in a workbook that needs them. */
   readonly minutes: ReadonlyMap<string, CountedMinutes>;
 }
+
+export const summed = (column: Column): Column => ({ ...column, isSummed: true });
+
+/** Leaves the column out if it is empty in every row. */
+export const optional = (column: Column): Column => ({ ...column, isNeededBy: (row) => column.of(row) !== '' });
 
 export type Heading = keyof Words['spreadsheets']['headings'];
 type Value = (row: Row) => unknown;
@@ -159,7 +170,8 @@ export class Columns {
         const isInUnit = isQuantity(found) && found.amount !== '' && dimensionOf(found.unit) === dimensionOf(unit);
         return isInUnit ? inBaseUnit(found).amount : '';
       };
-      return { heading: heading(unit), kind: 'number', of, ...(unit !== 'KGM' && { isNeededBy: (row) => !!of(row) }) };
+      const column: Column = { heading: heading(unit), kind: 'number', of };
+      return unit === 'KGM' ? column : optional(column);
     });
   }
 }

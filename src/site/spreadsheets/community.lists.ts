@@ -7,6 +7,7 @@ import { INSTANT, type Role } from '#kernel';
 import { describeProposalState } from '#governance/proposals/pages/state.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
+import { sortRowsByName } from './order.ts';
 
 /**
  * The yes, no and abstain columns. They show the certified count, or else the running count if the viewer may see it.
@@ -114,8 +115,17 @@ const partyColumns = (make: Columns): Column[] => [
 ];
 
 export const COMMUNITY_LISTS: ListSheets = {
-  '/members': { title: 'members', columns: memberColumns, nested: (make) => [roleColumn(make)] },
-  '/parties': { title: 'parties', columns: partyColumns },
+  '/members': {
+    title: 'members',
+    columns: memberColumns,
+    nested: (make) => [roleColumn(make)],
+    order: ({ visit }, pages) => sortRowsByName(pages, ({ person }) => visit.name(String(person))),
+  },
+  '/parties': {
+    title: 'parties',
+    columns: partyColumns,
+    order: (_, pages) => sortRowsByName(pages, ({ name }) => name),
+  },
   '/proposals': {
     title: 'proposals',
     columns: proposalOrVoteColumns,
@@ -144,6 +154,7 @@ export const COMMUNITY_LISTS: ListSheets = {
   '/cases': { nested: (make) => [make.joined<{ reasons: string }>('opinions', ({ reasons }) => reasons)] },
   '/resolutions': {
     title: 'resolutions',
+    order: (_, pages) => pages.reversed,
     columns: ({ text, date }) => [text('title'), date('adoptedAt'), text('prose')],
   },
 };

@@ -1,12 +1,26 @@
 // Spreadsheet columns for the lists of stock, movements, handovers and production.
-import { ACCOUNTED, INCOMING, isMixed, type Balance, type Balances } from '#custody';
+import {
+  ACCOUNTED,
+  INCOMING,
+  isMixed,
+  ledgerView,
+  salesView,
+  type Balance,
+  type Balances,
+  type MovementRow,
+} from '#custody';
+import type { PagedRows } from '#http';
 import { add, type Quantity, type Unit } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
+import { isOutsider } from '#custody/lots/pages/community-stock.ts';
+import { isSale, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
 import { BROUGHT_LISTS } from './brought.lists.ts';
-import type { Column, Columns, Row } from './columns.ts';
-import type { ListSheets } from './list.ts';
+import { optional, summed, type Column, type Columns, type Row } from './columns.ts';
+import type { ListSheet, ListSheets } from './list.ts';
 import { lentLotColumns, loanDetailColumns, loanMovementColumns, loanTransferColumns } from './loan.columns.ts';
+import { nameByToday } from './naming.ts';
+import { sortRowsByName } from './order.ts';
 
 /**
  * The columns for a lot's source and weighing ticket. A heap mixes many deliveries, so it has no single source or
@@ -20,24 +34,36 @@ function lotSourceColumns({ text, visit, lookups: { heaps } }: Columns): Column[
   ];
 }
 
-function movementKindColumn({ text, visit: { words } }: Columns): Column {
+async function movementKindColumn({ text, visit, lookups: { custody } }: Columns): Promise<Column> {
+  const ledger = await visit.read(ledgerView);
+  const { words } = visit;
   const { kinds, movements } = words.custody.ledger;
   const labels: Readonly<Record<string, string>> = { ...kinds, ...words.spreadsheets.happened };
-  return text('happened', ({ kind, amount, corrects }) => {
-    const label = labels[String(kind)] ?? '';
+  return text('happened', (row) => {
+    const { key, lot, since, kind, amount, corrects, reweighed } = row as unknown as MovementRow;
+    const isOfWeighing = (kind === 'lost' || kind === 'found') && ledger.arrival.get(key);
+    if (isOfWeighing && isWeightOfSale(visit, custody, lot, since)) return words.custody.trade.difference;
+    if (reweighed !== null && isSale(visit, custody.transfer.get(reweighed))) return words.custody.trade.difference;
+    const label = labels[kind] ?? '';
     if (corrects !== null) return movements.corrected({ kind: label });
     return kind === 'taken' && Number(amount) > 0 ? words.custody.heaps.forms.recovered.name : label;
   });
 }
 
-function ledgerAccountColumns(make: Columns): Column[] {
-  const { kinds } = make.visit.words.custody.ledger;
+async function ledgerAccountColumns(make: Columns): Promise<Column[]> {
+  const sales = await make.visit.read(salesView);
+  const { custody, dashboards, spreadsheets } = make.visit.words;
+  const names = { ...custody.ledger.kinds, taken: dashboards.measures.stolen };
+  const shortfall = make.column('number', 'lost', (row) => sales.shortfall.get(String(row['key']))?.amount);
   return [
     make.material(),
     make.wasteCode(),
     make.name('owner'),
     make.text('unit', (row) => unitName(make.visit, row['unit'] as Unit)),
-    ...[...INCOMING, ...ACCOUNTED].map((term) => ({ ...make.column('number', term), heading: kinds[term] })),
+    ...[...INCOMING, ...ACCOUNTED].flatMap((term) => [
+      { ...make.column('number', term), heading: names[term] },
+      ...(term === 'lost' ? [optional({ ...shortfall, heading: spreadsheets.lostAtScale })] : []),
+    ]),
     make.number('difference'),
   ];
 }
@@ -96,9 +122,9 @@ function flowColumns(make: Columns): Column[] {
   return [
     make.material(),
     make.text('provenance', ({ source }) => (source === null ? otherSources : source)),
-    ...make.quantity('fromSource'),
+    ...make.quantity('fromSource').map(summed),
     { ...holder, of: (row) => (row['holder'] === null ? individuals : holder.of(row)) },
-    ...make.quantity('held'),
+    ...make.quantity('held').map(summed),
     make.materialCode(),
   ];
 }
@@ -107,7 +133,7 @@ const lotColumns = (make: Columns): Column[] => [
   make.lot('lot', 'key'),
   make.material(),
   make.wasteCode(),
-  ...make.amount(),
+  ...make.amount().map(summed),
   make.choice('method', make.visit.words.spreadsheets.methods),
   make.name('owner'),
   make.name('custodian'),
@@ -122,7 +148,7 @@ const lotColumns = (make: Columns): Column[] => [
 
 /** In the list of a measure, what each entry adds to it. An entry's own amount can differ: that of a sale is 0. */
 const countedAmountColumns = (make: Columns): Column[] =>
-  make.visit.query['measure'] === undefined ? [] : make.quantity('countedAmount', ({ counted }) => counted);
+  make.visit.query['measure'] === undefined ? [] : make.quantity('countedAmount', ({ counted }) => counted).map(summed);
 
 /** The day on which an entry counts and, in the list of a measure, what it counts as. */
 function countingColumns(make: Columns): Column[] {
@@ -134,12 +160,12 @@ function countingColumns(make: Columns): Column[] {
 
 const nestedMovementColumns = (make: Columns): Column[] => [...countingColumns(make), ...loanMovementColumns(make)];
 
-const movementColumns = (make: Columns): Column[] => [
+const movementColumns = async (make: Columns): Promise<Column[]> => [
   make.date('at'),
   make.lot(),
   make.material(),
   make.wasteCode(),
-  movementKindColumn(make),
+  await movementKindColumn(make),
   ...make.amount(),
   ...make.quantity('balance'),
   make.name('bookedTo'),
@@ -194,8 +220,26 @@ function factorColumns(make: Columns): Column[] {
   ];
 }
 
+const byMaterialName = (make: Columns, pages: PagedRows) =>
+  sortRowsByName(pages, (row) => make.materialName(row['material']));
+
+/** Like the page's, a member's total leaves out what we have sold, unless the reader asked for a party or searched. */
+const leaveOutSoldLots: ListSheet['table'] = ({ visit }) => {
+  const isOverview = visit.viewer.member && !['search', 'owner', 'custodian'].some((name) => visit.query[name]);
+  return isOverview
+    ? { isInTotal: ({ owner }) => !isOutsider(visit, String(owner)), notes: [visit.words.spreadsheets.withoutSold] }
+    : {};
+};
+
 export const CUSTODY_LISTS: ListSheets = {
-  '/lots': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
+  '/lots': {
+    title: 'lots',
+    columns: lotColumns,
+    nested: lentLotColumns,
+    // A search is newest first already.
+    order: ({ visit }, pages) => (visit.query['search'] === undefined ? pages.reversed : pages),
+    table: leaveOutSoldLots,
+  },
   '/lots/overdue': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
   '/loans': {
     title: 'loans',
@@ -208,11 +252,12 @@ export const CUSTODY_LISTS: ListSheets = {
     columns: movementColumns,
     nested: nestedMovementColumns,
   },
-  '/ledger': { title: 'ledger', columns: ledgerAccountColumns },
+  '/ledger': { title: 'ledger', columns: ledgerAccountColumns, order: byMaterialName },
   '/transfers': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },
   '/transfers/unexplained': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },
   '/materials': {
     title: 'materials',
+    order: (_, pages) => sortRowsByName(pages, ({ name }) => name),
     columns: ({ text }) => [
       text('name'),
       text('wasteCode'),
@@ -222,9 +267,10 @@ export const CUSTODY_LISTS: ListSheets = {
   },
   '/carbon-factors': {
     columns: factorColumns,
-    workbook(make, { pages }) {
+    async workbook(make, { pages }) {
       const { title } = make.words.custody.factors;
-      return { name: title, tables: [{ title, columns: factorColumns(make), rows: pages }] };
+      const rows = await byMaterialName(make, pages);
+      return nameByToday(make.visit, title, [{ title, columns: factorColumns(make), rows }]);
     },
   },
   '/requests': {
@@ -247,7 +293,13 @@ export const CUSTODY_LISTS: ListSheets = {
       const { balanced, unbalanced } = body as Balances;
       return [...balanced, ...unbalanced].map(({ quantity, ...sum }) => ({ ...sum, ...quantity }));
     },
-    columns: (make) => [make.material(), make.wasteCode(), ...make.amount(), make.number('lots'), make.materialCode()],
+    columns: (make) => [
+      make.material(),
+      make.wasteCode(),
+      ...make.amount().map(summed),
+      summed(make.number('lots')),
+      make.materialCode(),
+    ],
   },
   '/flows': { title: 'flows', rowsIn: toFlowRows, columns: flowColumns },
   ...BROUGHT_LISTS,

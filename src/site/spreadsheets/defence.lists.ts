@@ -112,6 +112,7 @@ export const DEFENCE_LISTS: ListSheets = {
       make.choice('outcome', make.visit.words.incidents.states),
     ],
   },
+  '/reported-attempts': { title: 'reported' },
   '/incidents': { title: 'incidents', columns: incidentColumns },
   '/calls-for-help': { columns: callColumns, nested: (make) => [needColumn(make)] },
   '/gatherings': { nested: (make) => [make.joined<{ title: string }>('programme', ({ title }) => title)] },

@@ -22,6 +22,7 @@ import {
   type ListSheets,
 } from './list.ts';
 import { MEETING_LISTS } from './meetings.lists.ts';
+import { nameByPeriod, nameByToday, readAskedPeriod } from './naming.ts';
 import { sampleRows } from './survey.ts';
 import { buildWorkbook, type Workbook } from './workbook.ts';
 import { SALES_LISTS } from './sales.lists.ts';
@@ -74,25 +75,23 @@ async function createColumnBuilder(
   return new Columns(visit, { custody, heaps, loans, governance, sessions, polls, minutes }, samples, headings);
 }
 
-function layOutList(make: Columns, { route, pages }: WholeList): Workbook {
-  const { words, say, now } = make.visit;
+async function layOutList(make: Columns, { route, pages }: WholeList): Promise<Workbook> {
+  const { visit } = make;
   const sheet = findSheetSettings(route);
-  const title = words.spreadsheets.titles[sheet.title ?? 'list'];
-  return {
-    name: `${title} ${say.local(now).slice(0, 10)}`,
-    tables: [
-      { title, columns: [...(sheet.leading?.(make) ?? []), ...chooseWorkbookColumns(make, sheet)], rows: pages },
-      ...(sheet.moreTables?.(make) ?? []),
-    ],
-  };
+  const title = visit.words.spreadsheets.titles[sheet.title ?? 'list'];
+  const columns = [...(sheet.leading?.(make) ?? []), ...(await chooseWorkbookColumns(make, sheet))];
+  const rows = (await sheet.order?.(make, pages)) ?? pages;
+  const tables = [{ title, columns, rows, ...sheet.table?.(make) }, ...(sheet.moreTables?.(make) ?? [])];
+  const period = readAskedPeriod(visit);
+  return period ? nameByPeriod(visit, title, tables, period) : nameByToday(visit, title, tables);
 }
 
 export async function exportAsWorkbook(visit: Visit, list: WholeList, documents: SessionDocuments): Promise<SheetFile> {
   const { workbook: layOut = layOutList, columns } = findSheetSettings(list.route);
   const samples = columns ? [] : await sampleList(visit, list);
   const minutes = await readMinutes(visit, list, documents);
-  const { name, tables } = layOut(await createColumnBuilder(visit, samples, visit.words, minutes), list);
-  return { name, content: await buildWorkbook(visit, tables) };
+  const { name, caption, tables } = await layOut(await createColumnBuilder(visit, samples, visit.words, minutes), list);
+  return { name, content: await buildWorkbook(visit, tables, caption) };
 }
 
 async function choosePlainColumns(make: Columns, { pages }: WholeList): Promise<Required<CsvParts>['plain']> {
@@ -110,7 +109,7 @@ export async function exportAsCsv(reader: Visit, list: WholeList): Promise<Sheet
   const make = await createColumnBuilder(visit, await sampleList(visit, list), wordsIn('en'));
   const parts =
     (sheet.rowsIn ?? sheet.workbook)
-      ? { columns: chooseWorkbookColumns(make, sheet) }
+      ? { columns: await chooseWorkbookColumns(make, sheet) }
       : { plain: await choosePlainColumns(make, list), columns: quantityAndNestedColumns(make, sheet) };
   return {
     content: await compressFile(writeCsv(visit, list.pages, { ...parts, leading: sheet.leading?.(make) ?? [] })),

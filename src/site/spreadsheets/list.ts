@@ -8,11 +8,15 @@ import type { Table, Workbook } from './workbook.ts';
 export interface ListSheet {
   readonly title?: keyof Words['spreadsheets']['titles'];
   /** The columns of the workbook, which is meant for people. */
-  readonly columns?: (make: Columns) => readonly Column[];
+  readonly columns?: (make: Columns) => readonly Column[] | Promise<readonly Column[]>;
   /** Columns that come before all others, in a workbook and in a CSV file. */
   readonly leading?: (make: Columns) => readonly Column[];
   /** Extra columns for values that are nested inside the rows. In a CSV file they come last. */
   readonly nested?: (make: Columns) => readonly Column[];
+  /** The workbook's rows, if the page has another order than the API. */
+  readonly order?: (make: Columns, pages: WholeList['pages']) => Table['rows'] | Promise<Table['rows']>;
+  /** What else the workbook's first sheet does differently. */
+  readonly table?: (make: Columns) => Partial<Table>;
   /** Further sheets of the workbook. */
   readonly moreTables?: (make: Columns) => readonly Table[];
   /** Set if the rows are sessions, whose minutes the workbook shows. */
@@ -20,7 +24,7 @@ export interface ListSheet {
   /** Extracts rows from a response that is not a page of rows. The CSV then has exactly the list's `columns`. */
   readonly rowsIn?: (body: unknown) => readonly Row[];
   /** Lays out a workbook that is more than one table of the rows. `columns` are then exactly those of the CSV. */
-  readonly workbook?: (make: Columns, list: WholeList) => Workbook;
+  readonly workbook?: (make: Columns, list: WholeList) => Workbook | Promise<Workbook>;
 }
 
 /** Each list's spreadsheet settings, keyed by the route's API path. */
@@ -73,7 +77,7 @@ function inferColumnForProperty(make: Columns, name: string): Column | undefined
 }
 
 /** The list's own columns or, by default, every property that is useful to people. */
-export const chooseWorkbookColumns = (make: Columns, list: ListSheet): readonly Column[] =>
+export const chooseWorkbookColumns = async (make: Columns, list: ListSheet): Promise<readonly Column[]> =>
   list.columns?.(make) ?? [
     ...listPropertyNames(make.samples).flatMap((name) =>
       NOT_FOR_PEOPLE.test(name) ? [] : (inferColumnForProperty(make, name) ?? []),

@@ -2,8 +2,10 @@
 import { composePaper, lineAsText, listAgendaTitles, titleOfPassage, type CountedMinutes } from '#governance';
 import { describeOrigin } from '#governance/sessions/pages/minutes/agreed.tsx';
 import { voiceOf } from '#governance/sessions/pages/minutes/lines.tsx';
+import type { PagedRows } from '#http';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
+import { sortRowsByName } from './order.ts';
 import type { Table } from './workbook.ts';
 
 const minutesOf = ({ lookups }: Columns, { key }: Row): CountedMinutes | undefined => lookups.minutes.get(String(key));
@@ -49,12 +51,20 @@ function minutesTables({ visit, lookups, date, text }: Columns): Table[] {
 const remarksColumn = ({ text, visit, lookups: { sessions } }: Columns): Column =>
   text('remarks', ({ key }) => describeOrigin(visit, sessions, sessions.agreement.require(String(key))).join('; '));
 
+/** Those to come, soonest first, and then the others, latest first. */
+async function sortMeetings(pages: PagedRows): Promise<Row[]> {
+  const byDate = await sortRowsByName(pages, ({ beginsAt }) => beginsAt);
+  const isAhead = ({ state }: Row): boolean => state === 'convened' || state === 'open';
+  return [...byDate.filter(isAhead), ...byDate.filter((row) => !isAhead(row)).toReversed()];
+}
+
 export const MEETING_LISTS: ListSheets = {
   '/sessions': {
     title: 'sessions',
     needsMinutes: true,
     columns: sessionColumns,
     nested: (make) => [agendaColumn(make)],
+    order: (_, pages) => sortMeetings(pages),
     moreTables: minutesTables,
   },
   '/agreements': { nested: (make) => [remarksColumn(make)] },

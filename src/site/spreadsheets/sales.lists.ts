@@ -1,10 +1,13 @@
 // The treasurer's workbook: every sold line, and the tables of the Sales tab.
 import { sumSales, type MaterialTotal, type SaleLine } from '#custody';
+import { sortByMaterial } from '#custody/trade/pages/wording.ts';
 import type { WholeList } from '#http';
+import { subtractAmounts } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
-import type { Column, Columns } from './columns.ts';
+import { optional, summed, type Column, type Columns } from './columns.ts';
 import type { ListSheets } from './list.ts';
-import type { Workbook } from './workbook.ts';
+import { nameByPeriod, readAskedPeriod } from './naming.ts';
+import type { Table, Workbook } from './workbook.ts';
 
 type Heading = keyof Columns['words']['custody']['trade']['columns'];
 
@@ -16,10 +19,12 @@ const columnsFor =
     heading: make.words.custody.trade.columns[heading],
   });
 
-function lineColumns(make: Columns): Column[] {
+/** @param between Columns that explain why the amount is not what was sent. */
+function lineColumns(make: Columns, between: readonly Column[] = []): Column[] {
   const column = columnsFor<SaleLine>(make);
   const { visit } = make;
   const { columns } = make.words.custody.trade;
+  const currency = column('text', 'currency', ({ price }) => price?.currency);
   return [
     column('day', 'day', ({ day }) => day),
     { ...make.lot('lot', 'sale'), heading: columns.reference },
@@ -29,13 +34,25 @@ function lineColumns(make: Columns): Column[] {
     make.material(),
     make.wasteCode(),
     make.lot(),
-    ...(['sent', 'amount'] as const).flatMap((name) => make.quantity(name, undefined, columns[name])),
-    column('number', 'price', ({ price }) => price?.amount),
+    ...make.quantity('sent', undefined, columns.sent).map(summed),
+    ...between,
+    ...make.quantity('amount', undefined, columns.amount).map(summed),
+    { ...column('number', 'price', ({ price }) => price?.amount), currency },
     column('text', 'basis', ({ price }) => price && visit.words.custody.trade.price.per[price.per]),
-    column('text', 'currency', ({ price }) => price?.currency),
-    column('number', 'value', ({ price, value }) => price && (value?.amount ?? '0')),
-    ...make.quantity('returned', ({ returned }) => returned !== '0' && returned, columns.returned),
+    currency,
+    summed({ ...column('number', 'value', ({ price, value }) => price && (value?.amount ?? '0')), currency }),
+    ...make.quantity('returned', ({ returned }) => returned !== '0' && returned, columns.returned).map(summed),
   ];
+}
+
+function differenceColumns(make: Columns): Column[] {
+  const { difference, columns } = make.words.custody.trade;
+  const quantity = (heading: string, amountOf: (line: SaleLine) => string) =>
+    make.quantity(heading, (row) => amountOf(row as unknown as SaleLine).replace(/^0$/, ''), heading);
+  return [
+    ...quantity(difference, ({ sent, arrived }) => subtractAmounts(arrived ?? sent, sent)),
+    ...quantity(columns.refused, ({ refused }) => refused),
+  ].map((column) => optional(summed(column)));
 }
 
 /** A second currency gets a row of its own, without the amounts, so that those can still be summed. */
@@ -44,50 +61,42 @@ const toTotalRows = (totals: readonly (MaterialTotal & { readonly to?: string })
     [first, ...others].map((value) => ({ material, unit, to, value, amounts: value === first ? amounts : undefined })),
   );
 
-async function sumPages(pages: AsyncIterable<readonly object[]>) {
-  const lines: SaleLine[] = [];
-  for await (const page of pages) lines.push(...(page as SaleLine[]));
-  return sumSales(lines);
+function totalColumns(make: Columns): Column[] {
+  const column = columnsFor<ReturnType<typeof toTotalRows>[number]>(make);
+  const unit = column('text', 'unit', (row) => unitName(make.visit, row.unit));
+  const currency = column('text', 'currency', ({ value }) => value?.currency);
+  return [
+    make.material(),
+    unit,
+    ...(['amount', 'given', 'withoutPrice', 'returned'] as const).map((name) =>
+      summed({ ...column('number', name, ({ amounts }) => amounts?.[name]), unit }),
+    ),
+    currency,
+    { ...column('number', 'average', ({ value }) => value?.average), currency },
+    summed({ ...column('number', 'value', ({ value }) => value?.amount), currency }),
+  ];
 }
 
-function salesWorkbook(make: Columns, { pages }: WholeList): Workbook {
+async function salesWorkbook(make: Columns, { pages }: WholeList): Promise<Workbook> {
   const { visit } = make;
   const { report } = make.words.custody.trade;
-  const column = columnsFor<ReturnType<typeof toTotalRows>[number]>(make);
-  const ofMaterial = [
-    make.material(),
-    column('text', 'unit', ({ unit }) => unitName(visit, unit)),
-    ...(['amount', 'given', 'withoutPrice', 'returned'] as const).map((name) =>
-      column('number', name, ({ amounts }) => amounts?.[name]),
-    ),
-    column('text', 'currency', ({ value }) => value?.currency),
-    column('number', 'average', ({ value }) => value?.average),
-    column('number', 'value', ({ value }) => value?.amount),
-  ];
-  let totals: ReturnType<typeof sumSales> | undefined;
-  const sheet = (name: 'byMaterial' | 'byBuyer' | 'toMembers', ...leading: Column[]) => ({
-    title: report[name],
-    columns: [...leading, ...ofMaterial],
-    rows: {
-      async *[Symbol.asyncIterator]() {
-        totals ??= await sumPages(pages);
-        yield toTotalRows(totals[name]);
-      },
-    },
-  });
+  const lines: SaleLine[] = [];
+  for await (const page of pages) lines.push(...(page as unknown as SaleLine[]));
+  const { byMaterial, byBuyer, toMembers } = sumSales(lines);
+  const sheet = (title: string, totals: readonly MaterialTotal[], ...leading: Column[]): Table[] =>
+    totals.length === 0 ? [] : [{ title, columns: [...leading, ...totalColumns(make)], rows: toTotalRows(totals) }];
+  const buyer = columnsFor<{ readonly to: string }>(make)('text', 'buyer', ({ to }) => visit.name(to));
+  const ofBuyers = [...Map.groupBy(byBuyer, ({ to }) => to).values()].flatMap((some) => sortByMaterial(visit, some));
+  // The newest sale comes first, but its lines are in the order in which they were entered.
+  const rows = [...Map.groupBy(lines, ({ sale }) => sale).values()].flatMap((some) => some.toReversed());
   const title = make.words.frame.tabs.sales;
-  return {
-    name: [title, visit.query['from'], visit.query['to']].filter(Boolean).join(' '),
-    tables: [
-      { title, columns: lineColumns(make), rows: pages },
-      sheet('byMaterial'),
-      sheet(
-        'byBuyer',
-        column('text', 'buyer', ({ to }) => to && visit.name(to)),
-      ),
-      sheet('toMembers'),
-    ],
-  };
+  const tables = [
+    { title, columns: lineColumns(make, differenceColumns(make)), rows },
+    ...sheet(report.byMaterial, sortByMaterial(visit, byMaterial)),
+    ...sheet(report.byBuyer, ofBuyers, buyer),
+    ...sheet(report.toMembers, sortByMaterial(visit, toMembers)),
+  ];
+  return nameByPeriod(visit, title, tables, readAskedPeriod(visit));
 }
 
 export const SALES_LISTS: ListSheets = { '/sales': { columns: lineColumns, workbook: salesWorkbook } };

@@ -1,11 +1,15 @@
 // Writes tables as an .xlsx file. Every cell has a type, so codes keep their zeros and user text never runs as a
 // formula.
+import { setImmediate } from 'node:timers/promises';
+import { decimalsOf } from '#custody';
 import type { PagedRows } from '#http';
 import type { Instant } from '#kernel';
 import { writeWorkbook, type RowStyle, type SheetRow, type Worksheet } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import type { Column, Row } from './columns.ts';
 import { keepNeededColumns } from './survey.ts';
+import { Totals, type Total } from './totals.ts';
+import { fitWidths, measureCell } from './widths.ts';
 
 /** What one sheet shows. */
 export interface Table {
@@ -16,13 +20,15 @@ export interface Table {
   readonly styleOf?: (row: object) => RowStyle;
   /** Lines of text below the table. */
   readonly notes?: readonly string[];
-  /** The most characters that a column makes room for, if not the usual. */
-  readonly widest?: number;
+  /** By default, totals count every row. */
+  readonly isInTotal?: (row: Row) => boolean;
 }
 
 export interface Workbook {
   /** The file's name, without its extension. */
   readonly name: string;
+  /** Whose figures these are, and of which days. It is printed on every page. */
+  readonly caption: string;
   readonly tables: readonly Table[];
 }
 
@@ -30,8 +36,8 @@ export interface Workbook {
 const MAX_CELL_LENGTH = 32_767;
 /** Splits a text into pieces that each fit into a cell. One character can take two units. */
 const CELL_OF_TEXT = /.{1,16000}/gsu;
-/** Column widths, in characters. */
-const WIDTH = { least: 8, date: 16, most: 50, margin: 2, separatorsAndDecimals: 6 };
+/** Other requests are answered in between. */
+const ROWS_PER_TURN = 500;
 /** Spreadsheets cannot show an earlier date, or disagree about it. */
 const FIRST_DATE = '1900-03-01';
 
@@ -68,61 +74,82 @@ function toCellValue(visit: Visit, kind: Column['kind'], value: string): string 
   return kind === 'text' ? fitIntoCell(visit, value) : Number(value);
 }
 
-function measureCell({ kind, format }: Column, value: string, style: RowStyle | undefined): number {
-  if (kind === 'date') return WIDTH.date;
-  if (kind === 'share') return WIDTH.least;
-  const isFormatted = kind === 'number' && (format ?? style?.format) !== undefined;
-  return isFormatted ? value.replace(/\..*/, '').length + WIDTH.separatorsAndDecimals : value.length;
+/** A price keeps the decimals that it has beyond its currency's. */
+function formatOfMoney(amount: string, currency: string): string {
+  const places = Math.max(decimalsOf(currency), amount.split('.')[1]?.length ?? 0);
+  return places === 0 ? '#,##0' : `#,##0.${'0'.repeat(places)}`;
 }
 
-async function measureColumns(columns: readonly Column[], pages: PagedRows, { styleOf }: Table): Promise<number[]> {
-  let widths = columns.map(({ heading }) => Math.max(WIDTH.least, heading.length));
-  for await (const page of pages) {
-    const widen = (column: Column, index: number): number =>
-      Math.max(widths[index] ?? 0, ...page.map((row) => measureCell(column, column.of(row), styleOf?.(row))));
-    widths = columns.map(widen);
+/** Goes through the rows once, for their totals and the columns' widths. */
+async function surveyTable(columns: readonly Column[], pages: PagedRows, { styleOf, isInTotal }: Table) {
+  const longest = columns.map(() => 0);
+  function measure(valueIn: (column: Column) => string, style?: RowStyle): void {
+    for (const [index, column] of columns.entries()) {
+      const isFormatted = (column.format ?? column.currency ?? style?.format) !== undefined;
+      longest[index] = Math.max(longest[index] ?? 0, measureCell(column, valueIn(column), isFormatted));
+    }
   }
-  return widths;
+  const sums = new Totals(columns);
+  for await (const page of pages)
+    for (const row of page) {
+      measure((column) => column.of(row), styleOf?.(row));
+      if (isInTotal?.(row) ?? true) sums.add(row);
+    }
+  const totals = sums.list();
+  for (const total of totals) measure((column) => total.get(column) ?? '');
+  return { totals, widths: fitWidths(columns, longest) };
 }
 
-const pagesOf = ({ rows }: Table): PagedRows =>
-  Symbol.asyncIterator in rows
-    ? rows
-    : {
-        async *[Symbol.asyncIterator]() {
-          yield rows as readonly Row[];
-        },
-      };
+function pagesOf({ rows }: Table): PagedRows {
+  if (Symbol.asyncIterator in rows) return rows;
+  return {
+    async *[Symbol.asyncIterator]() {
+      for (let at = 0; at < rows.length; at += ROWS_PER_TURN) {
+        if (at > 0) await setImmediate();
+        yield rows.slice(at, at + ROWS_PER_TURN) as Row[];
+      }
+    },
+  };
+}
 
-async function buildWorksheet(visit: Visit, table: Table): Promise<Worksheet> {
-  const { title, styleOf, notes = [], widest = WIDTH.most } = table;
+async function buildWorksheet(visit: Visit, table: Table, caption: string): Promise<Worksheet> {
+  const { title, styleOf, notes = [] } = table;
   const pages = pagesOf(table);
-  const { dateFormat, dayFormat } = visit.words.spreadsheets;
+  const { dateFormat, dayFormat, figures } = visit.words.spreadsheets;
   const formats = { text: '@', number: undefined, share: '0.00%', date: dateFormat, day: dayFormat };
   const columns: Column[] = [];
   for (const column of await keepNeededColumns(table.columns, pages))
     columns.push(...(await splitLongTextColumn(visit, column, pages)));
-  const widths = await measureColumns(columns, pages, table);
-  const toSheetRow = (row: Row): SheetRow => ({
-    cells: columns.map(({ kind, of }) => toCellValue(visit, kind, of(row))),
-    style: styleOf?.(row),
+  const { totals, widths } = await surveyTable(columns, pages, table);
+  const toSheetRow = (valueIn: (column: Column) => string, style: RowStyle | undefined): SheetRow => ({
+    cells: columns.map((column) => toCellValue(visit, column.kind, valueIn(column))),
+    formats: columns.map((column) => column.currency && formatOfMoney(valueIn(column), valueIn(column.currency))),
+    style,
   });
+  function toTotalRow(total: Total): SheetRow {
+    const labelAt = columns.findIndex(({ isSummed }) => !isSummed);
+    const row = toSheetRow((column) => total.get(column) ?? '', { isBold: true });
+    return { ...row, cells: row.cells.with(labelAt, figures.total) };
+  }
   async function* listSheetRows(): AsyncGenerator<SheetRow[]> {
-    for await (const page of pages) yield page.map(toSheetRow);
-    if (notes.length > 0) yield [{ cells: [] }, ...notes.map((note) => ({ cells: [fitIntoCell(visit, note)] }))];
+    for await (const page of pages) yield page.map((row) => toSheetRow((column) => column.of(row), styleOf?.(row)));
+    // The empty row keeps the totals out of sorting, filters and pivot tables.
+    if (totals.length > 0) yield [{ cells: [] }, ...totals.map(toTotalRow)];
   }
   return {
     title,
+    caption,
+    notes: notes.map((note) => fitIntoCell(visit, note)),
     pages: listSheetRows(),
     columns: columns.map(({ heading, kind, format }, index) => ({
       heading,
       align: kind === 'text' ? 'left' : 'right',
-      width: Math.min(widths[index] ?? 0, widest) + WIDTH.margin,
+      width: widths[index] ?? 0,
       format: format ?? formats[kind],
     })),
   };
 }
 
-export async function buildWorkbook(visit: Visit, tables: readonly Table[]): Promise<Buffer> {
-  return writeWorkbook(await Promise.all(tables.map((table) => buildWorksheet(visit, table))));
+export async function buildWorkbook(visit: Visit, tables: readonly Table[], caption = ''): Promise<Buffer> {
+  return writeWorkbook(await Promise.all(tables.map((table) => buildWorksheet(visit, table, caption))));
 }

@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { encodeFileName } from '#kernel';
 import type { Answer } from './answer.ts';
 import { prepareCompressedReply, type CompressedFile } from './compression.ts';
-import type { PagedRows } from './whole-list.ts';
+import type { ListPages } from './whole-list.ts';
 import type { Schema } from '../openapi/api-schemas.ts';
 import { XLSX } from '../requests/extension.ts';
 import { NEGOTIATED_BY } from '../requests/representation.ts';
@@ -14,7 +14,7 @@ export type SheetFormat = 'csv' | 'xlsx';
 export interface WholeList {
   /** The route's path: `/facilities/:facility/runs`. */
   readonly route: string;
-  readonly pages: PagedRows;
+  readonly pages: ListPages;
   /** The schema of one row. It supplies the headings when the list is empty. */
   readonly schema: Schema | undefined;
   /** The route's own response, for a workbook that has more than the rows. */

@@ -31,19 +31,30 @@ const parsePage = (json: Buffer): PageOfRows | undefined => {
   return isPageOfRows(body) ? body : undefined;
 };
 
+/** All pages of a list. */
+export interface ListPages extends PagedRows {
+  /** The same rows, last first. */
+  readonly reversed: PagedRows;
+}
+
 /** @param later further pages, as deflated JSON. As objects they would take twenty times the memory. */
-export const toPagedRows = (first: readonly Row[], { pause }: Download, later: readonly Buffer[] = []): PagedRows => ({
-  async *[Symbol.asyncIterator]() {
-    for (let at = 0; at < first.length; at += PAGE) {
-      if (at > 0) await pause();
-      yield first.slice(at, at + PAGE);
+export function toPagedRows(first: readonly Row[], { pause }: Download, later: readonly Buffer[] = []): ListPages {
+  const readers = [
+    ...Array.from({ length: Math.ceil(first.length / PAGE) }, (_, n) => () => first.slice(n * PAGE, (n + 1) * PAGE)),
+    ...later.map((page) => () => parsePage(inflateRawSync(page))?.rows ?? []),
+  ];
+  async function* readPages(some: readonly (() => readonly Row[])[]) {
+    for (const [index, read] of some.entries()) {
+      if (index > 0) await pause();
+      yield read();
     }
-    for (const page of later) {
-      await pause();
-      yield parsePage(inflateRawSync(page))?.rows ?? [];
-    }
-  },
-});
+  }
+  const backwards = readers.toReversed().map((read) => () => read().toReversed());
+  return {
+    [Symbol.asyncIterator]: () => readPages(readers),
+    reversed: { [Symbol.asyncIterator]: () => readPages(backwards) },
+  };
+}
 
 /**
  * Fetches all pages of a list as of one position, or returns undefined if the response is not a list. It calls the same
@@ -54,7 +65,7 @@ export async function fetchWholeList(
   { server, url, query, headers: { authorization, cookie } }: FastifyRequest,
   { body: first, position }: Answer,
   download: Download,
-): Promise<PagedRows | undefined> {
+): Promise<ListPages | undefined> {
   if (!isPageOfRows(first)) return undefined;
   const path = url.replace(/\?.*/s, '');
   const headers = { accept: 'application/json', ...(authorization && { authorization }), ...(cookie && { cookie }) };

@@ -77,9 +77,10 @@ export class Styles {
   numberOf({ format, isBold = false, align }: CellStyle): number {
     const formatId = format === undefined ? 0 : FIRST_FORMAT + numberIn(this.formats, format);
     const number = numberIn(this.numbers, `${formatId} ${isBold} ${align}`);
+    // The indent keeps a text apart from the number before it.
     this.written[number] ??=
-      `<xf numFmtId="${formatId}" fontId="${Number(isBold)}" applyNumberFormat="1" applyFont="1"` +
-      (align ? ` applyAlignment="1"><alignment horizontal="${align}"/></xf>` : '/>');
+      `<xf numFmtId="${formatId}" fontId="${Number(isBold)}" applyNumberFormat="1" applyFont="1" applyAlignment="1">` +
+      `<alignment horizontal="${align ?? 'general'}" indent="${Number(align === 'left')}" vertical="top" wrapText="1"/></xf>`;
     return number;
   }
 

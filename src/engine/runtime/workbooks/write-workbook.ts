@@ -2,6 +2,8 @@
 // which takes more than the whole service may at 100,000 rows.
 import { buffer } from 'node:stream/consumers';
 import { streamZip, type ZippedFile } from '../zip.ts';
+import { FIT_TO_PAGE, writePrintSetup, writeRepeatedHeadings } from './print-setup.ts';
+import { writeRowHeight } from './row-height.ts';
 import { toXmlText, SharedStrings, SPREADSHEET, Styles, XML, type CellStyle } from './shared-parts.ts';
 
 export interface RowStyle {
@@ -14,6 +16,8 @@ export interface SheetRow {
   /** A string is always text, never a formula. */
   readonly cells: readonly (string | number | Date | null)[];
   readonly style?: RowStyle | undefined;
+  /** Excel's formats for single cells. They come before those of the column and the row. */
+  readonly formats?: readonly (string | undefined)[];
 }
 
 export interface Worksheet {
@@ -28,6 +32,10 @@ export interface Worksheet {
     readonly format: string | undefined;
   }[];
   readonly pages: AsyncIterable<readonly SheetRow[]>;
+  /** Paragraphs below the table, each across all its columns. */
+  readonly notes: readonly string[];
+  /** Printed at the top of every page. */
+  readonly caption: string;
 }
 
 const PACKAGE = 'http://schemas.openxmlformats.org/package/2006';
@@ -35,8 +43,6 @@ const RELATIONSHIPS = 'http://schemas.openxmlformats.org/officeDocument/2006/rel
 const PART_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml';
 const FROZEN_HEADINGS =
   '<sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>';
-const A4_LANDSCAPE =
-  '<pageMargins left="0.7" right="0.7" top="0.75" bottom="0.75" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="landscape"/>';
 /** Excel calls a file damaged if a sheet has any other name. */
 const SHEET_NAME = /^[^[\]/\\:*?]{1,31}$/;
 const DAY = 86_400_000;
@@ -47,9 +53,11 @@ const EPOCH = 25_569;
 const columnName = (index: number): string =>
   (index < 26 ? '' : columnName(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
 
-async function* writeSheet({ columns, pages }: Worksheet, strings: SharedStrings, styles: Styles) {
+async function* writeSheet({ columns, pages, notes, caption }: Worksheet, strings: SharedStrings, styles: Styles) {
+  const widths = columns.map(({ width }) => width);
+  const across = widths.reduce((sum, width) => sum + width, 0);
   let line = 0;
-  function writeRow(cells: SheetRow['cells'], styleAt: (index: number) => CellStyle): string {
+  function writeRow(cells: SheetRow['cells'], styleAt: (index: number) => CellStyle, room = widths): string {
     line += 1;
     const written = cells.map((value, index) => {
       if (value === null) return '';
@@ -57,22 +65,32 @@ async function* writeSheet({ columns, pages }: Worksheet, strings: SharedStrings
       if (typeof value === 'string') return `${start} t="s"><v>${strings.numberOf(value)}</v></c>`;
       return `${start}><v>${value instanceof Date ? value.getTime() / DAY + EPOCH : value}</v></c>`;
     });
-    return `<row r="${line}">${written.join('')}</row>`;
+    return `<row r="${line}"${writeRowHeight(cells, room)}>${written.join('')}</row>`;
   }
-  const writeData = ({ cells, style }: SheetRow): string =>
+  const writeData = ({ cells, style, formats }: SheetRow): string =>
     writeRow(cells, (index) => ({
-      // Text may stand in a column of dates, such as a note below the table.
-      format: typeof cells[index] === 'string' ? '@' : (columns[index]?.format ?? style?.format),
+      // Text may stand in a column of dates, such as the name of a total.
+      format: typeof cells[index] === 'string' ? '@' : (formats?.[index] ?? columns[index]?.format ?? style?.format),
       isBold: style?.isBold,
+      align: typeof cells[index] === 'string' ? 'left' : undefined,
     }));
+  const merged: string[] = [];
+  function writeNote(note: string): string {
+    const row = writeRow([note], () => ({ format: '@', align: 'left' }), [across]);
+    if (columns.length > 1) merged.push(`<mergeCell ref="A${line}:${columnName(columns.length - 1)}${line}"/>`);
+    return row;
+  }
 
-  const widths = columns.map(({ width }, n) => `<col min="${n + 1}" max="${n + 1}" width="${width}" customWidth="1"/>`);
-  yield `${XML}<worksheet xmlns="${SPREADSHEET}">${FROZEN_HEADINGS}`;
-  if (widths.length > 0) yield `<cols>${widths.join('')}</cols>`;
+  const cols = widths.map((width, n) => `<col min="${n + 1}" max="${n + 1}" width="${width}" customWidth="1"/>`);
+  yield `${XML}<worksheet xmlns="${SPREADSHEET}">${FIT_TO_PAGE}${FROZEN_HEADINGS}`;
+  if (cols.length > 0) yield `<cols>${cols.join('')}</cols>`;
   const headings = columns.map(({ heading }) => heading);
   yield `<sheetData>${writeRow(headings, (index) => ({ isBold: true, align: columns[index]?.align }))}`;
   for await (const rows of pages) yield rows.map(writeData).join('');
-  yield `</sheetData>${A4_LANDSCAPE}</worksheet>`;
+  if (notes.length > 0) yield writeData({ cells: [] }) + notes.map(writeNote).join('');
+  yield '</sheetData>';
+  if (merged.length > 0) yield `<mergeCells>${merged.join('')}</mergeCells>`;
+  yield `${writePrintSetup(caption, across)}</worksheet>`;
 }
 
 function writeSheetList(sheets: readonly Worksheet[]): string {
@@ -80,7 +98,8 @@ function writeSheetList(sheets: readonly Worksheet[]): string {
     if (!SHEET_NAME.test(title)) throw new Error(`a sheet cannot be named ${title}`);
     return `<sheet name="${toXmlText(title)}" sheetId="${index + 1}" r:id="rId${index + 1}"/>`;
   });
-  return `${XML}<workbook xmlns="${SPREADSHEET}" xmlns:r="${RELATIONSHIPS}"><bookViews><workbookView/></bookViews><sheets>${listed.join('')}</sheets></workbook>`;
+  const headings = writeRepeatedHeadings(sheets.map(({ title }) => title));
+  return `${XML}<workbook xmlns="${SPREADSHEET}" xmlns:r="${RELATIONSHIPS}"><bookViews><workbookView/></bookViews><sheets>${listed.join('')}</sheets>${headings}</workbook>`;
 }
 
 /** A file below `xl/`. */

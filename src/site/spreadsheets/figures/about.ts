@@ -22,9 +22,6 @@ export const columnOf = <R>(
   value: (row: R) => string | number | null | undefined,
 ): Column => ({ heading, kind, of: (row) => String(value(row as R) ?? '') });
 
-export const nameFile = ({ words }: Visit, name: string, { from, to }: Period): string =>
-  words.spreadsheets.figures.fileName({ name, start: from, end: to });
-
 /** Fixes the period and the position, so that the address gives the same figures after any later entry. */
 function addressOf({ origin, path, query }: Visit, { from, to }: Period, position: number): string {
   const { waitFor: _waitFor, ...asked } = query;
@@ -63,6 +60,5 @@ export function describeFigures(visit: Visit, { period, position, figures, filte
       columnOf<Line>(about.meaning, 'text', ([, meaning]) => meaning),
     ],
     rows: lines,
-    widest: 120,
   };
 }

@@ -16,6 +16,9 @@ import {
 } from '#chronicle/dashboards';
 import { describeMissingFactors } from '#chronicle/dashboards/pages/co2e.tsx';
 import { explainEarlierRecords } from '#chronicle/dashboards/pages/comparison.tsx';
+import { loadDashboardShortfalls } from '#chronicle/dashboards/pages/load.ts';
+import { sumByUnit } from '#custody';
+import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
 import { listInForce } from '#governance';
 import type { WholeList } from '#http';
 import { convert, dayOf, msOf, type Instant, type Unit } from '#kernel';
@@ -23,8 +26,9 @@ import { formatReportDay, formatReportPeriod } from '#chronicle/documentaries/pa
 import { unitName } from '#web/kit/amount.tsx';
 import type { Visit, Words } from '#web/visit.ts';
 import type { Column, Columns } from '../columns.ts';
+import { namePeriod } from '../naming.ts';
 import type { Table, Workbook } from '../workbook.ts';
-import { columnOf, describeFigures, nameFile, namesInWorkbook, type Figure } from './about.ts';
+import { columnOf, describeFigures, namesInWorkbook, type Figure } from './about.ts';
 
 const COUNTS = ['siphonAttempts', 'blockedOffers', 'keptFromOutsiders', 'reportedAttempts', 'sabotageReports'] as const;
 /** Shows tonnes to the kilogram. The cell keeps every digit. */
@@ -57,7 +61,7 @@ const inTonnes = (amount: string | null | undefined): string | undefined =>
 
 const hasSeveralFactors = ({ co2e }: MaterialShown): boolean => (co2e?.parts.length ?? 0) > 1;
 
-function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyShown): Table {
+function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyShown, lost: string): Table {
   const { titles, headings, figures } = visit.words.spreadsheets;
   const { co2e } = custody;
   const missing = co2e?.avoided && describeMissingFactors(visit, co2e);
@@ -74,6 +78,7 @@ function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyS
   );
   const names = {
     ...namesInWorkbook(visit.words),
+    lost,
     stolen: figures.names.stolen,
     cameBack: visit.words.dashboards.measures.cameBack,
   };
@@ -137,10 +142,10 @@ interface StepLine {
 }
 
 /** The figures that the reader may see, each with its column on the steps' sheet. */
-function listStepColumns(visit: Visit, dashboard: Dashboard): (readonly [Figure, Column])[] {
+function listStepColumns(visit: Visit, dashboard: Dashboard, lost: string): (readonly [Figure, Column])[] {
   const { words } = visit;
   const { custody, votes } = dashboard;
-  const names = namesInWorkbook(words);
+  const names = { ...namesInWorkbook(words), lost };
   const massesOf = ({ index }: StepLine) => (index === undefined ? custody : custody?.bySteps[index]);
   const countOf = (counted: Counted | null, { index }: StepLine) =>
     index === undefined ? counted?.count : counted?.bySteps[index];
@@ -262,14 +267,25 @@ function tabulateComparison(visit: Visit, dashboard: Dashboard): Table | undefin
   };
 }
 
-export function layOutDashboard({ visit }: Columns, { answer: { body, position } }: WholeList): Workbook {
+/** As on the page, losses that include a difference at a buyer's scale say so. */
+async function nameLostColumn(visit: Visit, dashboard: Dashboard): Promise<string> {
+  const lost = dashboard.custody?.materials.map(({ lost: amount, unit }) => ({ amount: amount ?? '0', unit })) ?? [];
+  const shortfalls = await loadDashboardShortfalls(visit, dashboard);
+  return nameLosses(visit, shortfalls, sumByUnit(lost), visit.words.spreadsheets.figures.names.lost);
+}
+
+export async function layOutDashboard(
+  { visit }: Columns,
+  { answer: { body, position } }: WholeList,
+): Promise<Workbook> {
   const dashboard = body as Dashboard;
-  const bySteps = listStepColumns(visit, dashboard);
+  const lost = await nameLostColumn(visit, dashboard);
+  const bySteps = listStepColumns(visit, dashboard, lost);
   const { material } = dashboard;
   const { dimensions } = visit.words.spreadsheets.figures;
   const filters = material === null ? [] : [[dimensions.material, visit.materialName(material) ?? material] as const];
   const tables = [
-    dashboard.custody && tabulateMaterials(visit, dashboard, dashboard.custody),
+    dashboard.custody && tabulateMaterials(visit, dashboard, dashboard.custody, lost),
     dashboard.custody && tabulateFactors(visit, dashboard.custody),
     bySteps.length > 0 &&
       tabulateSteps(
@@ -283,7 +299,7 @@ export function layOutDashboard({ visit }: Columns, { answer: { body, position }
     describeFigures(visit, { period: dashboard, position, figures: bySteps.map(([figure]) => figure), filters }),
   ];
   return {
-    name: nameFile(visit, visit.community?.name ?? '', dashboard).trim(),
+    ...namePeriod(visit, visit.community?.name ?? '', dashboard),
     tables: tables.flatMap((table) => table || []),
   };
 }

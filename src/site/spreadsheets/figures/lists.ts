@@ -1,7 +1,7 @@
 // Downloads of the community's figures: a series, a period's dashboard, and the totals since the founding.
 import { clearanceOf, dashboardRejections, type Dashboard } from '#chronicle/dashboards';
 import { MASSES, type Totals } from '#chronicle/stories';
-import type { Column, Columns } from '../columns.ts';
+import { summed, type Column, type Columns } from '../columns.ts';
 import type { ListSheets } from '../list.ts';
 import { co2eColumns, layOutDashboard } from './dashboard.ts';
 import { layOutSeries } from './series.ts';
@@ -59,7 +59,7 @@ export const FIGURE_LISTS: ListSheets = {
     rowsIn: (body) => (body as Totals).materials.map((one) => ({ ...one })),
     columns: (make) => [
       materialNameColumn(make),
-      ...MASSES.flatMap((mass) => make.quantity(mass, undefined, make.words.spreadsheets.totals[mass])),
+      ...MASSES.flatMap((mass) => make.quantity(mass, undefined, make.words.spreadsheets.totals[mass]).map(summed)),
       make.materialCode(),
     ],
   },

@@ -4,8 +4,9 @@ import { parsePeriod, type WholeList } from '#http';
 import { dayOf, type Step, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Column, Columns, Row } from '../columns.ts';
+import { namePeriod } from '../naming.ts';
 import type { Workbook } from '../workbook.ts';
-import { describeFigures, nameFile, namesInWorkbook } from './about.ts';
+import { describeFigures, namesInWorkbook } from './about.ts';
 
 /** The route has already checked the query. */
 type Asked = {
@@ -42,11 +43,9 @@ export function layOutSeries(make: Columns, { pages, answer: { position } }: Who
     ...(by ? [{ ...make.text('name'), heading: dimensions[by] }] : []),
     ...listAmountColumns(make, measure),
   ];
-  return {
-    name: nameFile(visit, namesInWorkbook(words)[measure], period),
-    tables: [
-      { title: steps[step], columns, rows: pages },
-      describeFigures(visit, { period, position, figures: [measure], filters }),
-    ],
-  };
+  const tables = [
+    { title: steps[step], columns, rows: pages },
+    describeFigures(visit, { period, position, figures: [measure], filters }),
+  ];
+  return { ...namePeriod(visit, namesInWorkbook(words)[measure], period), tables };
 }

@@ -39,7 +39,7 @@ export const figures = {
     wentOut: 'What was sold or given to outside parties, less what came from them.',
     used: 'What was used up, or went into production.',
     disposed: 'What was got rid of as waste.',
-    lost: 'What went missing, such as in a stock count or on the way.',
+    lost: 'What went missing, such as in a stock count, on the way, or as a difference at the buyer’s scale.',
     stolen: 'What was taken without permission, less what came back.',
     inStock: 'What the community, its facilities and its members owned after the last day.',
     received: 'What outside parties gave, sold or returned to us.',
@@ -52,7 +52,7 @@ export const figures = {
       '1 − (went to outsiders + disposed of + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%.',
     diverted:
       '1 − (burnt or landfilled + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%. We do not know what outsiders did with what they got.',
-    co2e: 'An estimate: a material’s factor times what came in of it, less what was burnt, landfilled, lost or stolen. It does not follow material into what we make of it.',
+    co2e: 'An estimate: a material’s factor times what came in of it, less what was burnt, landfilled, lost or stolen. A buyer’s return counts as coming in. The estimate does not follow material into what we make of it.',
     keptFromOutsiders: 'Siphon attempts, and those of our blocked offers that were meant for an outside party.',
     siphonAttempts: 'Requests and acceptances by outside parties that a protocol or a barrier refused.',
     blockedOffers: 'Our own offers that a protocol or a barrier refused.',
@@ -76,6 +76,7 @@ export const figures = {
   total: 'Total',
   totalByWeight: 'Total by weight',
   fileName: message<{ name: string; start: string; end: string }>('{name} {start} to {end}'),
+  until: message<{ end: string }>('up to {end}'),
   caption: message<{ community: string; period: string }>('{community}, {period}.'),
   equation:
     'Stock at the start + taken in + came from outsiders + made + found − went to outsiders − used − disposed of − lost − stolen + came back after a theft = stock at the end.',

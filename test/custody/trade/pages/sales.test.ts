@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { strFromU8, unzipSync } from 'fflate';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { linesOf, sheetsOf } from '../../../support/workbook.ts';
 import { brl, correct, lineFields, OWN, sell } from '../selling.ts';
 
 let town: TownWithYard;
@@ -237,6 +238,39 @@ describe('a finished sale that weighed less', () => {
     for (const n of [1, 2, 3])
       expect(strFromU8(parts[`xl/worksheets/sheet${n}.xml`]!)).toMatch(/<v>9<.*<v>2<.*<v>18(.00)?</);
   });
+});
+
+test('workbooks name the difference at the buyer’s scale, and total in the page’s order; CSV stays as it is', async () => {
+  const [zinc, brass] = [await town.material('Zinc'), await town.material('Brass')];
+  const [lot, other] = [await town.lot(zinc, 100), await town.lot(brass, 10)];
+  await town.lot(zinc, 7);
+  const buyer = await town.party('external', 'Foundry');
+  await correct(town, await sell(town, buyer, { lot, price: brl('2') }, { lot: other, price: brl('0.55') }), {
+    lot,
+    arrived: kg(98),
+  });
+  const download = async (path: string) => sheetsOf(await fetch(town.url + path, { headers: { cookie: kim.cookie } }));
+  const sales = await download(`/sales.xlsx?buyer=${buyer}`);
+  expect(linesOf(sales['Sales'])).toEqual([
+    expect.stringContaining('Sent (kg) | Difference at the buyer’s scale (kg) | Amount (kg)'),
+    expect.stringMatching(/Zinc .* 100 \| -2 \| 98/),
+    expect.stringContaining('Brass'),
+    '',
+    'Total | 110 | -2 | 108 | BRL | 201.5',
+    '',
+    expect.stringMatching(/up to \d+ March 2147\. Foundry$/),
+  ]);
+  expect(sales['By material']?.slice(1, 5).map(([name]) => name)).toEqual(['Brass', 'Zinc', null, 'Total']);
+  for (const list of ['dashboard', 'movements', 'ledger'])
+    expect(JSON.stringify(Object.values(await download(`/${list}.xlsx?material=${zinc}`))[0])).toMatch(
+      /ifference at the buyer’s scale/,
+    );
+  expect(linesOf((await download(`/lots.xlsx?material=${zinc}`))['Stock'])).toContain('Total | 7');
+  expect((await kim.open(`/sales.csv?buyer=${buyer}`)).html.trim().split('\r\n')).toEqual([
+    'Date,Reference,Seller,Buyer,To a member,Material,Waste code,Lot,Sent (kg),Amount (kg),Price,The price is,Currency,Value,Came back (kg)',
+    expect.stringContaining('Brass'),
+    expect.stringContaining('Zinc'),
+  ]);
 });
 
 test('the dashboard says that a buyer’s return counts as coming in', async () => {
