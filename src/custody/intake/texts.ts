@@ -189,6 +189,9 @@ export const intake = {
     lotGone: 'This lot is no longer available, so the entry cannot be changed.',
     tooLate: 'This entry has already been sent. Correct it on the lot’s page.',
     notStored: 'This phone could not store the entry. Free some space and try again.',
+    notStoredInTime:
+      'The entry is not saved, because this phone’s storage does not answer. Close the yard’s other tabs and try again.',
+    storeBlocked: 'This phone’s storage does not answer, so nothing can be saved or sent. Close the yard’s other tabs.',
     badPhoto: 'The photo is too large, or of a type that cannot be stored. Take another, or remove it.',
     turnedAway: 'The service turned this entry away. Try again, or tell a steward.',
     unreadable: 'The service could not read this entry. Check what you typed.',

@@ -21,6 +21,7 @@ import { resolveLotId, predictYard } from './expected.ts';
 import { OfferForm } from './offer.tsx';
 import type { Outbox } from './outbox.ts';
 import { useRoute } from './route.ts';
+import { StoreTimeout } from './store.ts';
 
 interface Props {
   readonly outbox: Outbox;
@@ -172,8 +173,8 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
       if ((await change()) === false) alert(say.words.entries.tooLate);
       go('/yard', 'replaceState');
       void outbox.sync();
-    } catch {
-      alert(say.words.entries.notStored);
+    } catch (error) {
+      alert(error instanceof StoreTimeout ? say.words.entries.notStoredInTime : say.words.entries.notStored);
     }
     isSaving.current = false;
   }

@@ -217,7 +217,7 @@ function RefusedEntryAlert(props: EntryProps) {
 
 export function OutboxEntries(props: Props) {
   const {
-    outbox: { entries, ofOthers, opensOffline, isPersistent, hasUnrecorded },
+    outbox: { entries, ofOthers, opensOffline, isPersistent, isStoreBlocked, hasUnrecorded },
     say: {
       words: { entries: words },
     },
@@ -238,6 +238,11 @@ export function OutboxEntries(props: Props) {
     );
   return (
     <>
+      {isStoreBlocked && (
+        <p class="yard-note bad" role="alert">
+          {words.storeBlocked}
+        </p>
+      )}
       {entries.map((entry) => (
         <RefusedEntryAlert key={entry.order} {...props} entry={entry} />
       ))}

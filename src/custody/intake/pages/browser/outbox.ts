@@ -13,7 +13,7 @@ import { newIdempotencyKey } from '#web/browser/new-key.ts';
 import { cacheYardPage } from './copy.ts';
 import { isHeldUp } from './expected.ts';
 import { fetchYard, sendEntry } from './api-client.ts';
-import type { EntryStore } from './store.ts';
+import { StoreTimeout, type EntryStore } from './store.ts';
 import { unsentKeyOf } from '#web/browser/phone/requests.ts';
 import { tryStorage } from '#web/browser/try-storage.ts';
 
@@ -39,6 +39,7 @@ export class Outbox {
   ofOthers = 0;
   connection: 'online' | 'offline' | 'signed-out' = 'online';
   opensOffline = true;
+  isStoreBlocked = false;
   /** If false, the browser may delete the entries, as Safari does after seven days without a visit. */
   isPersistent = true;
   /** The `order` of the entry being edited. Neither it nor any later entry is sent meanwhile. */
@@ -69,6 +70,7 @@ export class Outbox {
   async load(): Promise<void> {
     this.isPersistent = await askStorage('persisted');
     const all = await this.store.all();
+    this.isStoreBlocked = false;
     this.entries = all.filter(({ keeper }) => keeper === this.yard.keeper.id);
     this.ofOthers = all.filter((entry) => entry.keeper !== this.yard.keeper.id && !isOnRecord(entry)).length;
     tryStorage((storage) => storage.setItem(unsentKeyOf(this.yard.keeper.id), String(this.hasPending)));
@@ -130,7 +132,8 @@ export class Outbox {
       this.isDue = false;
       await this.syncOnce().catch((error: unknown) => {
         console.info('The yard will try again.', error);
-        if (this.connection === 'online') this.connection = 'offline';
+        if (error instanceof StoreTimeout) this.isStoreBlocked = true;
+        else if (this.connection === 'online') this.connection = 'offline';
       });
       this.onChange();
     }

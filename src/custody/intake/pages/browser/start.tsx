@@ -56,7 +56,9 @@ export async function startYardApp(words: YardWords): Promise<void> {
   const root = document.querySelector('.yard');
   const json = document.getElementById(YARD_DATA)?.textContent;
   if (!root || !json) return;
-  const outbox = new Outbox(await EntryStore.open(), JSON.parse(json) as Yard, words);
+  const store = new EntryStore();
+  addEventListener('pagehide', () => store.closeUntilPageIsShown());
+  const outbox = new Outbox(store, JSON.parse(json) as Yard, words);
   await outbox.load();
   try {
     if (location.hash !== PLAIN) showApp(root, outbox);
@@ -65,7 +67,8 @@ export async function startYardApp(words: YardWords): Promise<void> {
   }
 
   const sync = () => void outbox.sync();
-  for (const event of ['online', 'offline', 'visibilitychange']) addEventListener(event, sync);
+  for (const event of ['online', 'offline']) addEventListener(event, sync);
+  addEventListener('visibilitychange', () => document.hidden || sync());
   setInterval(() => (!document.hidden || outbox.hasPending) && sync(), SYNC_INTERVAL_MS);
   sync();
   if ('serviceWorker' in navigator) await navigator.serviceWorker.register(workerAddress('yard'), { scope: '/yard' });
