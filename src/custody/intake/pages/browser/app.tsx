@@ -126,9 +126,11 @@ function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (hr
   const entry = outbox.entries.find((one) => String(one.order) === order && isChangeable(one));
   // Forms stay usable after the session has expired: their entries wait in the outbox like any other.
   if (entry) return <EditEntry {...props} entry={entry} />;
-  const broughtBy = lot ? undefined : findMemberAtScale(outbox);
+  const lastMember = lot ? undefined : findMemberAtScale(outbox);
   if (lot || url.pathname === '/yard/take-in')
-    return <EntryForm {...props} lot={lot} typed={{ material, into, broughtBy, ...linkedFieldsFrom(url), ...typed }} />;
+    return (
+      <EntryForm {...props} lot={lot} typed={{ material, into, lastMember, ...linkedFieldsFrom(url), ...typed }} />
+    );
   if (outbox.connection === 'signed-out') return <SignedOutScreen {...props} />;
   const listing = { yard: predictYard(outbox.yard, outbox.entries), say, hrefOf: handOverHref };
   if (url.pathname === '/yard/hand-over') return <FindLotScreen {...listing} title={say.words.offer.title} />;

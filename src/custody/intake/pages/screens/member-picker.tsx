@@ -31,7 +31,8 @@ export function MemberPicker({ yard, say, form, canSearch }: Props) {
             name="broughtBy"
             value={id}
             checked={id === chosen}
-            onChange={() => form.set({ broughtBy: id })}
+            // Not `onChange`, because a tap on the remembered name confirms it.
+            onClick={() => form.set({ broughtBy: id })}
           />
           <span>{name}</span>
         </label>

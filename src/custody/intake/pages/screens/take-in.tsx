@@ -72,6 +72,7 @@ function MaterialPicker({ yard, say, form }: SectionProps) {
     </label>
   );
   const more = materials.slice(FIRST_MATERIALS);
+  const isQueue = Boolean(form.fields['broughtBy'] || form.fields['lastMember']);
   const other = mayAdd ? [{ id: NEW_NAME_OPTION, name: words.otherMaterial }] : [];
   return (
     <fieldset class={fieldClass(form, 'material')}>
@@ -83,7 +84,7 @@ function MaterialPicker({ yard, say, form }: SectionProps) {
         {(more.length > 0 ? materials.slice(0, FIRST_MATERIALS) : [...materials, ...other]).map(renderMaterialTile)}
       </div>
       {more.length > 0 && (
-        <details open={Boolean(form.fields['broughtBy']) || [...more, ...other].some(({ id }) => id === chosen)}>
+        <details open={isQueue || [...more, ...other].some(({ id }) => id === chosen)}>
           <summary>{say.words.takeIn.more({ count: more.length })}</summary>
           <div class="yard-tiles">{[...more, ...other].map(renderMaterialTile)}</div>
         </details>
@@ -187,7 +188,7 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
     (fields) => checkIntake(screen, fields),
   );
   const { unit, isWeighed, net } = calculateWeights(screen, form.fields);
-  const { material, broughtBy } = form.fields;
+  const { material, broughtBy, lastMember } = form.fields;
   const goods = screen.save && net && material && material !== NEW_NAME_OPTION && say.what({ quantity: net, material });
   const act =
     goods && (broughtBy ? say.words.members.act({ goods, name: say.member(broughtBy) }) : words.act({ goods }));
@@ -225,6 +226,11 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
         hint={words.sourceHint}
         known={sources}
       />
+      <div aria-live="polite">
+        {lastMember && broughtBy === undefined && (
+          <p class="hint">{say.words.members.cleared({ name: say.member(lastMember) })}</p>
+        )}
+      </div>
       {isWeighed && <TareFields {...part} unit={say.unit(unit)} />}
       <DestinationFields {...part} />
       <BackdateInput form={form} summary={words.earlier} label={words.when}>
