@@ -22,6 +22,8 @@ export const intake = {
   },
   home: {
     sell: 'Sell',
+    sellNeedsNetwork: 'Selling needs a network.',
+    sellLater: 'Use “Hand over” now, and add the price later.',
     online: ['What’s coming in?', 'What’s going out?'],
     offline: ['Keep going.', 'Nothing is lost.'],
     noNetwork: message<{ time: string }>('No network since {time}'),

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { WaitingList } from '#custody/lots/pages/waiting.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { AlarmLink } from './controls.tsx';
+import type { YardWords } from './formats.ts';
 import { LotList, type Listing } from './lots.tsx';
 
 /**
@@ -19,14 +20,31 @@ const ICONS = {
   scan: 'M2 13V2h11M27 2h11v11M38 27v11H27M13 38H2V27M9 20h22',
 };
 
+const Icon = ({ path }: { readonly path: string }) => (
+  <svg viewBox="0 0 40 40" aria-hidden="true">
+    <path d={path} />
+  </svg>
+);
+
 const ActionTile = ({ href, icon, text }: Readonly<Record<'href' | 'icon' | 'text', string>>) => (
   <ButtonLink href={href}>
-    <svg viewBox="0 0 40 40" aria-hidden="true">
-      <path d={icon} />
-    </svg>
+    <Icon path={icon} />
     {text}
   </ButtonLink>
 );
+
+/** Without a network it keeps its place, and says what to do instead. */
+const SellTile = ({ words, isOffline }: { readonly words: YardWords['home']; readonly isOffline: boolean }) =>
+  isOffline ? (
+    <p class="yard-unavailable">
+      <Icon path={ICONS.sell} />
+      <span>
+        <b>{words.sellNeedsNetwork}</b> {words.sellLater}
+      </span>
+    </p>
+  ) : (
+    <ActionTile href="/sales/new" icon={ICONS.sell} text={words.sell} />
+  );
 
 /** `children` is the list of entries stored on this phone. */
 export function YardHomeScreen({
@@ -62,9 +80,7 @@ export function YardHomeScreen({
       </h1>
       <div class="yard-acts">
         <ActionTile href="/yard/take-in" icon={ICONS.in} text={takeIn.title} />
-        {yard.maySell && offlineSince === undefined && (
-          <ActionTile href="/sales/new" icon={ICONS.sell} text={words.sell} />
-        )}
+        {yard.maySell && <SellTile words={words} isOffline={offlineSince !== undefined} />}
         <ActionTile href="/yard/hand-over" icon={ICONS.out} text={offer.title} />
         <ActionTile href="/yard/scan" icon={ICONS.scan} text={scan.title} />
       </div>
