@@ -11,7 +11,7 @@ export const intake = {
   howMuch: 'How much?',
   somebody: 'somebody',
   membersOnly:
-    'The yard is for members. Entries waiting on this phone are sent when their keeper signs in and opens it.',
+    'The yard is for members. Entries waiting on this phone are sent when their keeper signs in and opens it. If that person has left, a keeper can enter them here.',
   presentOnly: 'Entries can only be made in the present.',
   of: message<{ amount: string; material: string }>('{amount} of {material}'),
   times: message<{ count: string; material: string }>('{count} × {material}'),
@@ -201,6 +201,13 @@ export const intake = {
     ofOthers: message<{ count: number }>(
       '{count, plural, =1 {One entry is} other {{count} entries are}} waiting for somebody else to sign in on this phone.',
     ),
+    leftBehind: {
+      title: message<{ name: string; count: number }>(
+        '{name} is no longer an active member, and left {count, plural, =1 {one entry} other {{count} entries}} unsent.',
+      ),
+      hint: 'What you enter is recorded in your name, with its original day.',
+      enter: 'Enter it',
+    },
     mayBeCleared:
       'This browser may delete entries that are not recorded yet. Safari does so after seven days without a visit. Send them soon, then add the yard to your home screen and work from there.',
     keepOpen: 'Keep this page open: this browser cannot reopen it without a network.',

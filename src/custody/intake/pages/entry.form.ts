@@ -1,6 +1,6 @@
 // The request body that a keeper's phone sends for one yard entry: an intake, an offer or an acceptance.
 import { PickType } from '@nestjs/mapped-types';
-import { IsBoolean, IsObject, IsUUID } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsBoolean, IsObject, IsUUID } from 'class-validator';
 import { OpenMatter } from '../intake.commands.ts';
 import { IsText, Optional } from '#validation';
 import type { Draft } from './screens/index.ts';
@@ -12,6 +12,13 @@ export class SentEntry
   /** The keeper who made the entry. On a shared phone, somebody else may be signed in by now. */
   @IsUUID()
   readonly keeper!: string;
+
+  /** The people from whom the keeper took the entry over. They may have sent it already. */
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(10)
+  @IsUUID(undefined, { each: true })
+  readonly earlierKeepers?: readonly string[];
 
   @Optional()
   @IsText(64)

@@ -15,6 +15,7 @@ import {
   Views,
   type Html,
 } from '#http';
+import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -36,6 +37,7 @@ export class YardPages {
     private readonly views: Views,
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
+    private readonly forms: Forms,
   ) {}
 
   @Page('yard')
@@ -85,8 +87,8 @@ export class YardPages {
   }
 
   /**
-   * Records an entry from a phone's outbox. Only its author may send it: idempotency keys are per user, so a resend by
-   * another user would record it twice.
+   * Records an entry from a phone's outbox. Only its keeper may send it: idempotency keys are per user, so another
+   * user's resend would record it twice, unless they take it over.
    */
   @FormRoute('yard/entries')
   @ForLinkedPersons()
@@ -99,11 +101,13 @@ export class YardPages {
     return processEntry(entry, {
       ...this.recordingContext(visit, acting),
       answer: entry.isOnline ? entry.meant : null,
+      earlierKeepers: entry.earlierKeepers,
     });
   }
 
   private recordingContext(visit: Visit, acting: Acting): RecordingContext {
-    return { visit, acting, commands: this.commands, visits: this.visits, views: this.views, adding: this.adding };
+    const { commands, visits, views, adding, forms } = this;
+    return { visit, acting, commands, visits, views, adding, forms };
   }
 
   private async showYardScreen(visit: Visit, screen: ScreenName): Promise<Html> {

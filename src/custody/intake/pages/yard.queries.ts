@@ -29,6 +29,7 @@ import { isKeeper, isRecordedOnBehalf, privateBuyersPartyId } from '../../record
 import { partiesForReaderTasks, partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import {
   INTAKE_UNITS,
+  type Named,
   type Yard,
   type YardLot,
   type YardMaterial,
@@ -171,6 +172,13 @@ function listYardPlaces(visit: Visit, tables: CustodyTables, actsFor: readonly s
   return [...places, ...unplaced].toSorted((a, b) => Number(b.id === last) - Number(a.id === last));
 }
 
+/** The phone names the people whose entries wait on it. */
+function listDeparted(visit: Visit): Named[] {
+  const waiting = isKeeper(visit) ? (visit.query['waiting']?.split(',') ?? []) : [];
+  const hasDeparted = (id: string) => (visit.people.member.get(id)?.status ?? 'member') !== 'member';
+  return waiting.filter(hasDeparted).map((id) => ({ id, name: visit.capitalisedName(id) }));
+}
+
 /** Returns undefined unless the reader is a member and is viewing the present. */
 export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   const {
@@ -230,6 +238,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     notListed: linkToSignIns(visit),
     outsiders: [...parties.filter(({ kind }) => kind === 'external').map(({ key }) => key), ...shared],
     maySell: isKeeper(visit),
+    departed: listDeparted(visit),
     withoutAccount: [...parties.map(({ key }) => key), ...shared].filter((id) => isRecordedOnBehalf(visit, id)),
     mayAdd: mayManageYard(visit),
     protectedHint: await loadProtectedMaterialsHint(visit),

@@ -10,13 +10,17 @@ const PHOTO_TIMEOUT_MS = 180_000;
 const BAD_CONTENT = [400, 413, 415, 422];
 const FINAL = [...BAD_CONTENT, 403, 404, 409];
 
-/** `yard` is undefined if no member is signed in. */
-export async function fetchYard(): Promise<{
+/**
+ * `yard` is undefined if no member is signed in.
+ * @param waiting the other people whose entries wait on this phone
+ */
+export async function fetchYard(waiting: readonly string[]): Promise<{
   readonly yard: Yard | undefined;
   readonly html: string;
   readonly headers: Headers;
 }> {
-  const answer = await fetch('/yard', { headers: REFRESH, signal: timeLimit(TIMEOUT_MS) });
+  const query = waiting.length > 0 ? `?waiting=${waiting.join()}` : '';
+  const answer = await fetch(`/yard${query}`, { headers: REFRESH, signal: timeLimit(TIMEOUT_MS) });
   const html = await answer.text();
   // Check that the page is ours, and not a Wi-Fi hotspot's sign-in page.
   if (!answer.ok || !html.includes('data-position=')) throw new Error(`the yard did not answer: ${answer.status}`);
@@ -37,7 +41,8 @@ async function postOrStatus<T>(
   return (await answer.json()) as T;
 }
 
-export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words: YardWords): Promise<EntryResult> {
+export async function sendEntry(sent: Entry, words: YardWords): Promise<EntryResult> {
+  const { key, keeper, takenOver, at, draft, photo } = sent;
   const toRefusedResult = (status: number, badContent: string): EntryResult => ({
     state: 'refused',
     why: BAD_CONTENT.includes(status) ? badContent : `${words.entries.turnedAway} (HTTP ${status})`,
@@ -54,6 +59,7 @@ export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words:
   const entry = {
     ...draft,
     keeper,
+    earlierKeepers: takenOver?.from,
     occurredAt: new Date(at).toISOString(),
     body: { ...draft.body, evidence: filed && [filed.hash] },
   };

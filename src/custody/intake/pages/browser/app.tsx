@@ -18,6 +18,7 @@ import { AcceptForm } from './accept.tsx';
 import { LotLabelScanner } from './camera.tsx';
 import { DiscardButton, OutboxEntries } from './entries.tsx';
 import { resolveLotId, predictYard } from './expected.ts';
+import { LeftBehindEntries } from './left-behind.tsx';
 import { OfferForm } from './offer.tsx';
 import type { Outbox } from './outbox.ts';
 import { useRoute } from './route.ts';
@@ -144,6 +145,7 @@ function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (hr
   const offlineSince = outbox.connection === 'offline' ? outbox.yard.now : undefined;
   return (
     <YardHomeScreen {...listing} offlineSince={offlineSince}>
+      <LeftBehindEntries {...props} yard={outbox.yard} />
       <OutboxEntries {...props} yard={outbox.yard} />
     </YardHomeScreen>
   );

@@ -14,20 +14,20 @@ import { type NearNameQuestion, type Draft } from '../screens/index.ts';
 import { resolveLotId, isHeldUp } from './expected.ts';
 import type { Outbox } from './outbox.ts';
 
-interface Props extends Screen {
+export interface OutboxProps extends Screen {
   readonly outbox: Outbox;
   /** Saves a change to the outbox, and returns to the yard's home screen. */
   readonly commit: (change: () => Promise<boolean | void>) => void;
 }
 
-type EntryProps = Props & { readonly entry: Entry };
+type EntryProps = OutboxProps & { readonly entry: Entry };
 
-function describeEntry({ say, entry: { draft, fields, at, status } }: EntryProps): string {
+export function describeEntry({ say, entry: { draft, fields, at, status } }: EntryProps): string {
   const went = status.state === 'recorded' ? status.went : undefined;
   const party = say.name(went?.to ?? draft.party, draft.newParty);
   const { broughtBy } = fields;
   const did = broughtBy ? say.words.lots.from({ giver: say.member(broughtBy) }) : say.words.did[draft.kind]({ party });
-  return `${did}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
+  return `${did}, ${draft.when ? say.moment(draft.when) : say.timeOrMoment(at)}`;
 }
 
 function describeStatus({
@@ -103,8 +103,9 @@ function EntryRow(props: EntryProps) {
 
 export function DiscardButton({ say, outbox, commit, entry }: Omit<EntryProps, 'yard'>) {
   const { drop, reallyDrop } = say.words.entries;
-  const confirmAndDiscard = () =>
-    confirm(reallyDrop({ goods: say.what(entry.draft) })) && commit(() => outbox.change(entry, null));
+  const isOwn = entry.keeper === outbox.yard.keeper.id;
+  const discard = () => (isOwn ? outbox.change(entry, null) : outbox.dropLeftBehind(entry));
+  const confirmAndDiscard = () => confirm(reallyDrop({ goods: say.what(entry.draft) })) && commit(discard);
   return (
     <button class="as-link" onClick={confirmAndDiscard}>
       {drop}
@@ -215,13 +216,14 @@ function RefusedEntryAlert(props: EntryProps) {
   );
 }
 
-export function OutboxEntries(props: Props) {
+export function OutboxEntries(props: OutboxProps) {
   const {
-    outbox: { entries, ofOthers, opensOffline, isPersistent, isStoreBlocked, hasUnrecorded },
+    outbox: { entries, ofOthers, opensOffline, isPersistent, isStoreBlocked, hasUnrecorded, leftBehind },
     say: {
       words: { entries: words },
     },
   } = props;
+  const awaitingOthers = ofOthers.length - leftBehind.length;
   const renderEntryList = (title: string, belongs: (entry: Entry) => boolean) =>
     entries.some(belongs) && (
       <>
@@ -249,9 +251,9 @@ export function OutboxEntries(props: Props) {
       {renderEntryList(words.waiting, isPending)}
       {renderEntryList(words.openMatters, ({ status }) => status.state === 'open-matter')}
       {renderEntryList(words.recorded, ({ status }) => status.state === 'recorded')}
-      {ofOthers > 0 && <p class="yard-note">{words.ofOthers({ count: ofOthers })}</p>}
+      {awaitingOthers > 0 && <p class="yard-note">{words.ofOthers({ count: awaitingOthers })}</p>}
       {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
-      {!isPersistent && (hasUnrecorded || ofOthers > 0) && <p class="yard-note">{words.mayBeCleared}</p>}
+      {!isPersistent && (hasUnrecorded || ofOthers.length > 0) && <p class="yard-note">{words.mayBeCleared}</p>}
     </>
   );
 }

@@ -19,6 +19,10 @@ export function resolveLotId(lot: string, entries: readonly Entry[]): string {
 const lotIdOfEntry = ({ draft, key }: Entry, entries: readonly Entry[]): string =>
   resolveLotId(draft.lot ?? TEMPORARY_LOT_PREFIX + key, entries);
 
+/** Whether `earlier` is the load that starts the heap which `entry` names. */
+export const suppliesLotOf = ({ draft }: Entry, earlier: Entry): boolean =>
+  draft.lot === TEMPORARY_LOT_PREFIX + earlier.key;
+
 /** Whether an entry must wait because an earlier entry that supplies its lot is stuck. Other entries can go ahead. */
 export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
   const isStuck = ({ order, draft, status }: Entry) =>

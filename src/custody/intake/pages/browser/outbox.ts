@@ -35,8 +35,8 @@ async function askStorage(question: 'persist' | 'persisted'): Promise<boolean> {
 
 export class Outbox {
   entries: readonly Entry[] = [];
-  /** The number of unrecorded entries that belong to other users of this phone. */
-  ofOthers = 0;
+  /** The unrecorded entries that belong to other users of this phone. */
+  ofOthers: readonly Entry[] = [];
   connection: 'online' | 'offline' | 'signed-out' = 'online';
   opensOffline = true;
   isStoreBlocked = false;
@@ -67,12 +67,17 @@ export class Outbox {
     return !this.entries.every(isOnRecord);
   }
 
+  /** The entries of people who have left, which nobody would ever send. */
+  get leftBehind(): readonly Entry[] {
+    return this.ofOthers.filter(({ keeper }) => this.yard.departed?.some(({ id }) => id === keeper));
+  }
+
   async load(): Promise<void> {
     this.isPersistent = await askStorage('persisted');
     const all = await this.store.all();
     this.isStoreBlocked = false;
     this.entries = all.filter(({ keeper }) => keeper === this.yard.keeper.id);
-    this.ofOthers = all.filter((entry) => entry.keeper !== this.yard.keeper.id && !isOnRecord(entry)).length;
+    this.ofOthers = all.filter((entry) => entry.keeper !== this.yard.keeper.id && !isOnRecord(entry));
     tryStorage((storage) => storage.setItem(unsentKeyOf(this.yard.keeper.id), String(this.hasPending)));
     this.onChange();
   }
@@ -123,6 +128,22 @@ export class Outbox {
     }));
   }
 
+  /** Makes an entry that was left behind this keeper's own. It keeps its key and its time. */
+  takeOver(entry: Entry): Promise<void> {
+    const takenOver = { from: [...(entry.takenOver?.from ?? []), entry.keeper], at: this.now };
+    return this.settleLeftBehind(entry, (stored) => ({
+      ...stored,
+      keeper: this.yard.keeper.id,
+      takenOver,
+      // An entry that may have been recorded must stay unchangeable.
+      status: { state: isChangeable(stored) ? 'waiting' : 'sent' },
+    }));
+  }
+
+  dropLeftBehind(entry: Entry): Promise<void> {
+    return this.settleLeftBehind(entry, () => null);
+  }
+
   /** Runs one sync at a time. A call made during a sync schedules one more. */
   async sync(): Promise<void> {
     this.isDue = true;
@@ -138,6 +159,13 @@ export class Outbox {
       this.onChange();
     }
     this.isSyncing = false;
+  }
+
+  private async settleLeftBehind({ order, keeper }: Entry, by: (stored: Entry) => Entry | null): Promise<void> {
+    await this.store.replace(order, (stored) => stored.keeper === keeper, by);
+    await this.load();
+    const hasMore = this.ofOthers.some((entry) => entry.keeper === keeper);
+    if (!hasMore) tryStorage((storage) => storage.removeItem(unsentKeyOf(keeper)));
   }
 
   private withConnection(filled: FilledForm): FilledForm {
@@ -188,7 +216,8 @@ export class Outbox {
   }
 
   private async refreshYard(): Promise<void> {
-    const { yard, html, headers } = await fetchYard();
+    const others = new Set(this.ofOthers.map(({ keeper }) => keeper));
+    const { yard, html, headers } = await fetchYard([...others]);
     await forgetCopiesExcept(yard?.keeper.id);
     if (yard?.keeper.id !== this.yard.keeper.id) {
       this.connection = 'signed-out';
@@ -205,7 +234,7 @@ export class Outbox {
 
   private async removeOldRecordedEntries(): Promise<void> {
     const old = (await this.store.all()).filter(
-      (entry) => isOnRecord(entry) && entry.at < this.yard.now - KEEP_RECORDED_MS,
+      (entry) => isOnRecord(entry) && (entry.takenOver ?? entry).at < this.yard.now - KEEP_RECORDED_MS,
     );
     await Promise.all(old.map(({ order }) => this.store.replace(order, isOnRecord, () => null)));
   }

@@ -12,13 +12,16 @@ export interface Screen {
   readonly say: YardFormats;
 }
 
-export function createYardFormats({ timeZone, units, materials, recipients, members }: Yard, words: YardWords) {
+export function createYardFormats(yard: Yard, words: YardWords) {
+  const { now, timeZone, units, materials, recipients, members, departed = [] } = yard;
   const { locale } = words;
   const numbers = new Intl.NumberFormat(locale, { maximumFractionDigits: 9 });
   const formatNumber = ({ amount }: Quantity): string => numbers.format(Number(amount));
   const formatUnit = (code: Unit, many = true): string => units[code]?.[many ? 1 : 0] ?? code;
   const formatQuantity = (quantity: Quantity): string =>
     `${formatNumber(quantity)}\u00a0${formatUnit(quantity.unit, quantity.amount !== '1')}`;
+  const formatDay = (ms: number): string => new Date(ms).toLocaleDateString(locale, { timeZone, dateStyle: 'medium' });
+  const formatTime = (ms: number): string => new Date(ms).toLocaleTimeString(locale, { timeZone, timeStyle: 'short' });
   return {
     words,
     number: formatNumber,
@@ -34,8 +37,12 @@ export function createYardFormats({ timeZone, units, materials, recipients, memb
       lot.startsWith(TEMPORARY_LOT_PREFIX) ? words.lots.noNumber : `${lot.slice(0, 4)} ${lot.slice(4, 8)}`,
     name: (party: string | undefined, otherwise = words.somebody): string =>
       recipients.flatMap((group) => group.recipients).find(({ id }) => id === party)?.name ?? otherwise,
-    member: (person: string): string => members.find(({ id }) => id === person)?.name ?? words.somebody,
-    time: (ms: number): string => new Date(ms).toLocaleTimeString(locale, { timeZone, timeStyle: 'short' }),
+    member: (person: string): string =>
+      [...members, ...departed].find(({ id }) => id === person)?.name ?? words.somebody,
+    time: formatTime,
+    /** Adds the day unless it is today. */
+    timeOrMoment: (ms: number): string =>
+      formatDay(ms) === formatDay(now) ? formatTime(ms) : `${formatDay(ms)}, ${formatTime(ms)}`,
     /** Formats a typed date and time. It is already local, so no time zone is applied. */
     moment: (when: string): string =>
       new Date(`${when}Z`).toLocaleString(locale, { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' }),

@@ -84,6 +84,8 @@ export interface Yard {
   /** The recipients whose handovers this keeper records, because they have no account. */
   readonly withoutAccount?: readonly string[];
   readonly maySell?: boolean;
+  /** Of the people whose entries wait on this phone, those who are no longer members. Only keepers are told. */
+  readonly departed?: readonly Named[];
   /** Whether the keeper can add materials and buyers. */
   readonly mayAdd?: boolean;
   /** A hint that tells the keeper which materials are protected by protocols. */
@@ -201,6 +203,8 @@ export interface Entry extends FilledForm {
   /** The entry's idempotency key. */
   readonly key: string;
   readonly keeper: string;
+  /** Set if the keeper took the entry over from people who have left. */
+  readonly takenOver?: { readonly from: readonly string[]; readonly at: number };
   /** When the entry was made, in epoch ms by the server's clock. */
   readonly at: number;
   /** `sent` means that no response has arrived, so the entry may or may not have been recorded. */
