@@ -47,6 +47,12 @@ export const corrections = {
   why: 'Why should it be struck out?',
   whyHint: 'For example: entered twice, or the wrong material.',
   strike: 'Strike it out',
+  again: {
+    question: 'Was it the wrong material?',
+    hint: 'The form keeps the load’s day, its amount and who brought it. You choose the material.',
+    act: 'Enter it again',
+    done: 'This load was entered again',
+  },
   states: {
     waiting: 'A correction is waiting.',
     made: 'The books have been corrected.',

@@ -77,9 +77,10 @@ interface PageProps extends CorrectionPageProps, WithLedger, Props {
   readonly told: readonly string[];
   /** The sales that the correction would reach. */
   readonly sales: ComponentChildren;
+  readonly enterAgain: ComponentChildren;
 }
 
-export function CorrectionPage({ visit, custody, ledger, row, isUnread, told, sales }: PageProps) {
+export function CorrectionPage({ visit, custody, ledger, row, isUnread, told, sales, enterAgain }: PageProps) {
   const words = visit.words.custody.corrections;
   const isMade = row.state === 'made';
   const [before, after] = isMade ? words.figures.made : words.figures.proposed;
@@ -114,6 +115,7 @@ export function CorrectionPage({ visit, custody, ledger, row, isUnread, told, sa
           <button class="btn wide">{words.acknowledge}</button>
         </PostForm>
       )}
+      {enterAgain}
       <CorrectionTimeline visit={visit} row={row} told={told} />
       {isMade && (
         <p class="foot">

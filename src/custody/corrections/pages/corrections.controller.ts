@@ -21,6 +21,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { assertSalesChecked, renderReachedSales } from '../../trade/pages/reached-sales.tsx';
 import { CorrectionPage } from './correction.page.tsx';
+import { renderEnterAgain } from './enter-again.tsx';
 import { toCorrectEntryCommand, FilledCorrection, FilledStrikingOut } from './entry.form.ts';
 import { EntryPage } from './entry.page.tsx';
 import { EntriesPage } from './lists.page.tsx';
@@ -105,6 +106,7 @@ export class CorrectionPages {
         sales: await renderReachedSales(visit, this.executor, row.state === 'waiting' ? [row] : []),
         told: await listPartiesTold(visit, row),
         isUnread: isUnread(tables, viewer, id),
+        enterAgain: await renderEnterAgain(visit, row),
       });
     });
   }

@@ -1,6 +1,5 @@
 // The server-rendered yard page. It works without scripts, and embeds the data that the offline app needs.
 import { randomUUID } from 'node:crypto';
-import { defined } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Radios } from '#web/kit/form.tsx';
 import { MaterialPatterns } from '#web/kit/material.tsx';
@@ -14,6 +13,7 @@ import {
   YardHomeScreen,
   TakeInScreen,
   createYardFormats,
+  readLinkedFields,
   YARD_DATA,
   type Yard,
 } from './screens/index.ts';
@@ -52,10 +52,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
   const listing = { yard, say, hrefOf: (lot: string) => `/lots/${lot}` };
   if (screen === 'home') return <YardHomeScreen {...listing} />;
   if (screen !== 'takeIn') return <FindLotScreen {...listing} title={say.words[screen].title} />;
-  const {
-    refused,
-    query: { material, into, place: at, custodian, broughtBy },
-  } = visit;
+  const { refused, query } = visit;
   const { source, place, material: what, tare, into: heap, when } = say.words.takeIn;
   const labels = {
     amount: say.words.scale,
@@ -76,7 +73,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
     <TakeInScreen
       yard={yard}
       say={say}
-      typed={refused ? Object.fromEntries(refused.typed) : defined({ material, into, place: at, custodian, broughtBy })}
+      typed={refused ? Object.fromEntries(refused.typed) : readLinkedFields(query)}
       cameBack={refused !== undefined}
     >
       <input type="hidden" name="idempotency-key" value={randomUUID()} />

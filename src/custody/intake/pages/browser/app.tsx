@@ -9,6 +9,7 @@ import {
   isChangeable,
   TakeInScreen,
   createYardFormats,
+  readLinkedFields,
   type Entry,
   type Fields,
   type FilledForm,
@@ -111,27 +112,21 @@ const STAYS_CHOSEN_MS = 30 * 60_000;
 
 function findMemberAtScale(outbox: Outbox): string | undefined {
   const last = outbox.entries.filter(({ draft }) => draft.kind === 'intake').pop();
-  const member = last?.fields['broughtBy'];
+  // Nobody is at the scale for a load that came earlier.
+  const member = last && !last.draft.when && last.fields['broughtBy'];
   return member && outbox.now - last.at < STAYS_CHOSEN_MS ? member : undefined;
 }
 
-/** Reads what the page of a facility or a load passes in its link. */
-const linkedFieldsFrom = ({ searchParams }: URL): Fields =>
-  Object.fromEntries([...searchParams].filter(([name]) => ['place', 'custodian', 'broughtBy'].includes(name)));
-
 function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (href: string) => void; typed: Fields }) {
   const { outbox, say } = props;
-  const [lot, order, material, into] = ['lot', 'entry', 'material', 'into'].map(
-    (name) => url.searchParams.get(name) ?? undefined,
-  );
+  const query: Fields = Object.fromEntries(url.searchParams);
+  const { lot, entry: order } = query;
   const entry = outbox.entries.find((one) => String(one.order) === order && isChangeable(one));
   // Forms stay usable after the session has expired: their entries wait in the outbox like any other.
   if (entry) return <EditEntry {...props} entry={entry} />;
   const lastMember = lot ? undefined : findMemberAtScale(outbox);
   if (lot || url.pathname === '/yard/take-in')
-    return (
-      <EntryForm {...props} lot={lot} typed={{ material, into, lastMember, ...linkedFieldsFrom(url), ...typed }} />
-    );
+    return <EntryForm {...props} lot={lot} typed={{ lastMember, ...readLinkedFields(query), ...typed }} />;
   if (outbox.connection === 'signed-out') return <SignedOutScreen {...props} />;
   const listing = { yard: predictYard(outbox.yard, outbox.entries), say, hrefOf: handOverHref };
   if (url.pathname === '/yard/hand-over') return <FindLotScreen {...listing} title={say.words.offer.title} />;

@@ -20,7 +20,8 @@ function readTypedFields(root: Element): Fields {
   const form = root.querySelector<HTMLFormElement>('form[method=post]');
   const typed: Record<string, string> = {};
   if (form) new FormData(form).forEach((value, name) => (typed[name] = String(value)));
-  return typed['amount'] ? typed : {};
+  const amount = root.querySelector<HTMLInputElement>('#amount');
+  return amount?.value === amount?.defaultValue ? {} : typed;
 }
 
 /** Marks an address at which the app has failed. The mark is gone on the next page, so the app gets another try. */

@@ -22,6 +22,9 @@ export function MemberPicker({ yard, say, form, canSearch }: Props) {
   const found = sought === '' ? yard.members : yard.members.filter(({ name }) => fits(name));
   const first = [...found.slice(0, LATEST_MEMBERS), ...sortByName(found.slice(LATEST_MEMBERS, FIRST_MEMBERS))];
   const more = sortByName(found.slice(FIRST_MEMBERS));
+  // A link may name somebody who has left, and a choice must never be hidden.
+  const isListed = chosen === '' || yard.members.some(({ id }) => id === chosen);
+  const unlisted = isListed ? [] : [{ id: chosen, name: say.member(chosen) }];
   const renderTiles = (some: readonly Named[]) => (
     <div class="yard-tiles">
       {some.map(({ id, name }) => (
@@ -60,7 +63,7 @@ export function MemberPicker({ yard, say, form, canSearch }: Props) {
         />
       )}
       {found.length === 0 && <p role="status">{words.notFound}</p>}
-      {renderTiles([{ id: '', name: words.nobody }, ...first])}
+      {renderTiles([{ id: '', name: words.nobody }, ...unlisted, ...first])}
       {more.length > 0 && (
         <details open={more.some(({ id }) => id === chosen)}>
           <summary>{words.more({ count: more.length })}</summary>

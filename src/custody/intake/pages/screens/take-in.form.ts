@@ -13,6 +13,23 @@ export const UNCHOSEN = ':unchosen';
 /** Stands for a heap until the material is known, which without JavaScript is only when the form arrives. */
 export const USUAL_HEAP = ':usual';
 
+/** The fields that a link to the form can fill in. */
+const LINKED_FIELDS = [
+  'amount',
+  'unit',
+  'material',
+  'broughtBy',
+  'newSource',
+  'into',
+  'place',
+  'custodian',
+  'owner',
+  'when',
+];
+
+export const readLinkedFields = (query: Fields): Fields =>
+  Object.fromEntries(Object.entries(query).filter(([name]) => LINKED_FIELDS.includes(name)));
+
 const selectedUnit = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fields['unit']) ?? 'KGM';
 
 /**
@@ -70,15 +87,16 @@ function chosenMemberOf({ broughtBy, lastMember, source = UNCHOSEN, newSource }:
 /** Fills empty fields with the values used last time, except for the source, which changes from load to load. */
 export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
   const isNew = typed['material'] === NEW_NAME_OPTION || yard.materials.length === 0;
-  const chosen =
-    yard.materials.length === 1 ? yard.materials[0] : yard.materials.find(({ id }) => id === typed['material']);
+  const only = yard.materials.length === 1 ? yard.materials[0] : undefined;
+  const chosen = yard.materials.find(({ id }) => id === (typed['material'] ?? only?.id));
   const material = isNew ? undefined : chosen;
   const custodian = typed['custodian'] ?? (custodianFollowsPlace(yard) ? '' : yard.custodians[0]?.id);
   const holder = custodian || yard.custodians[0]?.id;
   const firstPlaceOfParty = (host?: string) => yard.places.find(({ party }) => party === host)?.id;
   const place =
     firstPlaceOfParty(holder) ?? (holder === yard.keeper.id ? firstPlaceOfParty(yard.owners[0]?.id) : undefined);
-  const source = yard.sources.length > 0 && !typed['newSource'] ? UNCHOSEN : '';
+  const known = yard.sources.find((name) => name === typed['newSource']);
+  const source = known ?? (yard.sources.length > 0 && !typed['newSource'] ? UNCHOSEN : '');
   const defaults = { unit: material?.unit ?? 'KGM', source, place, custodian, owner: yard.owners[0]?.id };
   const fields = { ...defaults, ...typed, broughtBy: chosenMemberOf(typed) };
   const code = isNew ? NEW_NAME_OPTION : material?.id;
