@@ -148,6 +148,20 @@ test('a column for each material gives a load for each amount', async () => {
   });
 });
 
+describe('a column of amounts is not left out unasked', () => {
+  test.each(['Mixed waste', 'Nets', 'Phones', 'Zeitungen', 'Weight'])('if it is headed “%s”', async (heading) => {
+    const lines = [`Date;Source;Reed;${heading};Total`, '4.3.24;Ott;5;30;35'];
+    expect((await read(lines, { column: ['Reed=perMaterial'] })).asked).toEqual([`${heading}: ?`]);
+    const answers = { column: ['Reed=perMaterial', `${heading}=perMaterial`], unit: 'KGM' } as const;
+    expect((await read(lines, answers)).loads).toEqual(['Reed 5 KGM', `${heading} 30 KGM`]);
+  });
+
+  test('if the catalogue has none of the materials', async () => {
+    const lines = ['Date;Source;Moss kg;Mixed waste', '4.3.24;Ott;5;30'];
+    expect((await read(lines, { column: ['Moss kg=perMaterial'] })).asked).toEqual(['Mixed waste: ?']);
+  });
+});
+
 test('a material’s column that was empty in the last file is asked about once it has amounts', async () => {
   const head = 'Date;Source;Reed;Clay';
   const { layout } = await read([head, '4.3.24;Ott;5;'], { column: ['3=perMaterial', '4=-'] });

@@ -3,18 +3,17 @@
 import { FILTER, type Guess, type Meaning, type SurveyedColumn, type TableKind } from '#community';
 import { parseAmountCell } from './amounts.ts';
 import { isTimeOfDay, parseDateCells } from './dates.ts';
+import { shouldImportLine } from './line-states.ts';
 import { SUBHEADINGS } from './tables.ts';
 import {
   recogniseHeading,
   headingWords,
   guessHeadingMeaning,
-  saysCancelled,
   saysNo,
   saysSum,
   parseStateWord,
   findUnitInHeading,
   parseUnitWord,
-  WARNING_WORDS,
   withoutUnit,
   type Column,
   type Hint,
@@ -104,24 +103,6 @@ function mightHoldTickets({ seen, unit }: Candidate): boolean {
   return seen.halfMatch((cell) => isCode(cell) && (isInOrder || cell.length > 2));
 }
 
-/** Whether a cell's line should be imported. Undefined unless a known heading and a known word make that certain. */
-function shouldImportLine(heading: string, cell: string): boolean | undefined {
-  const known = recogniseHeading(heading)?.column;
-  const state = lineStateFromCell(heading, cell);
-  if (known === 'void') return saysNo(cell);
-  if (known === 'remark') return state ? state === 'incoming' : WARNING_WORDS.test(cell) ? undefined : true;
-  if (known !== 'direction' && known !== 'status' && known !== 'type') return undefined;
-  return cell === '' || (state && state === 'incoming');
-}
-
-/** The line's state according to this cell, if the cell contains a known word. */
-export function lineStateFromCell(heading: string, cell: string): ReturnType<typeof parseStateWord> {
-  const known = recogniseHeading(heading)?.column;
-  if (saysCancelled(cell) || (headingWords(heading).some(saysCancelled) && !saysNo(cell))) return 'cancelled';
-  // In a direction column, O, A and S mean out, Ausgang and saída. In a status column they could mean anything.
-  return parseStateWord(known === 'direction' ? cell.replace(/^[oas]$/i, 'out') : cell);
-}
-
 function mightFilterLines({ seen, known, hint }: Candidate): boolean {
   if (seen.filled === 0) return false;
   if (seen.hasWarnings || known === 'direction' || known === 'status' || known === 'void') return true;
@@ -163,6 +144,7 @@ class ColumnGuesser {
     for (const column of this.unassignedColumns)
       if (mightFilterLines(column) || this.showsDirection(column)) column.guess = { meaning: FILTER };
     this.askAboutUnknownColumns();
+    this.askAboutOtherAmounts();
     this.suggestPieces();
     // Suggest a time or waste code column only if the keeper has to be asked about other columns anyway.
     if (this.columns.some(({ guess }) => guess.doubt)) {
@@ -185,6 +167,10 @@ class ColumnGuesser {
 
   private get unrecognisedColumns(): Candidate[] {
     return this.unassignedColumns.filter(({ known, hint }) => !known && !hint);
+  }
+
+  private get unassignedAmounts(): Candidate[] {
+    return this.unassignedColumns.filter((column) => holdsAmounts(column) && !saysSum(column.seen.heading));
   }
 
   private columnFor(meaning: TicketMeaning): Candidate | undefined {
@@ -273,11 +259,9 @@ class ColumnGuesser {
     );
     if (named.length === 0 && withUnits.length < 2) return;
     for (const column of [...named, ...withUnits]) column.guess = { meaning: 'perMaterial', doubt: 'perMaterial' };
-    this.markAsCandidates(
-      'perMaterial',
-      this.unrecognisedColumns.filter((column) => amounts.includes(column)),
-    );
     for (const column of this.columns) if (column.guess.meaning === 'net') column.guess = {};
+    // Here a heading rules nothing out: "Nets" are no net weight, and "Phones" no phone numbers.
+    this.markAsCandidates('perMaterial', this.unassignedAmounts);
   }
 
   private findAmount(): void {
@@ -367,6 +351,15 @@ class ColumnGuesser {
     if (lacksColumnFor('material') && !this.columnFor('wasteCode') && !this.columnFor('perMaterial'))
       this.markAsCandidates('material', names);
     else if (lacksColumnFor('source')) this.markAsCandidates('source', names);
+  }
+
+  /** If nothing names the lines' material, a column of amounts may be a material that the catalogue lacks. */
+  private askAboutOtherAmounts(): void {
+    if (this.clues.supplied.includes('material') || this.columnFor('material') || this.columnFor('wasteCode')) return;
+    this.markAsCandidates(
+      'perMaterial',
+      this.unassignedAmounts.filter(({ known, hint }) => !known && (!hint || hint === 'material')),
+    );
   }
 }
 

@@ -3,7 +3,8 @@ import { resolveColumns, SurveyedColumn, type ColumnAnswers, type ColumnStep, ty
 import { parseAmountCell } from './amounts.ts';
 import { namesPeriod, parseDateCells, type WrittenDate } from './dates.ts';
 import type { Findings } from './findings.ts';
-import { lineStateFromCell, guessTicketTable, type Clues, type TicketMeaning } from './guesses.ts';
+import { guessTicketTable, type Clues, type TicketMeaning } from './guesses.ts';
+import { lineStateFromCell } from './line-states.ts';
 import { readTables, type Line, type Table } from './tables.ts';
 import {
   recogniseHeading,
