@@ -55,6 +55,49 @@ inBrowser('correcting an entry', (browser) => {
     expect(await mara.getByText('A correction affects you.').count()).toBe(0);
   });
 
+  test('a load of the wrong material is entered again with its day, weight and member, and the next has none', async () => {
+    const [paper, card] = [await town.material('Paper'), await town.material('Card')];
+    const whose = { owner: town.community, custodian: town.community, place: town.place, broughtBy: town.mara.id };
+    const load = { material: paper, quantity: kg(12.5), occurredAt: '2020-03-04T11:30:00Z', ...whose };
+    const lot = await town.makes(town.kim, 'POST /intakes', load);
+    const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { reason: 'It was card' });
+    const kim = await opens(town.kim, `/corrections/${correction}`);
+    await sees(kim, 'Was it the wrong material?');
+    await follows(kim, 'Enter it again');
+    await kim.locator('.yard-app').waitFor();
+    await kim.getByRole('radio', { name: 'Card' }).check();
+    await presses(kim, 'Take in 12.5 kg of card from Mara');
+    await kim.getByRole('list', { name: 'Recorded' }).waitFor();
+    const { rows } = await town.reads<{ rows: object[] }>(town.kim, `/movements?material=${card}`);
+    expect(rows).toMatchObject([{ amount: '12.5', at: expect.stringMatching(/^2020-03-04T11:30/) }]);
+
+    await follows(kim, 'Take in');
+    expect(await kim.getByRole('radio', { name: 'No member' }).isChecked()).toBe(true);
+    await kim.goto(`${town.service.url}/corrections/${correction}`);
+    await sees(kim, 'This load was entered again');
+    expect(await kim.getByRole('link', { name: 'Enter it again' }).count()).toBe(0);
+  });
+
+  test('the last member is not credited with a load that has a source, unless the keeper taps the name', async () => {
+    const material = await town.material('Rubble');
+    await town.lot(material, 100);
+    const kim = await opens(town.kim, `/yard/take-in?material=${material}&broughtBy=${town.mara.id}`);
+    await kim.locator('.yard-app').waitFor();
+    await kim.getByLabel('The scale shows').fill('20');
+    await presses(kim, 'Take in 20 kg of rubble from Mara');
+    await kim.getByRole('list', { name: 'Recorded' }).waitFor();
+    await follows(kim, 'Take in');
+    await kim.getByLabel('The scale shows').fill('900');
+    await kim.getByRole('radio', { name: 'Rubble' }).check();
+    const button = (name: string) => kim.getByRole('button', { name: new RegExp(`${name}$`) }).waitFor();
+    await button('from Mara');
+    await kim.getByLabel('Where from?').selectOption('Door to door');
+    await sees(kim, 'Mara is no longer chosen');
+    await button('of rubble');
+    await kim.getByRole('radio', { name: 'Mara' }).check();
+    await button('from Mara');
+  });
+
   test('a refusal keeps what was typed, and links to the entry that blocks the correction', async () => {
     const lot = await town.lot(await town.material(), 100);
     await town.does(town.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(80) });

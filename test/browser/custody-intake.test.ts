@@ -114,7 +114,7 @@ inBrowser('the yard', (browser) => {
     await press(page, 'Hand over 4,800 kg');
     await waiting(page, 'to Mara').waitFor();
     await page.reload();
-    await page.getByText('No network since').waitFor();
+    await page.getByText('Selling needs a network').waitFor();
     await isAccessible(page);
 
     network.restore();

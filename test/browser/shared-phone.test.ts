@@ -1,6 +1,6 @@
 // What a real browser keeps of the person who used a shared phone last.
 import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import type { Page } from 'playwright-core';
+import type { Page, Request } from 'playwright-core';
 import { inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { signInUrl } from '../support/plain-browser.ts';
 import { SharedBrowser } from '../support/shared-phone.ts';
@@ -11,9 +11,20 @@ import { choosePin, inspect, lock, seesNames, unlock } from './shared-phone.ts';
 
 const CUT = { expects: /net::ERR_/ };
 
+const isYardRefresh = (request: Request) => request.resourceType() === 'fetch' && /\/yard(\?|$)/.test(request.url());
 const copiesOn = (page: Page) => page.evaluate<string[]>('caches.keys()');
 /** Spares the wait for the page's next check. */
 const wake = (page: Page) => page.evaluate('document.dispatchEvent(new Event("visibilitychange", { bubbles: true }))');
+
+async function takeIn(page: Page, amount: number, material: string): Promise<void> {
+  await page.getByLabel('The scale shows').fill(String(amount));
+  await page.getByRole('radio', { name: material }).check();
+  for (const list of await page.getByRole('combobox', { name: 'Where from?' }).all())
+    await list.selectOption({ index: 1 });
+  for (const asked of await page.getByRole('textbox', { name: /Where|called/ }).all()) await asked.fill('The quay');
+  for (const heaps of await page.getByLabel('Which heap?').all()) await heaps.selectOption({ index: 1 });
+  await page.getByRole('button', { name: `Take in ${amount} kg` }).click();
+}
 
 inBrowser('a shared phone', (browser) => {
   let town: TownWithYard;
@@ -137,12 +148,7 @@ inBrowser('a shared phone', (browser) => {
     await town.passes({ minutes: 5 });
     const isCheck = (request: { url(): string }) => request.url().endsWith('/phone/reader');
     await Promise.all([page.waitForEvent('requestfailed', isCheck), page.goto(`${network.url}/yard/take-in`)]);
-    await page.getByLabel('The scale shows').fill('77');
-    await page.getByRole('radio', { name: 'glass' }).check();
-    for (const list of await page.getByRole('combobox', { name: 'Where from?' }).all())
-      await list.selectOption({ index: 1 });
-    for (const asked of await page.getByRole('textbox', { name: /Where|called/ }).all()) await asked.fill('The quay');
-    await page.getByRole('button', { name: 'Take in 77 kg' }).click();
+    await takeIn(page, 77, 'glass');
     await page.getByRole('list', { name: 'Waiting on this phone' }).waitFor();
 
     await Promise.all([
@@ -174,6 +180,96 @@ inBrowser('a shared phone', (browser) => {
     await town.until('/lots?material=glass', town.zara.token, (body) => (body['rows'] as unknown[]).length === 1);
     const { log } = town.service.service.stores;
     expect(log.readAll(0).findLast(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(town.kim.id);
+  });
+
+  test('lets a keeper enter or drop each entry of somebody who has left, and counts none twice', async () => {
+    const mo = await town.member('Mo', ['keeper']);
+    const steel = await town.material('Steel');
+    const page = await browser.page(PHONE, CUT);
+    page.on('dialog', (question) => void question.accept());
+    const openYardAs = async (pins: Record<string, string>) => {
+      const [name = '', value = ''] = (await SharedBrowser.of(town.service, pins)).cookie.split('=');
+      await page.context().addCookies([{ name, value, url: network.url, httpOnly: true }]);
+      await Promise.all([
+        page.waitForResponse((answer) => isYardRefresh(answer.request())),
+        page.goto(`${network.url}/yard`),
+      ]);
+    };
+    await openYardAs({ [town.lee.id]: '1111', [mo.id]: '3333' });
+    network.cutAfterNextCommand();
+    for (const amount of [10, 77, 5]) {
+      await page.getByRole('link', { name: 'Take in' }).click();
+      await takeIn(page, amount, 'Steel');
+      await sees(page, 'No answer yet');
+    }
+    const weighedAt = Date.parse(town.in({}));
+    await town.passes({ days: 3 });
+    await town.does(mo, 'POST /membership/resignation');
+    await town.passes({});
+    network.restore();
+
+    await openYardAs({ [town.kim.id]: '2222', [town.lee.id]: '1111' });
+    await sees(page, 'Mo is no longer an active member, and left 3 entries unsent.');
+    await inspect(page, 'left-behind');
+    const entry = (amount: number) => page.getByRole('listitem').filter({ hasText: `${amount} kg of steel` });
+    await entry(77).getByText('Waiting for an earlier entry').waitFor();
+    await entry(5).getByRole('button', { name: 'Drop this entry' }).click();
+    await entry(5).waitFor({ state: 'detached' });
+    for (const amount of [10, 77]) {
+      await entry(amount).getByRole('button', { name: 'Enter it' }).click();
+      await page.getByRole('list', { name: 'Recorded' }).getByText(`${amount} kg`).waitFor();
+    }
+    expect(await rows(`/lots?material=${steel}`)).toMatchObject([{ amount: '87' }]);
+    const loads = (await rows(`/movements?material=${steel}`)).filter(({ kind }) => kind === 'intake');
+    const late = loads.find(({ amount }) => amount === '77');
+    expect([loads.length, late?.['by']]).toEqual([2, town.lee.id]);
+    expect(Math.abs(Date.parse(String(late?.['at'])) - weighedAt)).toBeLessThan(3_600_000);
+  });
+
+  test('leaves the yard’s store alone while its page is hidden or left', async () => {
+    const page = await openAsKim(await browser.page(PHONE), '/yard');
+    await page.locator('.yard-app').waitFor();
+    await page.waitForLoadState('networkidle');
+    const calls = await page.evaluate(`(async () => {
+      const calls = [];
+      for (const name of ['transaction', 'close']) {
+        const real = IDBDatabase.prototype[name];
+        IDBDatabase.prototype[name] = function (...how) { calls.push(name); return real.apply(this, how); };
+      }
+      Object.defineProperty(document, 'hidden', { value: true, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+      await navigator.storage.persisted();
+      await navigator.storage.persisted();
+      dispatchEvent(new Event('pagehide'));
+      dispatchEvent(new Event('online'));
+      await new Promise((nothingHappened) => setTimeout(nothingHappened, 300));
+      return calls;
+    })()`);
+    expect(calls).toEqual(['close']);
+    await Promise.all([page.waitForRequest(isYardRefresh), page.evaluate('dispatchEvent(new Event("pageshow"))')]);
+  });
+
+  test('says so when another tab blocks the yard’s store, and saves the load once afterwards', async () => {
+    const tin = await town.material('Tin');
+    const page = await browser.page(PHONE, { shortWaits: true });
+    await openAsKim(page, '/yard/take-in');
+    await page.locator('.yard-app').waitFor();
+    const tab = await page.context().newPage();
+    await tab.goto(`${network.url}/tares`);
+    await tab.evaluate(`new Promise((blocked) => {
+      indexedDB.open('yard').onsuccess = ({ target }) => {
+        const store = target.result.transaction('entries', 'readwrite').objectStore('entries');
+        const keepBusy = () => (store.count().onsuccess = () => (blocked(), keepBusy()));
+        keepBusy();
+      };
+    })`);
+    const warning = page.waitForEvent('dialog').then((dialog) => dialog.accept().then(() => dialog.message()));
+    await takeIn(page, 12, 'Tin');
+    expect(await warning).toContain('The entry is not saved');
+    await tab.close();
+    await page.getByRole('button', { name: 'Take in 12 kg' }).click();
+    await page.getByRole('list', { name: 'Recorded' }).waitFor();
+    expect(await rows(`/lots?material=${tin}`)).toMatchObject([{ amount: '12' }]);
   });
 
   test('sends an alarm that was waiting when it was locked, as from the locked phone', async () => {

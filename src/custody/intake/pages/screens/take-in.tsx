@@ -228,7 +228,7 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
       />
       <div aria-live="polite">
         {lastMember && broughtBy === undefined && (
-          <p class="hint">{say.words.members.cleared({ name: say.member(lastMember) })}</p>
+          <p class="yard-note">{say.words.members.cleared({ name: say.member(lastMember) })}</p>
         )}
       </div>
       {isWeighed && <TareFields {...part} unit={say.unit(unit)} />}
