@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { journey } from '../support/journey.ts';
+import { browserOf } from '../support/plain-browser.ts';
 import type { Somebody } from '../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
@@ -98,6 +99,86 @@ inBrowser('a Bioloom', (browser) => {
     await kim.getByLabel('Who receives it?').selectOption({ label: 'Mara' });
     await press(kim, 'Offer it');
     await shows(kim, '130 kg');
+  });
+
+  const amountsOf = async (material: string) => {
+    const { rows } = await town.reads<{ rows: { amount: string }[] }>(town.kim, `/lots?material=${material}`);
+    return rows.map(({ amount }) => Number(amount)).toSorted((a, b) => a - b);
+  };
+
+  test('does not take mixed waste, so a steward’s “Sort it” adds a facility where keepers sort a heap', async () => {
+    const mixed = await town.material('Mixed');
+    const heap = `${town.service.url}/lots/${await town.lot(mixed, 1000)}`;
+    const [kim, zara] = [await signedIn(town.kim), await signedIn(town.zara)];
+    await kim.goto(heap);
+    await follow(kim, 'Sort it');
+    await kim.getByText(/Ask .*Zara.* to open this heap/).waitFor();
+    await zara.goto(heap);
+    await press(zara, 'Sort it');
+    await zara.getByRole('heading', { name: 'Sorting: 1,000 kg of mixed' }).waitFor();
+
+    await kim.reload();
+    await field(kim, 'Product 1', 'Material').selectOption('A new material…');
+    await field(kim, 'Product 1', 'What is it called?').fill('Cans');
+    await field(kim, 'Product 1', 'Weight').fill('120');
+    await kim.locator('[name=rejects]').fill('30');
+    await shows(kim, 'The heap then loses as much as came out.');
+    await press(kim, 'Record the run');
+    await shows(kim, 'The run balances');
+    expect([await amountsOf(mixed), await amountsOf('cans')]).toEqual([[850], [120]]);
+
+    await kim.goto(heap);
+    await follow(kim, 'Sort it');
+    await kim.getByLabel('Cans (kg)').fill('8400');
+    await kim.getByLabel('All 850 kg').check();
+    await press(kim, 'Record the run');
+    await shows(kim, 'weigh more than what went in');
+    expect((await town.reads<{ custodian: string }>(town.kim, new URL(heap).pathname)).custodian).toBe(town.community);
+    await kim.getByLabel('Cans (kg)').fill('840');
+    await press(kim, 'Record the run');
+    await shows(kim, 'The run balances');
+    expect([await amountsOf(mixed), await amountsOf('cans')]).toEqual([[], [120, 840]]);
+  });
+
+  async function openSorting(lot: string) {
+    await town.passes({});
+    const kim = await browserOf(town.service, town.kim.id);
+    const facility = /name="facility" value="([^"]+)/.exec((await kim.open(`/lots/${lot}/sorting`)).html)?.[1] ?? '';
+    const fields = { facility, 'outputs.0.material': 'cans', 'outputs.0.amount': '40' };
+    return (path: string, more: Record<string, string> = {}) => kim.send(path, { ...fields, ...more });
+  }
+
+  test('leaves that facility to sort an earlier day’s heap once, however often the form is sent', async () => {
+    for (const amount of [100, 40]) {
+      const material = await town.material(`Sweepings ${amount}`);
+      const load = { material, quantity: kg(amount), provenance: 'Streets', occurredAt: '2020-03-04T08:00:00Z' };
+      const whose = { owner: town.community, custodian: town.community, place: town.place };
+      const lot = await town.makes(town.kim, 'POST /intakes', { ...load, ...whose });
+      const send = await openSorting(lot);
+      const form = { 'idempotency-key': `tap-${amount}`, when: '2020-03-05T12:00' };
+      const [first, second] = [await send(`/lots/${lot}/sorting`, form), await send(`/lots/${lot}/sorting`, form)];
+      expect([first.status, second.location]).toEqual([303, first.location]);
+      expect(await town.reads(town.kim, first.location ?? '')).toMatchObject({
+        at: expect.stringMatching(/^2020-03-05/),
+      });
+      expect(await amountsOf(material)).toEqual(amount === 40 ? [] : [60]);
+    }
+  });
+
+  test('leaves a sorting that needs a second person on its form, and brings its material only once', async () => {
+    const material = await town.material('Cables');
+    await town.enacts('cables', [{ kind: 'two-person', id: 'cables', materials: [material], second: 'keeper' }]);
+    const lot = await town.lot(material, 100);
+    const send = await openSorting(lot);
+    const { html } = await send(`/lots/${lot}/sorting`);
+    const part = /action="\/lots\/([^/]+)\/sorting"/.exec(html)?.[1];
+    expect((await send(`/lots/${part}/sorting`)).text).toContain('somebody else has to confirm');
+
+    const { transfer } = await town.reads<{ transfer: string }>(town.kim, `/lots/${part}`);
+    await town.does(town.lee, `POST /lots/${part}/offers/${transfer}/confirmation`);
+    await town.does(town.kim, `POST /lots/${part}/offers/${transfer}/acceptance`, { location: 'Sorting area' });
+    expect((await send(`/lots/${part}/sorting`)).status).toBe(303);
+    expect(await amountsOf(material)).toEqual([60]);
   });
 
   test('with many lots fits a typical run on about two screens, and shows more lines without scripts', async () => {

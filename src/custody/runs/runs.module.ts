@@ -9,6 +9,8 @@ import { YieldsController } from './yields/yields.controller.ts';
 import { FacilityPages } from './pages/facilities/facility.controller.ts';
 import { FacilitySupply } from './pages/facilities/supplying.ts';
 import { RunPages } from './pages/recording/run.controller.ts';
+import { RunRecording } from './pages/recording/run-recording.ts';
+import { SortingPages } from './pages/sorting/sorting.controller.ts';
 import { YieldPages } from './pages/yields/yields.controller.ts';
 
 @Global()
@@ -17,8 +19,8 @@ import { YieldPages } from './pages/yields/yields.controller.ts';
     registry: runsRegistry,
     handlers: [facilityHandlers, runHandlers],
     controllers: [FacilityController, RunController, YieldsController],
-    pages: [FacilityPages, RunPages, YieldPages],
-    providers: [FacilitySupply],
+    pages: [FacilityPages, RunPages, SortingPages, YieldPages],
+    providers: [FacilitySupply, RunRecording],
   }),
 )
 export class RunsModule {}

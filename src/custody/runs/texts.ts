@@ -114,6 +114,22 @@ export const runs = {
     },
     act: 'Record the run',
   },
+  sorting: {
+    title: 'Sorting',
+    act: 'Sort it',
+    facilityName: 'Sorting area',
+    noFacility: 'Sorting is recorded at a facility, and there is none for this heap yet.',
+    askSteward: message<{ names: string }>('Ask {names} to open this heap and choose “Sort it”.'),
+    add: message<{ name: string }>('Add “{name}”'),
+    notSortable: 'Only a weighed heap that we hold can be sorted, and not while it is on offer or packed.',
+    amountHint: 'If you did not weigh it, leave this empty. The heap then loses as much as came out.',
+    where: 'Where was it sorted?',
+    earlier: 'It was sorted earlier',
+    when: 'When was it sorted?',
+    brought: 'The run is not recorded, but this material is now at the facility.',
+    awaitsAcceptance:
+      'The run cannot be recorded yet: somebody else has to confirm this material’s handover to the facility. Keep this page open, and send it once the facility has accepted the lot.',
+  },
   run: {
     title: 'Run',
     made: 'This run made',

@@ -11,6 +11,8 @@ export interface Link {
   readonly isMain?: boolean;
   /** Shown as a second button, beside the main one. */
   readonly isBeside?: boolean;
+  /** A button that posts an empty form to `href`. It is never shown under More. */
+  readonly isPosted?: boolean;
 }
 
 export interface LotParts {

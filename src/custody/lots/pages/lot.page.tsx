@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { DatedBinding, StandingBarrier } from '#governance';
 import { describeStart } from '#governance/proposals/pages/start.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
@@ -154,6 +155,17 @@ function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: V
   );
 }
 
+const SecondButton = ({ href, text, isPosted }: Link) =>
+  isPosted ? (
+    <ActionButton action={href} variant="secondary">
+      {text}
+    </ActionButton>
+  ) : (
+    <ButtonLink href={href} variant="secondary">
+      {text}
+    </ButtonLink>
+  );
+
 /** One main button, and the rest under More. */
 function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps) {
   const links: Link[] = visit.isPast ? [] : parts.flatMap((part) => part.links ?? []);
@@ -178,15 +190,11 @@ function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps)
           {main.text}
         </ButtonLink>
       )}
-      {second && (
-        <ButtonLink href={second.href} variant="secondary">
-          {second.text}
-        </ButtonLink>
-      )}
+      {second && <SecondButton {...second} />}
       <WhatChanged visit={visit} about={row.key} />
       <More visit={visit}>
         {all
-          .filter((link) => link !== main && link !== second)
+          .filter((link) => link !== main && link !== second && !link.isPosted)
           .map(({ href, text }) => (
             <a href={href}>{text}</a>
           ))}

@@ -26,8 +26,9 @@ export class FacilitySupply {
   /**
    * Offers the lot and accepts it. If a protocol requires a second person or another role for the acceptance, the offer
    * stays open and is shown on the facility's pages.
+   * @returns the id of the lot or part that was offered
    */
-  async moveToFacility(seen: FacilityPageProps, { lot, amount, when }: FilledSupply, acting: Acting): Promise<void> {
+  async moveToFacility(seen: FacilityPageProps, { lot, amount, when }: FilledSupply, acting: Acting): Promise<string> {
     const { visit, custody } = seen;
     const { facility, name, description } = seen.facility;
     if (!mayMoveMaterialFor(visit, facility)) throw runRejections.MayNotRun();
@@ -49,8 +50,9 @@ export class FacilitySupply {
     const { tables } = await this.views.read(materialCustodyView, { waitFor: offered.position });
     const [known] = tables.place.scan({ party: facility });
     const place = description?.place ?? known?.key ?? (await this.adding.findOrAddPlace(visit, acting, name, facility));
+    const moved = tables.transfer.get(transfer)?.lot ?? lot;
     const acceptance = Object.assign(new AcceptOffer(), {
-      lot: tables.transfer.get(transfer)?.lot,
+      lot: moved,
       transfer,
       place,
       ...defined({ occurredAt }),
@@ -61,5 +63,6 @@ export class FacilitySupply {
     } catch (error) {
       if (!(error instanceof Rejection) || error.name !== 'DeniedByProtocol') throw error;
     }
+    return moved;
   }
 }

@@ -1,8 +1,6 @@
 // The forms for recording and correcting a run. A recipe's amounts are only hints: the user types the weighed amounts.
-import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
 import { NameQuestion } from '#web/kit/name-question.tsx';
-import { MAX_LINES } from '../../balance.commands.ts';
 import { MAX_LOTS } from '#custody/movements/movement.ts';
 import { runRejections } from '../../rejections.ts';
 import { totalMass, type WeighedLine, type Recipe } from '../../balance.ts';
@@ -27,6 +25,7 @@ import {
   NotAllowedNotice,
   type ProductionPageProps,
 } from '../shared.tsx';
+import { ExpandableFormLines, isLineFilledIn } from './form-lines.tsx';
 import { RejectsFields } from './rejects.tsx';
 import type { RunPageProps } from './run.page.tsx';
 import { formatLotName } from '#custody/lots/pages/naming.ts';
@@ -36,44 +35,7 @@ interface NewRun extends FacilityPageProps, Pick<RunPageProps, 'refusal'> {
   readonly catalogue: readonly Named[];
 }
 
-const SPARE_LINES = 7;
 const LOTS_SHOWN = 3;
-
-/** In a rejected form, a line that was filled in must stay expanded. */
-const isLineFilledIn = ({ refused }: Visit, at: string): boolean =>
-  ['amount', 'mass', 'all:boolean'].some((field) => refused?.typed.get(`${at}.${field}`));
-
-interface LinesProps {
-  readonly visit: Visit;
-  readonly list: 'outputs' | 'losses';
-  readonly known: number;
-  readonly line: (at: string, n: number) => VNode;
-}
-
-/**
- * Renders the form lines that are already known, followed by empty spare lines that the user can expand one at a time.
- */
-function ExpandableFormLines({ visit, list, known, line }: LinesProps) {
-  const { form, run } = visit.words.custody.runs;
-  const shown = Math.max(1, known);
-  const names = Array.from({ length: Math.min(shown + SPARE_LINES, MAX_LINES) }, (_, n) => `${list}.${n}`);
-  const lines = names.map(line);
-  const renderSpareLinesFrom = (n: number): VNode | false =>
-    n < lines.length && (
-      <details class="run-spare" open={names.slice(n).some((at) => isLineFilledIn(visit, at))}>
-        <summary>{form.more[list]}</summary>
-        {lines[n]}
-        {renderSpareLinesFrom(n + 1)}
-      </details>
-    );
-  return (
-    <Section title={run[list]}>
-      {list === 'losses' && <p class="hint">{form.lossHint}</p>}
-      {lines.slice(0, shown)}
-      {renderSpareLinesFrom(shown)}
-    </Section>
-  );
-}
 
 function renderRecipeHint(visit: Visit, recipe: Recipe | undefined, amount: Quantity | undefined) {
   if (!recipe || !amount) return null;

@@ -1,7 +1,6 @@
 // Routes for production runs: recording, viewing, reviewing and correcting them.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
-import { loadCatalogueWith } from '../../../lots/pages/inline-registration.ts';
 import { AddRecipe } from '../../facilities/facility.commands.ts';
 import { productionView, runById } from '../../index.ts';
 import { sumLinesByMaterial } from '../../balance.ts';
@@ -12,22 +11,15 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { InlineRegistration, loadCatalogue } from '#custody/lots/pages/inline-registration.ts';
+import { loadCatalogue } from '#custody/lots/pages/inline-registration.ts';
 import { loadProtectedMaterialsHint } from '#custody/lots/pages/protected.ts';
 import { loadFacilityPageData } from '../facilities/facility.controller.ts';
 import { FilledSupply } from '../facilities/supply.form.ts';
 import { FacilitySupply } from '../facilities/supplying.ts';
 import { renderRunRejection } from '../refusal.tsx';
 import { NewRunPage, RunCorrectionPage } from './entry.page.tsx';
-import {
-  toCorrectRunCommand,
-  FilledRecipe,
-  FilledRun,
-  FilledRunCorrection,
-  newProductNames,
-  toRecordRunCommand,
-} from './run.form.ts';
-import { findRejectsMaterial } from './rejects.tsx';
+import { toCorrectRunCommand, FilledRecipe, FilledRun, FilledRunCorrection } from './run.form.ts';
+import { RunRecording } from './run-recording.ts';
 import { RunPage, type RunPageProps } from './run.page.tsx';
 
 async function loadRunPageData(visit: Visit): Promise<RunPageProps> {
@@ -48,7 +40,7 @@ export class RunPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly adding: InlineRegistration,
+    private readonly recording: RunRecording,
     private readonly supplying: FacilitySupply,
   ) {}
 
@@ -74,12 +66,7 @@ export class RunPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const catalogue = await loadCatalogueWith(visit, newProductNames(filled));
-    const command = toRecordRunCommand(visit, filled, catalogue);
-    const rejects = findRejectsMaterial(visit, catalogue);
-    if (rejects.isNew && command.outputs.some(({ operation }) => operation))
-      await this.adding.addMaterial(acting, rejects.id, rejects);
-    for (const name of newProductNames(filled)) await this.adding.findOrAddMaterial(visit, acting, { name });
+    const command = await this.recording.prepareCommand(visit, filled, acting);
     return this.forms.carryOut(command, acting, ({ id }) => `/runs/${id}`);
   }
 
