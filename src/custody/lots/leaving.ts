@@ -150,7 +150,7 @@ function checkLotMayLeave(lot: HeldLot, namedRecipient: string | undefined, load
  * A loader that reads each fold from the log only once, however many lots are checked. It can load nothing but folds,
  * which is all that these checks need.
  */
-export function createCachingLoader(log: Pick<WholeLog, 'fold'>): Load {
+function createCachingLoader(log: Pick<WholeLog, 'fold'>): Load {
   const states = new Map<string, unknown>();
   const load: WholeLog['fold'] = <E extends Event, S>(fold: Fold<E, S>, stream: string) => {
     const key = `${fold.name} ${stream}`;

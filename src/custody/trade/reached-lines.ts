@@ -36,6 +36,7 @@ function findLinesReachedBy(
   };
   const amount = quantity === null ? { ...trail.entry.change, amount: '0' } : quantity;
   const change = amount && amountCarriedForward(trail, changeToReach(amount, trail));
+  if (change?.amount === '0') return [];
   const following = affectedHandovers(trail).flatMap(({ position }) => linesSoldAt(position));
   return [
     ...following.map((line) => ({ line, follows: true, change })),

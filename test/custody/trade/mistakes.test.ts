@@ -339,6 +339,34 @@ describe('when a sold load is corrected from 100 kg to 1,000 kg', () => {
     expect(await textOf(location, lee)).toMatch(/The buyer weighed 100 kg of glass, and that stays.*R\$200.00/);
   });
 
+  test('the same holds for a run whose product was sold', async () => {
+    const { loom: facility, community: owner } = town;
+    const [mixed, pet] = [await town.material('Mixed'), await town.material('PET')];
+    const lot = await town.lot(mixed, 2000, { owner, custodian: facility });
+    const line = (amount: number) => ({ quantity: kg(amount) });
+    const run = await town.makes(town.kim, `POST /facilities/${facility}/runs`, {
+      inputs: [{ lot, ...line(100) }],
+      outputs: [{ material: pet, ...line(100) }],
+      losses: [],
+    });
+    const bale = (await town.reads<{ outputs: { lot: string }[] }>(town.kim, `/runs/${run}`)).outputs[0]!.lot;
+    const sale = await sell(town, birch, { lot: bale, price: brl('2') });
+    const action = `/runs/${run}/corrections`;
+    expect(await textOf(`${action}/new`)).toContain('The sale comes to R$200.00');
+    const amounts = [lot, bale].flatMap((id) => [
+      [`lots.${id}.amount`, '1000'],
+      [`lots.${id}.unit`, 'KGM'],
+    ]);
+    const typed = { reason: 'A zero was missing', ...Object.fromEntries(amounts) };
+    const { checked = '' } = hiddenFields((await kim.send(action, typed)).html, action);
+    const asked = await lee.open((await kim.send(action, { ...typed, checked })).location!);
+    expect(asked.text).toContain('The sale then comes to R$2,000.00 instead of R$200.00');
+    await lee.send(/action="([^"]*confirmation)"/.exec(asked.html)![1]!);
+    expect((await read(sale)).changes).toMatchObject([
+      { sent: kg(1000), proposedBy: town.kim.id, confirmedBy: town.lee.id },
+    ]);
+  });
+
   test('in the other direction, a heap that is nearly sold says what is missing, and what helps', async () => {
     const heap = await load(1000);
     await sell(town, birch, { lot: heap, quantity: kg(130) });

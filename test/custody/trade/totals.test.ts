@@ -29,7 +29,7 @@ interface Line {
   readonly isWhole: boolean;
   price: (typeof PRICES)[number];
   sent: number;
-  weighed?: number;
+  weighed?: number | undefined;
   returned: number;
 }
 
@@ -138,7 +138,7 @@ async function enterAgain() {
     lines: own.map(({ lot, price }) => ({ lot, price })),
     occurredAt,
   });
-  return addLines(own.map(({ weighed: _, ...line }) => ({ ...line, to, sale: `/sales/${id}` })));
+  return addLines(own.map((line) => ({ ...line, weighed: undefined, to, sale: `/sales/${id}` })));
 }
 
 /** Corrects the load of a sale that was cancelled. */

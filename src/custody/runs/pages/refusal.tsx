@@ -7,6 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { salesToCheckOn } from '../../trade/pages/reached-sales.tsx';
 
 interface Details {
   readonly problems?: readonly { readonly property: string }[];
@@ -15,7 +16,7 @@ interface Details {
 }
 
 export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
-  if (!visit.refused) return null;
+  if (!visit.refused || salesToCheckOn(visit)) return null;
   const byRule = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
   if (byRule) return <RefusalNotice visit={visit} refusal={byRule} />;
   const words = visit.words.custody.runs;

@@ -11,6 +11,7 @@ import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
+import { CheckedSalesField } from '#custody/trade/pages/reached-sales.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '#custody/lots/pages/inline-registration.ts';
@@ -336,12 +337,14 @@ export function RunCorrectionPage(seen: RunPageProps) {
       </h1>
       <p class="quote">{words.correction.hint}</p>
       {refusal}
+      {seen.sales}
       {!mayMoveMaterialFor(visit, run.facility) ? (
         <NotAllowedNotice visit={visit} refusal={runRejections.MayNotRun()} />
       ) : (
         <PostForm action={`/runs/${run.run}/corrections`} class="proposing run-form">
           <Section title={words.run.inputs}>{run.inputs.map(renderLotLine)}</Section>
           {run.outputs.length > 0 && <Section title={words.run.outputs}>{run.outputs.map(renderLotLine)}</Section>}
+          <CheckedSalesField visit={visit} />
           <LossFields visit={visit} run={run} />
           <p class="hint">{words.correction.rejects}</p>
           <Field visit={visit} name="reason" label={words.fields.reason} required />

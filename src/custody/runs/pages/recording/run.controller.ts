@@ -7,17 +7,20 @@ import { sumLinesByMaterial } from '../../balance.ts';
 import { ConfirmRunCorrection, DropRunCorrection, ReviewRun, StrikeOutRun } from '../../recording/run.commands.ts';
 import { withoutRejects } from '../../recording/run.ts';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadCatalogue } from '#custody/lots/pages/inline-registration.ts';
 import { loadProtectedMaterialsHint } from '#custody/lots/pages/protected.ts';
+import { assertSalesChecked, renderReachedSales } from '../../../trade/pages/reached-sales.tsx';
 import { loadFacilityPageData } from '../facilities/facility.controller.ts';
 import { FilledSupply } from '../facilities/supply.form.ts';
 import { FacilitySupply } from '../facilities/supplying.ts';
 import { renderRunRejection } from '../refusal.tsx';
 import { NewRunPage, RunCorrectionPage } from './entry.page.tsx';
+import { listEntriesOfRun, withNewAmounts } from './planned-corrections.ts';
 import { toCorrectRunCommand, FilledRecipe, FilledRun, FilledRunCorrection } from './run.form.ts';
 import { RunRecording } from './run-recording.ts';
 import { RunPage, type RunPageProps } from './run.page.tsx';
@@ -42,6 +45,7 @@ export class RunPages {
     private readonly pages: Pages,
     private readonly recording: RunRecording,
     private readonly supplying: FacilitySupply,
+    private readonly executor: CommandExecutor,
   ) {}
 
   @Page('facilities/:facility/runs/new')
@@ -84,10 +88,13 @@ export class RunPages {
 
   @Page('runs/:run')
   async run(@Visiting() visit: Visit): Promise<Html> {
-    return this.pages.show(visit, {
-      title: visit.words.custody.runs.run.title,
-      main: RunPage(await loadRunPageData(visit)),
-    });
+    const seen = await loadRunPageData(visit);
+    const { run, waiting } = seen.run;
+    const planned = waiting
+      ? withNewAmounts(await listEntriesOfRun(visit, run), [...waiting.inputs, ...waiting.outputs])
+      : [];
+    const sales = await renderReachedSales(visit, this.executor, planned);
+    return this.pages.show(visit, { title: visit.words.custody.runs.run.title, main: RunPage({ ...seen, sales }) });
   }
 
   @Form('runs/:run/review', 'run')
@@ -118,7 +125,9 @@ export class RunPages {
 
   @Page('runs/:run/corrections/new')
   async correction(@Visiting() visit: Visit): Promise<Html> {
-    const main = RunCorrectionPage(await loadRunPageData(visit));
+    const seen = await loadRunPageData(visit);
+    const sales = await renderReachedSales(visit, this.executor, await listEntriesOfRun(visit, seen.run.run));
+    const main = RunCorrectionPage({ ...seen, sales });
     return this.pages.show(visit, {
       title: visit.words.custody.runs.correction.title,
       alone: true,
@@ -128,17 +137,20 @@ export class RunPages {
 
   @Form('runs/:run/corrections', 'correction')
   @ForLinkedPersons()
-  correct(
+  async correct(
     @Command(FilledRunCorrection) filled: FilledRunCorrection,
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const { run, reason, strike } = filled;
-    return this.forms.carryOut(
-      strike ? Object.assign(new StrikeOutRun(), { run, reason }) : toCorrectRunCommand(visit, filled),
-      acting,
-      `/runs/${run}`,
-    );
+    const command = strike ? Object.assign(new StrikeOutRun(), { run, reason }) : toCorrectRunCommand(visit, filled);
+    const entries = await listEntriesOfRun(visit, run);
+    const planned =
+      'lots' in command
+        ? withNewAmounts(entries, command.lots)
+        : entries.map((entry) => ({ ...entry, quantity: null }));
+    await assertSalesChecked(visit, this.executor, planned);
+    return this.forms.carryOut(command, acting, `/runs/${run}`);
   }
 
   @Form('runs/:run/corrections/:correction/confirmation', 'run')

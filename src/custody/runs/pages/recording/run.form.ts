@@ -2,7 +2,7 @@
 // `inputs.<lot>.amount`.
 import { applyDecorators } from '@nestjs/common';
 import { plainToInstance, Transform } from 'class-transformer';
-import { ArrayMaxSize, IsBoolean, IsIn, IsUUID, Matches, ValidateIf, ValidateNested } from 'class-validator';
+import { ArrayMaxSize, IsBoolean, IsIn, IsString, IsUUID, Matches, ValidateIf, ValidateNested } from 'class-validator';
 import { CorrectRun, RecordRun, RunMistake } from '../../recording/run.commands.ts';
 import { MAX_LINES } from '../../balance.commands.ts';
 import { MAX_LOTS } from '#custody/movements/movement.ts';
@@ -87,6 +87,11 @@ export class FilledRunCorrection extends RunMistake {
   @Optional()
   @IsBoolean()
   readonly strike?: boolean;
+
+  /** The sales' new totals that have been shown. */
+  @Optional()
+  @IsString()
+  readonly checked?: string;
 }
 
 /** The form that saves a run as a recipe. */

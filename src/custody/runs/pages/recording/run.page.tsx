@@ -27,6 +27,8 @@ export interface RunPageProps extends ProductionPageProps {
   readonly run: RunShown;
   readonly tables: ProductionTables;
   readonly refusal: VNode | null;
+  /** The sales that a correction would reach. */
+  readonly sales?: VNode | undefined;
 }
 
 const formatLineAmount = (visit: Visit, { quantity, mass }: WeighedLine): string =>
@@ -230,6 +232,7 @@ export function RunPage(seen: RunPageProps) {
         )}
       </Headline>
       {refusal}
+      {seen.sales}
       {waiting && <WaitingCorrection {...seen} waiting={waiting} />}
       {!waiting && state === 'unusual' && mayConfirmRun(visit, run) && <ReviewRunForm {...seen} />}
       <div class="two">
