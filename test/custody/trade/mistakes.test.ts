@@ -344,7 +344,8 @@ describe('when a sold load is corrected from 100 kg to 1,000 kg', () => {
     const [mixed, pet] = [await town.material('Mixed'), await town.material('PET')];
     const lot = await town.lot(mixed, 2000, { owner, custodian: facility });
     const line = (amount: number) => ({ quantity: kg(amount) });
-    const run = await town.makes(town.kim, `POST /facilities/${facility}/runs`, {
+    const run = await town.makes(town.kim, 'POST /runs', {
+      facility,
       inputs: [{ lot, ...line(100) }],
       outputs: [{ material: pet, ...line(100) }],
       losses: [],
