@@ -452,6 +452,13 @@ test('sales that 1.1 stored keep their values, list what changed them, and follo
     keeper,
   );
   await post(`/corrections/${body['id']}/confirmation`, {});
+  const undoing = await post(
+    `/lots/${followed!.lot}/corrections`,
+    { quantity: { amount: '100', unit: 'KGM' } },
+    keeper,
+  );
+  await post(`/corrections/${undoing.body['id']}/confirmation`, {});
+  expect(await read(`/sales/${followed!.sale}`)).toMatchObject({ total: [{ amount: '200.00' }] });
   expect(await read(`/sales/${weighed!.sale}`)).toMatchObject({
     total: [{ amount: '80.00' }],
     lines: [{ sent: '400' }],

@@ -18,7 +18,7 @@ import type { HeldLot } from '../lot-state/lot.ts';
 import { explainedPartOf } from '../lot-state/late-entry.ts';
 import type { Booking } from '../lot-state/movement.events.ts';
 import type { EntryCause } from './correction.events.ts';
-import { findArrivalDetails, correctedChanges, type Entry, type Step, type Trail } from './history.ts';
+import { findArrivalDetails, correctedChanges, currentChangeOf, type Entry, type Step, type Trail } from './history.ts';
 
 export const absoluteQuantity = (change: Quantity): Quantity => (isNegative(change) ? negated(change) : change);
 
@@ -33,7 +33,7 @@ const negativePartOf = (difference: Quantity): Quantity =>
  * find, or the reverse.
  */
 function lostAndFoundBookings(trail: Trail, measurement: Entry, change: Quantity): Booking[] {
-  const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
+  const difference = currentChangeOf(trail, measurement);
   const lost = subtract(negativePartOf(add(difference, change)), negativePartOf(difference));
   const both = [
     { cause: 'lost', change: lost },
@@ -45,7 +45,7 @@ function lostAndFoundBookings(trail: Trail, measurement: Entry, change: Quantity
 /** The bookings that undo all that was lost or found on the receiver's scale. The trail starts at the arrival. */
 export function differenceReversalBookings(trail: Trail): Booking[] {
   const { entry } = trail;
-  const difference = correctedChanges(trail).get(entry.position) ?? entry.change;
+  const difference = currentChangeOf(trail, entry);
   return lostAndFoundBookings(trail, entry, negated(difference)).map((one) => ({ ...one, corrects: entry.position }));
 }
 

@@ -43,7 +43,7 @@ import {
   type CorrectionTerms,
   type ConfirmationReason,
 } from './correction.events.ts';
-import { findArrivalDetails, correctedChanges, entryPartyOf, type Step, type Trail } from './history.ts';
+import { findArrivalDetails, currentChangeOf, entryPartyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 
 /**
@@ -71,8 +71,7 @@ type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 const MAX_BLOCKING_STEPS = 20;
 
 export const currentEntryAmount = (trail: Trail): Quantity =>
-  findArrivalDetails(trail)?.arrived ??
-  absoluteQuantity(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
+  findArrivalDetails(trail)?.arrived ?? absoluteQuantity(currentChangeOf(trail, trail.entry));
 
 /** By how much the lot changes if its entry is corrected to this amount. */
 export function changeToReach(quantity: Quantity, trail: Trail): Quantity {

@@ -49,8 +49,8 @@ interface Handover extends StepHeader {
   readonly occurredAt: Instant;
   readonly giver: Pick<StepHeader, 'owner' | 'custodian'>;
   readonly arrival: Arrival;
-  /** Whether a buyer gave a weight that equals the offer. Any other weight is booked as a difference. */
-  readonly isStated: boolean;
+  /** When a buyer gave a weight that equals the offer, if they did. Any other weight is booked as a difference. */
+  readonly stated: 'on-arrival' | 'later' | undefined;
   /** Ids of the quota and share accounts that the handover counted against. */
   readonly accounts: readonly string[];
   readonly frees: (FreedRation & { readonly accepted: Quantity }) | undefined;
@@ -147,7 +147,7 @@ function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
         occurredAt,
         giver: { owner, custodian: from },
         arrival,
-        isStated: statesEqualWeight(event),
+        stated: statesEqualWeight(event) ? 'on-arrival' : undefined,
         accounts,
         frees: frees && { ...frees, accepted: lot.quantity },
       };
@@ -198,7 +198,9 @@ function stepsSincePosition({ steps, cancelled = [], stated = [] }: History, pos
   const skipped = cancelled.filter((one) => one > position);
   return found
     .filter((step) => !skipped.includes(entryPositionOf(step)))
-    .map((step) => (step.kind === 'handed-over' && stated.includes(step.transfer) ? { ...step, isStated: true } : step))
+    .map((step): Step =>
+      step.kind === 'handed-over' && stated.includes(step.transfer) ? { ...step, stated: 'later' } : step,
+    )
     .toReversed();
 }
 
@@ -227,8 +229,13 @@ interface Leg {
 }
 
 /** Whether a handover that booked no difference has a weight of its own all the same. */
-const hasOwnWeight = ({ isStated, position }: Handover, steps: readonly Step[]): boolean =>
-  isStated || steps.some((step) => 'cause' in step && step.corrects === position);
+function hasOwnWeight({ stated, position }: Handover, steps: readonly Step[]): boolean {
+  const bookings = steps.filter((step) => 'cause' in step);
+  // Earlier versions let a correction overwrite an equal weight. The amount is then no longer the buyer's.
+  const wasOverwritten = bookings.some(({ passedOn }) => passedOn?.includes(position));
+  if (stated === 'later' || (stated === 'on-arrival' && !wasOverwritten)) return true;
+  return bookings.some(({ corrects }) => corrects === position);
+}
 
 function findMeasurement({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
   const found = steps.find((step) => {
@@ -333,3 +340,7 @@ export function correctedChanges({ entry, since }: Trail): ReadonlyMap<number, Q
   }
   return changes;
 }
+
+/** An entry's change in quantity after all corrections. */
+export const currentChangeOf = (trail: Trail, entry: Entry): Quantity =>
+  correctedChanges(trail).get(entry.position) ?? entry.change;

@@ -14,7 +14,7 @@ import { defineRejections, instantOf, msOf, type Instant } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { toClauseInput, type TransferCheck } from '../enforcement/check-transfer.ts';
 import { ReplayState, isEventOfType, REPLAYED_EVENT_TYPES, type ReplayedEvent } from './preview.replay.ts';
-import type { TransferCancelled } from '../lot-state/lot.events.ts';
+import type { TransferCancelled } from '../lot-state/sold-lot.events.ts';
 import { PreviewedShares } from './preview.shares.ts';
 import { QUANTITY_EVENTS, type QuantityEvent } from '../lot-state/quantities.ts';
 

@@ -50,9 +50,17 @@ function redactDay({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow)
   return corrected && !maySeeLedgerEntry(viewer, corrected) ? { ...row, day: null } : row;
 }
 
+/** A cancelled sale puts its lot back at our place. Its buyer sees only where the sale had put it. */
+function redactPlace({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow {
+  const isHidden =
+    row.kind === 'handed-over' && row.corrects !== null && !maySeeBooksOf(viewer, row.owner, row.custodian);
+  const sale = isHidden ? entry.get(`${row.corrects}.0`) : undefined;
+  return sale ? { ...row, location: sale.location, place: sale.place } : row;
+}
+
 /** An entry as the viewer may read it. */
 export const redactEntry = (tables: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow =>
-  redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row)));
+  redactPlace(tables, viewer, redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row))));
 
 export const entryMatcher =
   ({ lot, party, period, afterPosition = 0, ...ofMaterial }: EntryFilter) =>

@@ -1,6 +1,7 @@
 // Lot events: registration, transfers, loans, time limits and trusts.
 import type { Denial, PartyId } from '#community';
-import { describeEvents, type Audience, type Event, type Instant, type Quantity } from '#kernel';
+import { describeEvents, type Audience, type Event, type Instant, type Quantity, type Role } from '#kernel';
+import type { TransferCancelled, WeightStated } from './sold-lot.events.ts';
 
 export type LotId = string;
 export type TransferId = string;
@@ -44,7 +45,7 @@ export const OVERDUE_SCHEMA = {
 };
 
 /** A transfer's lot and parties. Every transfer event repeats them, so that the event alone says who may see it. */
-interface TransferEnds {
+export interface TransferEnds {
   readonly lot: LotId;
   readonly material: string;
   readonly transfer: TransferId;
@@ -180,41 +181,6 @@ type LoanExtended = Event<
   }
 >;
 
-/**
- * The accepted transfer never happened, because its sale was entered by mistake. The lot is with `from` and `owner`
- * again, as if it had never left.
- */
-export type TransferCancelled = Event<
-  'TransferCancelled',
-  TransferEnds & {
-    /** The log position of the acceptance. */
-    readonly corrects: number;
-    /** Where the lot was kept before, in words. */
-    readonly location: string;
-    /** Id of that place, if it is a registered one. */
-    readonly place?: string;
-    /** The log position at which `from` took the lot over. */
-    readonly heldSince: number;
-    /** When `from` took the lot over. Time limits count from then. */
-    readonly heldFrom: Instant;
-    /** The deadline by which `from` must pass the lot on, if a clause sets one. It may have passed. */
-    readonly leaveBy?: Instant;
-    /** Set if the lot was overdue with `to`. */
-    readonly overdue?: true;
-  }
->;
-
-/** The buyer's scale showed exactly what was sent. So `arrived` stays if an earlier entry of the lot is corrected. */
-export type WeightStated = Event<
-  'WeightStated',
-  Pick<TransferEnds, 'lot' | 'material' | 'transfer' | 'owner' | 'to'> & {
-    /** Includes any refused part. */
-    readonly arrived: Quantity;
-    /** Id of the keeper who entered the weight. */
-    readonly proposedBy: string;
-  }
->;
-
 export type LotEvent =
   | LoanExtended
   | WeightStated
@@ -270,8 +236,8 @@ export type LotEvent =
         readonly loan?: Loan;
         /** Id of a request that this load partly meets. The request stays open whatever happens to the offer. */
         readonly towards?: RequestId;
-        /** Set if it waits only because another line of its sale needs a second person. It is completed with that sale. */
-        readonly waitsForSale?: true;
+        /** Set if this is one of several lines of a sale that needs a second person: the roles that must confirm it. */
+        readonly saleNeeds?: readonly Role[];
         /** When the offer lapses unless it is accepted. */
         readonly expiresAt?: Instant;
         /** When it happened, if it was recorded later. */
@@ -365,7 +331,8 @@ export const lotEvents = describeEvents<LotEvent>({
   TransferCancelled: {
     wire: 'custody.transfer-cancelled.v1',
     touches: touchesLotStream,
-    visibility: whoMaySeeTransferEvent,
+    // It says where we keep the lot, which the buyer never knew. They read the sale's cancellation instead.
+    visibility: ({ from, owner }) => membersAnd(from, owner),
   },
   WeightStated: {
     wire: 'custody.weight-stated.v1',

@@ -1,6 +1,15 @@
 // A lot's state, folded from its events: its quantity, owner, holder, location and open offer.
 import type { Denial, PartyId } from '#community';
-import { defined, ignoreUnknown, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import {
+  defined,
+  ignoreUnknown,
+  instantOf,
+  type Fold,
+  type Instant,
+  type Quantity,
+  type Recorded,
+  type Role,
+} from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
 import { updateCountDifferences, type CountDifference, type LastCount } from './late-entry.ts';
 import type { MovementEvent } from './movement.events.ts';
@@ -30,8 +39,8 @@ export interface OpenOffer extends OfferEnds {
   readonly occurredAt?: Instant;
   /** Set if the offer is to lend the lot. */
   readonly loan?: Loan;
-  /** Set if another line of its sale needs a second person. Only the sale's own commands can complete it. */
-  readonly waitsForSale?: true;
+  /** The roles that must confirm the sale of which this is a line. Until they have, no line leaves. */
+  readonly saleNeeds?: readonly Role[];
 }
 
 export type Whereabouts = Pick<HeldLot, 'location' | 'place'>;
@@ -76,9 +85,11 @@ export interface HeldLot {
   /** The acceptance time of each transfer that was reserved against a quota, ration or share. */
   readonly drawn?: Readonly<Record<TransferId, Instant>>;
   /** The differences booked by recent stock counts, oldest first. Cleared when the lot changes hands. */
-  readonly differences?: readonly CountDifference[];
+  readonly differences?: readonly CountDifference[] | undefined;
   /** The latest count that matched or was booked. Cleared when the lot changes hands. */
   readonly lastCount?: LastCount | undefined;
+  /** What was cleared when the lot last changed hands. It applies again if that handover is cancelled. */
+  readonly formerCounts?: Pick<HeldLot, 'differences' | 'lastCount'> | undefined;
 }
 
 export type Lot = { readonly status: 'absent' } | HeldLot;
@@ -113,9 +124,13 @@ export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>
   if (event.data.lot !== lot.lot) return lot;
   const after = applyMovementEvent(lot, event);
   const hasChangedHands = after.owner !== lot.owner || after.custodian !== lot.custodian;
-  return hasChangedHands && (after.differences ?? after.lastCount)
-    ? { ...after, differences: [], lastCount: undefined }
-    : after;
+  return hasChangedHands && (after.differences ?? after.lastCount) ? withCountsOfNewHolder(after, event) : after;
+}
+
+function withCountsOfNewHolder(lot: HeldLot, { type }: AnyLotEvent): HeldLot {
+  const { differences, lastCount, formerCounts } = lot;
+  if (type === 'TransferCancelled') return { ...lot, ...formerCounts, formerCounts: undefined };
+  return { ...lot, differences: [], lastCount: undefined, formerCounts: { differences, lastCount } };
 }
 
 function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
@@ -148,11 +163,12 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
   switch (event.type) {
     case 'LotSplit':
       return withQuantity(lot, event.data.left);
-    case 'QuantityBooked':
-      return {
-        ...withQuantity(lot, event.data.left),
-        ...defined({ differences: updateCountDifferences(lot.differences, event) }),
-      };
+    case 'QuantityBooked': {
+      const former = event.data.corrects === undefined ? undefined : lot.formerCounts;
+      const formerCounts = former && { ...former, differences: updateCountDifferences(former.differences, event) };
+      const differences = updateCountDifferences(lot.differences, event);
+      return { ...withQuantity(lot, event.data.left), ...defined({ differences, formerCounts }) };
+    }
     case 'LotMerged':
       return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };
     case 'LotMoved': {
@@ -173,8 +189,8 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
   switch (event.type) {
     case 'CustodyOffered': {
       const { transfer, from, owner, to, passes } = event.data;
-      const { request, purpose, expiresAt, entered, occurredAt, loan, waitsForSale } = event.data;
-      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan, waitsForSale });
+      const { request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds } = event.data;
+      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds });
       return {
         ...lot,
         offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },

@@ -35,6 +35,11 @@ export const custodyRejections = defineRejections({
     'only the recipient, or someone acting for them, can answer this offer',
     'Ask them to accept or decline it.',
   ],
+  SaleLeavesAsAWhole: [
+    409,
+    'this lot is a line of a sale that needs a second person, and it leaves with the other lines',
+    'Confirm, complete or withdraw it on the sale’s page.',
+  ],
   NotTheirsToTake: [
     409,
     'this lot was sold or handed over to somebody else',

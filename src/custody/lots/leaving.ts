@@ -160,7 +160,7 @@ function createCachingLoader(log: Pick<WholeLog, 'fold'>): Load {
   return load as Load;
 }
 
-/** Reads the cached streams that commands use, so its cost does not grow with the log. */
+/** Reads the cached folds that commands use, instead of the log. */
 export const loaderOfCachedStreams = (folds: Pick<StreamCache, 'load'>): Load =>
   createCachingLoader({ fold: (fold, stream) => folds.load(fold, stream).state });
 

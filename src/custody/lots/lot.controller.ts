@@ -216,6 +216,7 @@ export class LotController {
   @Rejects(
     'NothingAccepted',
     'FarMoreThanOffered',
+    'SaleLeavesAsAWhole',
     'RefusedMoreThanOffered',
     'RefusedPartNeedsReason',
     'PiecesAreWhole',

@@ -244,6 +244,8 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
       siphonAttemptByAcceptance(lot, offer, violations, context),
     );
   if (!isOpenOffer(found)) return refuse(found);
+  const isSaleConfirmed = (offer.saleNeeds ?? []).every((role) => seconds.some((second) => holdsRole(second, role)));
+  if (!isSaleConfirmed) return refuse(rejections.SaleLeavesAsAWhole());
   const onwardViolations = checkTransfer(
     charter,
     now,

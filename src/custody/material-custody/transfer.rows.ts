@@ -200,11 +200,11 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
   reassignRequests(rows, lot, custodian);
 }
 
-/** The transfer keeps its amounts and dates, so that the record can still say what was cancelled. */
+/** Nothing counts as accepted any more. The other amounts stay, so that the record can say what was cancelled. */
 export function projectTransferCancelled(event: RecordedLotEvent<'TransferCancelled'>, rows: Rows): void {
   const { lot, transfer, from: custodian, owner, to, location, place = null, heldFrom, leaveBy = null } = event.data;
   addCustodyLink(rows, event, 'cancelled', { lot, custodian, owner, from: to, formerOwner: to, transfer });
-  rows.transfer.change(transfer, { state: 'cancelled' });
+  rows.transfer.change(transfer, { state: 'cancelled', accepted: null });
   updateLotRow(rows, lot, { custodian, owner, location, place, heldFrom, leaveBy, overdue: null });
   reassignRequests(rows, lot, custodian);
 }

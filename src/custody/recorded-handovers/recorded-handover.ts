@@ -138,7 +138,7 @@ export function completeRecordedHandover(
 ): Decision<AnyLotEvent> | undefined {
   const { lot, offer } = open;
   const { charter, recipient, keeper, now } = context;
-  if (offer.waitsForSale) return undefined;
+  if (offer.saleNeeds) return undefined;
   if (!offer.entered || (offer.entered.for.includes(recipient.id) && !isUnrepresented(recipient, now)))
     return undefined;
   const unfit = whyOfferCannotBeAccepted(open, context);
@@ -228,7 +228,7 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
       const { charter, actor, recipient, now } = context;
       if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.OnlyKeepersRecord());
       if (!isUnrepresented(recipient, now)) return refuse(rejections.AnswersForItself({ party: recipient.id }));
-      if (open.offer.waitsForSale) return refuse(rejections.SaleLeavesAsAWhole());
+      if (open.offer.saleNeeds) return refuse(custodyRejections.SaleLeavesAsAWhole());
       const unfit = whyOfferCannotBeAccepted(open, context);
       if (unfit) return refuse(unfit);
       const { asked, by } = checkRecordedHandover(open, undefined, confirmerMemberships(context, actor), context);

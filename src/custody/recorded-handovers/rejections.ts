@@ -12,11 +12,6 @@ export const recordedHandoverRejections = defineRejections({
     'somebody in this handover has an account, and has to offer or accept the lot themselves',
     'Use an ordinary offer, and leave it to them to answer.',
   ],
-  SaleLeavesAsAWhole: [
-    409,
-    'this lot is a line of a sale that needs a second person, and it leaves with the other lines',
-    'Have the whole sale confirmed, or withdraw it.',
-  ],
   NotOurHandover: [
     403,
     'this handover is between two outside parties, and the lot is not ours',

@@ -3,7 +3,7 @@ import { findDwellDeadline } from '#community';
 import { defined, type Event } from '#kernel';
 import { differenceReversalBookings } from '../corrections/correction-effects.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
-import type { TransferCancelled } from '../lot-state/lot.events.ts';
+import type { TransferCancelled } from '../lot-state/sold-lot.events.ts';
 import { namingLot } from '../lots/all-or-none.ts';
 import { transferFieldsOf } from '../lots/receiving.ts';
 import { Movement } from '../movements/movement.ts';

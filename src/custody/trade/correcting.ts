@@ -14,10 +14,10 @@ import {
   type Quantity,
 } from '#kernel';
 import { buildCorrectionTerms, carryOutCorrection, currentEntryAmount } from '../corrections/correction.ts';
-import { findArrivalDetails } from '../corrections/history.ts';
+import { currentChangeOf, findArrivalDetails } from '../corrections/history.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
-import type { WeightStated } from '../lot-state/lot.events.ts';
+import type { WeightStated } from '../lot-state/sold-lot.events.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { namingLot } from '../lots/all-or-none.ts';
 import { assertOneIncreasePerAccount } from '../runs/recording/correcting.ts';
@@ -43,8 +43,7 @@ type Line = Context['lines'][number];
 /** A weight may rise to at most twice what was sent. */
 function assertPlausibleWeight(arrived: Quantity, { context: { trail } }: Line): void {
   const was = currentEntryAmount(trail);
-  const { weighed, change: difference } = trail.entry;
-  const sent = weighed ? subtract(weighed.arrived, difference) : was;
+  const sent = subtract(was, currentChangeOf(trail, trail.entry));
   const isRaised = compare(arrived, was) > 0;
   if (isRaised && compare(arrived, add(sent, sent)) > 0) throw rejections.FarMoreThanSent();
 }

@@ -133,6 +133,7 @@ function correctPassedOnLines(event: Of<'QuantityBooked'>, rows: Rows): void {
     const entry = rows.entry.current(String(position));
     if (!entry || entry.transfer === weighed) continue;
     followEarlierEntry(rows, event, entry.transfer, booking.change, ['sent', 'arrived']);
+    rows.line.change(entry.transfer, { isWeighed: false });
   }
 }
 

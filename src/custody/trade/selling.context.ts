@@ -63,7 +63,7 @@ function requireLot(id: string, load: Load): HeldLot {
 function requireLineOfSale(id: string, load: Load): HeldLot {
   const lot = requireLot(id, load);
   if (!lot.offer) return lot;
-  const { waitsForSale: _, ...offer } = lot.offer;
+  const { saleNeeds: _, ...offer } = lot.offer;
   return { ...lot, offer };
 }
 

@@ -1,25 +1,20 @@
 // Decides on a sale and its answers. Every line is an ordinary handover, and one refused line stops them all.
 import { holdsRole, isMember } from '#community';
-import { accept, decider, refuse, type Act, type Decision } from '#kernel';
-import { checkTransfer, findClauseInForce, toRejection } from '../enforcement/check-transfer.ts';
+import { decider, refuse, type Act, type Decision } from '#kernel';
 import { isUnrepresented } from '../lot-state/holder.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import type { RequestAnswered } from '../lot-state/request.events.ts';
 import { decideAllOrNone } from '../lots/all-or-none.ts';
 import { transferConfirmationDecider } from '../lots/confirming.ts';
-import { buildRecipientCheck } from '../lots/receiving.ts';
 import type { TransferContext } from '../lots/transfer.context.ts';
 import { offerAnswerDecider, offerDecider } from '../lots/transfer.ts';
-import {
-  confirmerMemberships,
-  recordAcceptanceDecider,
-  recordHandoverDecider,
-} from '../recorded-handovers/recorded-handover.ts';
+import { recordAcceptanceDecider, recordHandoverDecider } from '../recorded-handovers/recorded-handover.ts';
 import { requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { priceSetEvent, saleFold, type OnLine, type Sale, type SaleEvent } from './sale.events.ts';
 import type { loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
 import type { AcceptSale, ConfirmSale, DeclineSale, Sell, WithdrawSale } from './trade.commands.ts';
+import { checkSecondPerson, completeTogether, isAcceptance, markWaitingOffers } from './waiting.ts';
 
 type Events = SaleEvent | AnyLotEvent | RequestAnswered;
 type Selling = Act & { readonly lines: ReturnType<typeof loadLinesToSell> };
@@ -35,32 +30,6 @@ function decideLines<T extends { readonly lot: HeldLot; readonly isLimited: bool
   const decision = decideAllOrNone(lines, decide);
   const excess = lines.filter(({ isLimited }) => isLimited)[MAX_LIMITED_LINES];
   return decision.accepted && excess ? refuse(rejections.TooManyLimitedLines({ lot: excess.lot.lot })) : decision;
-}
-
-const isAcceptance = ({ type }: Events): boolean => type === 'OfferAccepted';
-
-/** If one line waits for a second person, all do: the truck leaves as a whole. */
-function completeTogether(decision: Decision<Events>, lines: number): Decision<Events> {
-  if (!decision.accepted || decision.events.filter(isAcceptance).length === lines) return decision;
-  const free = decision.events.flatMap((event) => (event.type === 'OfferAccepted' ? event.data.transfer : []));
-  const markIfFree = (event: Events): Events =>
-    event.type === 'CustodyOffered' && free.includes(event.data.transfer)
-      ? { ...event, data: { ...event.data, waitsForSale: true } }
-      : event;
-  // A merge can only follow from an acceptance, which puts a lent part back into its lot.
-  return accept(
-    ...decision.events.filter((event) => !isAcceptance(event) && event.type !== 'LotMerged').map(markIfFree),
-  );
-}
-
-/** Refuses if a two-person clause still holds the line back. Other clauses stop only the line that they forbid. */
-function checkSecondPerson({ lot, context }: Answering['others'][number]): Decision<Events> {
-  const { charter, now, actor } = context;
-  const seconds = confirmerMemberships(context, actor);
-  const check = buildRecipientCheck(lot, 'ownership-and-custody', context);
-  const violations = checkTransfer(charter, now, { ...check, act: 'acceptance', seconds });
-  const clauses = violations?.clauses.filter((denial) => findClauseInForce(charter, denial)?.kind === 'two-person');
-  return violations && clauses?.length ? refuse(toRejection({ ...violations, clauses })) : accept();
 }
 
 const isRecordedForBuyer = ({ recipient, membership, now }: TransferContext): boolean =>
@@ -92,7 +61,7 @@ export const sellingDecider = decider<Events, Sale>()({
       const each = decideLines(lines, (line) => sellLine(sale, line));
       const decision = completeTogether(each, lines.length);
       if (!decision.accepted) return decision;
-      const { events } = decision;
+      const events = markWaitingOffers(decision.events, lines);
       const waits = !events.some(isAcceptance);
       const data = { sale, to, lines: linesOfferedIn(events), ...(waits && { waits }) };
       return { ...decision, events: [{ type: 'SaleRecorded', data }, ...events] };

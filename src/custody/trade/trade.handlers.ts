@@ -53,7 +53,7 @@ const correctionStreams: StreamsOf<typeof saleCorrectionDecider> = {
       const waiting = requireWaiting(command, state);
       return (waiting.cancellation ? loadCancellationContext : loadSaleCorrectionContext)(waiting, load, act, state);
     }
-    if ('reason' in command) {
+    if (command instanceof CancelSale) {
       const sold = await loadSoldLines(sale, load, act, state);
       return loadCancellationContext({ sale, lines: sold, proposedBy: act.actor }, load, act, state);
     }

@@ -113,6 +113,9 @@ const pricesOf = (transfer: string, entries: readonly Recorded[]) =>
     (event): event is Recorded<PriceSet> => event.type === 'PriceSet' && belongsToHandover(transfer, event),
   );
 
+const cancellationsOf = (offer: Recorded, entries: readonly Recorded[]) =>
+  entries.filter(({ type, stream }) => type === 'SaleCancelled' && stream === saleStream(saleIdOf(offer)));
+
 const quantityOffered = (log: WholeLog, { data, position }: OnLot): Quantity | undefined =>
   toHolding(foldLot(logUpTo(log, position), data.lot))?.quantity;
 
@@ -141,9 +144,9 @@ export function chooseHandoverEntries(
       (log) => quantityOffered(log, offer),
       ({ position }) => position <= offer.position,
     );
-  const prices = pricesOf(transfer, readStreamEvents(whole, saleStream(saleIdOf(offer))));
+  const ofSale = readStreamEvents(whole, saleStream(saleIdOf(offer)));
   return {
-    story: [...withCorrections(whole, events), ...prices],
+    story: [...withCorrections(whole, events), ...pricesOf(transfer, ofSale), ...cancellationsOf(offer, ofSale)],
     stated: defined({ offered: quantityOffered(whole, offer) }),
   };
 }
@@ -160,7 +163,7 @@ export function deriveHandoverFindings(
   const { material, from, to } = offer.data;
   const [end = 'offered'] = events.flatMap(({ type }) => ENDS[type] ?? []);
   const { arrival, entered } = filterEventsByType(events, 'OfferAccepted')[0]?.data ?? {};
-  const isCancelled = events.some(({ type }) => type === 'TransferCancelled');
+  const isCancelled = end === 'accepted' && cancellationsOf(offer, entries).length > 0;
   const correction = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed);
   const reweighed = correction?.data.reweighed;
   const [explained] = filterEventsByType(events, 'DifferenceExplained');

@@ -130,6 +130,47 @@ describe('a cancelled sale', () => {
     await town.does(town.kim, 'POST /sales', { to: beech, lines: [{ lot }], occurredAt: town.ago(4 * DAY) });
   });
 
+  test.each([
+    [
+      'a load',
+      104,
+      (heap: string, material: string) => load(4, material, { into: heap, occurredAt: town.ago(2 * DAY) }),
+    ],
+    [
+      'a sale',
+      96,
+      (lot: string) =>
+        town.does(town.kim, 'POST /sales', {
+          to: beech,
+          lines: [{ lot, quantity: kg(4) }],
+          occurredAt: town.ago(2 * DAY),
+        }),
+    ],
+  ])(
+    'lets %s that is entered late explain an earlier count, as if the heap had never left',
+    async (_, counted, enterLate) => {
+      const material = await town.material();
+      const heap = await load(100, material, { occurredAt: town.ago(5 * DAY) });
+      await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(counted) }] });
+      await cancel(town, await sell(town, birch, { lot: heap }));
+      await enterLate(heap, material);
+      expect(await lotRow(heap)).toMatchObject({ amount: String(counted) });
+    },
+  );
+
+  test('shows its buyer that it was cancelled, but not where we keep the lot', async () => {
+    const buyer = await town.party('external', 'Oak');
+    const lot = await load(10);
+    const sale = await sell(town, buyer, { lot });
+    await cancel(town, sale);
+    const olga = await town.representative(buyer, 'Olga');
+    const { lines, cancellation } = await read(sale, olga);
+    expect(cancellation).toMatchObject(WHY);
+    expect(await town.reads(olga, `/transfers/${lines[0]!.key}`)).toMatchObject({ state: 'cancelled', accepted: null });
+    for (const path of [`/movements?lot=${lot}`, `/lots/${lot}/epcis`, '/events?limit=500'])
+      expect(JSON.stringify(await town.reads(olga, path))).toMatch(new RegExp(`^(?!.*East yard).*${lot}`));
+  });
+
   test('keeps its handover in the lot’s history and in EPCIS, with a correction', async () => {
     const lot = await load(10);
     const sale = await sell(town, birch, { lot });
@@ -293,6 +334,7 @@ describe('when a sold load is corrected from 100 kg to 1,000 kg', () => {
     await correctIntake(town, lot, 1000);
     expect(await read(sale)).toMatchObject(AS_SOLD);
     expect(await textOf(sale)).toMatch(/100 kg on the buyer’s scale, as was sent.*sent 1,000 kg instead of 100 kg/);
+    await correct(town, sale, { lot, arrived: kg(1000) });
   });
 
   test('a sale that nobody else weighed follows, and lists the change with its values', async () => {

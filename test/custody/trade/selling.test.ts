@@ -112,24 +112,40 @@ describe('a sale', () => {
     await refusal('DeniedByProtocol', dealer, await line(1, gold));
   });
 
-  test('that waits lets no free line leave before the others, by any route', async () => {
-    const { kim, lee, mara, rana } = town;
-    const gold = await materialUnder({ kind: 'two-person', second: 'keeper' });
-    const [free, guarded] = [await line(), await line(10, gold)];
-    const onlyFree = { lines: [{ lot: free.lot }] };
-    const offered = await sell(town, town.meridian, free, guarded);
-    await town.refuses('DeniedByProtocol', rana, `POST ${offered}/acceptance`, onlyFree);
-    await town.does(kim, `POST ${offered}/withdrawal`);
+  describe('that waits lets no line leave before the others', () => {
+    let gold = '';
+    beforeAll(async () => {
+      gold = await materialUnder({ kind: 'two-person', second: 'keeper' });
+    });
+    const offerOf = async ({ lot }: { lot: string }) =>
+      `/lots/${lot}/offers/${(await town.reads(town.kim, `/lots/${lot}`))['transfer']}`;
 
-    const sale = await sell(town, dealer, free, guarded);
-    const { body } = await town.refuses('DeniedByProtocol', kim, `POST ${sale}/acceptance`, onlyFree);
-    expect(body).toMatchObject({ details: { lot: guarded.lot } });
-    const offer = `/lots/${free.lot}/offers/${(await town.reads(kim, `/lots/${free.lot}`))['transfer']}`;
-    await town.refuses('SaleLeavesAsAWhole', kim, `POST ${offer}/collection`);
-    await town.does(mara, `POST ${offer}/confirmation`);
-    expect(await statesOf(sale)).toBe('offered,offered');
-    await town.does(lee, `POST ${sale}/confirmation`);
-    expect(await statesOf(sale)).toBe('accepted,accepted');
+    test('if a keeper recorded it', async () => {
+      const { kim, lee, mara } = town;
+      const [free, guarded] = [await line(), await line(10, gold)];
+      const sale = await sell(town, dealer, free, guarded);
+      const { body } = await town.refuses('DeniedByProtocol', kim, `POST ${sale}/acceptance`, {
+        lines: [{ lot: free.lot }],
+      });
+      expect(body).toMatchObject({ details: { lot: guarded.lot } });
+      await town.refuses('SaleLeavesAsAWhole', kim, `POST ${await offerOf(free)}/collection`);
+      await town.does(mara, `POST ${await offerOf(free)}/confirmation`);
+      await town.does(lee, `POST ${await offerOf(guarded)}/confirmation`);
+      expect(await statesOf(sale)).toBe('offered,offered');
+      await town.does(kim, `POST ${sale}/acceptance`);
+      expect(await statesOf(sale)).toBe('accepted,accepted');
+    });
+
+    test('if its buyer answers in person, who may choose lines once it is confirmed', async () => {
+      const { lee, rana } = town;
+      const free = await line();
+      const sale = await sell(town, town.meridian, free, await line(10, gold));
+      await town.refuses('DeniedByProtocol', rana, `POST ${sale}/acceptance`, { lines: [{ lot: free.lot }] });
+      await town.refuses('SaleLeavesAsAWhole', rana, `POST ${await offerOf(free)}/acceptance`);
+      await town.does(lee, `POST ${sale}/confirmation`);
+      await town.does(rana, `POST ${await offerOf(free)}/acceptance`);
+      expect(await statesOf(sale)).toBe('accepted,offered');
+    });
   });
 });
 

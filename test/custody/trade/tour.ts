@@ -14,7 +14,7 @@ export const trade: YardTour = {
     SaleCorrected: AND_THE_BUYER,
     SaleCorrectionDropped: MEMBERS,
     SaleCancelled: AND_THE_BUYER,
-    TransferCancelled: { ...MEMBERS, parties: ['from', 'owner', 'to'] },
+    TransferCancelled: { ...MEMBERS, parties: ['from', 'owner'] },
     WeightStated: { ...MEMBERS, parties: ['owner', 'to'] },
   },
   async walk(town) {

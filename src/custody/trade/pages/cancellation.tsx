@@ -8,8 +8,8 @@ import { isKeeper, listBuyers } from '../../recorded-handovers/pages/handover-op
 import type { SaleLine, SaleShown } from '../sales.queries.ts';
 import { toFieldValue } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
-import { isCancelled, isOnOffer, isSold } from './lines.tsx';
-import { needsSecondPerson, type SaleProps } from './sale.ts';
+import { isCancelled, isOnOffer } from './lines.tsx';
+import { isRecordedForBuyer, needsSecondPerson, type SaleProps } from './sale.ts';
 
 export interface WithLaterCounts {
   readonly laterCounts: readonly CountRow[];
@@ -35,13 +35,11 @@ export const LaterCounts = ({ visit, laterCounts }: Props) => (
 
 /** The form is left out if the buyer accepted in person. The command checks the rest. */
 export function CancelForm(props: Props) {
-  const { visit, custody, sale, to, lines, waiting } = props;
+  const { visit, sale, lines, waiting } = props;
   const { cancel: words, weights } = visit.words.custody.trade;
-  const sold = lines.filter(isSold);
   const isRefused = visit.refused?.typed.has('reason') === true;
-  const isRecordedForBuyer =
-    sold.length > 0 && sold.every(({ key }) => custody.transfer.get(key)?.enteredFor?.includes(to));
-  if (!visit.actsAs('keeper') || !isRecordedForBuyer || lines.some(isOnOffer) || (waiting && !isRefused)) return null;
+  if (!visit.actsAs('keeper') || !isRecordedForBuyer(props) || lines.some(isOnOffer) || (waiting && !isRefused))
+    return null;
   return (
     <section class="fold no-print">
       <details open={isRefused}>

@@ -6,6 +6,7 @@ import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
 import { saleById } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
+import { isSold } from './lines.tsx';
 
 /** @throws Rejection NotFound */
 export async function loadSale(visit: Visit) {
@@ -25,6 +26,12 @@ export async function loadSale(visit: Visit) {
 export function needsSecondPerson({ people, viewer }: Visit): boolean {
   const proposedBy = viewer.person ?? '';
   return !possibleConfirmersOf(people, { proposedBy }).includes(proposedBy);
+}
+
+/** Whether a keeper recorded every sold line for the buyer. Otherwise the sale cannot be cancelled. */
+export function isRecordedForBuyer({ custody, to, lines }: SaleProps): boolean {
+  const sold = lines.filter(isSold);
+  return sold.length > 0 && sold.every(({ key }) => custody.transfer.get(key)?.enteredFor?.includes(to));
 }
 
 export type SaleProps = Awaited<ReturnType<typeof loadSale>>;
