@@ -148,6 +148,7 @@ describe('a workbook', () => {
       `attachment; filename="movements.xlsx"; filename*=UTF-8''Movements%202147-02-01%20to%20${town.ago(0).slice(0, 10)}.xlsx`,
     );
     expect(linesOf((await sheetsOf(response))['Movements']).at(-1)).toMatch(/1 February 2147 to .* Film, from farms$/);
+    expect((await get('/movements.xlsx')).headers.get('content-disposition')).toMatch(/Movements%20[a-z]/);
     expect((await get(`/transfers.xlsx?to=${town.meridian}`)).status).toBe(200);
   });
 

@@ -25,8 +25,8 @@ import {
 import type { Unit, Viewer } from '#kernel';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
+import { ledgerView } from '../ledger/ledger.view.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
-import { materialCustodyView } from '../material-custody/index.ts';
 import { CorrectBringer } from './bringer.commands.ts';
 import { listLoads, sumBrought } from './brought.queries.ts';
 import { BROUGHT, LOAD, LOAD_PARTIES } from './brought.schemas.ts';
@@ -81,9 +81,9 @@ export class BroughtController {
     const sums = (await runInSteps(sumBrought(tables, period))).map(addNames);
     if (!terms) return answer(position, { sums });
     const then = { asOf: position, waitFor: position };
-    const { tables: custody } = await this.views.read(materialCustodyView, then);
+    const { tables: ledger } = await this.views.read(ledgerView, then);
     const { tables: people } = await this.views.read(communityView, then);
-    return answer(position, { sums, sharing: await runInSteps(shareOut(tables, { custody, people }, period, terms)) });
+    return answer(position, { sums, sharing: await runInSteps(shareOut(tables, { ledger, people }, period, terms)) });
   }
 
   @Get('brought/loads')

@@ -1,13 +1,12 @@
 // Shares an amount of money among the members who brought material. Nothing is stored.
-import { readCommunity, type CommunityTables } from '#community';
 import { addAmounts, type Period, type Quantity } from '#kernel';
 import { sumByUnit } from '../ledger/figures.queries.ts';
-import { findLotUnchecked, followMerges, type CustodyTables } from '../material-custody/index.ts';
 import { decimalsOf, roundProduct, type Money } from '../trade/money.ts';
 import { PRICE_AMOUNT } from '../trade/price.ts';
 import { apportion } from './apportion.ts';
 import { listLoads } from './brought.queries.ts';
-import type { BroughtTables, LoadRow } from './brought.view.ts';
+import type { BroughtTables } from './brought.view.ts';
+import { divideLoad, type Ownership } from './given.ts';
 
 export const SHARING_METHODS = ['weight', 'equally'] as const;
 
@@ -30,11 +29,6 @@ export interface SharedAmount extends SharingTerms {
 
 type LeftOut = 'unweighed' | 'keptByMembers' | 'withoutMember';
 
-export interface Ownership {
-  readonly custody: CustodyTables;
-  readonly people: CommunityTables;
-}
-
 const LOADS_PER_TURN = 250;
 
 /** Whether it is a plain decimal above 0, which can be paid in this currency. */
@@ -43,28 +37,7 @@ export function canBeShared({ amount, currency }: Money): boolean {
   return PRICE_AMOUNT.test(amount) && Number(amount) > 0 && fraction.length <= decimalsOf(currency);
 }
 
-/** The lot that has a load's material now. */
-export function findHeapOf(custody: CustodyTables, load: string) {
-  const lot = findLotUnchecked(custody, load);
-  return lot && followMerges(custody, lot);
-}
-
-/** Returns a test for whether a load was the community's or a facility's when it came, or has become so since. */
-export function matchesGivenLoads({ custody, people }: Ownership): (load: LoadRow) => boolean {
-  const community = readCommunity(people)?.community;
-  const isOurs = (party: string | null): boolean =>
-    party !== null && (party === community || people.party.get(party)?.kind === 'facility');
-  return ({ key, owner }) => {
-    if (isOurs(owner)) return true;
-    const heap = findHeapOf(custody, key);
-    if (!heap || heap.owner === owner) return false;
-    // A member who sold her own load has had its price already.
-    return isOurs(heap.owner) || [...custody.link.scan({ lot: heap.key })].some((link) => isOurs(link.formerOwner));
-  };
-}
-
 function* weighGivenLoads(tables: BroughtTables, ownership: Ownership, period: Period | undefined) {
-  const isGiven = matchesGivenLoads(ownership);
   const byMember = new Map<string, string>();
   const leftOut: Record<LeftOut, Quantity[]> = { unweighed: [], keptByMembers: [], withoutMember: [] };
   const leaveOut = (why: LeftOut, { amount, unit }: Quantity): void => {
@@ -72,11 +45,17 @@ function* weighGivenLoads(tables: BroughtTables, ownership: Ownership, period: P
   };
   const { rows } = yield* listLoads(tables, { period, limit: Infinity });
   for (const [index, load] of rows.entries()) {
-    if (load.member === null) leaveOut('withoutMember', load);
-    else if (!isGiven(load)) leaveOut('keptByMembers', load);
-    else if (load.unit !== 'KGM') leaveOut('unweighed', load);
-    else byMember.set(load.member, addAmounts(byMember.get(load.member) ?? '0', load.amount));
     if (index % LOADS_PER_TURN === 0) yield;
+    const { member } = load;
+    if (member === null) {
+      leaveOut('withoutMember', load);
+      continue;
+    }
+    const { given, kept } = divideLoad(ownership, load);
+    for (const part of kept) leaveOut('keptByMembers', part);
+    for (const part of given)
+      if (part.unit === 'KGM') byMember.set(member, addAmounts(byMember.get(member) ?? '0', part.amount));
+      else leaveOut('unweighed', part);
   }
   return { byMember, leftOut };
 }

@@ -66,6 +66,7 @@ export const BROUGHT_LISTS: ListSheets = {
   },
   '/brought/loads': {
     title: 'brought',
+    isHistory: true,
     columns: (make) => [
       make.date('at'),
       ...columnsAround(make, make.lot('lot', 'key'), make.name('owner'), make.name('by')),

@@ -171,17 +171,13 @@ const movementColumns = async (make: Columns): Promise<Column[]> => [
   make.name('bookedTo'),
   make.name('owner'),
   make.name('custodian'),
-  make.name('formerOwner'),
-  make.name('formerCustodian'),
+  ...[make.name('formerOwner'), make.name('formerCustodian')].map(optional),
   make.text('location'),
-  make.lot('otherLot'),
-  make.text('provenance'),
-  make.text('ticket'),
-  make.text('operation'),
-  make.text('reason'),
+  optional(make.lot('otherLot')),
+  ...(['provenance', 'ticket', 'operation', 'reason'] as const).map((name) => optional(make.text(name))),
   make.name('by'),
   make.date('recordedAt'),
-  ...nestedMovementColumns(make),
+  ...nestedMovementColumns(make).map(optional),
 ];
 
 const arrivalColumns = (make: Columns): Column[] =>
@@ -248,6 +244,7 @@ export const CUSTODY_LISTS: ListSheets = {
   },
   '/movements': {
     title: 'movements',
+    isHistory: true,
     leading: countedAmountColumns,
     columns: movementColumns,
     nested: nestedMovementColumns,

@@ -83,7 +83,7 @@ async function layOutList(make: Columns, { route, pages }: WholeList): Promise<W
   const rows = (await sheet.order?.(make, pages)) ?? pages;
   const tables = [{ title, columns, rows, ...sheet.table?.(make) }, ...(sheet.moreTables?.(make) ?? [])];
   const period = readAskedPeriod(visit);
-  return period ? nameByPeriod(visit, title, tables, period) : nameByToday(visit, title, tables);
+  return period || sheet.isHistory ? nameByPeriod(visit, title, tables, period) : nameByToday(visit, title, tables);
 }
 
 export async function exportAsWorkbook(visit: Visit, list: WholeList, documents: SessionDocuments): Promise<SheetFile> {

@@ -19,6 +19,8 @@ export interface ListSheet {
   readonly table?: (make: Columns) => Partial<Table>;
   /** Further sheets of the workbook. */
   readonly moreTables?: (make: Columns) => readonly Table[];
+  /** Set if the rows are what happened, so that a list without a period covers all time. */
+  readonly isHistory?: true;
   /** Set if the rows are sessions, whose minutes the workbook shows. */
   readonly needsMinutes?: true;
   /** Extracts rows from a response that is not a page of rows. The CSV then has exactly the list's `columns`. */

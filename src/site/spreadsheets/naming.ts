@@ -13,14 +13,15 @@ export function readAskedPeriod({ query, say }: Visit): Period | undefined {
   return hasDay ? parsePeriod(query, say.timeZone) : undefined;
 }
 
-/** A total of one material, buyer or member must not be taken for that of all. */
+/** A total of one material or party must not be taken for that of all. */
 function nameFilters(visit: Visit): string[] {
-  const { material, buyer, member, source } = visit.query;
+  const { material, source, search } = visit.query;
+  const parties = ['buyer', 'member', 'owner', 'custodian', 'party'].map((name) => visit.query[name]);
   const names = [
     material && (visit.materialName(material) ?? material),
-    buyer && visit.name(buyer),
-    member && visit.name(member),
+    ...parties.map((id) => id && visit.name(id)),
     source,
+    search,
   ];
   return names.flatMap((name) => name || []);
 }
@@ -40,7 +41,7 @@ export function nameByToday(visit: Visit, title: string, tables: readonly Table[
 /** An open end is today. */
 export function namePeriod(visit: Visit, name: string, { from, to }: Period): Omit<Workbook, 'tables'> {
   const { figures } = visit.words.spreadsheets;
-  const end = to === LAST_DAY ? todayOf(visit) : to;
+  const end = to === LAST_DAY ? ([todayOf(visit), from].toSorted()[1] ?? from) : to;
   if (from === FIRST_DAY)
     return {
       name: `${name} ${figures.until({ end })}`,

@@ -156,9 +156,17 @@ describe('a column of amounts is not left out unasked', () => {
     expect((await read(lines, answers)).loads).toEqual(['Reed 5 KGM', `${heading} 30 KGM`]);
   });
 
-  test('if the catalogue has none of the materials', async () => {
-    const lines = ['Date;Source;Moss kg;Mixed waste', '4.3.24;Ott;5;30'];
-    expect((await read(lines, { column: ['Moss kg=perMaterial'] })).asked).toEqual(['Mixed waste: ?']);
+  test.each(['Mixed waste', 'Zeitungen', 'Phones'])(
+    'if it is headed “%s” and the catalogue has no such material',
+    async (heading) => {
+      const lines = [`Date;Source;Moss kg;${heading}`, '4.3.24;Ott;5;30'];
+      expect((await read(lines, { column: ['Moss kg=perMaterial'] })).asked).toEqual([`${heading}: ?`]);
+    },
+  );
+
+  test('but one that marks void lines still filters them', async () => {
+    const lines = ['Date;Source;Reed;Void', '4.3.24;Ott;5;0', '4.3.24;Ott;7;1'];
+    expect((await read(lines, { column: ['Reed=perMaterial'], unit: 'KGM' })).loads).toEqual(['Reed 5 KGM']);
   });
 });
 

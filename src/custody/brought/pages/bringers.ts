@@ -1,14 +1,19 @@
 // The members who bring loads, as the yard and the tables name them.
-import type { CustodyTables } from '#custody';
+import { findLotUnchecked, followMerges, type CustodyTables } from '#custody';
 import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { broughtView } from '../brought.view.ts';
-import { findHeapOf } from '../sharing.queries.ts';
 
 /** Any other member can be named on the load's page, and is then among the recent ones. */
 const MAX_IN_YARD = 500;
 
 export const nameBringer = (visit: Visit, id: string): string => visit.nameNotingIfLeft(id, visit.capitalisedName(id));
+
+/** The lot that has a load's material now. */
+export function findHeapOf(custody: CustodyTables, load: string) {
+  const lot = findLotUnchecked(custody, load);
+  return lot && followMerges(custody, lot);
+}
 
 const belongs = (row?: { readonly status: string }): boolean => row?.status === 'member' || row?.status === 'suspended';
 

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { assertMembersOnly } from '#community';
-import { FIGURE_UNITS, materialCustodyView } from '#custody';
+import { FIGURE_UNITS, ledgerView, materialCustodyView } from '#custody';
 import { runInSteps, SeeOther, type Html } from '#http';
 import { readPickedPeriod } from '#web/kit/period-picker.tsx';
 import { parseChoice } from '#web/kit/query.ts';
@@ -21,11 +21,11 @@ import { loadStatements, StatementsPage } from './statements.page.tsx';
 import { BroughtPage, type BroughtProps } from './table.page.tsx';
 
 /** Undefined unless the address names an amount. Nothing is shared for a period that nobody asked for. */
-async function loadSharing({ visit, custody, period, wrongDates }: BroughtProps, tables: BroughtTables) {
+async function loadSharing({ visit, period, wrongDates }: BroughtProps, tables: BroughtTables) {
   const { share, currency } = visit.query;
   const terms = parseSharingTerms({ share, currency, method: parseChoice(visit, 'method', SHARING_METHODS) });
   if (!terms || wrongDates) return undefined;
-  return runInSteps(shareOut(tables, { custody, people: visit.people }, period, terms));
+  return runInSteps(shareOut(tables, { ledger: await visit.read(ledgerView), people: visit.people }, period, terms));
 }
 
 @Controller('brought')
@@ -63,7 +63,8 @@ export class BroughtPages {
   @Page('statements')
   statements(@Visiting() visit: Visit): Promise<Html> {
     return this.show(visit, visit.words.custody.brought.statements.title, async (props, tables) => {
-      const page = await runInSteps(loadStatements(props, tables, visit.query['member'] || undefined));
+      const ledger = await visit.read(ledgerView);
+      const page = await runInSteps(loadStatements(props, tables, ledger, visit.query['member'] || undefined));
       return StatementsPage({ ...props, page, sharing: await loadSharing(props, tables) });
     });
   }

@@ -1,4 +1,5 @@
 // Each member's statement for a period, on a printed page of its own.
+import type { LedgerTables } from '#custody';
 import { dayOf, FIRST_DAY, LAST_DAY } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -11,8 +12,10 @@ import { LedgerPager, materialName } from '../../ledger/pages/links.tsx';
 import { formatMoney } from '../../trade/pages/wording.ts';
 import { listLoads } from '../brought.queries.ts';
 import type { BroughtTables, LoadRow } from '../brought.view.ts';
-import { findHeapOf, matchesGivenLoads, type SharedAmount } from '../sharing.queries.ts';
+import { divideLoad } from '../given.ts';
+import type { SharedAmount } from '../sharing.queries.ts';
 import { broughtHref, describeTotal, sumByMaterial } from './amounts.ts';
+import { findHeapOf } from './bringers.ts';
 import { describeMethod, formatKilograms } from './sharing.ts';
 import { listLines, type BroughtProps } from './table.page.tsx';
 
@@ -31,18 +34,18 @@ const STATEMENTS_PER_PAGE = 100;
 const ROOM = { page: 132, total: 5, heading: 15, share: 21 };
 
 export function* loadStatements(
-  { visit, custody, period, sums }: BroughtProps,
+  { visit, period, sums }: BroughtProps,
   tables: BroughtTables,
+  ledger: LedgerTables,
   only: string | undefined,
 ): Generator<void, Page<Statement>> {
   const members = listLines(visit, sums).members.filter(({ id }) => (only ?? id) === id);
   const page = paginate(visit, members, STATEMENTS_PER_PAGE);
-  const isGiven = matchesGivenLoads({ custody, people: visit.people });
   const rows: Statement[] = [];
   for (const { id: member, name } of page.rows) {
     const loads = (yield* listLoads(tables, { member, period, limit: Infinity })).rows.toReversed();
-    const { handedIn = [], kept = [] } = Object.groupBy(loads, (load) => (isGiven(load) ? 'handedIn' : 'kept'));
-    rows.push({ member, name, handedIn, kept });
+    const parts = loads.map((load) => divideLoad({ ledger, people: visit.people }, load));
+    rows.push({ member, name, handedIn: parts.flatMap(({ given }) => given), kept: parts.flatMap(({ kept }) => kept) });
   }
   return { ...page, rows };
 }

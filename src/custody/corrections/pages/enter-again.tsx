@@ -9,7 +9,7 @@ import { broughtView, type BroughtTables, type LoadRow } from '../../brought/bro
 import { isCommunityOrFacility } from '../../recorded-handovers/pages/handover-options.ts';
 import type { CorrectionRow } from '../index.ts';
 
-/** The yard's form, with all that is known of the load but its material. */
+/** The yard's form, with the load's day, amount, origin and place, but no material. */
 function takeInPath(visit: Visit, { was, custodian }: CorrectionRow, load: LoadRow, lot: LotRow): string {
   const { amount, unit } = massOf(was) ?? was;
   const isCommon = load.owner === visit.community?.community;

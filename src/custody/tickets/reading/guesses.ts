@@ -170,7 +170,10 @@ class ColumnGuesser {
   }
 
   private get unassignedAmounts(): Candidate[] {
-    return this.unassignedColumns.filter((column) => holdsAmounts(column) && !saysSum(column.seen.heading));
+    const saysLineState = ({ known }: Candidate) => known === 'void' || known === 'status' || known === 'direction';
+    return this.unassignedColumns.filter(
+      (one) => holdsAmounts(one) && !saysSum(one.seen.heading) && !saysLineState(one),
+    );
   }
 
   private columnFor(meaning: TicketMeaning): Candidate | undefined {
@@ -356,10 +359,10 @@ class ColumnGuesser {
   /** If nothing names the lines' material, a column of amounts may be a material that the catalogue lacks. */
   private askAboutOtherAmounts(): void {
     if (this.clues.supplied.includes('material') || this.columnFor('material') || this.columnFor('wasteCode')) return;
-    this.markAsCandidates(
-      'perMaterial',
-      this.unassignedAmounts.filter(({ known, hint }) => !known && (!hint || hint === 'material')),
+    const isAmountKnown = this.columns.some(
+      ({ guess }) => !guess.doubt && (guess.meaning === 'net' || guess.meaning === 'gross'),
     );
+    if (!isAmountKnown) this.markAsCandidates('perMaterial', this.unassignedAmounts);
   }
 }
 

@@ -191,6 +191,27 @@ test('a member’s own load earns a share once she gives it to the community, bu
   expect(await textOf(`/brought/statements${asked}`)).toMatch(/Total 3 kg .* Not given to the community Glass 4 kg/);
 });
 
+test('of a member’s own heap, only the part that she gave to the community counts', async () => {
+  const { kim, mara, rana, meridian, community, makes, does } = town;
+  const hers = { broughtBy: mara.id, owner: mara.id, custodian: mara.id, occurredAt: '2146-05-05T10:00:00Z' };
+  const heap = await takeIn(70, hers);
+  await does(mara, `POST /lots/${heap}/merges`, { lots: [await takeIn(30, hers)] });
+  for (const [to, receiver, amount] of [
+    [meridian, rana, 60],
+    [community, kim, 25],
+  ] as const) {
+    const transfer = await makes(mara, `POST /lots/${heap}/offers`, { to, quantity: kg(amount), ...SALE });
+    const { lot } = await town.reads(mara, `/transfers/${transfer}`);
+    await does(receiver, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+  }
+  expect(
+    (await town.reads(mara, '/brought?share=10&currency=EUR&from=2146-05-01&to=2146-05-31'))['sharing'],
+  ).toMatchObject({
+    shares: [{ member: mara.id, kilograms: '25' }],
+    leftOut: { keptByMembers: [kg(75)] },
+  });
+});
+
 test('loads follow a member who has a namesake, is renamed, leaves and is erased', async () => {
   const [{ mara, does }, other] = [town, await town.member('Rosalind')];
   await does(other, `PUT /persons/${other.id}/name`, { name: 'Mara' });

@@ -92,7 +92,7 @@ export class Outbox {
     });
     // Not awaited, because Firefox prompts the user for permission.
     if (this.connection !== 'online') void askStorage('persist');
-    await this.load();
+    await this.loadAfterWrite();
   }
 
   /**
@@ -163,9 +163,14 @@ export class Outbox {
 
   private async settleLeftBehind({ order, keeper }: Entry, by: (stored: Entry) => Entry | null): Promise<void> {
     await this.store.replace(order, (stored) => stored.keeper === keeper, by);
-    await this.load();
+    await this.loadAfterWrite();
     const hasMore = this.ofOthers.some((entry) => entry.keeper === keeper);
     if (!hasMore) tryStorage((storage) => storage.removeItem(unsentKeyOf(keeper)));
+  }
+
+  /** The write is stored, so this must not fail: the keeper would enter it again. The next sync reads it. */
+  private async loadAfterWrite(): Promise<void> {
+    await this.load().catch(() => (this.isStoreBlocked = true));
   }
 
   private withConnection(filled: FilledForm): FilledForm {
@@ -174,7 +179,7 @@ export class Outbox {
 
   private async requeue(order: number, by: (stored: Entry) => Entry | null): Promise<boolean> {
     const replacement = await this.store.replace(order, isChangeable, by);
-    await this.load();
+    await this.loadAfterWrite();
     return replacement !== undefined;
   }
 

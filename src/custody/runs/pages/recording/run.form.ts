@@ -115,8 +115,10 @@ function parseLineAmounts(visit: Visit, list: string, { key, amount, unit, mass,
   });
 }
 
+const isZero = (typed: string): boolean => /^0+([.,]0*)?$/.test(typed);
+
 const isFilled = ({ amount = '0', mass, all = false }: FilledLine): boolean =>
-  amount !== '0' || mass !== undefined || all;
+  !isZero(amount) || mass !== undefined || all;
 
 const parseLosses = (visit: Visit, lines: readonly FilledLine[]) =>
   lines.filter(isFilled).map(({ key, name, amount = '' }) => ({
@@ -131,7 +133,7 @@ export const newProductNames = ({ outputs }: FilledRun): string[] =>
   outputs.filter((line) => isFilled(line) && line.material === NEW_OPTION).map(requireProductName);
 
 function parseRejects(visit: Visit, { rejects = '0', operation }: FilledRun, catalogue: readonly Named[]) {
-  if (rejects === '0') return [];
+  if (isZero(rejects)) return [];
   const quantity = parseTypedQuantity(visit, 'rejects', rejects, 'KGM');
   return [{ material: findRejectsMaterial(visit, catalogue).id, quantity, operation }];
 }
