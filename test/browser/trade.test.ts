@@ -252,9 +252,9 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
     expect(
       (await page.locator('tbody tr, .sale-total').allInnerTexts()).map((row) => row.replace(/\s+/g, ' ').trim()),
     ).toEqual([
-      'Cans 42 kg 42 kg no price not recorded',
+      'Cans 42 kg no price not recorded',
       'Cardboard 1,240 kg 1,198 kg R$415.00 per t R$497.17',
-      'Pallets 6 pieces 6 pieces gift R$0.00',
+      'Pallets 6 pieces gift R$0.00',
       'PET 280 kg 271.5 kg R$2.35 per kg R$638.03',
       'Total R$1,135.20 and 42 kg without a price',
     ]);
@@ -279,5 +279,33 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
     await turnTo(page, 'Materials');
     expect(await page.locator('#lots li a').count()).toBe(0);
     await inspect(page, 'trade-stock');
+  });
+
+  test('takes the sale back, because it went to another buyer, and enters it again', async () => {
+    const zara = await phoneOf('Zara', sale);
+    await zara.getByText('Cancel this sale').click();
+    await zara.getByLabel('What was wrong?').fill('It went to Recicla Norte');
+    await submit(zara, 'Cancel the sale');
+    const oren = await phoneOf('Oren', sale);
+    await inspect(oren, 'trade-cancellation-waiting');
+    await submit(oren, 'Yes, cancel it');
+    await inspect(oren, 'trade-cancelled');
+    await submit(oren, 'Enter it again');
+    await choose(oren, 'Who gets it?', 'A new buyer…');
+    await oren.keyboard.type('Norte Metais');
+    await lineOf(oren, 'Cans').getByRole('checkbox').click();
+    await submit(oren, 'Record the sale or gift');
+    await sees(oren, 'Sold to Norte Metais for R$1,172.60.');
+  });
+
+  test('cannot sell the rest of a lot by going back after selling a part', async () => {
+    const page = await phoneOf('Zara', '/sales/new');
+    await choose(page, 'Who gets it?', 'Recicla Sul');
+    await addLine(page, 'Cans');
+    await page.keyboard.type('10');
+    await submit(page, 'Record the sale or gift');
+    await page.goBack();
+    await sees(page, 'Cans, 32 kg');
+    expect(await lineOf(page, 'Cans').getByRole('checkbox').isChecked()).toBe(false);
   });
 });

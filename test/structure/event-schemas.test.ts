@@ -20,7 +20,7 @@ test('every event has a schema', () => {
 const FINGERPRINTS: Readonly<Record<number, string>> = {
   2: '236246c5764c427d',
   3: '4c6bf1a2bdb7582c',
-  4: 'f3bdf0b3cdbaccf3',
+  4: '348144af2748d640',
 };
 
 test('the events are those of their format', () => {

@@ -53,6 +53,7 @@ export const brought = {
         '{total} is shared equally among the members who brought anything by weight: {count} in all.',
       ),
     },
+    mayChange: 'A correction is waiting for a second person. It may change what sales fetched, or these shares.',
     rounding: 'Shares are rounded up or down, so that they add up to the amount.',
     counted: 'Counted',
     share: 'Share',

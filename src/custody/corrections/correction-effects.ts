@@ -2,6 +2,7 @@
 import {
   add,
   compare,
+  convert,
   defined,
   isNegative,
   isPositive,
@@ -185,7 +186,7 @@ function findBlockingRecoveries({ entry, since }: Trail, change: Quantity): Step
 /** How much less than nothing the correction would leave in the lot. Undefined if there is enough. */
 export function amountMissingFor(trail: Trail, lot: HeldLot, change: Quantity): Quantity | undefined {
   const left = add(lot.quantity, amountCarriedForward(trail, change));
-  return !trail.measurement && isNegative(left) ? negated(left) : undefined;
+  return !trail.measurement && isNegative(left) ? convert(negated(left), lot.quantity.unit) : undefined;
 }
 
 /** The later steps that block the correction, or undefined if it can be made. */

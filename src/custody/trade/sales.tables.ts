@@ -57,6 +57,8 @@ export const salesTables = {
     lines: json<readonly LineChange[]>(),
     cancellation: nullable(json<{ readonly reason: string }>()),
   }),
+  /** The last correction that was declined, until another is proposed. Keyed by sale. */
+  declined: temporal({ at: 'instant', by: 'text', proposedBy: 'text', isCancellation: 'boolean' }),
   /** Keyed by sale. */
   cancellation: temporal({ at: 'instant', proposedBy: 'text', confirmedBy: 'text', reason: 'text' }),
   /** A later change of a line's amounts or, if `arrived` is null, of its price. */

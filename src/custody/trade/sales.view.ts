@@ -240,14 +240,21 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
       recordChange(rows, event, { transfer, proposedBy, was: arrived, arrived });
       rows.line.change(transfer, { isWeighed: true });
     },
-    SaleCorrectionProposed: ({ data: { sale, correction, proposedBy, lines, cancellation = null } }, rows) =>
-      rows.waiting.open(sale, { correction, proposedBy, lines, cancellation }),
+    SaleCorrectionProposed({ data: { sale, correction, proposedBy, lines, cancellation = null } }, rows) {
+      rows.waiting.open(sale, { correction, proposedBy, lines, cancellation });
+      if (rows.declined.current(sale)) rows.declined.close(sale);
+    },
     SaleCorrected: endWaiting,
     SaleCancelled(event, rows) {
       const { sale, proposedBy, reason } = event.data;
       rows.cancellation.open(sale, { at: instantOf(event.time), proposedBy, confirmedBy: event.actor, reason });
       endWaiting(event, rows);
     },
-    SaleCorrectionDropped: endWaiting,
+    SaleCorrectionDropped({ data: { sale }, actor: by, time }, rows) {
+      const { proposedBy, cancellation } = rows.waiting.require(sale);
+      rows.waiting.close(sale);
+      if (by !== proposedBy)
+        rows.declined.open(sale, { at: instantOf(time), by, proposedBy, isCancellation: cancellation !== null });
+    },
   },
 });

@@ -111,6 +111,9 @@ export const trade = {
       'A lower weight is booked as a difference at the buyer’s scale, and does not go back into stock. If some of it never left, record that as a find. A higher weight is booked as found, and takes nothing out of stock.',
     second: 'It takes effect once a second person confirms it.',
     act: 'Record weights and prices',
+    declined: message<{ name: string; author: string; day: string }>(
+      'On {day}, {name} declined the weights or prices that {author} had entered.',
+    ),
     asSent: message<{ amount: string }>('{amount} on the buyer’s scale, as was sent'),
     newTotal: message<{ total: string }>('The sale then comes to {total}.'),
     task: message<{ name: string; buyer: string }>(
@@ -125,6 +128,7 @@ export const trade = {
     stays: message<{ goods: string }>(
       'The buyer weighed {goods}, and that stays. The difference is booked as lost or found.',
     ),
+    emptied: 'If that sale did take place, cancel it first, and then enter both again.',
     total: message<{ total: string }>('The sale comes to {total}.'),
     newTotal: sentence<{ before: string; after: string }>('The sale then comes to <b>{after}</b> instead of {before}.'),
     check: 'This changes what a sale fetched',
@@ -154,7 +158,12 @@ export const trade = {
     withdraw: 'Keep the sale after all',
     cancelledBy: message<{ name: string; reason: string }>('Cancelled by {name}: “{reason}”'),
     done: 'Each line went back into stock, as a lot of its own. The sale counts nowhere.',
+    declined: message<{ name: string; author: string; day: string }>(
+      'On {day}, {name} declined to cancel this sale, as {author} had asked. It still counts.',
+    ),
     again: 'Enter it again',
+    againHint:
+      'If you enter it again, enter the buyer’s weights again too. For an earlier day, first merge a part back into its heap, and sell from that.',
   },
   note: {
     title: 'Delivery note',

@@ -167,8 +167,11 @@ describe('a cancelled sale', () => {
     const { lines, cancellation } = await read(sale, olga);
     expect(cancellation).toMatchObject(WHY);
     expect(await town.reads(olga, `/transfers/${lines[0]!.key}`)).toMatchObject({ state: 'cancelled', accepted: null });
-    for (const path of [`/movements?lot=${lot}`, `/lots/${lot}/epcis`, '/events?limit=500'])
-      expect(JSON.stringify(await town.reads(olga, path))).toMatch(new RegExp(`^(?!.*East yard).*${lot}`));
+    for (const path of [`/movements?lot=${lot}`, `/lots/${lot}/epcis`, '/events']) {
+      const text = await (await fetch(town.url + path, { headers: { authorization: `Bearer ${olga.token}` } })).text();
+      expect(text).toContain(lot);
+      expect(text).not.toContain('East yard');
+    }
   });
 
   test('keeps its handover in the lot’s history and in EPCIS, with a correction', async () => {
@@ -408,6 +411,10 @@ describe('when a sold load is corrected from 100 kg to 1,000 kg', () => {
     expect((await read(sale)).changes).toMatchObject([
       { sent: kg(1000), proposedBy: town.kim.id, confirmedBy: town.lee.id },
     ]);
+    await cancel(town, sale);
+    await sell(town, birch, { lot: bale, quantity: kg(900) });
+    const lower = Object.fromEntries(amounts.map(([name, value]) => [name, value!.replace('1000', '850')]));
+    expect((await kim.send(action, { ...typed, ...lower })).text).toContain('record a find of 50 kg');
   });
 
   test('in the other direction, a heap that is nearly sold says what is missing, and what helps', async () => {
@@ -416,7 +423,8 @@ describe('when a sold load is corrected from 100 kg to 1,000 kg', () => {
     const correcting = [`${await entryPathOf(heap)}/amount`, { amount: '100', unit: 'KGM' }] as const;
     const { text, html } = await kim.send(...correcting);
     expect(text).toMatch(/would be 30 kg short.*record a find of 30 kg.*Sold or given to Birch: 130 kg/);
-    const [, find = ''] = /href="([^"]*found)"/.exec(html)!;
+    const [, find = ''] = /href="([^"]*found)\?amount=30"/.exec(html)!;
+    expect((await kim.open(`${find}?amount=30`)).html).toContain('value="30"');
     await kim.send(find, { amount: '30', reason: 'It was on the truck' });
     expect((await kim.send(...correcting)).status).toBe(303);
   });

@@ -81,6 +81,7 @@ export function SharesPage(props: Props) {
           <Phrase of={words.sharing.heading({ total: formatMoney(visit, sharing), count, when })} />
         </Headline>
       )}
+      {props.proceeds.mayChange && <p class="wait shares-may-change">{words.sharing.mayChange}</p>}
       <SharingForm {...props} />
       <section class="member-shares">
         {count > 0 && <ShareTable {...props} />}

@@ -7,6 +7,8 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { parseChoice } from '#web/kit/query.ts';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
+import { correctionsView } from '../../corrections/index.ts';
+import { productionView } from '../../runs/index.ts';
 import { decimalsOf, roundProduct, type Money } from '../../trade/money.ts';
 import { findUsualCurrency, listCurrencies } from '../../trade/pages/currencies.ts';
 import { formatAmounts, formatMoney } from '../../trade/pages/wording.ts';
@@ -40,13 +42,21 @@ export function readTypedTerms(visit: Visit): TypedTerms {
   return { fault: words.custody.brought.sharing.wrongAmount({ example }) };
 }
 
+async function hasWaitingCorrections(visit: Visit): Promise<boolean> {
+  const entries = (await visit.read(correctionsView)).correction.list({ where: { state: 'waiting' }, limit: 1 }).rows;
+  const sales = (await visit.read(salesView)).waiting.list({ limit: 1 }).rows;
+  const runs = (await visit.read(productionView)).run.list({ where: { needsSecond: true } }).rows;
+  return entries.length + sales.length > 0 || runs.some(({ waiting }) => waiting);
+}
+
 /** What the period's sales fetched, as on the Sales tab. */
 export async function loadProceeds(visit: Visit, period: Period) {
   const sales = await visit.read(salesView);
   const { total, withoutPrice } = sumSales(await runInSteps(readSoldLines(sales, visit.viewer, { period })));
   const usual = findUsualCurrency(sales);
   const suggested = total.find(({ currency }) => currency === usual) ?? total[0];
-  return { total, withoutPrice, suggested, currency: suggested?.currency ?? usual };
+  const mayChange = await hasWaitingCorrections(visit);
+  return { total, withoutPrice, suggested, currency: suggested?.currency ?? usual, mayChange };
 }
 
 export interface SharingFormProps {

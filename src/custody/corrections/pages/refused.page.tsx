@@ -3,6 +3,7 @@ import { findLotUnchecked, listTransfers, type TransferRow } from '#custody';
 import type { Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
 import { changePath } from '../../heaps/pages/change.form.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { isSale } from '../../recorded-handovers/pages/handover-options.ts';
@@ -52,6 +53,12 @@ function BlockingActs({ acts, ...props }: CorrectionPageProps & { readonly acts:
   );
 }
 
+export const FindLink = ({ visit, heap, missing }: { readonly visit: Visit } & Required<Omit<Blocked, 'acts'>>) => (
+  <a href={`${changePath(heap, 'found')}?amount=${missing.amount}`}>
+    {visit.words.custody.corrections.short.find({ amount: formatExactQuantity(visit, missing) })}
+  </a>
+);
+
 export function CorrectionErrors(props: CorrectionPageProps) {
   const { visit, custody } = props;
   if (salesToCheckOn(visit)) return null;
@@ -66,7 +73,7 @@ export function CorrectionErrors(props: CorrectionPageProps) {
         labels={{ amount: amountLabel, reason, why }}
         text={amount && short.missing({ amount, lot: formatLotName(visit, heap) })}
       />
-      {amount && isOurs && (
+      {missing && isOurs && (
         <>
           <p>{short.whatHelps}</p>
           <ul class="what-helps">
@@ -74,7 +81,7 @@ export function CorrectionErrors(props: CorrectionPageProps) {
               <a href="/yard/take-in">{short.takeIn}</a>
             </li>
             <li>
-              <a href={changePath(heap, 'found')}>{short.find({ amount })}</a>
+              <FindLink visit={visit} heap={heap} missing={missing} />
             </li>
             <li>{short.undo}</li>
           </ul>

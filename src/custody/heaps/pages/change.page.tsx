@@ -91,11 +91,13 @@ function AmountForm(seen: ChangePageProps) {
   const { fields, operations, choose, optionalNote, earlier } = visit.words.custody.heaps;
   const { unit } = lot;
   const missing = change === 'recovered' && theft?.missing.unit === unit ? theft.missing.amount : undefined;
+  // A correction that was refused for want of material links here, with the amount.
+  const asked = /^\d{1,12}(\.\d{1,9})?$/.exec(visit.query['amount'] ?? '')?.[0];
   const needsReason = change === 'lost' || change === 'taken' || change === 'found';
   const codes = OPERATIONS.map((code) => [code, `${operations[code]} (${code})`] as const);
   return (
     <LotChangeForm seen={seen}>
-      <AmountField visit={visit} name="amount" label={fields.amount} unit={unit} value={missing} required />
+      <AmountField visit={visit} name="amount" label={fields.amount} unit={unit} value={missing ?? asked} required />
       {change === 'disposed' && (
         <Select visit={visit} name="operation" label={fields.operation} options={[['', choose], ...codes]} />
       )}

@@ -2,8 +2,10 @@
 import type { VNode } from 'preact';
 import type { Obstacle } from '../recording/correcting.ts';
 import { mandatesView, protocolStatusView } from '#governance';
+import type { Quantity } from '#kernel';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { FindLink } from '../../corrections/pages/refused.page.tsx';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
@@ -11,7 +13,12 @@ import { salesToCheckOn } from '../../trade/pages/reached-sales.tsx';
 
 interface Details {
   readonly problems?: readonly { readonly property: string }[];
-  readonly obstacles?: readonly { readonly lot: string; readonly act?: Obstacle }[];
+  readonly obstacles?: readonly {
+    readonly lot: string;
+    readonly act?: Obstacle;
+    readonly missing?: Quantity;
+    readonly heap?: string;
+  }[];
   readonly lot?: string;
 }
 
@@ -30,9 +37,10 @@ export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
   return (
     <>
       <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />
-      {obstacles.map(({ lot, act }) => (
+      {obstacles.map(({ lot, act, missing, heap = lot }) => (
         <p class="bad">
-          <a href={`/lots/${lot}`}>{formatLotName(visit, lot)}</a> {act && words.obstacles[act]}
+          <a href={`/lots/${lot}`}>{formatLotName(visit, lot)}</a> {act && words.obstacles[act]}{' '}
+          {missing && <FindLink visit={visit} heap={heap} missing={missing} />}
         </p>
       ))}
     </>

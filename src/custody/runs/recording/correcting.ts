@@ -19,6 +19,7 @@ import {
 import {
   correctionBookings,
   amountCarriedForward,
+  amountMissingFor,
   takingCorrectionEvents,
   affectedHandoversByAccount,
 } from '../../corrections/correction-effects.ts';
@@ -167,7 +168,11 @@ function bookRunCorrection(run: Run, correction: RunCorrection, context: Context
   const movement = new Movement(context, context.lots);
   const changes = changesBetween(run, correction);
   const obstacles = changes
-    .map((line) => ({ lot: line.lot, act: findObstacle(line, trailContextOf(line, context), run) }))
+    .map((line) => {
+      const ofLine = trailContextOf(line, context);
+      const missing = amountMissingFor(ofLine.trail, ofLine.lot, line.change);
+      return { lot: line.lot, act: findObstacle(line, ofLine, run), ...(missing && { missing, heap: ofLine.lot.lot }) };
+    })
     .filter(({ act }) => act);
   if (obstacles.length > 0) throw runRejections.RunIsBuiltOn({ obstacles });
   assertOneIncreasePerAccount(

@@ -359,10 +359,10 @@ class ColumnGuesser {
   /** If nothing names the lines' material, a column of amounts may be a material that the catalogue lacks. */
   private askAboutOtherAmounts(): void {
     if (this.clues.supplied.includes('material') || this.columnFor('material') || this.columnFor('wasteCode')) return;
-    const isAmountKnown = this.columns.some(
-      ({ guess }) => !guess.doubt && (guess.meaning === 'net' || guess.meaning === 'gross'),
-    );
-    if (!isAmountKnown) this.markAsCandidates('perMaterial', this.unassignedAmounts);
+    const { meaning, doubt } = (this.columnFor('net') ?? this.columnFor('gross'))?.guess ?? {};
+    // One amount for each line is certain, or the keeper is about to choose it. A mere suggestion may be a material.
+    const hasOneAmount = Boolean(meaning) !== Boolean(doubt);
+    if (!hasOneAmount) this.markAsCandidates('perMaterial', this.unassignedAmounts);
   }
 }
 

@@ -75,7 +75,7 @@ export function Cancellation(props: Props) {
         {visit.say.dayAndTime(at)}
         {confirmedBy !== proposedBy && ` · ${corrections.confirmedBy({ name: visit.name(confirmedBy) })}`}
       </p>
-      {visit.viewer.member && <p>{trade.cancel.done}</p>}
+      {visit.viewer.member && <p>{`${trade.cancel.done} ${trade.cancel.againHint}`}</p>}
       <LaterCounts {...props} />
     </section>
   );

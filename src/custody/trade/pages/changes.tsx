@@ -53,9 +53,22 @@ function ProposedFigures({ visit, lines, waiting }: SaleProps & { readonly waiti
   );
 }
 
+/** Otherwise whoever asked would take the sale for corrected. */
+function DeclinedCorrection({ visit, sales, sale, cancellation }: SaleProps) {
+  const declined = visit.viewer.member && !cancellation ? sales.declined.get(sale) : undefined;
+  if (!declined) return null;
+  const { at, by, proposedBy, isCancellation } = declined;
+  const { declined: describe } = visit.words.custody.trade[isCancellation ? 'cancel' : 'weights'];
+  return (
+    <p class="wait sale-answers no-print">
+      {describe({ name: visit.name(by), author: visit.name(proposedBy), day: visit.say.day(at) })}
+    </p>
+  );
+}
+
 export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
   const { visit, sale, waiting } = props;
-  if (!waiting) return null;
+  if (!waiting) return <DeclinedCorrection {...props} />;
   const { trade, corrections } = visit.words.custody;
   const { cancellation, proposedBy } = waiting;
   const words = cancellation

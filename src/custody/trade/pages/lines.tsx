@@ -16,14 +16,13 @@ export const isCancelled = ({ state }: SaleLine): boolean => state === 'cancelle
 export const sumAsOffered = (lines: readonly SaleLine[]): Money[] =>
   sumMoney(lines.map(({ price, sent, unit }) => valueAt(price, { amount: sent, unit })));
 
-export function amountColumns(visit: Visit, lines: readonly SaleLine[]): Column<SaleLine>[] {
+export function amountColumns(visit: Visit): Column<SaleLine>[] {
   const { columns } = visit.words.custody.trade;
-  const hasWeights = lines.some(({ isWeighed }) => isWeighed);
   const format = (amount: string | null, { unit }: SaleLine) =>
     amount !== null && formatExactQuantity(visit, { amount, unit });
   return [
     { heading: columns.sent, of: (line) => format(line.sent, line) },
-    { heading: columns.arrived, of: (line) => hasWeights && format(line.arrived, line) },
+    { heading: columns.arrived, of: (line) => line.isWeighed && format(line.arrived, line) },
     { heading: columns.refused, of: (line) => line.refused !== '0' && format(line.refused, line) },
   ];
 }

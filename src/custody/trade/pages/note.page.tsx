@@ -87,7 +87,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes
               heading: visit.words.spreadsheets.headings.wasteCode,
               of: ({ material }) => custody.material.get(material)?.wasteCode,
             },
-            ...amountColumns(visit, lines),
+            ...amountColumns(visit),
             ...(showsPrices ? priceColumns(visit, lines) : []),
           ]}
         />

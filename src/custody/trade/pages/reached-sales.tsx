@@ -78,7 +78,8 @@ function describeLine(visit: Visit, custody: CustodyTables, { line, follows, cha
   const words = visit.words.custody.trade.reached;
   if (!change) return words[follows ? 'willFollow' : 'stays']({ goods: describeMaterialAmount(visit, custody, line) });
   const amounts = describeNewAmount(visit, amountAfter(line, change), line);
-  return words.follows({ material: materialNameOf(visit, line), amounts });
+  const text = words.follows({ material: materialNameOf(visit, line), amounts });
+  return amountAfter(line, change).amount === '0' ? `${text} ${words.emptied}` : text;
 }
 
 function describeTotal(visit: Visit, sale: ReachedSale) {

@@ -91,7 +91,7 @@ function Lines({ visit, lines, cancellation }: SaleProps) {
         rows={lines}
         columns={[
           { heading: trade.columns.material, of: renderName },
-          ...amountColumns(visit, lines),
+          ...amountColumns(visit),
           { heading: trade.columns.returned, of: formatReturned },
           ...priceColumns(visit, lines),
         ]}

@@ -149,7 +149,8 @@ export function SellPage({ onHold, foreseen, ...form }: Props) {
         </p>
       )}
       {buyers && hasLots && !onHold && (
-        <PostForm id="priced" action="/sales" data-foreseen="/sales/new">
+        // After Back, a browser would restore the ticks but not the amounts, and the next tap would sell whole lots.
+        <PostForm id="priced" action="/sales" autocomplete="off" data-foreseen="/sales/new">
           <BuyerField {...form} />
           {foreseen}
           <Lots {...form} />

@@ -113,7 +113,7 @@ export const casesOnLots: StockParts = {
     const { cases: words } = visit.words;
     const rows = await listCasesAbout(visit, { lot });
     const latest = listTransfers(tables, visit.viewer, { lot, limit: MAX_ROWS }).rows.find(
-      ({ state }) => state !== 'offered',
+      ({ state }) => state !== 'offered' && state !== 'cancelled',
     );
     const loan = (await visit.read(loansView)).loan.get(lot);
     const entitled = [owner, custodian, ...(loan?.accepted ? [loan.lender, loan.borrower] : [])];

@@ -191,6 +191,15 @@ test('a member’s own load earns a share once she gives it to the community, bu
   expect(await textOf(`/brought/statements${asked}`)).toMatch(/Total 3 kg .* Not given to the community Glass 4 kg/);
 });
 
+test('the shares say if a correction is still waiting', async () => {
+  const shares = () => textOf('/brought?share=10&currency=EUR');
+  const lot = await takeIn(30, { broughtBy: town.mara.id });
+  expect(await shares()).not.toContain('A correction is waiting');
+  const id = await town.makes(town.lee, `POST /lots/${lot}/corrections`, { quantity: kg(3) });
+  expect(await shares()).toContain('A correction is waiting');
+  await town.does(town.kim, `POST /corrections/${id}/refusal`);
+});
+
 test('of a member’s own heap, only the part that she gave to the community counts', async () => {
   const { kim, mara, rana, meridian, community, makes, does } = town;
   const hers = { broughtBy: mara.id, owner: mara.id, custodian: mara.id, occurredAt: '2146-05-05T10:00:00Z' };

@@ -131,6 +131,17 @@ describe('a sale’s page', () => {
     const correction = await town.makes(town.kim, `POST ${sale}/corrections`, { lines: [{ lot, arrived: kg(9) }] });
     await lee.send(`${sale}/corrections/${correction}/refusal`);
     expect(await textOf('/my-page/acts', lee)).toContain('Declined or withdrew a sale’s correction');
+    expect(await textOf(sale)).toContain('Lee declined the weights or prices that Kim had entered');
+  });
+
+  test('shows a weight on the buyer’s scale only for the lines that were weighed', async () => {
+    const [weighed, other] = [
+      { lot: await town.lot(glass, 10) },
+      { lot: await town.lot(await town.material('Lead'), 7) },
+    ];
+    const sale = await sell(town, dealer, weighed, other);
+    await correct(town, sale, { ...weighed, arrived: kg(10) });
+    expect(await textOf(`${sale}/note`)).toContain('Glass 10 kg 10 kg Lead 7 kg Handed over');
   });
 
   test('is where an invited buyer lands, who can then accept a part of the next sale', async () => {
@@ -253,10 +264,10 @@ test('workbooks name the difference at the buyer’s scale, and total in the pag
   const sales = await download(`/sales.xlsx?buyer=${buyer}`);
   expect(linesOf(sales['Sales'])).toEqual([
     expect.stringContaining('Sent (kg) | Difference at the buyer’s scale (kg) | Amount (kg)'),
-    expect.stringMatching(/Zinc .* 100 \| -2 \| 98/),
+    expect.stringMatching(/Zinc .* 100 \| 2 \| 98/),
     expect.stringContaining('Brass'),
     '',
-    'Total | 110 | -2 | 108 | BRL | 201.5',
+    'Total | 110 | 2 | 108 | BRL | 201.5',
     '',
     expect.stringMatching(/up to \d+ March 2147\. Foundry$/),
   ]);
