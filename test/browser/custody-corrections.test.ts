@@ -109,7 +109,7 @@ inBrowser('correcting an entry', (browser) => {
     await follows(kim, /^Intake/);
     await kim.getByLabel('The right amount').fill('10');
     await presses(kim, 'Correct the amount');
-    await sees(kim, 'Later entries stand in the way');
+    await sees(kim, 'would be 70 kg short');
     expect(await kim.getByLabel('The right amount').inputValue()).toBe('10');
     await follows(kim, 'Use: 80 kg');
     await kim.getByText('This never happened').click();

@@ -12,6 +12,7 @@ import type { Running } from '../cli/biolithic.ts';
 import { unfold } from './founders.ts';
 import { press, type } from './keyboard.ts';
 import { THOROUGH } from '../support/thorough.ts';
+import { withoutFoot } from '../support/workbook.ts';
 
 journey();
 
@@ -110,7 +111,7 @@ inBrowser('the example', (browser) => {
         await unfold(page);
         const link = page.getByRole('link', { name: 'Download as a spreadsheet' }).first();
         const [saved] = await Promise.all([page.waitForEvent('download'), link.click()]);
-        const [headings = [], ...rows] = await readSheet(await saved.path());
+        const [headings = [], ...rows] = withoutFoot(await readSheet(await saved.path()));
         return rows.map((row) => Object.fromEntries(headings.map((heading, i) => [String(heading), row[i]])));
       };
       const lists = [

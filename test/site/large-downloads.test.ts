@@ -8,6 +8,7 @@ import { Downloads, Inquiries, type Download } from '#http';
 import { edgeRejections } from '#engine/http/problems/rejections.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { withoutFoot } from '../support/workbook.ts';
 
 const LOADS = 8_000;
 const PLACES = 250;
@@ -42,7 +43,8 @@ describe('a long list', () => {
   });
 
   test('is whole as a workbook too', async () => {
-    const [headings = [], ...rows] = await readSheet(Buffer.from(await (await get('/movements.xlsx')).arrayBuffer()));
+    const sheet = await readSheet(Buffer.from(await (await get('/movements.xlsx')).arrayBuffer()));
+    const [headings = [], ...rows] = withoutFoot(sheet);
     expect(new Set(rows.map((row) => row[headings.indexOf('Ticket')]).filter(Boolean)).size).toBe(LOADS);
     expect(rows.at(-1)?.[headings.indexOf('Litres')]).toBe(3);
   });
