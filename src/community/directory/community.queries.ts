@@ -73,6 +73,12 @@ export function readCommunity(tables: CommunityTables): CommunityShown | undefin
   return shown;
 }
 
+/** Whether a party is the community or one of its facilities. */
+export const isOurPartyInView =
+  (people: CommunityTables) =>
+  (id: string): boolean =>
+    readCommunity(people)?.community === id || people.party.get(id)?.kind === 'facility';
+
 /** A person's name. Null unless the viewer is a member, an auditor or that person. */
 export function readPersonName(
   tables: CommunityTables,

@@ -1,7 +1,5 @@
 // Divides money so that the shares add up to it exactly.
-import { roundProduct } from '../trade/money.ts';
-
-const placesOf = (decimal: string): number => decimal.split('.')[1]?.length ?? 0;
+import { placesOf, roundProduct } from '../trade/money.ts';
 
 const toUnits = (decimal: string, places: number): bigint => BigInt(roundProduct([decimal], places).replace('.', ''));
 

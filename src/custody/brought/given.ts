@@ -1,5 +1,5 @@
 // Works out how much of a load was given to the community. A member who sold her own load has had its price already.
-import { readCommunity, type CommunityTables } from '#community';
+import { isOurPartyInView, type CommunityTables } from '#community';
 import { add, isNegative, negated, quantityOf, scaleInProportion, subtract, type Quantity } from '#kernel';
 import type { LedgerTables } from '../ledger/ledger.view.ts';
 import type { LoadRow } from './brought.view.ts';
@@ -9,8 +9,7 @@ export interface Ownership {
   readonly people: CommunityTables;
 }
 
-const isOurs = ({ people }: Ownership, party: string): boolean =>
-  party === readCommunity(people)?.community || people.party.get(party)?.kind === 'facility';
+const isOurs = ({ people }: Ownership, party: string): boolean => isOurPartyInView(people)(party);
 
 /**
  * Follows an amount through its owner's splits and merges, as if each heap were evenly mixed.

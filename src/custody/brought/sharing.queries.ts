@@ -1,7 +1,7 @@
 // Shares an amount of money among the members who brought material. Nothing is stored.
 import { addAmounts, type Period, type Quantity } from '#kernel';
 import { sumByUnit } from '../ledger/figures.queries.ts';
-import { decimalsOf, roundProduct, type Money } from '../trade/money.ts';
+import { decimalsOf, placesOf, roundProduct, type Money } from '../trade/money.ts';
 import { PRICE_AMOUNT } from '../trade/price.ts';
 import { apportion } from './apportion.ts';
 import { listLoads } from './brought.queries.ts';
@@ -33,8 +33,7 @@ const LOADS_PER_TURN = 250;
 
 /** Whether it is a plain decimal above 0, which can be paid in this currency. */
 export function canBeShared({ amount, currency }: Money): boolean {
-  const [, fraction = ''] = amount.split('.');
-  return PRICE_AMOUNT.test(amount) && Number(amount) > 0 && fraction.length <= decimalsOf(currency);
+  return PRICE_AMOUNT.test(amount) && Number(amount) > 0 && placesOf(amount) <= decimalsOf(currency);
 }
 
 function* weighGivenLoads(tables: BroughtTables, ownership: Ownership, period: Period | undefined) {

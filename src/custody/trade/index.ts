@@ -2,7 +2,7 @@ import type { Registered } from '#runtime';
 import { saleEvents } from './sale.events.ts';
 import { salesView } from './sales.view.ts';
 
-export { decimalsOf } from './money.ts';
+export { decimalsOf, placesOf } from './money.ts';
 export { valueAt, type Price } from './price.ts';
 export { saleIdOf, type PriceSet } from './sale.events.ts';
 export { saleLineOf, type SaleLine, type SalesTables } from './sales.queries.ts';

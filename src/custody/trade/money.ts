@@ -16,8 +16,10 @@ const DECIMALS = [
 export const decimalsOf = (currency: string): number =>
   DECIMALS.find(([, codes]) => codes.split(' ').includes(currency))?.[0] ?? 2;
 
+export const placesOf = (decimal: string): number => decimal.split('.')[1]?.length ?? 0;
+
 const digitsOf = (decimal: string): bigint => BigInt(decimal.replace('.', ''));
-const scaleOf = (decimal: string): bigint => 10n ** BigInt(decimal.split('.')[1]?.length ?? 0);
+const scaleOf = (decimal: string): bigint => 10n ** BigInt(placesOf(decimal));
 
 /** Multiplies and divides decimals that are not negative. The result is rounded half up, and has exactly `places`. */
 export function roundProduct(factors: readonly string[], places: number, divisor = '1'): string {

@@ -8,7 +8,7 @@ export * from './case.ts';
 export * from './cases.queries.ts';
 export * from './cases.view.ts';
 export { type NamedSubject } from './matter.ts';
-export { isOurPartyInView, findPartySpokenFor, listSpeakersForParty } from './sides.ts';
+export { findPartySpokenFor, listSpeakersForParty } from './sides.ts';
 
 export const casesRegistry: Registered = {
   events: [caseEvents],

@@ -4,7 +4,7 @@ import {
   charter,
   CHARTER_STREAM,
   listActiveHolders,
-  readCommunity,
+  isOurPartyInView,
   isKnownParty,
   party,
   partyStream,
@@ -26,11 +26,6 @@ export const isOurPartyInLog =
     const known = load(party, partyStream(id));
     return isKnownParty(known) ? known.kind === 'facility' : self.status !== 'absent' && self.community === id;
   };
-
-export const isOurPartyInView =
-  (people: CommunityTables): IsOurs =>
-  (id) =>
-    readCommunity(people)?.community === id || people.party.get(id)?.kind === 'facility';
 
 /**
  * The party that the viewer speaks for in a case. Keepers and stewards speak for the community, unless they are a party

@@ -41,7 +41,9 @@ export function nameByToday(visit: Visit, title: string, tables: readonly Table[
 /** An open end is today. */
 export function namePeriod(visit: Visit, name: string, { from, to }: Period): Omit<Workbook, 'tables'> {
   const { figures } = visit.words.spreadsheets;
-  const end = to === LAST_DAY ? ([todayOf(visit), from].toSorted()[1] ?? from) : to;
+  const today = todayOf(visit);
+  const openEnd = from > today ? from : today;
+  const end = to === LAST_DAY ? openEnd : to;
   if (from === FIRST_DAY)
     return {
       name: `${name} ${figures.until({ end })}`,

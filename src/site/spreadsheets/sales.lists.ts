@@ -48,12 +48,13 @@ function lineColumns(make: Columns, between: readonly Column[] = []): Column[] {
 function differenceColumns(make: Columns): Column[] {
   const { ledger } = make.words.custody;
   const { difference, columns } = make.words.custody.trade;
+  const ifPositive = (amount: string) => (Number(amount) > 0 ? amount : '');
   const quantity = (heading: string, amountOf: (line: SaleLine) => string) =>
-    make.quantity(heading, (row) => amountOf(row as unknown as SaleLine).replace(/^0$/, ''), heading);
+    make.quantity(heading, (row) => ifPositive(amountOf(row as unknown as SaleLine)), heading);
   return [
     // As on the dashboard, only a lower weight is a difference. A higher one is a find.
-    ...quantity(difference, ({ sent, arrived }) => subtractAmounts(sent, arrived ?? sent).replace(/^-.*/, '')),
-    ...quantity(ledger.kinds.found, ({ sent, arrived }) => subtractAmounts(arrived ?? sent, sent).replace(/^-.*/, '')),
+    ...quantity(difference, ({ sent, arrived }) => subtractAmounts(sent, arrived ?? sent)),
+    ...quantity(ledger.kinds.found, ({ sent, arrived }) => subtractAmounts(arrived ?? sent, sent)),
     ...quantity(columns.refused, ({ refused }) => refused),
   ].map((column) => optional(summed(column)));
 }

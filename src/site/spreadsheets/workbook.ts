@@ -1,7 +1,7 @@
 // Writes tables as an .xlsx file. Every cell has a type, so codes keep their zeros and user text never runs as a
 // formula.
 import { setImmediate } from 'node:timers/promises';
-import { decimalsOf } from '#custody';
+import { decimalsOf, placesOf } from '#custody';
 import type { PagedRows } from '#http';
 import type { Instant } from '#kernel';
 import { writeWorkbook, type RowStyle, type SheetRow, type Worksheet } from '#runtime';
@@ -76,7 +76,7 @@ function toCellValue(visit: Visit, kind: Column['kind'], value: string): string 
 
 /** A price keeps the decimals that it has beyond its currency's. */
 function formatOfMoney(amount: string, currency: string): string {
-  const places = Math.max(decimalsOf(currency), amount.split('.')[1]?.length ?? 0);
+  const places = Math.max(decimalsOf(currency), placesOf(amount));
   return places === 0 ? '#,##0' : `#,##0.${'0'.repeat(places)}`;
 }
 

@@ -8,14 +8,15 @@ const WITHDRAWN = new Set(['ANG', 'BGN', 'CUC', 'HRK', 'SLL', 'SVC', 'ZWL']);
 
 const optionsByLocale = new Map<string, (readonly [string, string])[]>();
 
+function nameCurrencies(locale: string) {
+  const names = new Intl.DisplayNames(locale, { type: 'currency' });
+  const options = CURRENCIES.map((code) => [code, `${names.of(code)} (${code})`] as const);
+  return options.toSorted(([, a], [, b]) => a.localeCompare(b, locale));
+}
+
 /** @param kept Listed even if it was withdrawn, because the form's prices are in it. */
 export function listCurrencies(locale: string, kept?: string) {
-  const names = new Intl.DisplayNames(locale, { type: 'currency' });
-  const options =
-    optionsByLocale.get(locale) ??
-    CURRENCIES.map((code) => [code, `${names.of(code)} (${code})`] as const).toSorted(([, a], [, b]) =>
-      a.localeCompare(b, locale),
-    );
+  const options = optionsByLocale.get(locale) ?? nameCurrencies(locale);
   optionsByLocale.set(locale, options);
   return options.filter(([code]) => code === kept || !WITHDRAWN.has(code));
 }

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { isOurPartyInView } from '#community';
 import type { DeniedOfferRow, RefusedRequest } from '../index.ts';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -13,7 +14,7 @@ import type { RuleShown } from './refusal.ts';
 import { mayWrite } from '#chronicle/media';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
-import { findPartySpokenFor, isOurPartyInView } from '#history/cases';
+import { findPartySpokenFor } from '#history/cases';
 import { newCasePath } from '#history/cases/pages/subject.ts';
 
 interface Props {

@@ -1,5 +1,6 @@
 // What the page of a lot, a handover or a refusal shows about its disputes, and the links to open one.
 import type { VNode } from 'preact';
+import { isOurPartyInView } from '#community';
 import { listTransfers, loansView, salesView, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { Link, StockParts } from '#custody/lots/pages/custody-pages.ts';
@@ -7,14 +8,7 @@ import { DisputeListItem } from '#governance/disputes/pages/layout.tsx';
 import type { Visit } from '#web/visit.ts';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
-import {
-  casesView,
-  listCases,
-  isOurPartyInView,
-  findPartySpokenFor,
-  type CaseRow,
-  type NamedSubject,
-} from '../index.ts';
+import { casesView, listCases, findPartySpokenFor, type CaseRow, type NamedSubject } from '../index.ts';
 import { listPartiesToInvite } from './parts.tsx';
 import { newCasePath, readSubjectTables, summariseCase } from './subject.ts';
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';

@@ -1,6 +1,6 @@
 // Pieces that several pages about cases share.
-import { isOurPartyInView, listSpeakersForParty } from '../index.ts';
-import { isActiveParty } from '#community';
+import { listSpeakersForParty } from '../index.ts';
+import { isOurPartyInView, isActiveParty } from '#community';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field } from '#web/kit/form.tsx';
 import { privateBuyersPartyId } from '#custody/recorded-handovers/pages/handover-options.ts';

@@ -1,16 +1,8 @@
 // Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
-import { listWordings } from '#community';
+import { isOurPartyInView, listWordings } from '#community';
 import { answerDeadline } from '#governance';
 import type { Task } from '#web/task.ts';
-import {
-  casesView,
-  listCases,
-  judgesOf,
-  isOurPartyInView,
-  findPartySpokenFor,
-  type CaseRow,
-  type CaseTables,
-} from '../index.ts';
+import { casesView, listCases, judgesOf, findPartySpokenFor, type CaseRow, type CaseTables } from '../index.ts';
 import { listTransfers } from '#custody';
 import { after, msOf } from '#kernel';
 import type { Visit } from '#web/visit.ts';

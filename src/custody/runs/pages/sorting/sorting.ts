@@ -4,6 +4,7 @@ import { loadPartyNames } from '#custody/names/pages/known-names.ts';
 import { isPositive, massOf, quantityOf } from '#kernel';
 import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
+import { isCommunityOrFacility } from '../../../recorded-handovers/pages/handover-options.ts';
 import { listVisibleFacilities, listVisibleRuns, productionView, type FacilityShown } from '../../index.ts';
 import { withoutRejects } from '../../recording/run.ts';
 import { isUsableAsInput } from '../facilities/supply.page.tsx';
@@ -15,8 +16,8 @@ const RECENT_RUNS = 20;
 export const sortingPath = (lot: string): string => `/lots/${lot}/sorting`;
 
 /** Whether this is a weighed heap that lies ready with the community or one of its facilities. */
-export function isSortable({ community, people }: Visit, lot: LotRow): boolean {
-  const isOurs = lot.custodian === community?.community || people.party.get(lot.custodian)?.kind === 'facility';
+export function isSortable(visit: Visit, lot: LotRow): boolean {
+  const isOurs = isCommunityOrFacility(visit, lot.custodian);
   const isFree = [lot.transfer, lot.container, lot.inTrustFor, lot.mergedInto].every((tie) => tie === null);
   const mass = massOf(quantityOf(lot));
   return isOurs && isFree && mass !== undefined && isPositive(mass);
