@@ -1,7 +1,13 @@
 // The service's entry point: reads the configuration, starts the service, prints its address, and stops it cleanly.
 import { enableCompileCache } from 'node:module';
+import { relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { ConfigError, formatOptionsHelp, readConfig, type Config } from '#app/config.ts';
 import type { Service } from '#app/service.ts';
+import type { LogFileRejected } from '#event-log';
+
+/** The command line, as it is called from the working directory. */
+const COMMAND = relative('', fileURLToPath(new URL('../bin/biolithic', import.meta.url)));
 
 /** 0 stopped cleanly, 1 could not start or failed, 2 bad options. */
 export type ExitCode = 0 | 1 | 2;
@@ -31,15 +37,9 @@ async function serve(config: Config): Promise<ExitCode> {
   enableCompileCache();
   let service: Service;
   try {
-    service = config.example
-      ? await (await import('#app/example.ts')).startExample(config)
-      : await (await import('#app/service.ts')).startService(config);
+    service = await startAsConfigured(config);
   } catch (error) {
-    const { name, message, code } = error as NodeJS.ErrnoException;
-    const way = code === 'EADDRINUSE' ? '; take another port with --port or BIOLITHIC_PORT' : '';
-    process.stderr.write(
-      `biolithic: ${name === 'ConfigError' || name === 'Error' ? '' : `${name}: `}${message}${way}\n`,
-    );
+    process.stderr.write(`biolithic: ${describeFailedStart(error as StartError)}\n`);
     return error instanceof ConfigError ? 2 : 1;
   }
   process.stdout.write(formatStartupMessage(service));
@@ -47,6 +47,21 @@ async function serve(config: Config): Promise<ExitCode> {
   service.logger.info({ signal }, 'stopping');
   await service.close();
   return 0;
+}
+
+async function startAsConfigured(config: Config): Promise<Service> {
+  if (config.example) return (await import('#app/demonstrations.ts')).startExample(config);
+  if (config.trial) return (await import('#app/demonstrations.ts')).startTrial(config);
+  return (await import('#app/service.ts')).startService(config);
+}
+
+type StartError = NodeJS.ErrnoException & Partial<Pick<LogFileRejected, 'why'>>;
+
+function describeFailedStart({ name, message, code, why }: StartError): string {
+  const cause = name === 'ConfigError' || name === 'Error' ? message : `${name}: ${message}`;
+  if (code === 'EADDRINUSE') return `${cause}; take another port with --port or BIOLITHIC_PORT`;
+  if (why === 'other-clock') return `${cause}; go on with --trial or --example, or name a new directory with --data`;
+  return cause;
 }
 
 /**
@@ -74,10 +89,15 @@ function formatStartupMessage(service: Service): string {
   const { url, config, isFounded } = service;
   if (config.example)
     return `Open ${url}/ to look around in the example: a community with a year behind it, kept in ${config.data}\n`;
+  if (config.trial && isFounded)
+    return [
+      `Open ${url}/ to go on with your trial, kept in ${config.data}`,
+      `If you are signed out, get a link with: ${COMMAND} sign-in NAME --data ${config.data}\n`,
+    ].join('\n');
   const log = config.eventLog === 'sqlite' ? 'a local log' : 'EventStoreDB';
   const lines = [
     `Biolithic listens on ${url} (API: ${url}/docs)`,
-    `Data: ${config.data}, on ${log}${config.clock === 'simulated' ? ', with a simulated clock' : ''}`,
+    `Data: ${config.data}, on ${log}${service.stores.clock.kind === 'simulated' ? ', with a simulated clock' : ''}`,
   ];
   if (service.openIdIssuer)
     lines.push(

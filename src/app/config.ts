@@ -45,19 +45,23 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'backups' 
 export const nightlyTargetOf = ({ backups, keepBackups }: Config): string | undefined =>
   keepBackups > 0 ? backups : undefined;
 
-/** The example town has its own directory, so that it never mixes with a real community's data. */
-const EXAMPLE_DATA = './data-example';
+/** The ways to try Biolithic out. Each has its own directory, so that it never mixes with a real community's data. */
+const DEMONSTRATIONS = {
+  example: { data: './data-example', whyLoopback: 'whoever reaches it can act as any of its people' },
+  trial: { data: './data-trial', whyLoopback: 'any of its members can move its clock' },
+};
+type Demonstration = keyof typeof DEMONSTRATIONS;
 
-/** Options that cannot be combined with --example, each with the reason. */
-const FIXED_BY_EXAMPLE: Partial<Record<keyof Table, string>> = {
-  eventLog: 'the example has a local log of its own',
-  namespace: "the example's log has its name already",
-  clock: "the example's clock goes on from where its story ends",
-  secrets: 'the example keeps its keys with the rest of its data',
-  evidence: 'the example keeps its evidence with the rest of its data',
-  backups: 'the example makes no backups',
-  privateNeighbours: 'the example contacts nobody',
-  issuer: 'the example signs the tokens of its people itself',
+/** Options that cannot be combined with a demonstration. Each reason follows "the example" or "the trial". */
+const FIXED_BY_DEMONSTRATION: Partial<Record<keyof Table, string>> = {
+  eventLog: 'has a local log of its own',
+  namespace: 'names its log itself',
+  clock: 'has a clock of its own, which goes on from its last event',
+  secrets: 'keeps its keys with the rest of its data',
+  evidence: 'keeps its evidence with the rest of its data',
+  backups: 'makes no backups',
+  privateNeighbours: 'contacts no private address',
+  issuer: 'signs the tokens of its people itself',
 };
 
 /** Lists every problem with the options. */
@@ -127,16 +131,23 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
 /** Maps each option that the user set to the flag or environment variable that set it. */
 type OptionSources = ReadonlyMap<string, string>;
 
-function checkExampleOptions({ host }: Values, given: OptionSources): string[] {
-  const problems = Object.entries(FIXED_BY_EXAMPLE).flatMap(([name, why]) => {
-    const source = given.get(name);
-    return source === undefined ? [] : [`${source} does not go with --example, since ${why}: leave one of them out`];
-  });
-  if (isLoopback(host)) return problems;
-  return [
-    `--example listens on loopback only, since whoever reaches it can act as any of its people: leave out ${given.get('host')}, or set it to 127.0.0.1`,
-    ...problems,
-  ];
+/** @throws ConfigError if other options do not go with it */
+function findDemonstration(values: Values, given: OptionSources): Demonstration | undefined {
+  if (!values.example && !values.trial) return undefined;
+  if (values.example && values.trial)
+    throw new ConfigError([`${given.get('trial')} does not go with ${given.get('example')}: leave one of them out`]);
+  const kind = values.example ? 'example' : 'trial';
+  const problems = Object.entries(FIXED_BY_DEMONSTRATION)
+    .filter(([name]) => given.has(name))
+    .map(
+      ([name, why]) => `${given.get(name)} does not go with --${kind}, since the ${kind} ${why}: leave one of them out`,
+    );
+  if (!isLoopback(values.host))
+    problems.unshift(
+      `--${kind} listens on loopback only, since ${DEMONSTRATIONS[kind].whyLoopback}: leave out ${given.get('host')}, or set it to 127.0.0.1`,
+    );
+  if (problems.length > 0) throw new ConfigError(problems);
+  return kind;
 }
 
 function checkIssuerOptions({
@@ -169,13 +180,12 @@ function checkIssuerOptions({
 }
 
 function finaliseConfig(values: Values, given: OptionSources): Config {
-  const problems = values.example ? checkExampleOptions(values, given) : [];
-  if (problems.length > 0) throw new ConfigError(problems);
+  const demonstration = findDemonstration(values, given);
   const loopback = isLoopback(values.host);
   const onServer = values.eventLog !== 'sqlite';
   const external = values.issuer !== undefined || values.jwks !== undefined;
   const signsIn = !external || values.clientId !== undefined;
-  problems.push(...checkIssuerOptions(values));
+  const problems = checkIssuerOptions(values);
   if ((values.tlsCert === undefined) !== (values.tlsKey === undefined))
     problems.push('--tls-cert and --tls-key go together');
   // Tokens and cookies must not travel over a connection that others can read.
@@ -192,7 +202,7 @@ function finaliseConfig(values: Values, given: OptionSources): Config {
   }
   if (values.clock === 'simulated' && !loopback) problems.push('--clock simulated listens on loopback only');
   if (problems.length > 0) throw new ConfigError(problems);
-  const data = resolve(values.example && !given.has('data') ? EXAMPLE_DATA : values.data);
+  const data = resolve(demonstration && !given.has('data') ? DEMONSTRATIONS[demonstration].data : values.data);
   const secrets = values.secrets === undefined ? join(data, 'secrets') : resolve(values.secrets);
   const defaultBackups = secrets.startsWith(data + sep) ? join(data, 'backups') : undefined;
   return {

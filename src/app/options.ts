@@ -69,6 +69,14 @@ export const OPTIONS = {
     help: 'Serve an example town, on loopback only. Its data goes in `./data-example` unless `--data` is set.',
     parse: parseBoolean,
   }),
+  trial: defineOption({
+    env: 'BIOLITHIC_TRIAL',
+    flag: 'trial',
+    takes: '',
+    default: 'false',
+    help: 'Serve an empty community that can skip ahead in time, on loopback only. Its data goes in `./data-trial` unless `--data` is set.',
+    parse: parseBoolean,
+  }),
   eventLog: defineOption({
     env: 'BIOLITHIC_EVENT_LOG',
     flag: 'event-log',

@@ -158,7 +158,7 @@ describe('the configuration', () => {
     ],
     [
       ['--clock', 'simulated'],
-      "--clock does not go with --example, since the example's clock goes on from where its story ends: leave one of them out",
+      '--clock does not go with --example, since the example has a clock of its own, which goes on from its last event: leave one of them out',
     ],
     [
       ['--secrets', '/srv/keys'],
@@ -166,6 +166,17 @@ describe('the configuration', () => {
     ],
   ])('refuses the example with %j, and says why', (argv, problem) => {
     expect(problemsOf(['--example', ...argv])).toEqual([problem]);
+  });
+
+  test('gives a trial a directory of its own, and refuses what the example refuses', () => {
+    expect(readConfig(['--trial'], {})).toMatchObject({ trial: true, data: resolve('data-trial') });
+    expect(problemsOf(['--trial', '--host', '0.0.0.0', '--event-log', 'esdb://db:2113'])).toEqual([
+      expect.stringContaining('--trial listens on loopback only'),
+      '--event-log does not go with --trial, since the trial has a local log of its own: leave one of them out',
+    ]);
+    expect(problemsOf(['--trial'], { BIOLITHIC_EXAMPLE: 'true' })).toEqual([
+      '--trial does not go with BIOLITHIC_EXAMPLE: leave one of them out',
+    ]);
   });
 
   test('names the environment variable if one conflicts with the example', () => {

@@ -14,3 +14,4 @@ export { verifyLog, type Verification, type VerificationProgress } from './sqlit
 export { findBrokenGuard } from './guards.ts';
 export { readStreamHistory } from './past.ts';
 export type { StoredRow } from './sqlite/chain.ts';
+export { readClockKind } from './log-opened.ts';

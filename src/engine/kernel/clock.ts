@@ -48,8 +48,8 @@ export class SimulatedClock implements Clock {
   }
 }
 
-/** A simulated clock that keeps running from the time at which the story ended. It can also be moved forward. */
-export class StoryClock extends SimulatedClock {
+/** A simulated clock that runs by itself from the given time. It can also be moved forward. */
+export class RunningClock extends SimulatedClock {
   override readonly stands = false;
   private readonly started = systemClock.monotonic();
 

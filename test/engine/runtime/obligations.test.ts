@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { EventLog } from '#event-log';
-import { instantOf, msOf, SimulatedClock, StoryClock, systemClock, type Clock } from '#kernel';
+import { instantOf, msOf, SimulatedClock, RunningClock, systemClock, type Clock } from '#kernel';
 import {
   ClockWatch,
   ObligationsRunner,
@@ -90,7 +90,7 @@ describe('a deadline', () => {
   });
 
   test('fires by itself on a running story clock, wherever the clock is moved to', async () => {
-    const clock = new StoryClock(MIDNIGHT);
+    const clock = new RunningClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const runner = runnerOver({ log, clock });
     await runner.start();

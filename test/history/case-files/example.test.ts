@@ -9,7 +9,7 @@ import { caseFileEntries, smallCaseFileEntries, verifyCaseFile, type FileKind } 
 import { readExample } from '#cli/story/example.ts';
 import { loadViewer } from '#community';
 import { logFileIn, openLogReader, type LogReader } from '#event-log';
-import { instantOf, maySee, StoryClock, type Recorded, type Viewer } from '#kernel';
+import { instantOf, maySee, RunningClock, type Recorded, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent, readLogAsOf, type WholeLog } from '#runtime';
 import { biolithic } from '../../cli/biolithic.ts';
@@ -35,7 +35,7 @@ beforeAll(async () => {
   cast = Object.fromEntries(readExample(data)?.cast.map((part) => [part.key, part.person]) ?? []);
   reader = openLogReader(logFileIn(data));
   log = readLogAsOf(reader, catalogue, reader.head().position);
-  here = await startTestService({ data, clock: new StoryClock(reader.head().time) });
+  here = await startTestService({ data, clock: new RunningClock(reader.head().time) });
   member = await browserOf(here, cast['member'] as string);
   key = await keyShownTo(member);
 });

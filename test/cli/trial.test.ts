@@ -1,0 +1,56 @@
+// A trial starts today, and keeps its time across restarts. It is never mixed up with a real community.
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { openSqliteLog } from '#event-log';
+import { msOf, SimulatedClock, systemClock, type Clock } from '#kernel';
+import { Person } from '../support/person.ts';
+import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
+import { begin, biolithic } from './biolithic.ts';
+
+let data: TemporaryDirectory;
+beforeEach(() => void (data = temporaryDirectory()));
+afterEach(() => data.remove());
+
+async function createLog(clock: Clock): Promise<void> {
+  const log = await openSqliteLog({ directory: data.path, namespace: 'biolithic', clock });
+  await log.shutdown();
+}
+
+/** Starts the trial, reads its clock, and stops it. */
+async function readTrialClock(): Promise<number> {
+  const trial = begin(['start', '--trial', '--data', data.path, '--port', '0']);
+  try {
+    const [, url = ''] = await trial.seen(/listens on (\S+) /);
+    return msOf((await new Person(url).reads('/clock')).body.now);
+  } finally {
+    trial.interrupt();
+    await trial.ended;
+  }
+}
+
+test('a new trial starts at the present time', async () => {
+  const before = Date.now();
+  const now = await readTrialClock();
+  expect(now).toBeGreaterThanOrEqual(before);
+  expect(now).toBeLessThanOrEqual(Date.now());
+});
+
+test('a trial that has skipped ahead resumes at its last event', async () => {
+  const lastEvent = '2147-03-01T12:00:00Z';
+  await createLog(new SimulatedClock(lastEvent));
+  const started = Date.now();
+  const sinceLastEvent = (await readTrialClock()) - msOf(lastEvent);
+  expect(sinceLastEvent).toBeGreaterThan(0);
+  expect(sinceLastEvent).toBeLessThanOrEqual(Date.now() - started);
+});
+
+test('a real community cannot be started as a trial', async () => {
+  await createLog(systemClock);
+  const { code, stderr } = await biolithic('start', '--trial', '--data', data.path, '--port', '0');
+  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('holds a real community') });
+});
+
+test('somebody who restarts a trial without its flag is told to add it', async () => {
+  await createLog(new SimulatedClock(0));
+  const { code, stderr } = await biolithic('start', '--data', data.path, '--port', '0');
+  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining('go on with --trial') });
+});
