@@ -81,12 +81,20 @@ function suitesNamed(name) {
   return suites.filter((suite) => pattern.test(`test/${suite}`));
 }
 
-/** Suites in a browser are skipped where there is none: then all of them are. */
-function skippedForWantOfBrowser(results) {
-  const inBrowser = results.testResults
-    .filter(({ name }) => name.startsWith(join(root, 'test', 'browser')))
+/** The browsers that tests need: which suites run in each, and how to get it. */
+const BROWSERS = [
+  { paths: /\/test\/browser\/(?!webkit\.)[^/]+$/, remedy: 'install Chromium, or name one with BIOLITHIC_CHROMIUM' },
+  { paths: /\/test\/browser\/webkit\./, remedy: 'install webkit2gtk-driver, xvfb and xauth' },
+];
+
+/** Suites are skipped if their browser is missing: then all of that browser's are. */
+function countSkipped(results, { paths, remedy }) {
+  const tests = results.testResults
+    .filter(({ name }) => paths.test(name))
     .flatMap(({ assertionResults }) => assertionResults);
-  return inBrowser.every(({ status }) => status === 'pending') ? inBrowser.length : 0;
+  if (tests.length === 0 || tests.some(({ status }) => status !== 'pending')) return;
+  skipped += tests.length;
+  console.log(`skipped: ${tests.length} tests in a browser; ${remedy}`);
 }
 
 function count(results, ok) {
@@ -95,9 +103,7 @@ function count(results, ok) {
   failed += results.numFailedTests + results.numRuntimeErrorTestSuites;
   if (!ok && results.success) failed += 1;
   if (results.numTotalTests === 0) failed += 1;
-  skipped = skippedForWantOfBrowser(results);
-  if (skipped > 0)
-    console.log(`skipped: ${skipped} tests in a browser; install Chromium, or name one with BIOLITHIC_CHROMIUM`);
+  for (const browser of BROWSERS) countSkipped(results, browser);
   for (const [kind, marked] of [
     ['pending', results.numPendingTests - skipped],
     ['todo', results.numTodoTests],

@@ -17,7 +17,7 @@
 //   `browser.page(PHONE, { expects: /text of the message/ })`. A page may itself be answered with 4xx or 5xx, but nothing that it loads.
 // - `barriers` asks axe what keeps people with disabilities from using the page as it is now (WCAG 2.2 AA). Ask again for each state of the page.
 // - The browser is Chromium: the one that BIOLITHIC_CHROMIUM names, or else the first on PATH. Without one, these tests are counted as skipped.
-//   No other test may be skipped: never start a service outside `inBrowser`, and never write `test.skip`.
+//   Only the journey in WebKit (webkit.ts) is skipped likewise. Otherwise, never start a service outside `inBrowser`, and never write `test.skip`.
 import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe, expect } from '@jest/globals';
 import type axe from 'axe-core';

@@ -1,0 +1,137 @@
+// The README's "Found one alone", step by step, in the engine of Safari and over plain HTTP.
+import { afterAll, beforeAll, describe, test } from '@jest/globals';
+import { begin, type Running } from '../cli/biolithic.ts';
+import { journey } from '../support/journey.ts';
+import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
+import { hasWebKit, WebKit } from '../support/webkit.ts';
+
+journey();
+
+const PIN = '2468';
+
+(hasWebKit ? describe : describe.skip)('somebody who tries Biolithic alone, in WebKit', () => {
+  let data: TemporaryDirectory;
+  let trial: Running;
+  let browser: WebKit;
+
+  const startTrial = () => begin(['start', '--trial', '--data', data.path, '--port', '0']);
+
+  async function stopTrial(): Promise<void> {
+    trial.interrupt();
+    await trial.ended;
+  }
+
+  beforeAll(async () => {
+    data = temporaryDirectory();
+    trial = startTrial();
+    browser = await WebKit.open();
+  });
+  afterAll(async () => {
+    await stopTrial();
+    data.remove();
+    await browser.close();
+  });
+
+  async function choosePin(): Promise<void> {
+    await browser.fill('Choose a PIN', PIN);
+    await browser.fill('The same PIN again', PIN);
+  }
+
+  async function joinAs(name: string): Promise<void> {
+    await browser.fill('Your name', name);
+    await choosePin();
+    await browser.click('Agree and join');
+  }
+
+  async function unlockAsZara(): Promise<void> {
+    await browser.sees('Who is using this phone?');
+    await browser.click('Zara');
+    await browser.fill('Your PIN', PIN);
+    await browser.press('Unlock');
+    await browser.sees('Zara Lock');
+  }
+
+  async function takeInCopper(kg: number): Promise<void> {
+    await browser.fill('The scale shows', String(kg));
+    await browser.press('Take in');
+    await browser.sees(`Recorded ${kg} kg of copper`);
+  }
+
+  test('founds a community as three people', async () => {
+    const [link = ''] = await trial.seen(/http:\S+\/sign-in\/\S+(?=\n)/);
+    await browser.goto(link);
+    await browser.fill('Name of the community', 'Rivermouth');
+    await browser.fill('Your name', 'Zara');
+    await browser.click('Start the community');
+    await browser.click('They are here with me');
+    await choosePin();
+    await browser.click('Lock and hand it over');
+    await joinAs('Oren');
+    await browser.click('Hand the phone back');
+    await unlockAsZara();
+    await browser.click('They are here with me');
+    await joinAs('Iva');
+    await browser.sees('Rivermouth has begun');
+  });
+
+  test('takes in copper', async () => {
+    await browser.click('Yard');
+    await browser.click('Take in');
+    await browser.fill('What is it?', 'Copper');
+    await browser.fill('Where from?', 'The quay');
+    await browser.fill('Where does it go?', 'The shed');
+    await takeInCopper(100);
+  });
+
+  test('leaves the yard, comes back, and takes in more', async () => {
+    await browser.click('Empty weights');
+    await browser.click('Yard');
+    await browser.click('Take in');
+    await browser.click('Copper');
+    await browser.click('The quay');
+    await takeInCopper(20);
+  });
+
+  test('proposes to keep it, and votes', async () => {
+    await browser.click('Decisions');
+    await browser.click('Make a proposal');
+    await browser.click('Keep a material here');
+    await browser.click('Copper');
+    await browser.fill('Title', 'Copper stays here');
+    await browser.fill('What and why?', 'We need it for our own wiring.');
+    await browser.click('See what it would do');
+    await browser.click('Submit it');
+    await browser.sees('Waiting for a steward');
+    await browser.click('Iva');
+    await unlockAsZara();
+    await browser.click('Admit and open the vote');
+    await browser.click('Yes');
+    await browser.click('Cast my vote');
+    await unlockAsZara();
+  });
+
+  test('skips ahead until the protocol is in force', async () => {
+    await browser.click('Skip ahead');
+    await browser.sees('Passed, but can still be disputed');
+    await browser.click('Skip ahead');
+    await browser.sees('Copper stays here In force');
+  });
+
+  test('is stopped from selling the copper', async () => {
+    await browser.click('Yard');
+    await browser.click('Sell');
+    await browser.click('Private buyers');
+    await browser.click('Copper, 100 kg');
+    await browser.click('Record the sale or gift');
+    await browser.sees('It stays here');
+  });
+
+  test('restarts the trial, and finds the community as it was', async () => {
+    await stopTrial();
+    trial = startTrial();
+    const [, url = ''] = await trial.seen(/^Open (\S+) to go on with your trial/);
+    await browser.goto(url);
+    await browser.click('Materials');
+    await browser.sees('120 kg');
+  });
+});
