@@ -5,6 +5,7 @@ import { inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { signInUrl } from '../support/plain-browser.ts';
 import { SharedBrowser } from '../support/shared-phone.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { until } from '../support/until.ts';
 import { weakNetwork, type WeakNetwork } from '../support/weak-network.ts';
 import { sees, submit } from './founders.ts';
 import { choosePin, inspect, lock, seesNames, unlock } from './shared-phone.ts';
@@ -51,16 +52,21 @@ inBrowser('a shared phone', (browser) => {
     return page;
   }
 
-  async function openYardAndLoseNetwork(): Promise<Page> {
-    const page = await openAsKim(await browser.page(PHONE, CUT), '/yard');
+  async function openYardUntilItIsCopied(errors = CUT): Promise<Page> {
+    const page = await openAsKim(await browser.page(PHONE, errors), '/yard');
     await page.evaluate(`(async () => {
       const isReady = async () =>
         (await Promise.all(['/yard', '/alarm', '/locked-alarm'].map((path) => caches.match(path, { ignoreVary: true })))).every(Boolean) &&
         (await navigator.serviceWorker.getRegistrations()).filter(({ active }) => active).length === 2;
       while (!(await isReady())) await new Promise((again) => setTimeout(again, 50));
     })()`);
-    network.cut();
     page.on('dialog', (question) => void question.accept());
+    return page;
+  }
+
+  async function openYardAndLoseNetwork(): Promise<Page> {
+    const page = await openYardUntilItIsCopied();
+    network.cut();
     return page;
   }
 
@@ -180,6 +186,25 @@ inBrowser('a shared phone', (browser) => {
     await town.until('/lots?material=glass', town.zara.token, (body) => (body['rows'] as unknown[]).length === 1);
     const { log } = town.service.service.stores;
     expect(log.readAll(0).findLast(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(town.kim.id);
+  });
+
+  test('leads from its locked yard to the alarm while a proxy says that the service is down', async () => {
+    const page = await openYardUntilItIsCopied({ expects: /status of 503/ });
+    network.answerWithErrorPage();
+    await Promise.all([page.waitForResponse(`${network.url}/phone/reader`), lock(page)]);
+    await sees(page, 'This phone is locked');
+    await until(async () => (await copiesOn(page)).length === 1, 'the lock to delete Kim’s copies');
+    await page.goto(`${network.url}/yard`);
+    expect(page.url()).toBe(`${network.url}/alarm`);
+    await sees(page, 'One tap raises the alarm.');
+  });
+
+  test('keeps the font with the offline yard, also for letters that it has not shown yet', async () => {
+    const page = await openYardAndLoseNetwork();
+    await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+    await Promise.all([page.waitForEvent('requestfailed'), page.goto(`${network.url}/yard`)]);
+    const loading = `document.fonts.load('1em "Atkinson Hyperlegible Next"', 'Łucja').then((faces) => faces.length)`;
+    expect(await page.evaluate(loading)).toBe(2);
   });
 
   test('lets a keeper enter or drop each entry of somebody who has left, and counts none twice', async () => {

@@ -6,9 +6,10 @@ import type { AddressInfo } from 'node:net';
 export type WeakNetwork = Awaited<ReturnType<typeof weakNetwork>>;
 
 export async function weakNetwork(service: string) {
-  let state: 'up' | 'down' | 'failing' = 'up';
+  let state: 'up' | 'down' | 'failing' | 'error-page' = 'up';
   const server = createServer((asked, reply) => {
     if (state === 'down') return void asked.socket.destroy();
+    if (state === 'error-page') return void reply.writeHead(503, { 'content-type': 'text/html' }).end('Back shortly');
     const { method, headers, url: path } = asked;
     const onward = request(service, { method, headers, path }, (answer) => {
       if (state === 'failing' && method === 'POST') state = 'down';
@@ -24,6 +25,8 @@ export async function weakNetwork(service: string) {
     cut: () => void (state = 'down'),
     /** The next command is carried out, and the network goes before its answer arrives. */
     cutAfterNextCommand: () => void (state = 'failing'),
+    /** The service is down, and a proxy such as Caddy answers in its place. */
+    answerWithErrorPage: () => void (state = 'error-page'),
     restore: () => void (state = 'up'),
     close: () => server.close().closeAllConnections(),
   };

@@ -2,6 +2,9 @@
 const PAGES = ['yard', 'alarm'] as const;
 export type OfflinePage = (typeof PAGES)[number];
 
+/** Only the style sheet names these, so a page's HTML does not list them. */
+const FONTS = ['latin.woff2', 'latin-ext.woff2'];
+
 export async function forgetCopiesExcept(reader: string | undefined): Promise<void> {
   if (!isSecureContext) return;
   const others = (await caches.keys()).filter((name) =>
@@ -23,7 +26,8 @@ export async function cacheOfflinePage(
   const cache = await caches.open(`${page}-${reader}`);
   const named: readonly string[] =
     html.slice(html.indexOf('</title>'), html.indexOf('</head>')).match(/\/assets\/[^"]+/g) ?? [];
-  const needed = [...named, ...named.slice(0, 1).flatMap((path) => scripts.map((one) => path.replace(/[^/]+$/, one)))];
+  const unnamed = [...FONTS, ...scripts];
+  const needed = [...named, ...named.slice(0, 1).flatMap((path) => unnamed.map((one) => path.replace(/[^/]+$/, one)))];
   const kept = (await cache.keys()).map(({ url }) => new URL(url).pathname).filter((path) => path !== `/${page}`);
   await cache.addAll(needed.filter((path) => !kept.includes(path)));
   await cache.put(`/${page}`, new Response(html, { headers }));

@@ -14,13 +14,21 @@ const NETWORK_TIMEOUT_MS = 4_000;
 
 const findCached = (path: string) => caches.match(path, { ignoreVary: true });
 
+/** A proxy such as Caddy answers with an error page while the service is down. The service's own say what is wrong. */
+const isProxyError = async (answer: Response): Promise<boolean> =>
+  answer.status >= 500 && !(await answer.clone().text()).includes('data-position=');
+
+/** A locked phone has no copy of the yard, but can still raise the alarm when the service does not answer. */
+async function fetchPageOrAlarm(request: Request): Promise<Response> {
+  const answer = await fetch(request).catch(() => undefined);
+  if (answer && !(await isProxyError(answer))) return answer;
+  if (await findCached('/locked-alarm')) return Response.redirect('/alarm');
+  return answer ?? Response.error();
+}
+
 async function fetchPageOrCopy(name: OfflinePage, request: Request): Promise<Response> {
   const copy = (await findCached(`/${name}`)) ?? (await findCached(`/locked-${name}`));
-  // A locked phone has no yard, but can still raise the alarm.
-  if (!copy)
-    return fetch(request).catch(async () =>
-      (await findCached('/locked-alarm')) ? Response.redirect('/alarm') : Response.error(),
-    );
+  if (!copy) return fetchPageOrAlarm(request);
   const fresh = fetch(request).then(
     (answer) => (answer.status >= 500 ? copy : answer),
     () => copy,
