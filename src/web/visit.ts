@@ -177,6 +177,11 @@ export class Visit {
     return phoneOf(this.facts.request);
   }
 
+  /** Whether the browser is shared and this request came without the reader's PIN. Its page must show no secret. */
+  get lacksPin(): boolean {
+    return this.phone !== undefined && !this.phone.hasPin;
+  }
+
   /** Whether the reader can let somebody else sign in on this browser too. */
   get canSharePhone(): boolean {
     return this.facts.hasOwnSignIns && this.signedInBy !== undefined && this.viewer.linked && !this.isPast;

@@ -40,6 +40,7 @@ export const membership = {
     create: 'Create a calendar link',
     another: 'Another link',
     unlabelled: 'Your calendar link',
+    show: 'Show this link',
     subscribe: 'Open in my calendar app',
     revoke: 'Revoke this link',
     ended: 'This link stopped working when you were let back in on a new device.',

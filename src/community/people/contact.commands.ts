@@ -23,6 +23,7 @@ export class ConfirmContact {
   readonly code!: string;
 }
 
+@NeedsPin('endAccess')
 export class WithdrawContact {}
 
 export class ChooseNotices {

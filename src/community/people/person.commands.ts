@@ -21,4 +21,5 @@ export class MintToken {
 }
 
 /** Ends every token that has been issued for the sender so far. */
+@NeedsPin('endAccess')
 export class EndTokens {}

@@ -21,9 +21,11 @@ import type { Sharer } from './phone.ts';
 import { Phones } from './phones.service.ts';
 
 const IDLE_LIMIT_MS = 10 * 60_000;
+/** A lock made offline is a cookie that a script sets. Safari drops those after seven days, which must not unlock. */
+const OWNER_IDLE_LIMIT_MS = 6 * 86_400_000;
 
 const idleDeadlineOf = ({ isOwner }: Sharer, { usedAt = 0 }: PhoneCookie): number =>
-  isOwner ? Infinity : usedAt + IDLE_LIMIT_MS;
+  usedAt + (isOwner ? OWNER_IDLE_LIMIT_MS : IDLE_LIMIT_MS);
 
 /** A page that reloads itself, or that a script refreshes, says so with `Cache-Control`. It keeps no phone awake. */
 const isByHand = (request: FastifyRequest): boolean =>

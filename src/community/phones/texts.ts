@@ -31,6 +31,8 @@ export const phone = {
     purposes: {
       ballot: 'You have already voted. Your PIN confirms that you want to change that.',
       access: 'Your PIN confirms that you want to add a device, token, key or address.',
+      endAccess: 'Your PIN confirms that you want to remove your email address or end your tokens.',
+      calendar: 'Anybody who has your calendar links can read your calendar, so they are shown only with your PIN.',
       signOut: 'Your PIN confirms that you want to sign out for good. To pass the phone on, just lock it.',
       resign: 'Your PIN confirms that you want to resign.',
       erase: 'Your PIN confirms that the name is to be erased.',
@@ -77,7 +79,8 @@ export const phone = {
     current: 'Your current PIN',
     changed: 'Your PIN has been changed.',
     owner: 'Whose phone is it?',
-    ownerHint: 'It locks after ten minutes without use, except for its owner. Only the owner gets alerts on it.',
+    ownerHint:
+      'It locks after ten minutes without use, or after six days for its owner. Only the owner gets alerts on it.',
     ownedBy: message<{ name: string }>('It belongs to {name}.'),
     giveUp: 'It is not my own phone',
   },

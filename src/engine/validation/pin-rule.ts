@@ -2,7 +2,7 @@
 import 'reflect-metadata';
 
 /** What the page that asks for the PIN says it is for. */
-export type PinPurpose = 'ballot' | 'access' | 'signOut' | 'resign' | 'erase' | 'settings';
+export type PinPurpose = 'ballot' | 'access' | 'endAccess' | 'calendar' | 'signOut' | 'resign' | 'erase' | 'settings';
 
 const PIN_RULE = 'biolithic:pin-rule';
 

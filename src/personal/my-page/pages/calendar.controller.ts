@@ -1,12 +1,14 @@
 // Manages the secret URLs that let a calendar app subscribe to the reader's deadlines.
-import { Controller } from '@nestjs/common';
-import { Acting, Command, ForLinkedPersons, PublicUrl, Secrets, SeeOther, type Html } from '#http';
+import { Controller, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { Acting, Command, edgeRejections, ForLinkedPersons, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { GiveCalendarAddress, RevokeCalendarAddress } from '../calendar-address.commands.ts';
 import { CALENDAR_KEY, calendarAddressesView, calendarUrlSegment, findCalendarOwner } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
 import { CalendarPage } from './calendar.page.tsx';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
@@ -20,6 +22,7 @@ export class CalendarPages {
     private readonly pages: Pages,
     private readonly secrets: Secrets,
     private readonly site: PublicUrl,
+    private readonly visits: Visits,
   ) {}
 
   @Page('')
@@ -35,13 +38,34 @@ export class CalendarPages {
       return { address, url, label: label === null ? undefined : visit.open(label) };
     });
     const main = CalendarPage({ visit, addresses });
-    return this.pages.show(visit, { title: visit.words.membership.calendar.title, main });
+    // A live update carries no PIN, and would hide the links again.
+    const refreshesItself = visit.phone?.hasPin ?? false;
+    return this.pages.show(visit, { title: visit.words.membership.calendar.title, refreshesItself, main });
   }
 
+  @Page('links')
+  links(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (isKnownReader(visit) && visit.lacksPin) throw edgeRejections.PinRequired({ purpose: 'calendar' });
+    return this.addresses(visit);
+  }
+
+  /** A shared phone sends the PIN here. */
+  @Form('links', 'addresses')
+  @ForLinkedPersons()
+  linksWithPin(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.links(visit);
+  }
+
+  /** A shared phone gets the new link in the response, because after a redirect it would need the PIN again. */
   @Form('', 'addresses')
   @ForLinkedPersons()
-  give(@Command(GiveCalendarAddress) command: GiveCalendarAddress, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, PATH);
+  async give(
+    @Command(GiveCalendarAddress) command: GiveCalendarAddress,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<Html | SeeOther> {
+    const redirect = await this.forms.carryOut(command, acting, PATH);
+    return acting.phone ? this.addresses(await this.visits.begin(request)) : redirect;
   }
 
   @Form(':address/end', 'addresses')

@@ -17,12 +17,15 @@ interface Address {
 
 function CalendarLink({ visit, shown: { address, label, url } }: { readonly visit: Visit; readonly shown: Address }) {
   const { calendar: words } = visit.words.membership;
+  const isHidden = url !== undefined && visit.lacksPin;
+  const subscription = isHidden ? undefined : url?.replace(/^https?/, 'webcal');
   return (
     <Section title={label ?? words.unlabelled}>
-      <p class="address">{url ?? words.ended}</p>
+      {!isHidden && <p class="address">{url ?? words.ended}</p>}
       <PostForm action={`/my-page/calendar/addresses/${address}/end`}>
         <div class="acts">
-          {url !== undefined && <ButtonLink href={url.replace(/^https?/, 'webcal')}>{words.subscribe}</ButtonLink>}
+          {isHidden && <ButtonLink href="/my-page/calendar/addresses/links">{words.show}</ButtonLink>}
+          {subscription !== undefined && <ButtonLink href={subscription}>{words.subscribe}</ButtonLink>}
           <button class="as-link">{words.revoke}</button>
         </div>
       </PostForm>

@@ -126,7 +126,7 @@ export class MyPages {
   @Page('my-page/next-device')
   async nextDevice(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
-    if (visit.phone && !visit.phone.hasPin) throw edgeRejections.PinRequired({ purpose: 'access' });
+    if (visit.lacksPin) throw edgeRejections.PinRequired({ purpose: 'access' });
     const link = this.comingBack.createLink(visit.viewer.person);
     const url = shareableOriginOf(visit.origin, this.site) + this.comingBack.buildLinkPath(link);
     return this.pages.show(visit, {

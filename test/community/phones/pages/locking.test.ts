@@ -6,6 +6,8 @@ import { hiddenFields, newPin, SharedBrowser } from '../../../support/shared-pho
 import { listen } from '../../../support/sse.ts';
 import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
+const ADDRESSES = '/my-page/calendar/addresses';
+
 let town: TownWithYard;
 let phone: SharedBrowser;
 let zara = '';
@@ -114,9 +116,27 @@ describe('ten minutes without use', () => {
   });
 });
 
-describe('a form in a second tab', () => {
-  const ADDRESSES = '/my-page/calendar/addresses';
+describe('six days without use', () => {
+  test('lock the phone for its owner, before Safari can forget a lock that was made offline', async () => {
+    await phone.unlock(zara, '1111');
+    for (const _ of [1, 2]) {
+      await town.passes({ days: 5, hours: 23 });
+      expect(await phone.reader()).toBe(zara);
+    }
+    await town.passes({ days: 6 });
+    expect(await phone.reader()).toBe('nobody');
+    await phone.unlock(zara, '1111');
+    expect(await phone.reader()).toBe(zara);
+  });
 
+  test('do not lock a phone that is not shared', async () => {
+    const own = copyOf((await browserOf(town.service, zara)).cookie);
+    await town.passes({ days: 8 });
+    expect(await own.reader()).toBe(zara);
+  });
+});
+
+describe('a form in a second tab', () => {
   test('is not sent as the next person, and waits unseen for its author’s PIN', async () => {
     const tab = await phone.open(ADDRESSES);
     await phone.unlock(zara, '1111');
@@ -195,6 +215,8 @@ test('a locked phone shows the names in place of a members’ page, and returns 
 describe('an unlocked phone is not enough', () => {
   test.each([
     ['POST', '/tokens', {}],
+    ['DELETE', '/tokens', undefined],
+    ['DELETE', '/my-page/contact', undefined],
     ['PUT', '/my-page/contact', { address: 'kim@example.org' }],
     ['POST', '/my-page/calendar/addresses', {}],
     ['POST', '/membership/resignation', {}],
@@ -213,6 +235,36 @@ describe('an unlocked phone is not enough', () => {
     const asked = await phone.open('/my-page/next-device');
     expect(asked.html).not.toContain(`/sign-in/${kim}`);
     expect((await phone.submit(asked, '/my-page/next-device', { pin: '2222' })).html).toContain(`/sign-in/${kim}`);
+  });
+
+  test('for ending all tokens on My page', async () => {
+    const mo = await town.member('Mo');
+    await phone.add(town.service, mo.id, '3333');
+    const asked = await phone.submit('/my-page/tokens', '/my-page/tokens/end');
+    expect(asked.text).toContain('Your PIN confirms that you want to remove your email address or end your tokens.');
+    await town.does(mo, 'GET /sign-ins');
+    await phone.submit(asked, '/my-page/tokens/end', { pin: '3333' });
+    await town.refuses('InvalidToken', mo, 'GET /sign-ins');
+  });
+
+  test('for seeing a calendar link', async () => {
+    const { url } = (await town.does(town.kim, `POST ${ADDRESSES}`, { label: 'At work' })).body as { url: string };
+    const secret = new URL(url).pathname;
+    const listed = await phone.open(ADDRESSES);
+    expect(listed.text).toContain('At work Show this link');
+    const action = `${ADDRESSES}/links`;
+    const asked = await phone.open(action);
+    const withoutPin = await phone.submit(asked, action);
+    const wrong = await phone.submit(asked, action, { pin: '1111' });
+    for (const { html } of [listed, asked, withoutPin, wrong]) expect(html).not.toContain(secret);
+    expect((await phone.submit(wrong, action, { pin: '2222' })).html).toContain(secret);
+    expect((await phone.open(ADDRESSES)).html).not.toContain(secret);
+  });
+
+  test('for a new calendar link, which the same PIN then shows', async () => {
+    const asked = await phone.submit(ADDRESSES, ADDRESSES, { label: 'At home' });
+    const { text } = await phone.submit(asked, ADDRESSES, { pin: '2222' });
+    expect(text).toMatch(/At home http\S+\/calendars\//);
   });
 
   test('for a new PIN', async () => {
