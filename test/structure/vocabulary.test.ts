@@ -4,7 +4,6 @@ import { englishCatalogue } from '#app/english-catalogue.ts';
 import { parsePattern, readCatalogue, type Language, type ParsedPattern } from '#messages';
 
 const PORTUGUESE = {
-  reunião: /\bsess(ão|ões) de emergência|\bna sessão\b/i,
   'tentativa de desvio': /pedidos? recusados?/i,
   // Alone, a "fuga" is an escape, an accepted complaint has only been received, and a "pilha" is a battery.
   'fuga de líquido ou gás': /\bfuga\b(?! de líquido)/i,
@@ -36,7 +35,7 @@ const VOCABULARY = {
     Aufnahmeantrag: /bewerb/i,
     Notbeschluss: /Eilentscheidung/,
   },
-  pt: PORTUGUESE,
+  pt: { ...PORTUGUESE, reunião: /\bsess(ão|ões) de emergência|\bna sessão\b/i },
   // This sees the Portuguese texts that Brazil shares, too. So a new one with a European word needs its Brazilian twin.
   'pt-BR': {
     ...PORTUGUESE,
@@ -52,11 +51,23 @@ const VOCABULARY = {
     estatuto: /estatutos/i,
     pauta: /ordem de trabalhos/i,
     Entrar: /(inici|termin)\w+ (a )?sessão/i,
+    // The words of a cooperative of catadores.
+    cooperado: /\bmembros?\b/i,
+    galpão: /\bpátio\b/i,
+    assembleia: /reuni(ão|ões)|\bsess(ão|ões) de emergência|\bna sessão\b/i,
+    organização: /\bentidades?\b/i,
+    'quem guarda': /detentor|custódia/i,
+    dono: /propriet|propriedade/i,
+    romaneio: /notas? de entrega/i,
+    pendência: /casos? em aberto/i,
   },
 };
 
 /** Spreadsheet headings and generated titles are read by programs, so they never change. */
 const FROZEN = /^(spreadsheets(?!\.titles)|generatedTitles)\.|\.generatedTitles\./;
+
+/** The search also understands words that no page uses. */
+const NEVER_SHOWN = /^search\.vocabulary\./;
 
 /** Some lists of texts have codes among them. */
 const CODE = /^[a-z-]+$/;
@@ -77,7 +88,8 @@ const wordsOf = (parsed: ParsedPattern): string =>
 test.each(Object.entries(VOCABULARY))('no text in %s uses a word that another has replaced', (language, words) => {
   const catalogue = language === 'en' ? englishCatalogue() : readCatalogue(language as Language);
   const found = Object.entries(catalogue).flatMap(([key, pattern]) => {
-    const text = FROZEN.test(key) || CODE.test(pattern) ? '' : wordsOf(parsePattern(pattern));
+    const isExempt = FROZEN.test(key) || NEVER_SHOWN.test(key) || CODE.test(pattern);
+    const text = isExempt ? '' : wordsOf(parsePattern(pattern));
     return Object.entries(words).flatMap(([word, replaced]) => (replaced.test(text) ? `${key}: say ${word}` : []));
   });
   expect(found).toEqual([]);
