@@ -24,6 +24,13 @@ const actionIn = (html: string, end: string): string =>
   new RegExp(`action="([^"]+/${end})"`).exec(html)?.[1] ?? `no form ${end}`;
 const lotOf = async (material: string) => `/lots/${await town.lot(material, 100)}`;
 
+test('the first load of a community asks for no waste code, but the catalogue does', async () => {
+  const { html } = await kim.open('/yard/take-in');
+  expect(html).toContain('name="newMaterial"');
+  expect(html).not.toContain('name="wasteCode"');
+  expect((await kim.open('/materials/new')).html).toContain('name="wasteCode"');
+});
+
 describe('a loan', () => {
   const inDays = (days: number) => town.in({ days }).slice(0, 10);
   const ladders = async () => {

@@ -36,12 +36,13 @@ type SectionProps = Screen & { readonly form: Form };
 
 const FIRST_MATERIALS = 6;
 
+/** A community's first load asks for no waste code, which many keepers have never heard of. */
 const NewMaterialFields = ({ yard, say, form, label }: SectionProps & { readonly label: string }) => (
   <div class="yard-new-material" data-unused={form.fields['material'] !== NEW_NAME_OPTION || undefined}>
     <TextInput form={form} name="newMaterial" label={label} />
     <p class="hint">{say.words.takeIn.publicName}</p>
     {yard.protectedHint && <p class="hint">{yard.protectedHint}</p>}
-    <TextInput form={form} name="wasteCode" label={say.words.takeIn.wasteCode} />
+    {yard.materials.length > 0 && <TextInput form={form} name="wasteCode" label={say.words.takeIn.wasteCode} />}
   </div>
 );
 
