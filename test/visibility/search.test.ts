@@ -251,6 +251,23 @@ describe('somebody who has read nothing', () => {
     expect(linksIn(await browser.open(`/search?q=${encodeURIComponent(question)}`))[0]).toBe(path);
   });
 
+  test.each([
+    ['galpão', '/yard'],
+    ['galpao', '/yard'],
+    ['pesagem', '/yard'],
+    ['triagem', '/lots'],
+    ['fardo', '/lots'],
+    ['rateio', '/brought'],
+    ['cooperado', '/members'],
+    ['cooperadas', '/members'],
+    ['assembléia', '/sessions'],
+    ['reunião', '/sessions'],
+  ])('keeps the yard of a cooperative in Brazil, and is led by %s to %s', async (word, path) => {
+    const { cookie } = await browserOf(town.service, town.kaito.id);
+    const browser = new Browser(town.url, { 'accept-language': 'pt-BR', cookie });
+    expect(linksIn(await browser.open(`/search?q=${encodeURIComponent(word)}`))[0]).toBe(path);
+  });
+
   test('has a word searched for whole and by its stem, but a number only whole', () => {
     const vocabularies = [wordsIn('en').search.vocabulary, wordsIn('de').search.vocabulary];
     const { words } = parseQuery('pallets 12ab34ed 12ab345e', vocabularies);
