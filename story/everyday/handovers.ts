@@ -3,6 +3,7 @@ import { actsFor, MEMBERS, placeOf } from '../cast.ts';
 import { Die } from '../die.ts';
 import type { Script } from '../script.ts';
 import { keep, ourLots } from '../stock.ts';
+import { addPrice, GIFT } from './prices.ts';
 
 /** What goes from where to whom. */
 const ROUTES = [
@@ -31,7 +32,11 @@ function handOver(s: Script, die: Die, [material, holder, receivers]: (typeof RO
   else if (fate === 1) s.send(from, `${offer()}/withdrawal`);
   else if (fate === 2)
     s.offer(keep(lot), to, from, passes, { expiresAt: new Date(Date.parse(s.instant) + 3_600_000).toISOString() });
-  else s.passOn(lot, to, actsFor, passes, placeOf(to));
+  else {
+    const transfer = s.offer(lot, to, from, passes);
+    s.take(lot, transfer, to, actsFor(to), passes, placeOf(to));
+    if (isGift) addPrice(s, transfer, lot.name, GIFT);
+  }
 }
 
 export function planHandovers(s: Script): void {

@@ -3,6 +3,7 @@ import { actsFor, LIVING, placeOf, RAIDERS } from '../cast.ts';
 import { Die } from '../die.ts';
 import type { Script } from '../script.ts';
 import { kg, ourLot, ourLots } from '../stock.ts';
+import { addPrice, priceToday, type SoldMaterial } from './prices.ts';
 
 const SOVEREIGNTY = '2147-04-14T12:00:00Z';
 const BLOCKADE = { from: '2147-09-12', to: '2147-10-24' };
@@ -13,7 +14,7 @@ const GLASS_PROTECTED = '2147-11-06';
 const isDuring = (s: Script, { from, to }: typeof FROST): boolean => s.instant >= from && s.instant < to;
 
 /** From the newest lot in the common store: all of it, or at most `most` kilograms. */
-function sell(s: Script, buyer: string, material: string, most = Infinity): void {
+function sell(s: Script, buyer: string, material: SoldMaterial, most = Infinity): void {
   const lot = ourLot(s, material, 'community');
   const amount = Math.min(most, lot.amount);
   const isPart = amount < lot.amount;
@@ -29,9 +30,9 @@ function sell(s: Script, buyer: string, material: string, most = Infinity): void
     { to: `{${buyer}}`, passes: 'ownership-and-custody', request: '{order}', ...(isPart && { quantity: kg(amount) }) },
     { save: { sale: 'id', ...(isPart && { sold: 'events.0.data.part' }) } },
   );
-  s.send(actsFor(buyer), `POST /lots/{${isPart ? 'sold' : lot.name}}/offers/{sale}/acceptance`, {
-    location: placeOf(buyer),
-  });
+  const sold = isPart ? 'sold' : lot.name;
+  s.send(actsFor(buyer), `POST /lots/{${sold}}/offers/{sale}/acceptance`, { location: placeOf(buyer) });
+  addPrice(s, 'sale', sold, priceToday(s, material));
   lot.amount -= amount;
 }
 

@@ -1,5 +1,6 @@
 // Sales to buyers without an account.
 import { actsFor, KEEPERS } from '../cast.ts';
+import { GIFT } from '../everyday/prices.ts';
 import type { Script } from '../script.ts';
 import { kg } from '../stock.ts';
 
@@ -25,7 +26,7 @@ function sellTruck(s: Script): void {
   s.send(keeper, 'POST /parties', { kind: 'external', name: 'Estuary Recycling' }, { save: { recycler: 'id' } });
   const lines = [
     ...goods.map(([material, , , , price]) => ({ lot: `{truck-${material}}`, price })),
-    { lot: '{slate}', quantity: kg(60), price: { amount: '0', per: 'line' } },
+    { lot: '{slate}', quantity: kg(60), price: GIFT },
   ];
   s.send(keeper, 'POST /sales', { to: '{recycler}', lines }, { save: { truck: 'id' } });
   const weighed = [{ lot: '{truck-cardboard}', arrived: kg(1198) }];

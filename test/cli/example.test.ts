@@ -123,6 +123,14 @@ describe('the example', () => {
     while (!(await isListed())) await sleep(50);
   });
 
+  test('has a price on all that it sold in its year, except for one load of slate', async () => {
+    const { body } = await people.member.reads('/sales/totals?from=2147-01-01&to=2147-12-31');
+    expect(body).toMatchObject({
+      total: [{ amount: '126494.83', currency: 'EUR' }],
+      withoutPrice: [{ amount: '600', unit: 'KGM' }],
+    });
+  });
+
   test('has a vote that a single ballot decides', async () => {
     const market = await titled('Saturday market on the quay');
     const outlook = async (): Promise<string> =>
