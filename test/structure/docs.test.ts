@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
 import { formatOptionsTable } from '#app/config.ts';
 import { Metrics } from '#engine/http/opening';
+import { PROPOSAL_MACHINE } from '#governance/proposal-state/machine.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
@@ -59,6 +60,24 @@ test('the map in src/README.md has one line for each feature, and for nothing el
   expect([...lines].map(([, folder = '']) => folder).toSorted()).toEqual(features.toSorted());
 });
 
+test('the diagram of a proposal’s states has exactly the machine’s moves between the states that it draws', () => {
+  const [, diagram = ''] = /```mermaid\n([^]*?)```/.exec(read('docs/councils.md')) ?? [];
+  const withoutLabels = diagram.replace(/\[.*?\]|\|.*?\|/g, '');
+  const arrows = [...withoutLabels.matchAll(/^ +(.+) -\.?-> (\S+)$/gm)].flatMap(([, sources = '', to]) =>
+    sources.split(' & ').map((from) => [from, to]),
+  );
+  const drawn = new Set(arrows.flat());
+  const moves = Object.entries(PROPOSAL_MACHINE)
+    .flatMap(([from, events]) =>
+      Object.values(events)
+        .flat()
+        .map((to) => [from, to]),
+    )
+    .filter(([from, to]) => from !== to && drawn.has(from) && drawn.has(to));
+  expect([...drawn]).toEqual(expect.arrayContaining(['draft', 'enacted']));
+  expect(new Set(arrows.map(String))).toEqual(new Set(moves.map(String)));
+});
+
 test.each(['README.md', 'docs/architecture.md', 'CONTRIBUTING.md'])('%s quotes the code as it is', (document) => {
   const squeeze = (code: string) => code.replace(/\s+/g, '');
   const code = squeeze(source);
@@ -75,8 +94,11 @@ describe.each(documents)('%s', (document) => {
     expect([...new Set(names)].filter((name) => !new RegExp(`\\b${name}\\b`).test(source))).toEqual([]);
   });
 
-  test('has no broken links', () => {
-    const links = [...text.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)];
+  test('has no broken links or pictures', () => {
+    const links = [
+      ...text.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g),
+      ...text.matchAll(/<img src="([^"]*)"/g),
+    ];
     const broken = links.filter(([, file = '', section]) => {
       const target = file === '' ? document : join(dirname(document), file);
       if (!existsSync(join(root, target))) return true;
