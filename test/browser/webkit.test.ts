@@ -1,11 +1,8 @@
 // The README's "Found one alone", step by step, in the engine of Safari and over plain HTTP.
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 import { begin, type Running } from '../cli/biolithic.ts';
-import { journey } from '../support/journey.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { hasWebKit, WebKit } from '../support/webkit.ts';
-
-journey();
 
 const PIN = '2468';
 
@@ -29,7 +26,7 @@ const PIN = '2468';
   afterAll(async () => {
     await stopTrial();
     data.remove();
-    await browser.close();
+    await browser?.close();
   });
 
   async function choosePin(): Promise<void> {
@@ -47,17 +44,23 @@ const PIN = '2468';
     await browser.sees('Who is using this phone?');
     await browser.click('Zara');
     await browser.fill('Your PIN', PIN);
-    await browser.press('Unlock');
+    await browser.click('Unlock', 'button');
     await browser.sees('Zara Lock');
+  }
+
+  /** Without its script, the yard would fall back on plain forms, and hide a fault. */
+  async function openYard(): Promise<void> {
+    await browser.click('Yard');
+    await browser.has('.yard-app');
   }
 
   async function takeInCopper(kg: number): Promise<void> {
     await browser.fill('The scale shows', String(kg));
-    await browser.press('Take in');
+    await browser.click('Take in', 'button');
     await browser.sees(`Recorded ${kg} kg of copper`);
   }
 
-  test('founds a community as three people', async () => {
+  async function foundAsThreePeople(): Promise<void> {
     const [link = ''] = await trial.seen(/http:\S+\/sign-in\/\S+(?=\n)/);
     await browser.goto(link);
     await browser.fill('Name of the community', 'Rivermouth');
@@ -72,27 +75,28 @@ const PIN = '2468';
     await browser.click('They are here with me');
     await joinAs('Iva');
     await browser.sees('Rivermouth has begun');
-  });
+  }
 
-  test('takes in copper', async () => {
-    await browser.click('Yard');
+  async function takeInFirstLoad(): Promise<void> {
+    await openYard();
     await browser.click('Take in');
     await browser.fill('What is it?', 'Copper');
     await browser.fill('Where from?', 'The quay');
     await browser.fill('Where does it go?', 'The shed');
     await takeInCopper(100);
-  });
+  }
 
-  test('leaves the yard, comes back, and takes in more', async () => {
+  async function comeBackToYard(): Promise<void> {
     await browser.click('Empty weights');
-    await browser.click('Yard');
+    await browser.has('main:not(:has(.yard-app))');
+    await openYard();
     await browser.click('Take in');
     await browser.click('Copper');
-    await browser.click('The quay');
+    await browser.select('The quay');
     await takeInCopper(20);
-  });
+  }
 
-  test('proposes to keep it, and votes', async () => {
+  async function proposeAndVote(): Promise<void> {
     await browser.click('Decisions');
     await browser.click('Make a proposal');
     await browser.click('Keep a material here');
@@ -108,30 +112,41 @@ const PIN = '2468';
     await browser.click('Yes');
     await browser.click('Cast my vote');
     await unlockAsZara();
-  });
+  }
 
-  test('skips ahead until the protocol is in force', async () => {
+  async function skipUntilInForce(): Promise<void> {
     await browser.click('Skip ahead');
     await browser.sees('Passed, but can still be disputed');
     await browser.click('Skip ahead');
     await browser.sees('Copper stays here In force');
-  });
+  }
 
-  test('is stopped from selling the copper', async () => {
-    await browser.click('Yard');
+  async function tryToSell(): Promise<void> {
+    await openYard();
     await browser.click('Sell');
-    await browser.click('Private buyers');
+    await browser.select('Private buyers');
     await browser.click('Copper, 100 kg');
     await browser.click('Record the sale or gift');
     await browser.sees('It stays here');
-  });
+  }
 
-  test('restarts the trial, and finds the community as it was', async () => {
+  async function restart(): Promise<void> {
     await stopTrial();
     trial = startTrial();
     const [, url = ''] = await trial.seen(/^Open (\S+) to go on with your trial/);
     await browser.goto(url);
     await browser.click('Materials');
     await browser.sees('120 kg');
+  }
+
+  // One test, because every step after a failed one would wait its full minute.
+  test('founds a community, visits the yard twice, is stopped by its own vote, and finds it all after a restart', async () => {
+    await foundAsThreePeople();
+    await takeInFirstLoad();
+    await comeBackToYard();
+    await proposeAndVote();
+    await skipUntilInForce();
+    await tryToSell();
+    await restart();
   });
 });

@@ -7,19 +7,29 @@ import { errorMessageOf } from '#kernel';
 import { temporaryDirectory } from './temporary.ts';
 import { until } from './until.ts';
 
-export const hasWebKit = ['WebKitWebDriver', 'xvfb-run'].every((program) => !spawnSync(program, ['--help']).error);
+const PROGRAMS = ['WebKitWebDriver', 'xvfb-run', 'xauth'];
+export const hasWebKit = PROGRAMS.every((program) => !spawnSync(program, ['--help']).error);
 
 /** The key under which WebDriver returns an element's id. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 
-/** Runs in the page: the first visible element of a selector whose text or label starts with the given words. */
+/** Runs in the page. `found` is the first visible element of a selector whose text or label starts with some words. */
 const FIND = `const [selector, words] = arguments;
-  if (document.readyState !== 'complete') return null;
   const nameOf = (one) => (one.labels?.[0] ?? one).innerText.replace(/\\s+/g, ' ').trim();
   const isShown = (one) => (one.closest('select') ?? one).getClientRects().length > 0;
   const found = [...document.querySelectorAll(selector)].find((one) => isShown(one) && nameOf(one).startsWith(words));
-  found?.scrollIntoView({ block: 'center', behavior: 'instant' });
-  return found ?? null;`;
+  if (!found || document.readyState !== 'complete') return null;
+  found.scrollIntoView({ block: 'center', behavior: 'instant' });`;
+
+/**
+ * Finds and clicks in one step, unless something covers the element. WebDriver's own click takes several, and is lost
+ * without an error if a script replaces the element in between.
+ */
+const CLICK = `${FIND}
+  const { x, y, width, height } = found.getClientRects()[0];
+  if (!found.contains(document.elementFromPoint(x + width / 2, y + height / 2))) return null;
+  found.click();
+  return true;`;
 
 async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
@@ -48,13 +58,14 @@ async function startDriver(): Promise<Driver> {
   const home = temporaryDirectory();
   const port = await findFreePort();
   const env = { PATH: process.env['PATH'], HOME: home.path, TMPDIR: home.path, LANG: 'C.UTF-8' };
-  const driver = spawn('xvfb-run', ['-a', 'WebKitWebDriver', `--port=${port}`], { env, detached: true });
+  // The driver and its screen end when their input closes, so also if this process is interrupted.
+  const script = `WebKitWebDriver --port=${port} & read _; kill $!`;
+  const driver = spawn('xvfb-run', ['-a', 'sh', '-c', script], { env, detached: true });
   let output = '';
   for (const stream of [driver.stdout, driver.stderr]) stream.on('data', (text) => (output += text));
   const ended = once(driver, 'close');
   const stop = async () => {
-    // The screen, the driver and the browser are one process group.
-    if (driver.exitCode === null) process.kill(-driver.pid!);
+    driver.stdin.end();
     await ended;
     home.remove();
   };
@@ -88,13 +99,12 @@ export class WebKit {
   }
 
   /** Clicks a link, a button or a choice. */
-  click(words: string): Promise<void> {
-    return this.actOn('a, button, summary, label, option', words, (element) => this.post(`${element}/click`));
+  click(words: string, selector = 'a, button, summary, label'): Promise<void> {
+    return this.retry(`"${words}" can be clicked`, async () => (await this.run(CLICK, selector, words)) === true);
   }
 
-  /** Clicks a button, even if a link has the same words. */
-  press(words: string): Promise<void> {
-    return this.actOn('button', words, (element) => this.post(`${element}/click`));
+  select(option: string): Promise<void> {
+    return this.actOn('option', option, (element) => this.post(`${element}/click`));
   }
 
   fill(label: string, text: string): Promise<void> {
@@ -108,13 +118,18 @@ export class WebKit {
     return this.retry(`the page says "${words}"`, async () => (await this.text()).includes(words));
   }
 
+  /** Waits until the page has an element, such as one that its script adds. */
+  has(selector: string): Promise<void> {
+    return this.retry(selector, () => this.run('return document.querySelector(arguments[0]) !== null', selector));
+  }
+
   private async text(): Promise<string> {
     return (await this.run<string>('return document.body.innerText')).replace(/\s+/g, ' ');
   }
 
   private actOn(selector: string, words: string, act: (element: string) => Promise<void>): Promise<void> {
     return this.retry(`"${words}" can be used`, async () => {
-      const found = await this.run<Record<string, string> | null>(FIND, selector, words);
+      const found = await this.run<Record<string, string> | null>(`${FIND} return found;`, selector, words);
       if (found) await act(`/element/${found[ELEMENT]}`);
       return found !== null;
     });
