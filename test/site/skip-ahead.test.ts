@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from '@jest/globals';
 import { Browser } from '../support/plain-browser.ts';
 import { startTestService } from '../support/service.ts';
+import { SharedBrowser } from '../support/shared-phone.ts';
 import { openSmallGroup, type SmallGroup } from '../support/small-group.ts';
 
 let group: SmallGroup | undefined;
@@ -46,6 +47,14 @@ test('a member skips the wait for added names, but neither a visitor nor another
   expect((await zara.open('/members')).text).not.toContain('Rosa');
   expect((await zara.send(SKIP)).location).toBe('/members');
   expect((await zara.open('/members')).text).toContain('Rosa');
+});
+
+test('a shared browser stays unlocked for whoever skips ahead', async () => {
+  const { town, addByName } = await found({ objections: { days: 7 } });
+  await addByName('Rosa');
+  const phone = await SharedBrowser.of(town.service, { [town.zara.id]: '1111', [town.oren.id]: '2222' });
+  expect((await phone.send(SKIP, { 'sent-by': town.oren.id })).location).toBe('/members');
+  expect(await phone.reader()).toBe(town.oren.id);
 });
 
 test('a real clock cannot be moved', async () => {

@@ -126,7 +126,10 @@ export class SharedPhoneAccess implements PhoneAccess {
 
   private toSharedPhone({ cookie, users, active, hasPin }: PhoneState, exchange: Exchange): SharedPhone | undefined {
     if (users.length === 0) return undefined;
-    return { id: cookie.phone, users, active, hasPin, lock: () => this.lock(cookie, exchange) };
+    const keepAwake = () => {
+      if (active) this.keepAwake(cookie, exchange);
+    };
+    return { id: cookie.phone, users, active, hasPin, lock: () => this.lock(cookie, exchange), keepAwake };
   }
 
   private lock({ phone, unlock }: PhoneCookie, exchange: Exchange): Promise<void> {

@@ -54,6 +54,7 @@ export class ExamplePages {
       // Somebody else may have skipped further in the meantime.
       if (!(error instanceof RangeError)) throw error;
     });
+    visit.phone?.keepAwake();
     return new SeeOther(next.path);
   }
 }

@@ -28,6 +28,8 @@ export interface SharedPhone {
   /** Whether this very request carried their PIN, although they were already using the phone. */
   readonly hasPin: boolean;
   readonly lock: () => Promise<void>;
+  /** Counts idle time from now again, as is needed when the clock has been moved. A locked phone stays locked. */
+  readonly keepAwake: () => void;
 }
 
 /** The request property that holds the shared phone. It is declared to Fastify at startup. */
