@@ -1,8 +1,9 @@
 // The service's entry point: reads the configuration, starts the service, prints its address, and stops it cleanly.
+import { existsSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ConfigError, formatOptionsHelp, readConfig, type Config } from '#app/config.ts';
+import { ConfigError, formatOptionsHelp, readConfig, TRIAL_DATA, type Config } from '#app/config.ts';
 import type { Service } from '#app/service.ts';
 import type { LogFileRejected } from '#event-log';
 
@@ -60,6 +61,7 @@ type StartError = NodeJS.ErrnoException & Partial<Pick<LogFileRejected, 'why'>>;
 function describeFailedStart({ name, message, code, why }: StartError): string {
   const cause = name === 'ConfigError' || name === 'Error' ? message : `${name}: ${message}`;
   if (code === 'EADDRINUSE') return `${cause}; take another port with --port or BIOLITHIC_PORT`;
+  if (name === 'LogLocked') return `${cause}; if Biolithic is running already, use it or stop it first`;
   if (why === 'other-clock') return `${cause}; go on with --trial or --example, or name a new directory with --data`;
   return cause;
 }
@@ -103,6 +105,8 @@ function formatStartupMessage(service: Service): string {
     lines.push(
       `People sign in with ${service.openIdIssuer.name}, which has to lead them back to ${service.openIdIssuer.returnUrl}`,
     );
+  if (!isFounded && !config.trial && existsSync(TRIAL_DATA))
+    lines.push(`This is not your trial in ${TRIAL_DATA}. To go on with that, stop this and add --trial.`);
   if (!isFounded) lines.push('', ...foundingInstructions(service));
   return `${lines.join('\n')}\n`;
 }

@@ -45,10 +45,12 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'backups' 
 export const nightlyTargetOf = ({ backups, keepBackups }: Config): string | undefined =>
   keepBackups > 0 ? backups : undefined;
 
+export const TRIAL_DATA = './data-trial';
+
 /** The ways to try Biolithic out. Each has its own directory, so that it never mixes with a real community's data. */
 const DEMONSTRATIONS = {
   example: { data: './data-example', whyLoopback: 'whoever reaches it can act as any of its people' },
-  trial: { data: './data-trial', whyLoopback: 'any of its members can move its clock' },
+  trial: { data: TRIAL_DATA, whyLoopback: 'any of its members can move its clock' },
 };
 type Demonstration = keyof typeof DEMONSTRATIONS;
 

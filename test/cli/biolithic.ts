@@ -21,14 +21,17 @@ export interface Running {
   readonly ended: Promise<Exit>;
 }
 
+interface Options {
+  readonly input?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly cwd?: string;
+}
+
 /** Starts `biolithic ARGS`. */
-export function begin(
-  args: readonly string[],
-  { input, env = {} }: { readonly input?: string; readonly env?: Readonly<Record<string, string>> } = {},
-): Running {
+export function begin(args: readonly string[], { input, env = {}, cwd }: Options = {}): Running {
   if (!existsSync(fileURLToPath(new URL('../../dist/cli.js', import.meta.url))))
     throw new Error('dist/cli.js is missing: npm run build');
-  const child = spawn(BIN, args, { stdio: ['pipe', 'pipe', 'pipe'], env: { ...CHILD_ENV, ...env } });
+  const child = spawn(BIN, args, { stdio: ['pipe', 'pipe', 'pipe'], env: { ...CHILD_ENV, ...env }, cwd });
   let stdout = '';
   let stderr = '';
   const waiting = new Set<() => void>();
