@@ -223,7 +223,7 @@ test('loads that are entered late explain a count’s surplus, and are traced in
   await delivers(heap, 7, await anHourAgo());
   const { body: first } = await delivers(heap, 220, tipped);
   expect([await amount(heap), await booked(count)]).toEqual([207, 80]);
-  expect(await page(`/counts/${count}`)).toContain('changed the find to 80');
+  expect(await page(`/counts/${count}`)).toContain('the find is 80');
   const { body: second } = await delivers(heap, 80, tipped);
   expect([await amount(heap), await booked(count)]).toEqual([207, 0]);
   expect(await page(`/counts/${count}`)).toContain('explain this difference');

@@ -60,8 +60,8 @@ export const counts = {
   found: 'Booked as found.',
   revised: {
     nothing: 'Entries made since explain this difference. Nothing stays booked as lost or found.',
-    lost: message<{ amount: string }>('Entries made since have changed the loss to {amount}.'),
-    found: message<{ amount: string }>('Entries made since have changed the find to {amount}.'),
+    lost: message<{ amount: string }>('After later entries, the loss is {amount}.'),
+    found: message<{ amount: string }>('After later entries, the find is {amount}.'),
   },
   confirming: {
     nothing: 'The books have changed since this count. If you confirm it now, nothing is booked as lost or found.',

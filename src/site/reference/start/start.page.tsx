@@ -50,8 +50,8 @@ const GetTokens = () => (
     <h2>Get a service and tokens</h2>
     <p>
       A vote takes days, so try it on a service whose clock can skip ahead: the example town, or a new community with{' '}
-      <code>--clock simulated</code>. Only these have <code>POST /clock</code>. By default a token lasts 90 days of that
-      clock, and <code>POST /tokens</code> renews it.
+      <code>--trial</code> or <code>--clock simulated</code>. Only these have <code>POST /clock</code>. By default a
+      token lasts 90 days of that clock, and <code>POST /tokens</code> renews it.
     </p>
     <p>
       Start the example town with <code>{EXAMPLE_TOWN.start}</code>, or with <code>npx biolithic start --example</code>{' '}

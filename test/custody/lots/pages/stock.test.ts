@@ -36,9 +36,9 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
   }
 
   test.each([
-    [1200, 'yes', '1200', 'changed the loss to 100 kg'],
-    [1000, 'yes', '1000', 'changed the loss to 300 kg'],
-    [900, 'yes', '900', 'changed the loss to 400 kg'],
+    [1200, 'yes', '1200', 'the loss is 100 kg'],
+    [1000, 'yes', '1000', 'the loss is 300 kg'],
+    [900, 'yes', '900', 'the loss is 400 kg'],
     [1200, 'no', '1500', 'Booked as found'],
   ])(
     'asks whether the count included it: counted as %i kg and answered %s, the heap holds %s kg',
