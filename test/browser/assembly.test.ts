@@ -26,7 +26,7 @@ inBrowser('a general assembly', (browser) => {
 
   test('of seven out of eight decides a motion, its board and its statutes before going home', async () => {
     const [zara, oren, iva] = await found(browser, here);
-    await sharePhones([zara, oren, iva]);
+    const phones = await sharePhones([zara, oren, iva]);
 
     await turnTo(zara, 'Decisions');
     await follow(zara, 'Make a proposal');
@@ -66,7 +66,12 @@ inBrowser('a general assembly', (browser) => {
     await sees(iva, /To be decided at “.?General assembly/);
     await inspect(iva, 'room-announced');
 
+    // After a week without use, a shared phone asks even its owner for the PIN.
     await clock.passes({ days: 7 });
+    for (const [page, owner] of phones) {
+      await page.goto(`${here.url}/phone`);
+      await takes(page, owner);
+    }
     await zara.goto(meeting);
     await submit(zara, 'Open the meeting');
     await follow(zara, 'Tick off who is here');
