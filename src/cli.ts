@@ -1,6 +1,7 @@
 // The command line: `biolithic COMMAND`.
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { EXIT, toFailure } from '#app/failure.ts';
+import { cleanUsageError, hideCredentials } from '#app/quoting.ts';
 import { addBackupCommands } from '#cli/backup.command.ts';
 import { addBallotCommand, addTrusteeCommands } from '#cli/ballot.command.ts';
 import { addCustodyCommand } from '#cli/custody.command.ts';
@@ -23,12 +24,10 @@ const program = new Command('biolithic')
   .description('Run and manage Biolithic, the service where a community decides how its materials are used.')
   .version(VERSION, '--version', 'show the version')
   .showSuggestionAfterError()
-  .showHelpAfterError('Run it with --help to see its options.')
   .addHelpText(
     'after',
     '\nExit codes: 0 done · 1 refused, unexpected, damaged or different · 2 a mistake in the command line or configuration\n            3 the service or the data cannot be reached, or the target exists · 130 stopped by Ctrl-C',
-  )
-  .exitOverride();
+  );
 
 const verify = new Command('verify').description(
   'Check the log, the views, the material balances, or a file downloaded from the record',
@@ -50,8 +49,11 @@ addBallotCommand(program);
 addTrusteeCommands(program);
 addStoryCommand(program);
 program.addCommand(verify);
-for (const command of everyCommand(program))
-  command.exitOverride().showHelpAfterError('Run it with --help to see its options.');
+for (const command of [program, ...everyCommand(program)])
+  command
+    .exitOverride()
+    .configureOutput({ outputError: (message, write) => write(cleanUsageError(message)) })
+    .showHelpAfterError('Run it with --help to see its options.');
 
 // Exit quietly when the reader closes the pipe, as in `biolithic log | head`.
 process.stdout.on('error', (error: NodeJS.ErrnoException) =>
@@ -84,6 +86,10 @@ function reportError(error: unknown): number {
     printNote(`biolithic: a bug, please report it with this:\n${error instanceof Error ? error.stack : String(error)}`);
     return EXIT.failed;
   }
-  printNote(failure.exitCode === EXIT.interrupted ? 'Stopped.' : `biolithic: ${failure.name}: ${failure.message}`);
+  printNote(
+    failure.exitCode === EXIT.interrupted
+      ? 'Stopped.'
+      : `biolithic: ${failure.name}: ${hideCredentials(failure.message)}`,
+  );
   return failure.exitCode;
 }

@@ -2,9 +2,11 @@
 import { join, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { parseConnectionString } from '#engine/event-log/connection-string';
 import { errorMessageOf } from '#kernel';
 import { isLoopback, isTamperProofUrl } from './option-parsers.ts';
 import { OPTIONS, type Option } from './options.ts';
+import { quoteFlag, quoteValue } from './quoting.ts';
 
 type Table = typeof OPTIONS;
 type Optional =
@@ -45,6 +47,10 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'backups' 
 export const nightlyTargetOf = ({ backups, keepBackups }: Config): string | undefined =>
   keepBackups > 0 ? backups : undefined;
 
+/** Says which parts of the connection string have no effect. */
+export const listEventLogWarnings = ({ eventLog }: Config): string[] =>
+  eventLog === 'sqlite' ? [] : parseConnectionString(eventLog).warnings.map((warning) => `--event-log: ${warning}`);
+
 export const TRIAL_DATA = './data-trial';
 
 /** The ways to try Biolithic out. Each has its own directory, so that it never mixes with a real community's data. */
@@ -81,21 +87,44 @@ const entries: [string, Option<unknown>][] = Object.entries(OPTIONS);
 
 const isSwitch = (o: Option<unknown>): boolean => o.takes === '';
 
+/** @param argument such as `--port` or `--port=80` */
+const findOption = (argument: string): Option<unknown> | undefined =>
+  entries.find(([, { flag }]) => argument.split('=')[0] === `--${flag}`)?.[1];
+
+type Previous = Option<unknown> | 'mistake' | undefined;
+
+/** What follows a misspelt flag may be a secret, and what follows a secret may be the rest of it. */
+function describeUnexpected(typed: string, previous: Previous): string[] {
+  if (!/^--[a-z-]+$/.test(typed)) {
+    if (previous === 'mistake') return [];
+    if (previous?.secret) return [`unexpected argument after --${previous.flag}: put a value with spaces in quotes`];
+  }
+  return [typed.startsWith('-') ? `unknown option ${quoteFlag(typed)}` : `unexpected argument ${quoteValue(typed)}`];
+}
+
 function parseFlags(argv: readonly string[], problems: string[]): Map<string, string> {
   const texts = new Map<string, string>();
   const options = Object.fromEntries(
     entries.map(([, o]) => [o.flag, { type: isSwitch(o) ? ('boolean' as const) : ('string' as const) }]),
   );
   const { tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true, allowPositionals: true });
+  let previous: Previous;
   for (const token of tokens) {
-    if (token.kind === 'positional') problems.push(`unexpected argument ${token.value}`);
-    if (token.kind !== 'option') continue;
-    const known = entries.find(([, o]) => o.flag === token.name)?.[1];
-    if (!known) problems.push(`unknown option ${token.rawName}`);
-    else if (texts.has(token.name)) problems.push(`${token.rawName} is given twice`);
-    else if (token.value === undefined && !isSwitch(known))
-      problems.push(`${token.rawName} needs a value: ${known.takes}`);
-    else texts.set(token.name, token.value ?? 'true');
+    if (token.kind === 'option-terminator') continue;
+    const known = token.kind === 'option' ? findOption(token.rawName) : undefined;
+    if (known) {
+      const flag = `--${known.flag}`;
+      const { value = isSwitch(known) ? 'true' : undefined } = token;
+      const hasValue = value !== undefined && !findOption(value);
+      if (texts.has(known.flag)) problems.push(`${flag} is given twice`);
+      else if (hasValue) texts.set(known.flag, value);
+      else problems.push(`${flag} needs a value: ${known.takes}`);
+      previous = hasValue ? known : 'mistake';
+    } else {
+      const typed = token.kind === 'option' ? token.rawName : token.value;
+      problems.push(...describeUnexpected(typed, previous));
+      previous = 'mistake';
+    }
   }
   return texts;
 }
@@ -111,7 +140,7 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
   for (const name of Object.keys(env)) {
     // BIOLITHIC_TEST_ and BIOLITHIC_CLIENT_ variables belong to the tests and the command line.
     if (name.startsWith('BIOLITHIC_') && !/^BIOLITHIC_(TEST|CLIENT)_/.test(name) && !known.has(name))
-      problems.push(`unknown variable ${name}`);
+      problems.push(`unknown variable ${name.replace(/[^A-Z_].*/s, '…')}`);
   }
   const values: Record<string, unknown> = {};
   const given = new Map<string, string>();
@@ -123,7 +152,7 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
     try {
       values[name] = o.parse(value);
     } catch (error) {
-      problems.push(`${source}: ${errorMessageOf(error)}${o.secret ? '' : `, not "${value}"`}`);
+      problems.push(`${source}: ${errorMessageOf(error)}${o.secret ? '' : `, not "${quoteValue(value)}"`}`);
     }
   }
   if (problems.length > 0) throw new ConfigError(problems);
@@ -166,7 +195,9 @@ function checkIssuerOptions({
     if (issuer === undefined)
       problems.push('--client-id is what another issuer knows this service by: give --issuer, too');
     else if (!isTamperProofUrl(issuer))
-      problems.push('--issuer must be an https URL (http on loopback only) where people sign in by it');
+      problems.push(
+        '--issuer must be an https URL (http on loopback only) without a password, if people sign in with it',
+      );
     return problems;
   }
   if ((issuer ?? jwks) !== undefined && (!issuer || !jwks || !audience)) {

@@ -53,7 +53,7 @@ export function createMailRunner({
 }: SendingParts & { readonly written: (outcome: string) => void }): MailRunner {
   const mail = openMail(config.mail);
   for (const option of unknownMailOptions(config.mail)) {
-    logger.warn({ option }, 'an option of the mail URL is ignored: it takes from=ADDRESS and certificate=self-signed');
+    logger.warn(`option ${option} of the mail URL is ignored: it takes from=ADDRESS and certificate=self-signed`);
   }
   const postman = new NoticeMailer({
     executor,

@@ -1,5 +1,6 @@
 // Parsers for the values of options. Each throws an Error that says what the text must be.
 import { isIP } from 'node:net';
+import { parseConnectionString } from '#engine/event-log/connection-string';
 
 export const wholeNumberParser =
   (least: number, most: number) =>
@@ -28,6 +29,12 @@ export const parseNonEmpty = (text: string): string => {
   return text;
 };
 
+/** Paths are printed, so a URL or a key that was given by mistake must not become one. */
+export const parsePath = (text: string): string => {
+  if (/:\/\/|-----BEGIN/.test(text)) throw new Error('must be a path');
+  return parseNonEmpty(text);
+};
+
 export const patternParser =
   (pattern: RegExp, description: string) =>
   (text: string): string => {
@@ -52,27 +59,47 @@ export const sizeParser =
  */
 export function isTamperProofUrl(text: string): boolean {
   const url = URL.canParse(text) ? new URL(text) : undefined;
+  // `fetch` refuses credentials in a URL, and quotes them.
+  if (url?.username || url?.password) return false;
   return url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopback(url.hostname));
 }
 
 export const parseKeySetUrl = (text: string): URL => {
   if (!URL.canParse(text)) throw new Error('must be a URL');
-  if (!isTamperProofUrl(text)) throw new Error('must be an https URL (http on loopback only)');
+  if (!isTamperProofUrl(text)) throw new Error('must be an https URL (http on loopback only) without a password');
   return new URL(text);
 };
 
 export const parseEventLog = (text: string): string => {
-  if (text === 'sqlite' || /^esdb(\+discover)?:\/\/\S+$/.test(text)) return text;
-  throw new Error('must be sqlite or an EventStoreDB connection string (esdb://…)');
+  if (text === 'sqlite') return text;
+  if (!/^esdb(\+discover)?:\/\/\S+$/.test(text))
+    throw new Error('must be sqlite or an EventStoreDB connection string (esdb://…), without quotes or spaces in it');
+  parseConnectionString(text);
+  return text;
 };
 
 const SENDER = /^[^<>\r\n]*<[^\s<>@]+@[^\s<>@]+>$|^[^\s<>@]+@[^\s<>@]+$/;
+
+const ENCODE = 'in a user name or password, write / as %2F, ? as %3F, # as %23 and % as %25';
+
+/** A password ends early at a /, ? or #. Its real end, and the real query, then come after the supposed host. */
+function hasWholeCredentials({ username, password, pathname, search, hash }: URL): boolean {
+  try {
+    decodeURIComponent(`${username}:${password}`);
+  } catch {
+    return false;
+  }
+  return !/@.*\?/.test(pathname + search + hash);
+}
 
 export const parseMailUrl = (text: string): URL => {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   const isFile = url?.protocol === 'file:' && url.host === '' && url.pathname.length > 1;
   if (!url || !(isFile || (/^smtps?:$/.test(url.protocol) && url.hostname !== '')))
-    throw new Error('must be a URL like smtps://user:password@host?from=notices@town.example, or file:///directory');
+    throw new Error(
+      `must be a URL like smtps://user:password@host?from=notices@town.example, or file:///directory; ${ENCODE}`,
+    );
+  if (!isFile && !hasWholeCredentials(url)) throw new Error(`cannot be read; ${ENCODE}, and put & between options`);
   const from = url.searchParams.get('from');
   if (isFile ? from !== null && !SENDER.test(from) : from === null || !SENDER.test(from))
     throw new Error('must say from which address notices are sent: ?from=notices@town.example');
@@ -82,8 +109,8 @@ export const parseMailUrl = (text: string): URL => {
 /** @returns the URL without a trailing slash */
 export const parsePublicUrl = (text: string): string => {
   const url = URL.canParse(text) ? new URL(text) : undefined;
-  if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username !== '')
-    throw new Error('must be an http or https URL without query');
+  if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username || url.password)
+    throw new Error('must be an http or https URL without query or password');
   return url.href.replace(/\/+$/, '');
 };
 

@@ -10,6 +10,7 @@ import {
   parseNetworks,
   parseNonEmpty,
   parseOrigins,
+  parsePath,
   parsePublicUrl,
   patternParser,
   sizeParser,
@@ -59,7 +60,7 @@ export const OPTIONS = {
     takes: 'DIRECTORY',
     default: './data',
     help: 'Directory for the log, views, keys and evidence.',
-    parse: parseNonEmpty,
+    parse: parsePath,
   }),
   example: defineOption({
     env: 'BIOLITHIC_EXAMPLE',
@@ -100,7 +101,7 @@ export const OPTIONS = {
     takes: 'DIRECTORY',
     default: undefined,
     help: 'Directory for keys. Defaults to `secrets` in the data directory.',
-    parse: parseNonEmpty,
+    parse: parsePath,
   }),
   evidence: defineOption({
     env: 'BIOLITHIC_EVIDENCE',
@@ -108,7 +109,7 @@ export const OPTIONS = {
     takes: 'DIRECTORY',
     default: undefined,
     help: 'Directory for evidence. Defaults to `evidence` in the data directory.',
-    parse: parseNonEmpty,
+    parse: parsePath,
   }),
   backups: defineOption({
     env: 'BIOLITHIC_BACKUPS',
@@ -116,7 +117,7 @@ export const OPTIONS = {
     takes: 'DIRECTORY',
     default: undefined,
     help: 'Directory for this service’s nightly backups. Defaults to `backups` in the data directory, if the keys are there too.',
-    parse: parseNonEmpty,
+    parse: parsePath,
   }),
   keepBackups: defineOption({
     env: 'BIOLITHIC_KEEP_BACKUPS',
@@ -205,15 +206,16 @@ export const OPTIONS = {
     takes: 'FILE',
     default: undefined,
     help: 'PEM certificate chain for HTTPS, reloaded when renewed. Needs `--tls-key`.',
-    parse: parseNonEmpty,
+    parse: parsePath,
   }),
   tlsKey: defineOption({
     env: 'BIOLITHIC_TLS_KEY',
     flag: 'tls-key',
     takes: 'FILE',
     default: undefined,
+    secret: true,
     help: 'PEM private key for the certificate.',
-    parse: parseNonEmpty,
+    parse: parsePath,
   }),
   mail: defineOption({
     env: 'BIOLITHIC_MAIL',

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { OBLIGATIONS } from '#engine/runtime/views';
 import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
-import type { Config } from './config.ts';
+import { listEventLogWarnings, type Config } from './config.ts';
 import { charter, CHARTER_STREAM, createFoundingLink, signInPath } from '#community';
 import { toDiskError } from '#event-log';
 import { rejectionOf, bindingsOf, type ExampleCast, type PublicUrl } from '#http';
@@ -94,6 +94,7 @@ export async function startService(
   clock?: Clock,
   example?: ExampleCast,
 ): Promise<Service> {
+  for (const warning of listEventLogWarnings(config)) logger.warn(warning);
   const metrics = new Metrics();
   const stores = await openStores(
     config,

@@ -50,7 +50,10 @@ const addTokenOptions = (command: Command): Command =>
 function requireToken({ token }: TokenOptions): string {
   if (token === undefined)
     throw new Failure('ConfigError', 'say who you are: put your token in BIOLITHIC_CLIENT_TOKEN', EXIT.usage);
-  return token;
+  // `fetch` would quote it in its error.
+  if (/\s/.test(token.trim()))
+    throw new Failure('ConfigError', 'the token has a space or a line break in it: copy it again', EXIT.usage);
+  return token.trim();
 }
 
 const fetchSealing = (service: ServiceClient, proposal: string, token: string): Promise<SealingResponse> =>

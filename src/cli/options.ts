@@ -1,7 +1,8 @@
 // Adds the service's options to other commands, using the same option table as the service.
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { readConfig, type Config } from '#app/config.ts';
+import { listEventLogWarnings, readConfig, type Config } from '#app/config.ts';
 import { OPTIONS } from '#app/options.ts';
+import { printNote } from './terminal.ts';
 
 export type OptionName = keyof typeof OPTIONS;
 
@@ -47,7 +48,9 @@ export function readCommandConfig(command: Command, names: readonly OptionName[]
     if (value === undefined) return [];
     return value === true ? [`--${flag}`] : [`--${flag}=${String(value)}`];
   });
-  return readConfig([...argv, ...NOT_SERVING.map((name) => `--${OPTIONS[name].flag}`)], env);
+  const config = readConfig([...argv, ...NOT_SERVING.map((name) => `--${OPTIONS[name].flag}`)], env);
+  for (const warning of listEventLogWarnings(config)) printNote(`biolithic: ${warning}`);
+  return config;
 }
 
 /** Parses a log position from the command line. @throws InvalidArgumentError */

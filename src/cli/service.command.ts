@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Config } from '#app/config.ts';
+import { quoteValue } from '#app/quoting.ts';
 import { findServiceAddress, type ServiceAddress } from '#app/service-address.ts';
 import { errorMessageOf, isUuid } from '#kernel';
 import { EXIT, Failure } from '#app/failure.ts';
@@ -65,7 +66,7 @@ export function createServiceClient(
   const config = readCommandConfig(command, [...new Set([...names, ...URL_OPTIONS])]);
   const url = command.opts<{ url?: string }>().url ?? process.env[URL_VARIABLE];
   if (url !== undefined && !/^https?:\/\/[^/]/.test(url))
-    throw new Failure('ConfigError', `--url: must be an http or https URL, not "${url}"`, EXIT.usage);
+    throw new Failure('ConfigError', `--url: must be an http or https URL, not "${quoteValue(url)}"`, EXIT.usage);
   const address = locateService(command, config);
   const service = new ServiceClient(url ?? urlOf(address), getInterruptSignal());
   return { config, service, publicUrl: url === undefined ? address.publicUrl : config.publicUrl };

@@ -47,10 +47,10 @@ export function openMail(url: URL): Mail {
 
 const allowsSelfSigned = (url: URL): boolean => url.searchParams.get('certificate') === 'self-signed';
 
-/** Lists the query options in a mail URL that are not recognised, and so are ignored. */
-export const unknownMailOptions = (url: URL): string[] =>
-  [...new Set(url.searchParams.keys())].filter(
-    (name) => name !== 'from' && !(name === 'certificate' && allowsSelfSigned(url)),
+/** The options in a mail URL that are ignored. They are numbered from 1, because a name may be part of a password. */
+export const unknownMailOptions = (url: URL): number[] =>
+  [...url.searchParams.keys()].flatMap((name, index) =>
+    name === 'from' || (name === 'certificate' && allowsSelfSigned(url)) ? [] : index + 1,
   );
 
 /** Writes each letter to a file named after its id, which a mail program can open. Resending overwrites that file. */
@@ -211,6 +211,8 @@ const UNUSABLE_LETTER_CODES = new Set(['EENVELOPE', 'EMESSAGE']);
 /** Describes why a connection failed. Leaves out the server's message, which may contain an address. */
 function describeOutage({ code, message, response, command }: SmtpFailure, status: string): string {
   if (code === 'EAUTH') return `the server refused the user name or password (${status})`;
+  // If the host was left out, a part of the password may have been taken for it.
+  if (code === 'EDNS') return 'the name of the mail server cannot be resolved';
   if (response)
     return `the server answered ${command === undefined || command === 'CONN' ? 'the connection' : command} with ${status}`;
   if (/self.signed/.test(message))

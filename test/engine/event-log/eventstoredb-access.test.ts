@@ -1,7 +1,8 @@
 // Certificates, passwords and rights: the log names the one that is wrong, and is not ready while it cannot write.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { writeFileSync } from 'node:fs';
-import type { EventStoreDbLog } from '#engine/event-log/eventstoredb';
+import { isNamespaceEmpty, type EventStoreDbLog } from '#engine/event-log/eventstoredb';
+import { TestServer } from '../../support/eventstoredb-server/index.ts';
 import { testCertificate } from '../../support/eventstoredb-server/tls.ts';
 import { until } from '../../support/until.ts';
 import { Place, request, settled } from './eventstoredb-place.ts';
@@ -43,9 +44,19 @@ test.each([1, 2])('an untrusted certificate is named, with %d node(s) in the con
   await until(() => reason.test(log.status().reason ?? ''), 'the cause to be named');
 });
 
+test.each([1, 2])('a mismatch of TLS gets a hint either way, with %d node(s)', async (nodes) => {
+  const read = (server: TestServer, tls: boolean) => {
+    const hosts = Array.from({ length: nodes }, () => `127.0.0.1:${server.port}`);
+    return isNamespaceEmpty(`esdb://${hosts.join()}?tls=${tls}`, 'grove');
+  };
+  await expect(read(place.server, false)).rejects.toThrow(/uses TLS.*(remove|must not say) tls=false/);
+  const insecure = await TestServer.start();
+  await expect(read(insecure, true).finally(() => insecure.stop())).rejects.toThrow(/without TLS.*add tls=false/);
+});
+
 test('a CA file that is missing or holds no certificate is named', async () => {
   await expect(place.open('ada', trusting(place.copyOf('gone.pem')))).rejects.toThrow(
-    /tlsCAFile.*gone\.pem, which does not exist/,
+    /tlsCAFile.*a file that does not exist/,
   );
   writeFileSync(authority, 'Not found');
   await expect(place.open('ada', trusting())).rejects.toThrow('is not a PEM file');

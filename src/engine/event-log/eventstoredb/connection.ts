@@ -1,45 +1,42 @@
 // Sets up and closes the EventStoreDB client, and adds timeouts to its reads.
 import { EventStoreDBClient } from '@eventstore/db-client';
-import type { AllStreamResolvedEvent, ResolvedEvent, StreamingRead } from '@eventstore/db-client';
-import {
-  parseConnectionString,
-  type ConnectionOptions,
-} from '@eventstore/db-client/dist/Client/parseConnectionString.js';
+import type {
+  AllStreamResolvedEvent,
+  ChannelCredentialOptions,
+  ResolvedEvent,
+  StreamingRead,
+} from '@eventstore/db-client';
 import grpc from '@eventstore/db-client/generated/streams_grpc_pb.js';
+import { parseConnectionString, type ConnectionSettings } from '../connection-string/index.ts';
 import { LogError } from '../errors.ts';
-import { assertTlsFiles, findCertificateFault } from './tls.ts';
+import { findTlsFault, readTlsSettings } from './tls.ts';
 
-/**
- * Creates a client from a connection string, which also sets credentials and TLS. Errors never quote the string,
- * because it may hold a password.
- */
+/** Creates a client. It never sees the connection string, which it would print. @throws LogError */
 export function connect(connectionString: string): EventStoreDBClient {
-  const options = parseOptions(connectionString);
-  assertTlsFiles(options);
-  return patchClient(EventStoreDBClient.connectionString(connectionString), options);
+  const settings = parseConnectionString(connectionString);
+  const tls = readTlsSettings(settings);
+  return patchClient(createClient(settings, tls), () => findTlsFault(settings, tls));
+}
+
+function createClient({ hosts, credentials, options }: ConnectionSettings, tls: ChannelCredentialOptions) {
+  // Unless it throws, a refused append would be taken for a written one.
+  const common = { ...options, throwOnAppendFailure: true };
+  if (options.dnsDiscover) return new EventStoreDBClient({ ...common, discover: hosts[0] }, tls, credentials);
+  if (hosts.length > 1) return new EventStoreDBClient({ ...common, endpoints: [...hosts] }, tls, credentials);
+  return new EventStoreDBClient({ ...common, endpoint: hosts[0] }, tls, credentials);
 }
 
 /** The user that a connection string names, if any. */
 export const userOf = (connectionString: string): string | undefined =>
-  parseOptions(connectionString).defaultCredentials?.username;
-
-function parseOptions(connectionString: string): ConnectionOptions {
-  try {
-    return parseConnectionString(connectionString);
-  } catch {
-    throw new LogError(
-      'the connection string is not of the form esdb://[user:password@]host:port[,host:port][?key=value]',
-    );
-  }
-}
+  parseConnectionString(connectionString).credentials?.username;
 
 export type BatchAppendCall = ReturnType<InstanceType<typeof grpc.StreamsClient>['batchAppend']>;
 
 /** How long closing waits for a connection that is still being opened, in ms. */
 const CLOSING = 1_000;
 
-// These three reach the client's protected members, which TypeScript allows in brackets.
-function patchClient(client: EventStoreDBClient, options: ConnectionOptions): EventStoreDBClient {
+// These three reach the client's protected members, which TypeScript allows in brackets. See decision 24.
+function patchClient(client: EventStoreDBClient, findCause: () => Promise<Error | undefined>): EventStoreDBClient {
   // Send each append in its own call, avoiding the client's module-level batch state (see `AppendStream`).
   client['supports'] = () => Promise.resolve(false);
   // The client does not await its own error handler. If that finds no node, as during a leader election, the
@@ -50,7 +47,7 @@ function patchClient(client: EventStoreDBClient, options: ConnectionOptions): Ev
   const getChannel = client['getChannel'];
   client['getChannel'] = () =>
     getChannel().catch(async (error: unknown) => {
-      throw (await findCertificateFault(options)) ?? error;
+      throw (await findCause()) ?? error;
     });
   return client;
 }

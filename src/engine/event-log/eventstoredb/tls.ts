@@ -1,48 +1,54 @@
-// Finds the faults of a TLS set-up that the client leaves unexplained.
-import type { ConnectionOptions } from '@eventstore/db-client/dist/Client/parseConnectionString.js';
+// Reads the files of a TLS set-up, and finds the faults that the client leaves unexplained.
+import type { ChannelCredentialOptions } from '@eventstore/db-client';
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { connect } from 'node:tls';
 import { errorCodeOf } from '#kernel';
+import type { ConnectionSettings } from '../connection-string/index.ts';
 import { LogError } from '../errors.ts';
-import { UNAVAILABLE } from './client-errors.ts';
+import { describeRefusal, EXPECTS_TLS, UNAVAILABLE } from './client-errors.ts';
 
 /** The timeout for a handshake, in ms. */
 const HANDSHAKE_TIMEOUT = 1_000;
 
 /** @throws LogError if a file that the connection string names cannot be used */
-export function assertTlsFiles(options: ConnectionOptions): void {
-  if ((options.userCertFile === undefined) !== (options.userKeyFile === undefined))
-    throw new LogError('userCertFile and userKeyFile in the connection string go together');
-  if (options.tls === false) return;
-  for (const name of ['tlsCAFile', 'userCertFile', 'userKeyFile'] as const) {
-    const file = options[name];
-    const fault = file && describeFileFault(file);
-    if (fault) throw new LogError(`${name} in the connection string names ${resolve(file)}, which ${fault}`);
-  }
+export function readTlsSettings({ options }: ConnectionSettings): ChannelCredentialOptions {
+  const { tls, tlsCAFile, userCertFile, userKeyFile } = options;
+  if (tls === false) return { insecure: true };
+  return {
+    ...(tlsCAFile && { rootCertificate: readPemFile(tlsCAFile, 'tlsCAFile') }),
+    ...(userCertFile && { userCertFile: readPemFile(userCertFile, 'userCertFile') }),
+    ...(userKeyFile && { userKeyFile: readPemFile(userKeyFile, 'userKeyFile') }),
+  };
 }
 
-function describeFileFault(file: string): string | undefined {
+function readPemFile(file: string, option: string): Buffer {
+  let fault = 'is not a PEM file';
   try {
-    return readFileSync(file, 'utf8').includes('-----BEGIN ') ? undefined : 'is not a PEM file';
+    const content = readFileSync(file);
+    if (content.includes('-----BEGIN ')) return content;
   } catch (error) {
     const code = errorCodeOf(error);
-    return code === 'ENOENT' ? 'does not exist' : `cannot be read (${code})`;
+    fault = code === 'ENOENT' ? `does not exist; relative paths start at ${process.cwd()}` : `cannot be read (${code})`;
   }
+  throw new LogError(`${option} in the connection string names a file that ${fault}`);
 }
 
-/** Shakes hands with each node. If a certificate is rejected, returns the error that gRPC would give for that. */
-export async function findCertificateFault({ tls, tlsCAFile, hosts }: ConnectionOptions): Promise<Error | undefined> {
-  if (tls === false) return undefined;
-  const trusted = tlsCAFile ? { ca: readFileSync(tlsCAFile) } : {};
-  const faults = hosts.map(({ address, port }) => {
-    const { promise, resolve: settle } = Promise.withResolvers<Error | undefined>();
-    const socket = connect({ host: address, port, ALPNProtocols: ['h2'], timeout: HANDSHAKE_TIMEOUT, ...trusted });
-    socket.on('error', ({ message }: Error) =>
-      settle(socket.authorizationError ? Object.assign(new Error(message), { code: UNAVAILABLE }) : undefined),
-    );
-    for (const event of ['secureConnect', 'timeout']) socket.on(event, () => settle(undefined));
-    return promise.finally(() => socket.destroy());
+/** Shakes hands with each node. If TLS is at fault, returns an error that `describeRefusal` can explain. */
+export async function findTlsFault(
+  { hosts }: ConnectionSettings,
+  { insecure, rootCertificate: ca }: ChannelCredentialOptions,
+): Promise<Error | undefined> {
+  const faults = hosts.map(async ({ address, port }) => {
+    const socket = connect({ host: address, port, ALPNProtocols: ['h2'], timeout: HANDSHAKE_TIMEOUT, ca });
+    const error = await new Promise<Error | undefined>((settle) => {
+      for (const event of ['secureConnect', 'timeout', 'error']) socket.on(event, settle);
+    });
+    const usesTls = socket.authorized || Boolean(socket.authorizationError);
+    socket.destroy();
+    if (insecure) return usesTls ? EXPECTS_TLS : undefined;
+    return error?.message;
   });
-  return (await Promise.all(faults)).find((fault) => fault !== undefined);
+  return (await Promise.all(faults))
+    .map((fault) => Object.assign(new Error(fault), { code: UNAVAILABLE }))
+    .find((error) => describeRefusal(error) !== undefined);
 }

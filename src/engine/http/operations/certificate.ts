@@ -21,9 +21,10 @@ export interface KeyPair {
 const POLL_MS = 5_000;
 
 class CertificateUnusable extends Error {
-  constructor({ cert, key }: CertificateFiles, cause: unknown) {
+  constructor({ cert }: CertificateFiles, cause: unknown) {
+    // The key itself may have been given instead of its file, so that is not named.
     super(
-      `--tls-cert ${cert} and --tls-key ${key} cannot be used (${errorCodeOf(cause) ?? errorMessageOf(cause)}): both must be PEM files that belong together, and that the service may read`,
+      `--tls-cert ${cert} and its --tls-key cannot be used (${errorCodeOf(cause) ?? errorMessageOf(cause)}): both must be PEM files that belong together, and that the service may read`,
       { cause },
     );
     this.name = 'CertificateUnusable';

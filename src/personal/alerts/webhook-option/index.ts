@@ -29,6 +29,8 @@ function parseWebhook(text: string, number: number): WebhookTarget {
   const wrong = (problem: string) => new Error(`webhook ${number} ${problem}`);
   const url = URL.parse(text);
   if (!url || !/^https?:$/.test(url.protocol)) throw wrong('must be an http or https URL');
+  if (/%(?![\da-f]{2})/i.test(`${url.username}:${url.password}`))
+    throw wrong('has a % in its user name or password; write it as %25');
   // In base64, a plus sign is not a space.
   const settings = new URLSearchParams(url.hash.slice(1).replaceAll('+', '%2B'));
   if ([...settings.keys()].some((name) => !SETTINGS.includes(name)))
