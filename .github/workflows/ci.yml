@@ -32,7 +32,8 @@ jobs:
           # Ubuntu's AppArmor profile lets Chrome use its sandbox, but not the runner's Chromium.
           BIOLITHIC_CHROMIUM: /usr/bin/google-chrome
 
-  # The other tests use a stand-in. This one runs the contract suite against the image in docker-compose.yml.
+  # The other tests use a stand-in. This one tries the contract, and the facts that the stand-in imitates,
+  # on the image in docker-compose.yml.
   eventstoredb:
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -44,7 +45,7 @@ jobs:
           cache: npm
       - run: docker compose run --detach --name eventstoredb --publish 127.0.0.1:2113:2113 eventstoredb
       - run: curl --fail --silent --show-error --retry 60 --retry-delay 2 --retry-all-errors http://127.0.0.1:2113/health/live
-      - run: npm test -- contract/eventstoredb
+      - run: npm test -- contract/eventstoredb engine/event-log/eventstoredb-server
         env:
           BIOLITHIC_TEST_EVENTSTOREDB: esdb://127.0.0.1:2113?tls=false
       - if: failure()

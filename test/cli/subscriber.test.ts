@@ -1,4 +1,4 @@
-// The subscriber in the API guide and the grant that it needs, run as printed against a cluster with users.
+// The subscriber in the API guide and the accounts in the manual, run as printed against a cluster with users.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -6,6 +6,9 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { connect, disconnect } from '#engine/event-log/eventstoredb/connection.ts';
+import { readBackwards, readLastEvent } from '#engine/event-log/eventstoredb/reads.ts';
+import { foreignEvent } from '../engine/event-log/eventstoredb-place.ts';
 import { CHILD_ENV } from '../support/child-env.ts';
 import { TestServer } from '../support/eventstoredb-server/index.ts';
 import { testCertificate } from '../support/eventstoredb-server/tls.ts';
@@ -20,9 +23,11 @@ import { biolithic } from './biolithic.ts';
 
 journey();
 
-const guide = readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8');
-const section = guide.slice(guide.indexOf('## Subscribe to the cluster'));
-const [program = '', grant = ''] = [...section.matchAll(/^```js\n(.*?)^```/gms)].map(([, code]) => code);
+function programUnder(heading: string, file: string): string {
+  const guide = readFileSync(new URL(`../../docs/${file}`, import.meta.url), 'utf8');
+  return /^```js\n(.*?)^```/ms.exec(guide.slice(guide.indexOf(heading)))![1]!;
+}
+const program = programUnder('## Subscribe to the cluster', 'api.md');
 
 const place = temporaryDirectory();
 const at = (name: string): string => join(place.path, name);
@@ -36,16 +41,16 @@ const output = { stdout: '', stderr: '' };
 const as = (user: string): string => `esdb://${user}:${user}-word@127.0.0.1:${cluster.port}?tlsCAFile=${at('ca.crt')}`;
 
 beforeAll(async () => {
-  const users = { admin: 'admin-word', reports: 'reports-word' };
   cluster = await TestServer.start({
     tls: testCertificate,
-    credentials: { username: 'yard', password: 'yard-word' },
-    users,
+    credentials: { username: 'admin', password: 'admin-word' },
   });
+  writeFileSync(at('accounts.mjs'), programUnder('### Accounts', 'operations.md'));
   writeFileSync(at('ca.crt'), testCertificate.certificate);
   writeFileSync(at('siphons.mjs'), program);
   symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), at('node_modules'));
-  town = await openTown({ argv: ['--event-log', as('yard'), '--shared', '--max-lag', '600000'] });
+  await setUpAccounts();
+  town = await openTown({ argv: ['--event-log', as('biolithic'), '--shared', '--max-lag', '600000'] });
   await town.addsMaterial('copper');
   await town.enacts('keep-it', [
     { kind: 'untouchable', id: 'copper', materials: ['copper'], parties: 'all-external', exceptions: [] },
@@ -77,12 +82,15 @@ async function printed(count: number): Promise<string[]> {
   return lines();
 }
 
-async function grantAccess(): Promise<void> {
-  const connect = program.split('\n').slice(0, 2).join('\n');
-  writeFileSync(at('grant.mjs'), `${connect}\n${grant}\nprocess.exit();`);
-  await promisify(execFile)(process.execPath, ['grant.mjs'], {
+async function setUpAccounts(): Promise<void> {
+  const passwords = {
+    ADMIN_PASSWORD: 'admin-word',
+    SERVICE_PASSWORD: 'biolithic-word',
+    REPORTS_PASSWORD: 'reports-word',
+  };
+  await promisify(execFile)(process.execPath, ['accounts.mjs'], {
     cwd: place.path,
-    env: { ...CHILD_ENV, ESDB: as('admin') },
+    env: { ...CHILD_ENV, ...passwords, LEADER: `127.0.0.1:${cluster.port}`, NODE_EXTRA_CA_CERTS: at('ca.crt') },
   });
 }
 
@@ -90,9 +98,36 @@ test('the program has at most ten lines', () => {
   expect(program.trimEnd().split('\n').length).toBeLessThanOrEqual(10);
 });
 
-test('a user whom nobody has named may not read the links, and a check by that user says so', async () => {
+test('the subscriber’s account reads the links, and can neither read nor harm anything else', async () => {
   await until(() => cluster.store.readable('biolithic-events') !== 'missing', 'the first link');
-  expect(cluster.store.readersOf('biolithic-events')).toEqual(['$admins', 'yard']);
+  const client = connect(as('reports'));
+  const denied = (call: Promise<unknown>) => expect(call).rejects.toMatchObject({ code: 7 });
+  try {
+    expect(await readLastEvent(client, 'biolithic-events')).toBeDefined();
+    await denied(readLastEvent(client, 'biolithic.log-opened'));
+    await denied(readBackwards(client, 'end', 1));
+    for (const stream of [
+      'biolithic.log-opened',
+      'biolithic.new',
+      'biolithic-events',
+      'biolithic-clock',
+      '$settings',
+    ]) {
+      await denied(client.appendToStream(stream, foreignEvent()));
+      await denied(client.setStreamMetadata(stream, { maxCount: 1 }));
+      await denied(client.deleteStream(stream));
+      await denied(client.tombstoneStream(stream));
+    }
+  } finally {
+    await disconnect(client);
+  }
+});
+
+test('a user whom nobody has named may not read the links, and a check by that user says so', async () => {
+  cluster.store.writeMetadata('biolithic-events', {});
+  await town.addsMaterial('tin');
+  await until(() => cluster.store.aclOf('biolithic-events') !== undefined, 'the service’s own ACL');
+  expect(cluster.store.aclOf('biolithic-events')?.$r).toEqual(['$admins', 'biolithic']);
   subscriber = spawn(process.execPath, ['siphons.mjs'], {
     cwd: place.path,
     env: { ...CHILD_ENV, ESDB: as('reports') },
@@ -100,7 +135,9 @@ test('a user whom nobody has named may not read the links, and a check by that u
   for (const name of ['stdout', 'stderr'] as const)
     subscriber[name]!.setEncoding('utf8').on('data', (text: string) => (output[name] += text));
   await until(() => output.stderr.includes('Access Denied'), 'the refusal');
-  expect(await biolithic('verify', 'log', '--data', town.service.data, '--event-log', as('reports'))).toMatchObject({
+  cluster.accounts.passwords.set('auditor', 'auditor-word');
+  cluster.store.writeMetadata('$all', { $acl: { $r: ['biolithic', 'auditor'] } });
+  expect(await biolithic('verify', 'log', '--data', town.service.data, '--event-log', as('auditor'))).toMatchObject({
     code: 0,
     stdout: expect.stringContaining('biolithic-events was not checked'),
   });
@@ -108,12 +145,12 @@ test('a user whom nobody has named may not read the links, and a check by that u
 
 test('once granted, it prints each siphon attempt once, despite a void one and a dropped subscription', async () => {
   const expected = [await siphon(500)];
-  await grantAccess();
+  await setUpAccounts();
   expect(await printed(1)).toEqual(expected);
 
   const { type, data, metadata } = lastAttempt();
   const lost = { stream: `attempt-${randomUUID()}`, events: [{ type, data }], metadata: { actor: metadata.actor } };
-  await appendVoid({ connectionString: as('yard') }, town.service.service.stores.log, lost);
+  await appendVoid({ connectionString: as('biolithic') }, town.service.service.stores.log, lost);
   cluster.dropSubscriptions();
   expected.push(await siphon(20), await siphon(7));
   expect(await printed(3)).toEqual(expected);
@@ -125,7 +162,7 @@ test('it gets past somebody else’s event, and prints nothing twice when the li
   cluster.store.append('biolithic-events', 'any', [{ ...foreign, data: Buffer.from('{}'), metadata: Buffer.from('') }]);
   cluster.store.delete('biolithic-events', 'any');
   expected.push(await siphon(3));
-  await until(() => cluster.store.readersOf('biolithic-events') !== undefined, 'the new ACL');
-  await grantAccess();
+  await until(() => cluster.store.aclOf('biolithic-events')?.$r !== undefined, 'the new ACL');
+  await setUpAccounts();
   expect(await printed(4)).toEqual(expected);
 });

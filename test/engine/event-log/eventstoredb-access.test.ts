@@ -64,11 +64,11 @@ test('a CA file that is missing or holds no certificate is named', async () => {
 
 test('a changed password is named, at the start and while the subscription is still open', async () => {
   const log = await place.open('ada', trusting());
-  place.server.credentials = { ...ADA, password: 'another' };
+  place.server.accounts.passwords.set('ada', 'another');
   await until(() => log.status().state === 'unavailable', 'the log to notice');
   await expectRefused(log, /does not accept the user name or password/);
   await expect(place.open('ben', trusting())).rejects.toThrow('does not accept the user name or password');
-  place.server.credentials = ADA;
+  place.server.accounts.passwords.set('ada', ADA.password);
   await expectRecovery(log);
 });
 
@@ -94,4 +94,26 @@ test('a revoked right to write is named, and the log finds out without writing w
   await until(() => log.status().state === 'ok', 'the log to recover');
   expect(place.server.store.end).toBe(end);
   await expectRecovery(log);
+});
+
+test.each(['after', 'before'])('a group that the user joins %s a denied append counts at once', async (when) => {
+  const log = await place.open('ada', trusting());
+  place.server.store.writeMetadata('grove.lot-1', { $acl: { $w: ['yard'] } });
+  const append = () => log.append(request({ stream: 'lot-1' }));
+  if (when === 'after') await expect(append()).rejects.toThrow('may not write to grove.lot-1');
+  place.server.accounts.groups.set('ada', ['yard']);
+  await until(() => log.status().state === 'ok', 'the log to be ready');
+  expect(await append()).toMatchObject({ firstPosition: 2 });
+
+  const ownCalls = place.server.counts.append;
+  for (let expected = 0; expected < 5; expected++) await log.append(request({ stream: 'lot-1', expected }));
+  expect(place.server.counts.append - ownCalls).toBeLessThan(5);
+});
+
+test('appends that share the call with a denied one take effect once', async () => {
+  const log = await place.open('ada', trusting());
+  place.server.fault({ deniesWrites: 'grove.lot-2', delay: 100 });
+  const outcomes = await Promise.allSettled([1, 2, 3].map((n) => log.append(request({ stream: `lot-${n}` }))));
+  expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled']);
+  expect(log.head().position).toBe(3);
 });

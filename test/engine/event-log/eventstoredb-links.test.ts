@@ -97,7 +97,7 @@ test('links whose reply is lost are not written twice', async () => {
 test('readers that an admin has named beforehand stay', async () => {
   await place.other().setStreamMetadata(LINKS, { acl: { readRoles: ['$admins', 'reports'] } });
   await linked(await open());
-  expect(place.server.store.readersOf(LINKS)).toEqual(['$admins', 'reports']);
+  expect(place.server.store.aclOf(LINKS)?.$r).toEqual(['$admins', 'reports']);
 });
 
 test('settings that name no readers are kept, but the stream is closed again', async () => {
@@ -141,7 +141,7 @@ test('links that were all truncated are written again, once', async () => {
   await place.other().setStreamMetadata(LINKS, { truncateBefore: 2 });
   await log.append(request());
   expect(await linked(log)).toEqual([1, 2, 3]);
-  expect(place.server.store.readersOf(LINKS)).toEqual(['$admins']);
+  expect(place.server.store.aclOf(LINKS)?.$r).toEqual(['$admins']);
 });
 
 test('links that a rollback took are written again', async () => {

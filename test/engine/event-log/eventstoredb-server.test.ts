@@ -17,6 +17,7 @@ import {
 import type { AllStreamResolvedEvent, AppendExpectedRevision, EventData } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
 import { disconnect } from '#engine/event-log/eventstoredb/connection.ts';
+import { readBackwards } from '#engine/event-log/eventstoredb/reads.ts';
 import { TestServer } from '../../support/eventstoredb-server/index.ts';
 
 const event = (id = randomUUID(), data: object = { words: 'as they were' }): EventData =>
@@ -232,6 +233,14 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     expect(first?.event?.position).toEqual(position);
     await client.appendToStream(fresh(), event());
     expect(await errorOf(read(position!.commit + 3n))).toMatchObject({ code: 2 });
+  });
+
+  it('reads $all backwards from an event’s position to the events before it', async () => {
+    const earlier = await client.appendToStream(fresh(), event());
+    const { position } = await client.appendToStream(fresh(), event());
+    const found = await readBackwards(client, position!, 2);
+    const before = found.find((one) => one.position.commit < position!.commit);
+    expect(before?.position.commit).toBeGreaterThanOrEqual(earlier.position!.commit);
   });
 
   it('subscribes from a position exclusive, confirms, catches up and follows, and filters by stream name', async () => {

@@ -9,6 +9,7 @@ import statusMessages from '@eventstore/db-client/generated/status_pb.js';
 import type * as StatusMessages from '@eventstore/db-client/generated/status_pb.js';
 import streams from '@eventstore/db-client/generated/streams_pb.js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
+import type { Roles } from './accounts.ts';
 import { mayWrite, settle, type Host } from './services.ts';
 import { MAX_APPEND_SIZE, type AppendOutcome, type Expected, type Proposed } from './store.ts';
 import * as wire from './wire.ts';
@@ -22,6 +23,8 @@ type BatchCall = ServerDuplexStream<Streams.BatchAppendReq, Streams.BatchAppendR
 
 export function batchAppend(host: Host, call: BatchCall): void {
   const open = new Map<string, Open>();
+  // A user's groups are fixed when the call opens.
+  const roles = host.rolesOf(call);
   let isAuthenticated = false;
   call.on('error', () => {});
   call.on('end', () => call.end());
@@ -38,14 +41,20 @@ export function batchAppend(host: Host, call: BatchCall): void {
       started.proposed.push(...request.getProposedMessagesList().map(wire.proposedOf));
       if (!request.getIsFinal()) return;
       open.delete(correlation.getString());
-      finish(host, call, correlation, started);
+      finish(host, call, roles, correlation, started);
     } catch (error) {
       call.emit('error', error);
     }
   });
 }
 
-function finish(host: Host, call: BatchCall, correlation: Shared.UUID, { options, proposed }: Open): void {
+function finish(
+  host: Host,
+  call: BatchCall,
+  roles: Roles,
+  correlation: Shared.UUID,
+  { options, proposed }: Open,
+): void {
   if (host.faults.dropBeforeCommit > 0) {
     host.faults.dropBeforeCommit--;
     return host.dropPeer(call.getPeer());
@@ -54,7 +63,7 @@ function finish(host: Host, call: BatchCall, correlation: Shared.UUID, { options
   const expected = wire.expectedOf(options, options.getStreamPosition());
   const answer = new streams.BatchAppendResp().setCorrelationId(correlation);
   answer.setStreamIdentifier(options.getStreamIdentifier());
-  if (!mayWrite(host, stream)) return void call.write(answer.setError(accessDenied()));
+  if (!mayWrite(host, roles, stream)) return void call.write(answer.setError(accessDenied()));
   const outcome = host.store.append(stream, expected, proposed);
   if (outcome.kind === 'ok') answer.setSuccess(successOf(outcome));
   else answer.setError(errorOf(outcome, expected));

@@ -134,7 +134,9 @@ export class Subscription {
   private live = false;
   private sending = false;
   private over = false;
+  /** How many records it has looked at since it began, or since it went live. */
   private lookedAt = 0;
+  private pageStart = 0;
   private delivered = 0;
   private readonly stopListening: () => void;
   private readonly ended: () => void;
@@ -203,6 +205,7 @@ export class Subscription {
     if (this.over || this.faults.muteSubscriptions) return;
     if (!this.live) {
       this.live = true;
+      this.lookedAt = 0;
       this.call.write(wire.caughtUp());
     }
   }
@@ -216,7 +219,10 @@ export class Subscription {
       this.delivered++;
       room = this.call.write(messageFor(this.store, this.call, record));
     }
-    if (this.filtered && ++this.lookedAt % CHECKPOINT_INTERVAL === 0) this.call.write(wire.checkpoint(record.position));
+    if (this.lookedAt % CHECKPOINT_INTERVAL === 0) this.pageStart = record.position;
+    // While catching up, a checkpoint names the start of the page that was read, not its end.
+    if (this.filtered && ++this.lookedAt % CHECKPOINT_INTERVAL === 0)
+      this.call.write(wire.checkpoint(this.live ? record.position : this.pageStart));
     return room;
   }
 }

@@ -1,8 +1,10 @@
 // A server that speaks EventStoreDB's gRPC protocol and behaves as the recorded facts say, for tests and benches.
 import { once } from 'node:events';
+import { createServer as createHttpsServer } from 'node:https';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server as NetServer, Socket } from 'node:net';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
+import { Accounts, type Roles } from './accounts.ts';
 import { noFaults, type Faults } from './faults.ts';
 import type { ServerVersion, Subscription } from './reads.ts';
 import { servicesOf, type Call, type Counts, type Host } from './services.ts';
@@ -19,10 +21,8 @@ export interface TestServerOptions {
   /** Default: any free port, which is kept across restarts. */
   readonly port?: number;
   readonly tls?: { readonly certificate: string; readonly key: string };
-  /** Calls without these are refused. */
+  /** The first account. It may read $all, and `admin` is in `$admins`. Calls without an account are then refused. */
   readonly credentials?: { readonly username: string; readonly password: string };
-  /** The passwords of more users, by name. `admin` is in `$admins`. */
-  readonly users?: Readonly<Record<string, string>>;
   readonly faults?: Partial<Faults>;
 }
 
@@ -36,8 +36,7 @@ export class TestServer implements Host {
   readonly subscriptions = new Set<Subscription>();
   readonly counts: Counts = { append: 0, batchAppend: 0, read: 0, subscribe: 0 };
   port: number;
-  /** Calls that are already open go on when these change. */
-  credentials: TestServerOptions['credentials'];
+  readonly accounts = new Accounts();
   private readonly options: TestServerOptions;
   private readonly sockets = new Set<Socket>();
   private listening: NetServer | undefined;
@@ -49,7 +48,10 @@ export class TestServer implements Host {
     this.version = options.version ?? '23.10';
     this.faults = { ...noFaults(), ...options.faults };
     this.port = options.port ?? 0;
-    this.credentials = options.credentials;
+    if (!options.credentials) return;
+    const { username, password } = options.credentials;
+    this.accounts.passwords.set(username, password);
+    if (username !== 'admin') this.store.writeMetadata('$all', { $acl: { $r: [username] } });
   }
 
   static async start(options: TestServerOptions = {}): Promise<TestServer> {
@@ -100,11 +102,23 @@ export class TestServer implements Host {
         ])
       : ServerCredentials.createInsecure();
     const injector = grpc.createConnectionInjector(secured);
+    const https =
+      tls &&
+      createHttpsServer(
+        { cert: tls.certificate, key: tls.key },
+        (...exchange) => void this.accounts.serveHttp(...exchange),
+      );
     const listening = createServer({ noDelay: true }, (socket) => {
       this.sockets.add(socket);
       socket.on('close', () => this.sockets.delete(socket));
       socket.on('error', () => {});
-      injector.injectConnection(socket);
+      if (!https) return injector.injectConnection(socket);
+      // The first message of a handshake lists the client's protocols.
+      socket.once('data', (hello) => {
+        socket.pause().unshift(hello);
+        if (hello.includes('http/1.1')) https.emit('connection', socket);
+        else injector.injectConnection(socket);
+      });
     });
     listening.listen(this.port, '127.0.0.1');
     await once(listening, 'listening');
@@ -126,22 +140,10 @@ export class TestServer implements Host {
   refuse(call?: Call): CallError | undefined {
     if (this.faults.notReady) return notReady();
     if (this.faults.leaderless) return noLeader();
-    return this.credentials && call && this.userOf(call) === undefined ? unauthenticated() : undefined;
+    return call && this.rolesOf(call).length === 0 ? unauthenticated() : undefined;
   }
 
-  /** A server without credentials is insecure, and ignores ACLs. */
-  mayRead(call: Call, stream: string): boolean {
-    const readers = this.store.readersOf(stream);
-    const user = this.userOf(call);
-    return user === undefined || user === 'admin' || readers === undefined || readers.includes(user);
-  }
-
-  private userOf(call: Call): string | undefined {
-    if (!this.credentials) return undefined;
-    const passwords = { ...this.options.users, [this.credentials.username]: this.credentials.password };
-    const [given] = call.metadata.get('authorization');
-    return Object.entries(passwords).find(
-      (user) => given === `Basic ${Buffer.from(user.join(':')).toString('base64')}`,
-    )?.[0];
+  rolesOf(call: Call): Roles {
+    return this.accounts.authenticate(call.metadata.get('authorization')[0]) ?? [];
   }
 }

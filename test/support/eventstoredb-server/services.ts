@@ -18,6 +18,7 @@ import shared from '@eventstore/db-client/generated/shared_pb.js';
 import streams from '@eventstore/db-client/generated/streams_pb.js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
 import streamsService from '@eventstore/db-client/generated/streams_grpc_pb.js';
+import { isAllowed, type Roles } from './accounts.ts';
 import { batchAppend } from './batch-append.ts';
 import type { Faults } from './faults.ts';
 import { fail, read, Subscription, type ReadCall, type ServerVersion } from './reads.ts';
@@ -39,7 +40,7 @@ export interface Host {
   dropPeer(peer: string): void;
   /** Returns undefined if the call is allowed. Credentials are checked only if the call is given. */
   refuse(call?: Call): wire.CallError | undefined;
-  mayRead(call: Call, stream: string): boolean;
+  rolesOf(call: Call): Roles;
   readonly port: number;
 }
 
@@ -66,7 +67,7 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
     if (host.faults.hang) return;
     if (refused || !options) return answer(refused ?? wire.callError(status.INVALID_ARGUMENT, 'no options'));
     const stream = wire.streamNameOf(options.getStreamIdentifier());
-    if (!mayWrite(host, stream)) return answer(wire.accessDenied());
+    if (!mayWrite(host, host.rolesOf(call), stream)) return answer(wire.accessDenied());
     if (takeOne(host.faults, 'dropBeforeCommit')) return host.dropPeer(call.getPeer());
     const expected = wire.expectedOf(options, options.getRevision());
     const outcome = host.store.append(stream, expected, proposed);
@@ -79,8 +80,8 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
   });
 }
 
-export const mayWrite = ({ faults: { deniesWrites } }: Host, stream: string): boolean =>
-  deniesWrites === null || !stream.startsWith(deniesWrites);
+export const mayWrite = ({ store, faults: { deniesWrites } }: Host, roles: Roles, stream: string): boolean =>
+  (deniesWrites === null || !stream.startsWith(deniesWrites)) && isAllowed(store, roles, '$w', stream);
 
 /** Replies to a committed append, unless an injected fault delays or loses the reply. */
 export function settle(host: Host, peer: string, reply: () => void): void {
@@ -104,7 +105,8 @@ function readOrSubscribe(host: Host, call: ReadCall): void {
   host.counts[subscribes ? 'subscribe' : 'read']++;
   if (host.faults.hang || (subscribes && takeOne(host.faults, 'ignoreSubscriptions'))) return;
   const stream = call.request.getOptions()!.getStream()?.getStreamIdentifier();
-  const isDenied = stream ? !host.mayRead(call, wire.streamNameOf(stream)) : host.faults.deniesAll;
+  const name = stream ? wire.streamNameOf(stream) : '$all';
+  const isDenied = (!stream && host.faults.deniesAll) || !isAllowed(host.store, host.rolesOf(call), '$r', name);
   const refused = host.refuse(call) ?? (isDenied ? wire.accessDenied() : undefined);
   // During a leader election, each call is delayed separately.
   if (refused && host.faults.leaderless) return void setTimeout(() => fail(call, refused), Math.random() * ELECTION);
@@ -126,6 +128,7 @@ function remove(host: Host, hard: boolean) {
     const options = call.request.getOptions()!;
     const stream = wire.streamNameOf(options.getStreamIdentifier());
     const expected = wire.expectedOf(options, options.getRevision());
+    if (!isAllowed(host.store, host.rolesOf(call), '$d', stream)) return answer(wire.accessDenied());
     const outcome: AppendOutcome = hard ? host.store.tombstone(stream, expected) : host.store.delete(stream, expected);
     if (outcome.kind === 'stream-deleted' || outcome.kind === 'too-large') return answer(wire.streamDeleted(stream));
     if (outcome.kind === 'wrong-expected-version') {

@@ -34,11 +34,13 @@ export type AppendOutcome =
   | { readonly kind: 'stream-deleted' }
   | { readonly kind: 'too-large' };
 
+export type Acl = Partial<Record<'$r' | '$w' | '$d' | '$mr' | '$mw', string | readonly string[]>>;
+
 interface StreamMetadata {
   readonly $tb?: number;
   readonly $maxCount?: number;
   readonly $maxAge?: number;
-  readonly $acl?: { readonly $r?: readonly string[] };
+  readonly $acl?: Acl;
 }
 
 interface StreamState {
@@ -160,9 +162,14 @@ export class Store {
     return this.eventAt(stream, Number(revision));
   }
 
-  /** Who may read a stream, if its own ACL says so. */
-  readersOf(stream: string): readonly string[] | undefined {
-    return this.streams.get(stream)?.metadata.$acl?.$r;
+  aclOf(stream: string): Acl | undefined {
+    return this.streams.get(stream)?.metadata.$acl;
+  }
+
+  /** The cluster's default ACLs. */
+  settings(): { readonly $userStreamAcl?: Acl; readonly $systemStreamAcl?: Acl } {
+    const last = this.streams.get('$settings')?.events.at(-1);
+    return last ? JSON.parse(Buffer.from(last.data).toString()) : {};
   }
 
   /** Index in $all of the first record at or after a position. */
@@ -245,7 +252,7 @@ export class Store {
     return holds ? undefined : { kind: 'wrong-expected-version', actual: current < 0 ? 'no_stream' : current };
   }
 
-  private writeMetadata(stream: string, metadata: StreamMetadata): AppendOutcome {
+  writeMetadata(stream: string, metadata: StreamMetadata): AppendOutcome {
     const metastream = `$$${stream}`;
     // The wire has .NET's largest long there, which no JavaScript number can hold.
     const text = JSON.stringify(metadata).replace(String(SOFT_DELETED), '9223372036854775807');

@@ -10,7 +10,7 @@ import type { WrongExpectedVersion } from '@eventstore/db-client/generated/share
 import timestamp from 'google-protobuf/google/protobuf/timestamp_pb.js';
 import { randomUUID } from 'node:crypto';
 import { LogError } from '../errors.ts';
-import { PERMISSION_DENIED } from './client-errors.ts';
+import { hasCode, PERMISSION_DENIED } from './client-errors.ts';
 import { openBatchAppend, withTimeout, type BatchAppendCall } from './connection.ts';
 import { LINK_TYPE, type WireEvent } from './wire.ts';
 
@@ -50,7 +50,8 @@ export class AppendStream {
 
   /** Waits at most `ms`. Any error that it throws means that the outcome is unknown. */
   async append(append: StreamedAppend, ms: number): Promise<Answer> {
-    const { call, pending } = await withTimeout(ms, (this.opening ??= this.open()));
+    const opening = (this.opening ??= this.open());
+    const { call, pending } = await withTimeout(ms, opening);
     const correlation = randomUUID();
     const { promise, resolve, reject } = Promise.withResolvers<Answer>();
     const timer = setTimeout(() => {
@@ -62,9 +63,14 @@ export class AppendStream {
     try {
       call.write(toBatchAppendRequest(append, correlation, ms));
       return await promise;
+    } catch (error) {
+      // A call keeps the groups that its user had when it was opened, so only a new one would see a granted right.
+      if (hasCode(error, PERMISSION_DENIED) && this.opening === opening) this.opening = undefined;
+      throw error;
     } finally {
       clearTimeout(timer);
       pending.delete(correlation);
+      if (this.opening !== opening && pending.size === 0) call.cancel();
     }
   }
 

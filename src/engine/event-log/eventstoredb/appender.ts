@@ -13,7 +13,7 @@ import { AppendTooLarge, LogUnavailable } from '../errors.ts';
 import { MAX_APPEND_BYTES } from '../event-log.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
 import type { AppendStream, Answer, StreamedAppend } from './append-stream.ts';
-import { describeClientError, describeRefusal, WriteRefused } from './client-errors.ts';
+import { describeClientError, describeRefusal, hasCode, PERMISSION_DENIED, WriteRefused } from './client-errors.ts';
 import { toClientEvent, toWireEvents, type StreamNaming, type WireEvent } from './wire.ts';
 
 /**
@@ -77,7 +77,7 @@ export class Appender {
       const left = Math.max(until - this.clock.monotonic(), 1);
       try {
         const sent = first
-          ? await this.stream.append({ stream, expected, events }, Math.min(left, SHARED_TIMEOUT))
+          ? await this.appendInSharedCall({ stream, expected, events }, Math.min(left, SHARED_TIMEOUT))
           : await this.appendInOwnCall(stream, expected, events, Math.min(left, OWN_TIMEOUT));
         if (sent.kind === 'too-large') throw new AppendTooLarge(countBytes(events), MAX_APPEND_BYTES);
         return sent;
@@ -99,6 +99,16 @@ export class Appender {
         throw new LogUnavailable('the outcome got known another way', 'unknown');
       });
       wait = Math.min(wait * 2, MAX_PAUSE);
+    }
+  }
+
+  /** The shared call may be older than the user's rights, so only a new call's denial counts. */
+  private async appendInSharedCall(append: StreamedAppend, ms: number): Promise<Answer> {
+    try {
+      return await this.stream.append(append, ms);
+    } catch (error) {
+      if (!hasCode(error, PERMISSION_DENIED)) throw error;
+      return this.appendInOwnCall(append.stream, append.expected, append.events, ms);
     }
   }
 

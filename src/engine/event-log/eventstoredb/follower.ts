@@ -9,6 +9,7 @@ import { withTimeout } from './connection.ts';
 import { Handover } from './handover.ts';
 import { verifyLastCopied } from './history.ts';
 import { LinkTargets } from './link-targets.ts';
+import { findNamespaceStart } from './namespace-start.ts';
 import { toClusterPosition, START, type StreamNaming } from './wire.ts';
 
 /** The delay before reconnecting, in ms. It doubles each time, up to the maximum, with jitter. */
@@ -105,19 +106,20 @@ export class Follower {
   /** Runs one subscription until it ends, then waits until its events are in the local copy. */
   private async followOnce(onConfirmed: () => void): Promise<void> {
     const from = this.copy.sourcePosition();
+    const start = from === undefined ? await findNamespaceStart(this.client, this.naming) : toClusterPosition(from);
     this.targets.resumeAfter(from);
     const handing = new Handover(this.client, this.naming, this.copy, this.targets, this.onProgress, (position) =>
       this.notePassedPosition(position),
     );
     const subscription = this.client.subscribeToAll({
-      fromPosition: from === undefined ? START : toClusterPosition(from),
+      fromPosition: start ?? START,
       filter: streamNameFilter({
         prefixes: [this.naming.prefix, this.naming.metadataPrefix],
         checkpointReached: async (_, { commit }) => handing.noteCheckpoint(commit),
       }),
     });
-    let last = from === undefined ? -1n : BigInt(from);
-    this.passed = -1n;
+    let last = start?.commit ?? -1n;
+    this.passed = last;
     const unconfirmed = setTimeout(
       () => this.resubscribe(new LogUnavailable('the cluster did not confirm the subscription', 'none')),
       CONFIRMING,

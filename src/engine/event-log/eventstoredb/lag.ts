@@ -1,22 +1,22 @@
 // Measures how far the local copy may lag: the time since it was last known to hold everything in the cluster.
-import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-client';
+import type { EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
 import { LogUnavailable } from '../errors.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { describeRefusal } from './client-errors.ts';
-import { collectEvents } from './connection.ts';
 import type { Follower } from './follower.ts';
-import { BACKWARDS, END, type StreamNaming } from './wire.ts';
+import { readBackwards } from './reads.ts';
+import { END, type StreamNaming } from './wire.ts';
 
 /** How often to poll the cluster's last position, in ms. */
 const INTERVAL = 500;
 /** The timeout for a poll, in ms. */
 const CHECK_TIMEOUT = 3_000;
 /**
- * How many recent events to search for one of ours when other applications share the cluster. This is more than a
- * filtered subscription skips between two checkpoints.
+ * How many recent events a poll reads, try by try. They come whole, so it begins with few. The last number must exceed
+ * the distance from an idle subscription's checkpoint to the end of $all, which can reach about 95 events.
  */
-const BACK = 64;
+const LOOK_BACK = [1, 8, 48, 256];
 /** A subscription that is behind the cluster and does not advance for this long is restarted, in ms. */
 const STALLED = 5_000;
 
@@ -142,31 +142,23 @@ export class Lag {
     }
   }
 
+  /** The subscription skips other applications' events silently, so look behind them for the latest one of ours. */
   private async sampleHead(): Promise<HeadSample> {
     const at = this.clock.monotonic();
-    const [last] = await this.readLatest(1);
-    const end = commitPositionOf(last) ?? -1n;
-    if (end === this.confirmedEnd || end <= this.follower.progress) return { at, end, reached: () => true };
-    const event = last?.event;
-    if (event && this.naming.fromClusterName(event.streamId) !== undefined)
-      return { at, end, reached: this.copyHasReached(end) };
-    // The last event is another application's, which the subscription skips silently. Look for our own latest event
-    // instead.
-    const recent = await this.readLatest(BACK);
-    const mine = recent.find(
-      (resolved) => resolved.event && this.naming.fromClusterName(resolved.event.streamId) !== undefined,
-    );
-    if (mine) return { at, end, reached: this.copyHasReached(commitPositionOf(mine)!) };
-    const oldest = recent.length < BACK ? -1n : commitPositionOf(recent.at(-1))!;
+    let end = -1n;
+    let oldest = -1n;
+    for (const count of LOOK_BACK) {
+      const recent = await readBackwards(this.client, END, count, CHECK_TIMEOUT);
+      end = recent[0]?.position.commit ?? -1n;
+      for (const { streamId, position } of recent) {
+        oldest = position.commit;
+        if (this.naming.fromClusterName(streamId) !== undefined)
+          return { at, end, reached: () => this.copy.reachedPosition() >= position.commit };
+        if (oldest === this.confirmedEnd || oldest <= this.follower.progress) return { at, end, reached: () => true };
+      }
+      if (recent.length < count) return { at, end, reached: () => true };
+    }
     return { at, end, reached: () => this.follower.progress >= oldest };
-  }
-
-  private copyHasReached(position: bigint): () => boolean {
-    return () => this.copy.reachedPosition() >= position;
-  }
-
-  private readLatest(maxCount: number): Promise<AllStreamResolvedEvent[]> {
-    return collectEvents(this.client.readAll({ direction: BACKWARDS, fromPosition: END, maxCount }), CHECK_TIMEOUT);
   }
 
   /** Passing other streams' events counts as advancing. A new subscription would have to pass them all again. */
@@ -179,6 +171,3 @@ export class Lag {
     this.awaited = undefined;
   }
 }
-
-const commitPositionOf = (resolved: AllStreamResolvedEvent | undefined): bigint | undefined =>
-  resolved?.event?.position?.commit ?? resolved?.commitPosition;

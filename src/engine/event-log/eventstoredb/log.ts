@@ -125,13 +125,14 @@ export class EventStoreDbLog implements EventLog {
    */
   async writeOpeningEvent(opening: AppendRequest): Promise<void> {
     const until = this.clock.monotonic() + this.limits.patience;
+    const isOpened = this.waitForCopy(() => this.head().position > 0, until);
     await this.acknowledger
       .append(opening, addTrace(encodeAppend(opening), undefined), until)
       .catch((error: unknown) => {
         // Another replica may have written the first event, so keep waiting, unless the cluster refused us outright.
         if (!(error instanceof LogError) || (error instanceof LogUnavailable && error.outcome === 'none')) throw error;
       });
-    if (await this.progress.waitUntil(() => this.head().position > 0, until)) return;
+    if (await isOpened) return;
     if (this.follower.halted) throw this.follower.halted;
     throw new LogUnavailable(`the log cannot be opened: ${this.status().reason ?? 'no answer'}`, 'none');
   }
@@ -148,9 +149,20 @@ export class EventStoreDbLog implements EventLog {
     const sight = await this.lag.fetchFreshHead().catch((error: unknown) => {
       throw new LogUnavailable(`the cluster's end cannot be seen: ${describeClientError(error)}`, 'none');
     });
-    if (await this.progress.waitUntil(sight.reached, until)) return;
+    if (await this.waitForCopy(sight.reached, until)) return;
     const cause = this.follower.halted;
     throw new LogUnavailable(cause?.message ?? 'the local copy does not reach the cluster’s end', 'none', { cause });
+  }
+
+  /**
+   * A service cannot start until it knows whether its log is new. So while the copy holds no more than the opening, this
+   * waits past the deadline, as long as the follower advances through other applications' events.
+   */
+  private async waitForCopy(condition: () => boolean, until: number): Promise<boolean> {
+    const before = this.follower.progress;
+    if (await this.progress.waitUntil(condition, until)) return true;
+    const goesOn = this.head().position <= 1 && this.follower.progress > before;
+    return goesOn && this.waitForCopy(condition, this.clock.monotonic() + this.limits.patience);
   }
 
   status(): LogStatus {

@@ -4,6 +4,7 @@ import type {
   AllStreamRecordedEvent,
   AllStreamResolvedEvent,
   EventStoreDBClient,
+  ReadPosition,
   ReadStreamOptions,
   RecordedEvent,
 } from '@eventstore/db-client';
@@ -54,6 +55,17 @@ export async function* readWholeStream(
     page = await readPage(client, stream, { fromRevision: last.revision + 1n, maxCount: PAGE });
   }
   return undefined;
+}
+
+/** Reads the events before a position in $all, the latest first. */
+export async function readBackwards(
+  client: EventStoreDBClient,
+  fromPosition: ReadPosition,
+  maxCount: number,
+  timeout = READ_TIMEOUT,
+): Promise<AllStreamRecordedEvent[]> {
+  const page = await collectEvents(client.readAll({ direction: BACKWARDS, fromPosition, maxCount }), timeout);
+  return page.flatMap(({ event }) => event ?? []);
 }
 
 /** Yields every event of our namespace in $all, in order, from the start or from after a position. */
