@@ -1,6 +1,15 @@
 // Lot events: registration, transfers, loans, time limits and trusts.
 import type { Denial, PartyId } from '#community';
-import { describeEvents, type Audience, type Event, type Instant, type Quantity, type Role } from '#kernel';
+import {
+  derivedId,
+  describeEvents,
+  type Audience,
+  type Event,
+  type Instant,
+  type Quantity,
+  type Recorded,
+  type Role,
+} from '#kernel';
 import type { TransferCancelled, WeightStated } from './sold-lot.events.ts';
 
 export type LotId = string;
@@ -9,6 +18,10 @@ export type RequestId = string;
 
 export const lotStream = (lot: LotId): string => `lot-${lot}`;
 export const saleStream = (sale: string): string => `sale-${sale}`;
+
+/** The id that the offer's command returned. So a container, or a lot that was handed over alone, is a sale too. */
+export const saleIdOf = (offered: Pick<Recorded, 'commandId'>): string => derivedId(offered.commandId);
+
 export const accountStream = (party: PartyId): string => `account-${party}`;
 
 /**

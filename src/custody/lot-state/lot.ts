@@ -13,7 +13,17 @@ import {
 import type { CountEvent } from '../counts/count.events.ts';
 import { updateCountDifferences, type CountDifference, type LastCount } from './late-entry.ts';
 import type { MovementEvent } from './movement.events.ts';
-import type { CustodyModel, KeeperEntry, Loan, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
+import {
+  saleIdOf,
+  type CustodyModel,
+  type KeeperEntry,
+  type Loan,
+  type LotEvent,
+  type LotId,
+  type Passes,
+  type RequestId,
+  type TransferId,
+} from './lot.events.ts';
 
 export interface OfferEnds {
   readonly transfer: TransferId;
@@ -41,6 +51,8 @@ export interface OpenOffer extends OfferEnds {
   readonly loan?: Loan;
   /** The roles that must confirm the sale of which this is a line. Until they have, no line leaves. */
   readonly saleNeeds?: readonly Role[];
+  /** That sale's id. */
+  readonly sale?: string;
 }
 
 export type Whereabouts = Pick<HeldLot, 'location' | 'place'>;
@@ -76,6 +88,8 @@ export interface HeldLot {
   readonly lentFrom?: Whereabouts;
   /** The last offer that lapsed because a protocol came into force. */
   readonly forbidden?: OpenOffer;
+  /** Set if the lot left with a waiting sale that a keeper recorded: its offer, and the command that completed it. */
+  readonly leftWithSale?: OpenOffer & { readonly commandId: string };
   /**
    * Set while the community holds the lot in trust. `ended` is true if the person has left rather than being suspended.
    */
@@ -185,12 +199,17 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
   }
 }
 
+/** Programs may still confirm or accept such a line, as earlier versions required. */
+export const findLeftWithSale = (lot: Lot, transfer: string): HeldLot['leftWithSale'] =>
+  lot.status === 'held' && lot.leftWithSale?.transfer === transfer ? lot.leftWithSale : undefined;
+
 function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
   switch (event.type) {
     case 'CustodyOffered': {
       const { transfer, from, owner, to, passes } = event.data;
       const { request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds } = event.data;
-      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds });
+      const sale = saleNeeds && saleIdOf(event);
+      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds, sale });
       return {
         ...lot,
         offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },
@@ -207,6 +226,7 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
       return {
         ...held,
         ...defined({ location, place: location === undefined ? before : place, loan, lentFrom }),
+        ...(offer?.sale && offer.entered && { leftWithSale: { ...offer, commandId: event.commandId } }),
         ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
         ...(to === held.custodian ? {} : { custodian: to, heldSince: event.position, heldFrom: instantOf(event.time) }),
         owner: passes === 'ownership-and-custody' ? to : held.owner,
@@ -215,7 +235,7 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
     }
     case 'TransferCancelled': {
       const { from: custodian, owner, location, place, heldSince, heldFrom } = event.data;
-      const { overdue: _late, movedUnder: _free, place: _theirs, ...held } = lot;
+      const { overdue: _late, movedUnder: _free, place: _theirs, leftWithSale: _sold, ...held } = lot;
       return { ...held, custodian, owner, location, ...defined({ place }), heldSince, heldFrom };
     }
     case 'LoanExtended': {

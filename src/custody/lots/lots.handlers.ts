@@ -4,18 +4,8 @@ import { materialStream, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { LapseForbiddenOffer, LapseForbiddenRequest } from '../impact/grandfathering.commands.ts';
-import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
-import { transferConfirmationDecider } from './confirming.ts';
 import { loadIntakeContext, lotRegistrationDecider } from './intake.ts';
-import {
-  AcceptOffer,
-  ConfirmTransfer,
-  DeclineOffer,
-  LapseOffer,
-  OfferCustody,
-  RegisterLot,
-  WithdrawOffer,
-} from './lot.commands.ts';
+import { AcceptOffer, DeclineOffer, LapseOffer, OfferCustody, RegisterLot, WithdrawOffer } from './lot.commands.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import type { Lot } from '../lot-state/lot.ts';
 import { RegisterMaterial } from './material.commands.ts';
@@ -68,12 +58,6 @@ export class DeclineOfferHandler extends DeciderHandler(offerAnswerDecider, Decl
 
 @CommandHandler(WithdrawOffer)
 export class WithdrawOfferHandler extends DeciderHandler(offerAnswerDecider, WithdrawOffer, offerAnswerStreams) {}
-
-@CommandHandler(ConfirmTransfer)
-export class ConfirmTransferHandler extends DeciderHandler(transferConfirmationDecider, ConfirmTransfer, {
-  stream: ({ lot }) => lotStream(lot),
-  context: (command, load, act, lot: Lot) => loadRecordedHandoverContext(lot, command, load, act),
-}) {}
 
 @CommandHandler(DeclineRequest)
 export class DeclineRequestHandler extends DeciderHandler(requestDecider, DeclineRequest, requestStreams) {}

@@ -1,6 +1,6 @@
 // Decides on transfers. A lot is offered, and the offer is then accepted, declined, withdrawn or left to lapse. This is
 // the only rightful way to hand over a lot.
-import { evidenceRejections, holdsRole } from '#community';
+import { evidenceRejections, holdsRole, type Membership } from '#community';
 import {
   accept,
   decider,
@@ -102,6 +102,9 @@ const findForbiddenOffer = (lot: Lot, transfer: string): LotWithOffer | undefine
   lot.status === 'held' && lot.forbidden?.transfer === transfer ? { lot, offer: lot.forbidden } : undefined;
 
 export const isOpenOffer = (found: LotWithOffer | Rejection): found is LotWithOffer => 'offer' in found;
+
+export const isSaleConfirmed = ({ saleNeeds = [] }: OpenOffer, seconds: readonly Membership[]): boolean =>
+  saleNeeds.every((role) => seconds.some((second) => holdsRole(second, role)));
 
 function whyLotCannotBeOffered(
   lot: HeldLot,
@@ -244,8 +247,7 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
       siphonAttemptByAcceptance(lot, offer, violations, context),
     );
   if (!isOpenOffer(found)) return refuse(found);
-  const isSaleConfirmed = (offer.saleNeeds ?? []).every((role) => seconds.some((second) => holdsRole(second, role)));
-  if (!isSaleConfirmed) return refuse(rejections.SaleLeavesAsAWhole());
+  if (!isSaleConfirmed(offer, seconds)) return refuse(rejections.SaleLeavesAsAWhole());
   const onwardViolations = checkTransfer(
     charter,
     now,

@@ -2,7 +2,7 @@
 // an ordinary offer and acceptance, marked `entered`. So every clause and quota still applies, and the views need no
 // special case.
 import { holdsRole, memberStream, membership, type Charter, type Membership } from '#community';
-import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
+import { accept, acceptAsDoneBy, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import {
   toRejection,
@@ -16,7 +16,7 @@ import { requireAllowedPlace, type Destination } from '../movements/destination.
 import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lot-state/holder.ts';
 import type { OnOffer } from '../lots/lot.commands.ts';
 import type { KeeperEntry, Passes } from '../lot-state/lot.events.ts';
-import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { findLeftWithSale, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import {
   completeHandover,
   buildOnwardTransferChecks,
@@ -32,6 +32,7 @@ import {
 } from '../lots/transfer.context.ts';
 import {
   isOpenOffer,
+  isSaleConfirmed,
   decideAuthorisedOffer,
   findOpenOffer,
   refuseIfPacked,
@@ -130,11 +131,12 @@ export const confirmerMemberships = ({ seconds }: AnswerContext, except?: string
 /**
  * Completes a recorded handover once it is confirmed. Returns undefined if it still waits for another role, for the
  * rest of its sale, or for a newly appointed representative to accept.
+ * @param confirmed the actor's confirmation, unless that is for another line of the sale
  */
 export function completeRecordedHandover(
   open: LotWithOffer,
-  confirmed: AnyLotEvent,
   context: RecordedHandoverContext,
+  confirmed?: AnyLotEvent,
 ): Decision<AnyLotEvent> | undefined {
   const { lot, offer } = open;
   const { charter, recipient, keeper, now } = context;
@@ -146,7 +148,7 @@ export function completeRecordedHandover(
   const { asked, by } = checkRecordedHandover(
     open,
     keeper,
-    [...confirmerMemberships(context), context.membership],
+    [...confirmerMemberships(context), ...(confirmed ? [context.membership] : [])],
     context,
   );
   const forbidden = withoutTwoPersonClauses(charter, by);
@@ -154,7 +156,7 @@ export function completeRecordedHandover(
   if (by) return undefined;
   const entered = { by: offer.entered.by, for: offer.entered.for };
   const terms = { transfer: offer.transfer, ...defined({ occurredAt: offer.occurredAt }) };
-  return completeHandover({ ...open, terms, asked, before: [confirmed], entered }, context);
+  return completeHandover({ ...open, terms, asked, before: confirmed ? [confirmed] : [], entered }, context);
 }
 
 export type HandoverContext = OfferContext & { readonly destination: Destination | undefined };
@@ -223,15 +225,19 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
       state: Lot,
       context: RecordedHandoverContext,
     ): Decision<AnyLotEvent> {
+      const left = findLeftWithSale(state, transfer);
+      if (left && holdsRole(context.membership, 'keeper')) return acceptAsDoneBy(left.commandId);
       const open = findOpenOffer(state, transfer);
       if (!isOpenOffer(open)) return refuse(open);
       const { charter, actor, recipient, now } = context;
       if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.OnlyKeepersRecord());
       if (!isUnrepresented(recipient, now)) return refuse(rejections.AnswersForItself({ party: recipient.id }));
-      if (open.offer.saleNeeds) return refuse(custodyRejections.SaleLeavesAsAWhole());
+      const seconds = confirmerMemberships(context, actor);
+      const mayLeaveAlone = !open.offer.entered && isSaleConfirmed(open.offer, seconds);
+      if (open.offer.saleNeeds && !mayLeaveAlone) return refuse(custodyRejections.SaleLeavesAsAWhole());
       const unfit = whyOfferCannotBeAccepted(open, context);
       if (unfit) return refuse(unfit);
-      const { asked, by } = checkRecordedHandover(open, undefined, confirmerMemberships(context, actor), context);
+      const { asked, by } = checkRecordedHandover(open, undefined, seconds, context);
       const forbidden = withoutTwoPersonClauses(charter, by);
       if (forbidden) return refuseOffer(open.lot, open.offer, forbidden, context);
       if (by) return refuse(toRejection(by));

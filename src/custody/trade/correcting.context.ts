@@ -6,10 +6,10 @@ import type { Load } from '#runtime';
 import { correctionFold, correctionStream } from '../corrections/correction.events.ts';
 import { loadCorrectionContext } from '../corrections/corrections.context.ts';
 import { loadHolder, type Holder } from '../lot-state/holder.ts';
-import { lotStream } from '../lot-state/lot.events.ts';
+import { lotStream, saleIdOf } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { tradeRejections as rejections } from './rejections.ts';
-import { saleIdOf, type LineChange, type OnLine, type Sale } from './sale.events.ts';
+import { type LineChange, type OnLine, type Sale } from './sale.events.ts';
 import { assertDifferentLots } from './selling.context.ts';
 
 export interface OfferedLine extends OnLine {

@@ -1,12 +1,9 @@
 // A sale is the handovers of ownership that one command offers. These events add what a handover lacks: which lines
 // belong together, and their prices. They touch no lot, because carriers and later owners read a lot's history.
 import { privateBuyersOf, type Charter, type PartyId } from '#community';
-import { derivedId, describeEvents, type Event, type Fold, type Quantity, type Recorded } from '#kernel';
+import { describeEvents, type Event, type Fold, type Quantity, type Recorded } from '#kernel';
 import { membersAnd, type LotId, type TransferId } from '../lot-state/lot.events.ts';
 import type { Price } from './price.ts';
-
-/** The id that the offer's command returned. So a container, or a lot that was handed over alone, is a sale too. */
-export const saleIdOf = (offered: Pick<Recorded, 'commandId'>): string => derivedId(offered.commandId);
 
 export const MAX_LINES = 50;
 

@@ -16,11 +16,12 @@ import {
 import { view } from '#runtime';
 import type { CorrectionEvent } from '../corrections/correction.events.ts';
 import { statesEqualWeight } from '../corrections/history.ts';
+import { saleIdOf } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 import type { Booking } from '../lot-state/movement.events.ts';
 import type { TransferState } from '../material-custody/transfer.rows.ts';
 import { addToLine, followEarlierEntry, recordChange } from './change.rows.ts';
-import { saleIdOf, type SaleEvent } from './sale.events.ts';
+import type { SaleEvent } from './sale.events.ts';
 import { salesTables, type LastPrice, type SalesRows as Rows } from './sales.tables.ts';
 import { accountKey } from '../ledger/equation.ts';
 

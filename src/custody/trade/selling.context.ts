@@ -2,14 +2,15 @@
 import { defined, inBaseUnit, massOf, type Act, type Event, type Fold, type Quantity } from '#kernel';
 import type { Load } from '#runtime';
 import { accountFold, type AccountTaking } from '../limits/account.events.ts';
-import { accountStream, lotStream } from '../lot-state/lot.events.ts';
-import { lotFold, type HeldLot } from '../lot-state/lot.ts';
+import { accountStream, lotStream, saleStream } from '../lot-state/lot.events.ts';
+import { findLeftWithSale, lotFold, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
+import type { ConfirmTransfer } from '../lots/lot.commands.ts';
 import { buildRecipientCheck, drawsOnAllowance } from '../lots/receiving.ts';
 import { loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
 import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { tradeRejections } from './rejections.ts';
-import type { Sale } from './sale.events.ts';
+import { saleFold, type Sale } from './sale.events.ts';
 import type { AcceptSale, Sell, WeighedLine } from './trade.commands.ts';
 
 const passes = 'ownership-and-custody' as const;
@@ -94,11 +95,21 @@ function loadLinesToAnswer(chosen: readonly WeighedLine[], load: Load, act: Act,
   });
 }
 
-/** `lines` are those that the command names or, if it names none, all that are still on offer. `others` stay on offer. */
+/**
+ * `lines` are those that the command names or, if it names none, all that can still be answered. `others` stay on offer.
+ */
 export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: Act, sale: Sale) {
   const open = sale.lines.filter(({ lot, transfer }) => requireLot(lot, load).offer?.transfer === transfer);
-  const chosen = named ?? open;
+  const left = sale.lines.filter(({ lot, transfer }) => findLeftWithSale(requireLot(lot, load), transfer));
+  const chosen = named ?? (open.length > 0 ? open : left);
   if (chosen.length === 0) throw custodyRejections.NoSuchOffer();
   const others = open.filter(({ lot }) => !chosen.some((one) => one.lot === lot));
   return { lines: loadLinesToAnswer(chosen, load, act, sale), others: loadLinesToAnswer(others, load, act, sale) };
+}
+
+/** `lines` are those of the waiting sale that the lot's offer belongs to, if a keeper recorded one. */
+export function loadConfirmationContext(command: ConfirmTransfer, load: Load, act: Act, lot: Lot) {
+  const sale = lot.status === 'held' && lot.offer?.entered && lot.offer.sale;
+  const lines = sale ? loadLinesOnOffer({ sale }, load, act, load(saleFold, saleStream(sale))).lines : [];
+  return { ...loadRecordedHandoverContext(lot, command, load, act), lines };
 }

@@ -1,32 +1,38 @@
 // Decides on a sale and its answers. Every line is an ordinary handover, and one refused line stops them all.
 import { holdsRole, isMember } from '#community';
-import { decider, refuse, type Act, type Decision } from '#kernel';
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { isUnrepresented } from '../lot-state/holder.ts';
-import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
+import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import type { RequestAnswered } from '../lot-state/request.events.ts';
 import { decideAllOrNone } from '../lots/all-or-none.ts';
-import { transferConfirmationDecider } from '../lots/confirming.ts';
+import { decideConfirmation } from '../lots/confirming.ts';
+import type { ConfirmTransfer } from '../lots/lot.commands.ts';
 import type { TransferContext } from '../lots/transfer.context.ts';
-import { offerAnswerDecider, offerDecider } from '../lots/transfer.ts';
-import { recordAcceptanceDecider, recordHandoverDecider } from '../recorded-handovers/recorded-handover.ts';
+import { findOpenOffer, isOpenOffer, offerAnswerDecider, offerDecider } from '../lots/transfer.ts';
+import {
+  completeRecordedHandover,
+  recordAcceptanceDecider,
+  recordHandoverDecider,
+} from '../recorded-handovers/recorded-handover.ts';
 import { requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { priceSetEvent, saleFold, type OnLine, type Sale, type SaleEvent } from './sale.events.ts';
-import type { loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
+import type { loadConfirmationContext, loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
 import type { AcceptSale, ConfirmSale, DeclineSale, Sell, WithdrawSale } from './trade.commands.ts';
 import { checkSecondPerson, completeTogether, isAcceptance, markWaitingOffers } from './waiting.ts';
 
 type Events = SaleEvent | AnyLotEvent | RequestAnswered;
 type Selling = Act & { readonly lines: ReturnType<typeof loadLinesToSell> };
+type Confirming = Act & ReturnType<typeof loadConfirmationContext>;
 type Answering = Act & ReturnType<typeof loadLinesOnOffer>;
 
 /** A line can need two reservations, and each uses one of a command's 16 tries. */
 const MAX_LIMITED_LINES = 5;
 
-function decideLines<T extends { readonly lot: HeldLot; readonly isLimited: boolean }>(
+function decideLines<T extends { readonly lot: HeldLot; readonly isLimited: boolean }, E extends Events>(
   lines: readonly T[],
-  decide: (line: T) => Decision<Events>,
-): Decision<Events> {
+  decide: (line: T) => Decision<E>,
+): Decision<E> {
   const decision = decideAllOrNone(lines, decide);
   const excess = lines.filter(({ isLimited }) => isLimited)[MAX_LIMITED_LINES];
   return decision.accepted && excess ? refuse(rejections.TooManyLimitedLines({ lot: excess.lot.lot })) : decision;
@@ -69,15 +75,36 @@ export const sellingDecider = decider<Events, Sale>()({
   },
 });
 
+/** Confirms the chosen lines, and completes the sale if no line then lacks its second person. */
+function confirmLines(lines: Answering['lines'], chosen: Answering['lines']): Decision<AnyLotEvent> {
+  const each = decideLines(lines, (line): Decision<AnyLotEvent> => {
+    const { lot, terms, context } = line;
+    if (chosen.includes(line)) return decideConfirmation(lot, terms.transfer, context);
+    const open = findOpenOffer(lot, terms.transfer);
+    const completed = isOpenOffer(open) ? completeRecordedHandover(open, context) : undefined;
+    return completed?.accepted ? completed : accept();
+  });
+  return completeTogether(each, lines.length);
+}
+
+export const transferConfirmationDecider = decider<AnyLotEvent, Lot>()({
+  ...lotFold,
+  decide: {
+    /** If something else holds the sale back, the confirmation still counts. Accepting the sale then says what. */
+    ConfirmTransfer({ transfer }: ConfirmTransfer, lot: Lot, context: Confirming): Decision<AnyLotEvent> {
+      const own = context.lines.find(({ terms }) => terms.transfer === transfer);
+      const whole = own && confirmLines(context.lines, [own]);
+      return whole?.accepted ? whole : decideConfirmation(lot, transfer, context);
+    },
+  },
+});
+
 export const saleAnswerDecider = decider<Events, Sale>()({
   ...saleFold,
   decide: {
     ConfirmSale(_: ConfirmSale, __, { lines, actor }: Answering) {
-      const left = lines.filter(({ lot }) => !lot.offer?.confirmedBy.includes(actor));
-      const each = decideLines(left.length > 0 ? left : lines, ({ lot, terms, context }) =>
-        transferConfirmationDecider.decide.ConfirmTransfer(terms, lot, context),
-      );
-      return completeTogether(each, lines.length);
+      const unconfirmed = lines.filter(({ context }) => !context.seconds.some(({ person }) => person === actor));
+      return confirmLines(lines, unconfirmed.length > 0 ? unconfirmed : lines);
     },
 
     /** A keeper can accept for a buyer without an account, but not state their weights: that takes a second person. */

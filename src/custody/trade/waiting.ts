@@ -16,7 +16,7 @@ export const isAcceptance = ({ type }: Event): boolean => type === 'OfferAccepte
 
 /** Drops the lines' acceptances, unless every line has one. */
 export function completeTogether<E extends Event>(decision: Decision<E>, lines: number): Decision<E> {
-  if (!decision.accepted || decision.events.filter(isAcceptance).length === lines) return decision;
+  if (!decision.accepted || decision.doneBy || decision.events.filter(isAcceptance).length === lines) return decision;
   // A merge can only follow from an acceptance, which puts a lent part back into its lot.
   return accept(...decision.events.filter((event) => !isAcceptance(event) && event.type !== 'LotMerged'));
 }

@@ -54,7 +54,10 @@ export interface LotFound {
 }
 
 export function chooseLotEntries(lot: string, { whole, maySee }: SelectionContext): ChosenEntries {
-  const history = lotEventsOf(whole, lot);
+  const events = lotEventsOf(whole, lot);
+  // Confirming this lot may have completed a sale, whose other lines are not part of its story.
+  const offered = new Set(filterEventsByType(events, 'CustodyOffered').map(({ data }) => data.transfer));
+  const history = events.filter(({ type, data }) => type !== 'OfferAccepted' || offered.has(data.transfer));
   const holding = history.every(maySee) ? toHolding(foldLot(whole, lot)) : undefined;
   return { story: withCorrections(whole, history), stated: defined({ holding }) };
 }

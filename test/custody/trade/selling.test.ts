@@ -130,9 +130,8 @@ describe('a sale', () => {
       expect(body).toMatchObject({ details: { lot: guarded.lot } });
       await town.refuses('SaleLeavesAsAWhole', kim, `POST ${await offerOf(free)}/collection`);
       await town.does(mara, `POST ${await offerOf(free)}/confirmation`);
-      await town.does(lee, `POST ${await offerOf(guarded)}/confirmation`);
       expect(await statesOf(sale)).toBe('offered,offered');
-      await town.does(kim, `POST ${sale}/acceptance`);
+      await town.does(lee, `POST ${await offerOf(guarded)}/confirmation`);
       expect(await statesOf(sale)).toBe('accepted,accepted');
     });
 

@@ -33,7 +33,8 @@ function SaleHeadline(props: SaleProps) {
   const unsold = open.length > 0 ? 'offered' : cancellation ? 'cancelled' : 'ended';
   const heading = texts.headings[sold.length > 0 ? dealOf(sold) : unsold];
   const transfer = first && custody.transfer.get(first.key);
-  const seconds = transfer?.confirmedBy.flatMap((person) => visit.nameOf(person) ?? []) ?? [];
+  const confirmers = new Set(lines.flatMap(({ key }) => custody.transfer.get(key)?.confirmedBy ?? []));
+  const seconds = [...confirmers].flatMap((person) => visit.nameOf(person) ?? []);
   const detail = [
     first &&
       texts.seller({
