@@ -212,7 +212,7 @@ const UNUSABLE_LETTER_CODES = new Set(['EENVELOPE', 'EMESSAGE']);
 function describeOutage({ code, message, response, command }: SmtpFailure, status: string): string {
   if (code === 'EAUTH') return `the server refused the user name or password (${status})`;
   // If the host was left out, a part of the password may have been taken for it.
-  if (code === 'EDNS') return 'the name of the mail server cannot be resolved';
+  if (code === 'EDNS' || message.includes('getaddrinfo')) return 'the name of the mail server cannot be resolved';
   if (response)
     return `the server answered ${command === undefined || command === 'CONN' ? 'the connection' : command} with ${status}`;
   if (/self.signed/.test(message))
