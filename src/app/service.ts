@@ -31,7 +31,7 @@ import { BackupRunner } from './backups/backup-runner.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
 import { describeEventsForApi } from '#site/meanings';
-import { API_GROUPS, createDocsPages, HINTS } from '#site/reference';
+import { API_GROUPS, createDocsPages, HINTS_BY_STATUS } from '#site/reference';
 import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type ObligationsObserver } from '#runtime';
@@ -294,7 +294,7 @@ const openServiceEdge = ({ config, logger, log, clock, executor, metrics }: Runt
     allowOrigins: config.allowOrigins,
     certificate: certificateFilesOf(config),
     docs: createDocsPages(parts.document),
-    hints: HINTS,
+    hints: () => HINTS_BY_STATUS[readCommunityStatus(executor)],
     logger,
     timeline: {
       positionAt: (time) => log.positionAt(time),
@@ -352,6 +352,15 @@ function createMainRunner({ log, views, clock, clockWatch, executor, logger }: S
     owed: (atLeast) => views.readOpenObligations(atLeast),
     observer: createObligationsLogger(logger),
   });
+}
+
+function readCommunityStatus({ folds }: CommandExecutor) {
+  try {
+    return folds.load(charter, CHARTER_STREAM).state.status;
+  } catch {
+    // A refusal must go out even if the log cannot be read. The health check reports that.
+    return 'in-force';
+  }
 }
 
 function readCommunityTimeZone({ folds }: CommandExecutor): string {

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { call, done } from '../support/requests.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { TestTown } from '../support/town.ts';
+import { join, TestTown, type Invitation } from '../support/town.ts';
 
 let service: ServiceHere;
 let town: TestTown;
@@ -57,6 +57,7 @@ describe('a wrong address', () => {
     ['POST /proposals/12/submit', '`POST /proposals/{proposal}/submission`'],
     ['PUT /proposals/12/vote', '`PUT /proposals/{proposal}/ballot`'],
     ['GET /lot/12', '`GET /lots/{lot}`'],
+    ['POST /sabotage-reports', '`POST /sabotage`'],
     ['POST /party', '`POST /parties`'],
     ['GET /protocls?limit=1', '`GET /protocols`'],
     ['GET /api/v1/lots', '`GET /lots`'],
@@ -70,6 +71,15 @@ describe('a wrong address', () => {
       expect(await hintAt(`GET ${path}`)).toBe('`GET /` lists the main routes.');
     },
   );
+
+  test.each([
+    ['POST /siphon-attempts', /`POST \/requests`.*`POST \/reported-attempts`/],
+    ['POST /refused-requests', /`POST \/requests`.*`POST \/reported-attempts`/],
+    ['POST /proposals/12/enact', /enacts a proposal by itself/],
+    ['POST /protocols/copper/enact', /enacts a proposal by itself/],
+  ])('such as %s says what causes the thing', async (route, hint) => {
+    expect(await hintAt(route, {})).toMatch(hint);
+  });
 
   test('names no route on a page', async () => {
     expect(await pageAt('/siphon-attempts')).not.toContain('Did you mean');
@@ -138,6 +148,41 @@ describe('a refusal', () => {
   ])('of a number as %s has one problem', async (property, route, body) => {
     expect((await ask(route, body))['details']).toEqual({ problems: [expect.objectContaining({ property })] });
   });
+});
+
+test('the hints lead from an empty service to a community in force', async () => {
+  const empty = await startTestService();
+  const post = async (path: string, token?: string, body?: object) =>
+    (await call(empty.url, 'POST', path, { ...(token && { token }), body })).body;
+  try {
+    const founding = {
+      name: 'Quay',
+      timeZone: 'UTC',
+      language: 'en',
+      charterText: 'Ours.',
+      founderName: 'Zara',
+      founders: 3,
+    };
+    expect((await post('/community', undefined, founding))['hint']).toContain('biolithic token --first-founder');
+    expect((await post('/views/rebuild'))['hint']).toContain('--operator');
+    const token = await empty.founderToken();
+    expect((await post('/proposals', token, RESOLUTION))['hint']).toContain('`POST /community`');
+    const { invitations } = await post('/community', token, founding);
+    const early = { '/proposals': RESOLUTION, '/invitations': {}, '/parties': { kind: 'external', name: 'Dealer' } };
+    for (const [path, body] of Object.entries(early))
+      expect(await post(path, token, body)).toMatchObject({
+        hint: expect.stringContaining('`POST /charter/acceptance`'),
+      });
+    await post('/charter/acceptance', token);
+    for (const [index, invitation] of (invitations as Invitation[]).entries())
+      await post('/charter/acceptance', (await join(empty.url, invitation, `Founder ${index}`)).token);
+    const { id } = await post('/proposals', token, RESOLUTION);
+    await post(`/proposals/${id}/submission`, token);
+    const { status, hint } = await post(`/proposals/${id}/admission`, token);
+    expect([status, hint]).toEqual([403, undefined]);
+  } finally {
+    await empty.close();
+  }
 });
 
 describe('a case file', () => {

@@ -46,7 +46,7 @@ export interface EdgeSettings {
   /** The API reference. */
   readonly docs?: DocsPages;
   /** What refusals tell a programmer to do next. */
-  readonly hints?: Hints;
+  readonly hints?: () => Hints;
   readonly logger: Logger;
   readonly timeline: Timeline;
   readonly onProblem: (name: string) => void;

@@ -1,4 +1,5 @@
 // What a refusal tells a programmer to use next. Its `rule` cannot say this, because pages show that to everybody.
+import type { Charter } from '#community';
 import { FILE_KINDS } from '#history/case-files';
 import type { Hints, PropertyProblem, RefusedCall } from '#http';
 import { findSimilarRoutes } from './similar-routes.ts';
@@ -6,6 +7,21 @@ import { findSimilarRoutes } from './similar-routes.ts';
 function listAsCode(names: readonly string[], type: 'conjunction' | 'disjunction'): string {
   return new Intl.ListFormat('en-GB', { type }).format(names.map((name) => `\`${name}\``));
 }
+
+/** Things that programmers try to create, but that follow from other commands. */
+const CONSEQUENCES: readonly (readonly [path: RegExp, hint: string])[] = [
+  [
+    /\/(siphon[-_]?attempt|attempt|refused[-_]?request)s?\/?$/i,
+    'The service records a siphon attempt when it refuses an outsider’s `POST /requests`, and `GET /refused-requests` lists those. To report one made at the gate or by phone, use `POST /reported-attempts`.',
+  ],
+  [
+    /\/enact(ment)?\/?$/i,
+    'The service enacts a proposal by itself, once it has passed and its timelock has ended. Vote with `PUT /proposals/{proposal}/ballot`, and watch `state` in `GET /proposals/{proposal}`.',
+  ],
+];
+
+const explainConsequence = ({ method, path }: RefusedCall): string | undefined =>
+  method === 'post' || method === 'put' ? CONSEQUENCES.find(([guess]) => guess.test(path))?.[1] : undefined;
 
 function suggestRoutes(call: RefusedCall): string {
   const similar = findSimilarRoutes(call).map(({ method, path }) => `${method.toUpperCase()} ${path}`);
@@ -55,9 +71,9 @@ const WHERE_TO_LOOK: Readonly<Record<string, string>> = {
   'case file': `The kind is ${listAsCode(FILE_KINDS, 'disjunction')}. A vote has its proposal’s id.`,
 };
 
-export const HINTS: Hints = {
-  NoSuchRoute: suggestRoutes,
-  MethodNotAllowed: suggestMethods,
+const HINTS: Hints = {
+  NoSuchRoute: (call) => explainConsequence(call) ?? suggestRoutes(call),
+  MethodNotAllowed: (call) => explainConsequence(call) ?? suggestMethods(call),
   MalformedRequest: suggestFields,
   NeedsOnePlace: suggestPlaceFields,
   WrongPhase: ({ rejection }) => NEXT_STEPS[String(rejection.details['phase'])],
@@ -68,4 +84,25 @@ export const HINTS: Hints = {
   OperatorOnly: suggestToken,
   NotLinked: () => 'If you sent the operator’s token, send a person’s instead, from `biolithic token NAME`.',
   NotFound: ({ rejection }) => WHERE_TO_LOOK[String(rejection.details['what'])],
+};
+
+const FOUND_IT =
+  'There is no community yet. Get a token on the server with `biolithic token --first-founder --data DIRECTORY`, and send it to `POST /community` as `Authorization: Bearer TOKEN`.';
+const ACCEPT_THE_CHARTER =
+  'Nobody is a member until every founder, the first too, has sent `POST /charter/acceptance`. The others get their tokens from `POST /invitations/{invitation}/acceptance`. `GET /community` lists who has accepted.';
+
+const unlessForOperator = (call: RefusedCall): string =>
+  call.route?.access?.to === 'operator' ? suggestToken(call) : FOUND_IT;
+
+/** Until the community is in force, the next step is to found it, whatever else was tried. */
+export const HINTS_BY_STATUS: Readonly<Record<Charter['status'], Hints>> = {
+  absent: {
+    ...HINTS,
+    TokenRequired: unlessForOperator,
+    InvalidToken: unlessForOperator,
+    NotLinked: () => FOUND_IT,
+    PersonRequired: () => FOUND_IT,
+  },
+  forming: { ...HINTS, CommunityNotInForce: () => ACCEPT_THE_CHARTER, 403: () => ACCEPT_THE_CHARTER },
+  'in-force': HINTS,
 };

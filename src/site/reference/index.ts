@@ -2,7 +2,7 @@
 import type { ApiDocument, DocsPage, DocsPages } from '#engine/http/openapi';
 
 export { API_GROUPS } from './groups.ts';
-export { HINTS } from './hints.ts';
+export { HINTS_BY_STATUS } from './hints.ts';
 
 export function createDocsPages(document: ApiDocument): DocsPages {
   let opened: Promise<(name: string, query: string) => DocsPage> | undefined;

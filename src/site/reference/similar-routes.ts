@@ -28,6 +28,7 @@ const API_WORDS = new Map([
   ['protocol-status', 'protocols'],
   ['replay', 'rebuild'],
   ['rules', 'protocols'],
+  ['sabotage-reports', 'sabotage'],
   ['siphon-attempts', 'refused-requests'],
   ['stock', 'lots'],
   ['submit', 'submission'],

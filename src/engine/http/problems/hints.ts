@@ -18,7 +18,7 @@ export interface RefusedCall {
   readonly routes: readonly ApiRoute[];
 }
 
-/** By the rejection's name. */
+/** By the rejection's name or, failing that, its status. */
 export type Hints = Readonly<Record<string, (call: RefusedCall) => string | undefined>>;
 
 function listFields({ path, metadata: { command, listing, reading } }: ApiRoute): string[] {
@@ -28,10 +28,11 @@ function listFields({ path, metadata: { command, listing, reading } }: ApiRoute)
   return [...names].filter((name) => !path.includes(`{${name}}`));
 }
 
-export function createHintFinder(app: INestApplication, hints: Hints = {}) {
+export function createHintFinder(app: INestApplication, currentHints: () => Hints = () => ({})) {
   let routes: readonly ApiRoute[] | undefined;
   return (rejection: Rejection, request: FastifyRequest): string | undefined => {
-    const hint = hints[rejection.name];
+    const hints = currentHints();
+    const hint = hints[rejection.name] ?? hints[rejection.status];
     if (!hint) return undefined;
     routes ??= listApiRoutes(app);
     const method = request.method.toLowerCase();
