@@ -73,10 +73,13 @@ afterAll(() => town.close());
 async function routesOpenedBy(secret: string, query: string, headers: Readonly<Record<string, string>>) {
   const opened: string[] = [];
   for (const { method, path, metadata } of routes) {
+    // An open feed never ends, but a bad position is refused only after the key is admitted.
+    const resuming = path === '/feed' ? { 'last-event-id': 'none' } : {};
     const { status, text } = await quickRequest(town.url + path.replace(/\{\w+\}/g, randomUUID()) + query, {
       method: method.toUpperCase(),
       headers: {
         ...headers,
+        ...resuming,
         ...(metadata.forBrowsers ? PAGE : {}),
         'idempotency-key': randomUUID(),
         'sec-fetch-site': 'same-origin',
@@ -88,6 +91,13 @@ async function routesOpenedBy(secret: string, query: string, headers: Readonly<R
   }
   return opened.toSorted();
 }
+
+/** The reads that are open to visitors, and give a read key no more. */
+const listPublicReads = (): string[] =>
+  routes
+    .filter(({ method, access }) => method === 'get' && access?.to === 'public')
+    .filter(({ metadata }) => !metadata.forBrowsers && metadata.accessKeys !== 'read')
+    .map(({ path }) => path);
 
 function privateWordsIn(text: string): string[] {
   const people = Object.values(town.people).map(({ id }) => id);
@@ -105,14 +115,31 @@ async function readInEveryFormat(path: string, query: string): Promise<string> {
   return [json.text, csv.text, ...sheets.map((part) => strFromU8(part))].join('\n');
 }
 
-test('a read key opens the figures, the materials and the protocols, and no page, form or feed', async () => {
+test('a read key opens the figures, the materials and all public data, and no page or command', async () => {
   expect(routes.map(({ path }) => path)).toEqual(expect.arrayContaining(['/feed', '/embed/custody', '/sign-out']));
-  const opened = [...READS, '/protocols/{protocol}', ...EMBEDS.map((path) => `${path} as a page`)];
+  const opened = [
+    ...READS,
+    '/protocols/{protocol}',
+    ...listPublicReads(),
+    ...EMBEDS.map((path) => `${path} as a page`),
+  ];
   expect(await routesOpenedBy(read, '', bearing(read))).toEqual(opened.map((path) => `get ${path}`).toSorted());
   for (const path of EMBEDS)
     expect((await get(path, { ...bearing(read), ...PAGE })).text).toBe((await get(path, PAGE)).text);
   for (const path of READS) expect((await get(path, { ...bearing(read), ...PAGE })).status).toBe(403);
   expect((await quickRequest(`${town.url}/balances`, { method: 'HEAD', headers: bearing(read) })).status).toBe(200);
+});
+
+test('on public routes a read key gets exactly what a visitor gets, even beside a steward’s cookie', async () => {
+  const { cookie } = await browserOf(town.service, town.zara.id);
+  const paths = listPublicReads().filter((path) => !/\{|^\/(feed|metrics|health)/.test(path));
+  expect(paths).toEqual(expect.arrayContaining(['/proposals', '/community', '/events']));
+  const seen = ({ status, text }: QuickReply) => (status === 200 ? text : status);
+  for (const path of [...paths, '/proposals.csv'])
+    expect([path, seen(await get(path, { ...bearing(read), cookie }))]).toEqual([path, seen(await get(path))]);
+  const feed = await fetch(`${town.url}/feed?positions=true`, { headers: bearing(read) });
+  await feed.body?.cancel();
+  expect(feed.status).toBe(200);
 });
 
 test('a screen link opens only the wall, even in the browser of a steward', async () => {
@@ -135,7 +162,7 @@ test('neither kind works in the other’s place', async () => {
   expect((await Promise.all(tries)).map(({ status }) => status)).toEqual([403, 403, 403, 403]);
 });
 
-test('what a read key opens names no person and no place, in any format', async () => {
+test('what a read key opens beyond the public data names no person and no place, in any format', async () => {
   const asked = [
     ...['/balances', '/dashboard', '/materials', '/protocols', '/totals'].map((path) => [path, ''] as const),
     ['/protocols', '?state=suspended'],

@@ -74,8 +74,8 @@ export class AccessKeysController {
   @Describes(
     'Create a screen link or a read key',
     'For stewards. The secret appears only in this response, and works until a steward revokes it. A screen link ' +
-      'opens only the wall, which is the dashboard for a public screen. A read key works only on the routes whose ' +
-      'description says that they accept it.',
+      'opens only the wall, which is the dashboard for a public screen. A read key reads whatever a visitor may, and ' +
+      'the routes whose description says that they accept it.',
   )
   @Creates()
   @Answers(AccessKeyAnswer)

@@ -40,7 +40,7 @@ export const accessKeys = {
     askSteward: 'Ask a steward for a read key.',
     ownToken: sentence<{ link: Link }>('A program that needs more can use <link>a token of your own</link>.'),
     create: 'Create a read key',
-    can: 'Anybody who has it can read the dashboard’s figures, the stock and the protocols, even what the charter keeps to members. It shows no people, ballots, evidence or storage places, and can change nothing.',
+    can: 'Anybody who has it can read the dashboard’s figures, the stock and the protocols, even what the charter keeps to members. Otherwise it shows only what is public, and it can change nothing.',
     name: 'What will use it?',
     nameHint: 'For example: Grafana at the depot. Members can read this.',
     ready: message<{ name: string }>('Here is the read key for “{name}”'),

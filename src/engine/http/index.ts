@@ -36,7 +36,7 @@
 // - Every route needs exactly one of `@Public()`, `@ForIdentified()`, `@ForLinkedPersons()`, `@ForRoles(…)` and
 // `@ForOperator()`, or it is closed to everybody. These control who may call a route; deciders control what a person
 // may do.
-// - Screen links and read keys are refused everywhere, except on reads that are also marked `@ForAccessKeys(kind)`.
+// - Screen links and read keys open the reads marked `@ForAccessKeys(kind)`. A read key also opens public reads.
 // Files
 // - Use `@TakesFile()` with a `@FileContent()` parameter to stream a body of any media type. Large uploads
 // wait for room in memory, and a controller's uploads end one at a time, so read the file before doing the work.

@@ -1,5 +1,5 @@
-// Access keys: credentials that belong to the community and not to a person. A key opens only the routes that are
-// marked for its kind, and every other route refuses it.
+// Access keys: credentials that belong to the community and not to a person. A key opens the routes that are marked
+// for its kind. A read key also reads the data that a visitor may. Every other route refuses a key.
 import type { FastifyRequest } from 'fastify';
 import type { AccessKeyKind } from '#kernel';
 import { describeRoute } from '../openapi/metadata.ts';

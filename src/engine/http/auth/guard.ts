@@ -131,16 +131,19 @@ export class AccessGuard implements CanActivate {
     return this.phones?.identify(cookie, request, reply);
   }
 
-  /** Handles a request with a screen link or a read key. The route's rule for people plays no part. */
+  /** Handles a request with a screen link or a read key. On other public routes than its own, a read key is a visitor. */
   private async admitKey(context: ExecutionContext, { secret, as }: PresentedKey): Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     hideScreenLink(request);
     const { accessKey, kind } = this.keys?.find(secret) ?? (await this.findKeyAfterCatchUp(request, secret));
     this.enforceRateLimit(accessKey);
-    const { accessKeys } = routeMetadata(context.getHandler());
-    if (accessKeys !== kind || as !== kind || !suitsKind(request, kind))
-      throw edgeRejections.AccessKeyNotAllowed({ kind });
-    setCaller(request, new Caller(undefined, this.standing, request.headers['biolithic-on-behalf-of'], kind));
+    const isMarked = routeMetadata(context.getHandler()).accessKeys === kind;
+    const isOpen = isMarked || (kind === 'read' && this.accessOf(context)?.to === 'public');
+    if (!isOpen || as !== kind || !suitsKind(request, kind)) throw edgeRejections.AccessKeyNotAllowed({ kind });
+    setCaller(
+      request,
+      new Caller(undefined, this.standing, request.headers['biolithic-on-behalf-of'], isMarked ? kind : undefined),
+    );
     await this.keys?.noteUse(accessKey);
     return true;
   }

@@ -119,7 +119,7 @@ function describeOperation(
     security: [
       ...(access && access.to !== 'public' ? [] : [{}]),
       { bearer: [] },
-      ...(takesReadKey ? [{ readKey: [] }] : []),
+      ...(takesReadKey || (access?.to === 'public' && method === 'get') ? [{ readKey: [] }] : []),
     ],
     parameters: describeParameters(pathNames, metadata, command, schemas),
     requestBody: describeRequestBody(pathNames, metadata, command, schemas),

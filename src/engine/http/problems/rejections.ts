@@ -78,8 +78,8 @@ export const edgeRejections = defineRejections({
   AccessKeyNotAllowed: [
     403,
     'a screen link or read key does not open this',
-    'A screen link opens only the wall. A read key is sent as a bearer token, and works only on the routes that ' +
-      '/docs marks for it.',
+    'A screen link opens only the wall. A read key is sent as a bearer token, and reads only public data and ' +
+      'what /docs marks for it.',
   ],
   ForeignOrigin: [
     403,

@@ -1,0 +1,47 @@
+// The live page in the guide to dashboards, as printed, on an origin of its own.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { inBrowser, PHONE } from '../support/browser.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+
+const guide = readFileSync(new URL('../../docs/dashboards.md', import.meta.url), 'utf8');
+const recipe = /^```html\n(.*?)^```/ms.exec(guide)![1]!;
+
+inBrowser('the recipe for a live page', (browser) => {
+  let html = '';
+  let origin: string;
+  let town: TownWithYard;
+  const site = createServer((_, response) => response.setHeader('content-type', 'text/html').end(html));
+
+  beforeAll(async () => {
+    await once(site.listen(0, '127.0.0.1'), 'listening');
+    origin = `http://127.0.0.1:${(site.address() as AddressInfo).port}`;
+    town = await openTownWithYard({ argv: ['--allow-origins', origin] });
+  });
+  afterAll(async () => {
+    site.close().closeAllConnections();
+    await town.close();
+  });
+
+  test('follows the stock, survives a lost connection, and says when its key is revoked', async () => {
+    const { body: key } = await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Stock' });
+    html = recipe.replace('https://commons.example', town.url).replace('key_…', String(key['secret']));
+    const copper = await town.material('Copper');
+    await town.lot(copper, 80);
+    const page = await browser.page(PHONE, { expects: /Failed to load resource/ });
+    await page.goto(origin);
+    await page.getByText(`${copper}: 80 kg`).waitFor();
+    expect(await page.getByRole('status').textContent()).toBe('Live');
+
+    town.service.service.edge.closeAllConnections();
+    await page.getByText(/Connecting|Not live/).waitFor();
+    await Promise.all([5, 7, 8].map((amount) => town.lot(copper, amount)));
+    await page.getByText(`${copper}: 100 kg`).waitFor();
+
+    await town.does(town.zara, `DELETE /access-keys/${key['id']}`);
+    await page.getByText(/Not live: .*revoked/).waitFor();
+  });
+});
