@@ -7,6 +7,7 @@ import { describeClientError } from '#engine/event-log/eventstoredb/client-error
 test.each([
   'esdb://db',
   'esdb://db:2114/',
+  'esdb://db1:2113/,db2:2113/?gossipTimeout=-1',
   'esdb://db_1:2113,10.0.0.2,db-3.example:2115/?tls=false',
   'esdb+discover://ada:p%40ss%3A%25@db.example:2113?nodePreference=ReadOnlyReplica&gossipTimeout=3',
   'esdb://ada@town.example:a/b?c#d&e,f=g+h@db?TLS_CA_FILE=/home/ada@town/c%20a.crt&connectionName=yard',

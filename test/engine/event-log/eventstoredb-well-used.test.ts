@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { compareWithCluster, restoreToCluster } from '#engine/event-log/eventstoredb';
 import { backupLog, LogDiverged } from '#event-log';
 import { until } from '../../support/until.ts';
-import { Place, request } from './eventstoredb-place.ts';
+import { notes, Place, request } from './eventstoredb-place.ts';
 
 const IMPATIENT = { patience: 2_500 };
 
@@ -35,15 +35,22 @@ test('neither the first replica nor a later one scans what came before the log',
   expect(ben.head()).toEqual(ada.head());
 });
 
-test('a replica of a restored log waits as long as its scan advances', async () => {
+test('nor does a replica of a restored log', async () => {
   const log = await place.open();
   const { file } = await backupLog(log.location.file, place.copyOf('backup'));
   await log.shutdown();
   place.server.store.rollBackTo(0);
-  othersWrite(600);
+  othersWrite(3_000);
   await restoreToCluster(file, place.copyOf('restored'), place.server.connectionString);
+  place.server.fault({ trickle: 300 });
+  expect((await place.open('ben')).head().position).toBe(1);
+});
+
+test('a first start waits as long as its scan advances', async () => {
+  othersWrite(1, 'grove.log-opened');
+  othersWrite(600);
   place.server.fault({ trickle: 10 });
-  expect((await place.open('ben', IMPATIENT)).head().position).toBe(1);
+  expect((await place.open('ada', IMPATIENT)).head().position).toBe(1);
 });
 
 test('so does one that has yet to learn whether anything follows the opening', async () => {
@@ -69,15 +76,19 @@ test('a log whose opening was deleted and scavenged is not taken for a new one',
   await expect(place.open('ben')).rejects.toThrow(LogDiverged);
 });
 
-test('a stream that somebody used before the log began is refused, until the replica is restored', async () => {
-  othersWrite(2, 'grove.lot-1');
-  const log = await place.open('ada', IMPATIENT);
-  await expect(log.append(request({ stream: 'lot-1' }))).rejects.toMatchObject({ outcome: 'none' });
-  const { file } = await backupLog(log.location.file, place.copyOf('backup'));
-  await restoreToCluster(file, place.copyOf('ben'), place.server.connectionString);
-  const ben = await place.open('ben');
-  await ben.append(request({ stream: 'lot-1' }));
-  expect(await compareWithCluster(place.server.connectionString, ben)).toEqual({ compared: 2 });
+test('streams that somebody used before the log began work on every replica', async () => {
+  for (const stream of ['grove.lot-1', 'grove.lot-2']) othersWrite(2, stream);
+  const [ada, ben] = [await place.open('ada'), await place.open('ben')];
+  othersWrite(1, 'grove.lot-2');
+  for (const stream of ['lot-1', 'lot-2']) {
+    await ada.append(request({ stream, events: notes(2) }));
+    await ben.catchUp();
+    await ben.append(request({ stream, expected: 1 }));
+  }
+  for (const log of [ada, ben, await place.open('cai')]) {
+    await log.catchUp();
+    expect(await compareWithCluster(place.server.connectionString, log)).toEqual({ compared: 7 });
+  }
 });
 
 test('a replica is up to date although its last checkpoint lies some 90 events back', async () => {

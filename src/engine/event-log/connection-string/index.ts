@@ -7,7 +7,7 @@ const NODE_PREFERENCES = ['leader', 'follower', 'random', 'read_only_replica'] a
 
 const ENCODE = 'in a user name or password, write @ as %40, : as %3A and % as %25';
 const FORM = /^esdb(?<discover>\+discover)?:\/\/(?:(?<user>[^:]+):(?<password>[^@]+)@)?(?<rest>.*)$/;
-const HOSTS_AND_QUERY = /^(?<hosts>[^/?]+?),?(?:\/(?<path>[\w./-]*))?(?:\?(?<query>.*?)\/*)?$/;
+const HOSTS_AND_QUERY = /^(?<hosts>(?:[^/?]|\/,)+?),?(?:\/(?<path>[\w./-]*))?(?:\?(?<query>.*?)\/*)?$/;
 const HOST = /^(?<address>[\p{L}\w.-]+)(?::(?<port>\d+))?$/u;
 
 const invalid = (problem: string): LogError => new LogError(`the connection string ${problem}`);
@@ -51,9 +51,9 @@ const PARSERS = {
   connectionName: decode,
   nodePreference: parseNodePreference,
   dnsDiscover: parseSwitch,
-  maxDiscoverAttempts: numberFrom(0),
-  discoveryInterval: numberFrom(0),
-  gossipTimeout: numberFrom(0),
+  maxDiscoverAttempts: numberFrom(-1),
+  discoveryInterval: numberFrom(-1),
+  gossipTimeout: numberFrom(-1),
   defaultDeadline: numberFrom(1),
   keepAliveInterval: numberFrom(-1),
   keepAliveTimeout: numberFrom(-1),
@@ -80,7 +80,7 @@ export interface ConnectionSettings {
 export function parseConnectionString(text: string): ConnectionSettings {
   const { discover, user, password = '', rest = '' } = FORM.exec(text)?.groups ?? {};
   const { hosts = '', path, query } = HOSTS_AND_QUERY.exec(rest)?.groups ?? {};
-  const [first = '', ...others] = hosts.split(',');
+  const [first = '', ...others] = hosts.split(/\/?,/);
   const warnings = path ? ['the path after the host is ignored'] : [];
   const settings: ConnectionSettings = {
     hosts: [parseHost(first), ...others.map(parseHost)],

@@ -21,12 +21,14 @@ export class Acknowledger {
   private readonly clock: Clock;
   private readonly onShorter: () => void;
   private readonly onAcknowledged: (at: number) => void;
+  private readonly onLonger: (stream: string) => Promise<void>;
   /** The reject functions of appends whose outcome is not known yet. */
   private readonly abandoning = new Set<(error: Error) => void>();
 
   /**
    * @param onShorter called when a stream is shorter in the cluster than in the local copy
    * @param onAcknowledged called when an append reaches the local copy, with the monotonic time at which it was sent
+   * @param onLonger called when a stream is longer in the cluster
    */
   constructor(
     copy: LocalCopy,
@@ -35,6 +37,7 @@ export class Acknowledger {
     clock: Clock,
     onShorter: () => void,
     onAcknowledged: (at: number) => void,
+    onLonger: (stream: string) => Promise<void>,
   ) {
     this.copy = copy;
     this.appender = appender;
@@ -42,6 +45,7 @@ export class Acknowledger {
     this.clock = clock;
     this.onShorter = onShorter;
     this.onAcknowledged = onAcknowledged;
+    this.onLonger = onLonger;
   }
 
   /**
@@ -151,6 +155,11 @@ export class Acknowledger {
       this.onShorter();
       throw new LogUnavailable(`stream ${stream} is deleted or shorter in the cluster than in the local copy`, 'none');
     }
+    // If this fails, the wait below times out.
+    this.onLonger(stream).then(
+      () => this.progress.notifyAdvanced(),
+      () => {},
+    );
     if (!(await this.progress.waitUntil(() => localRevision() >= actual, until))) {
       throw new LogUnavailable('the stream has moved on, but the local copy has not got there in time', 'none');
     }

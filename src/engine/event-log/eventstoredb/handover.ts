@@ -7,6 +7,7 @@ import { LOG_OPENED_STREAM } from '../log-opened.ts';
 import type { ClusterEvent, LocalCopy } from '../sqlite/local-copy.ts';
 import { assertNoRetention, assertRestoreFinished } from './history.ts';
 import type { LinkTargets } from './link-targets.ts';
+import { countEarlierEvents, isNewToCopy } from './namespace-start.ts';
 import { isContinued, toClusterEvent, type StreamNaming } from './wire.ts';
 
 /** With this many events buffered, the subscription must stop until the local copy has stored them. */
@@ -32,6 +33,8 @@ export class Handover {
   private waiting: (ClusterEvent | Check)[] = [];
   /** The events of an append whose last one is still to come. */
   private unfinished: ClusterEvent[] = [];
+  /** The streams of buffered events, which the copy may not know yet. */
+  private readonly begun = new Set<string>();
   private readonly running = new Set<Promise<void>>();
   private checking = false;
   private scheduled = false;
@@ -83,6 +86,9 @@ export class Handover {
       if ('foreign' in followed && event.position.commit <= this.copy.reachedPosition()) return true;
       if (stream === LOG_OPENED_STREAM && 'wasVoid' in followed)
         this.enqueue(() => assertRestoreFinished(this.client, this.naming));
+      if (event.revision > 0n && !this.begun.has(stream) && isNewToCopy(this.copy, stream))
+        this.enqueue(() => countEarlierEvents(this.client, this.naming, this.copy, stream));
+      this.begun.add(stream);
       if (!('foreign' in followed)) this.targets.keep(followed);
       this.tooNew = 'foreign' in followed ? undefined : findTooNew(followed, this.copy.knowsType);
       if (this.tooNew) this.failAfterBuffered(this.tooNew);
@@ -140,9 +146,14 @@ export class Handover {
         this.track(1, first());
       } else {
         const batch = this.takeBatch();
-        this.track(batch.length, this.copy.follow(batch));
+        this.track(batch.length, this.store(batch));
       }
     }
+  }
+
+  private async store(batch: readonly ClusterEvent[]): Promise<void> {
+    await this.copy.follow(batch);
+    for (const { stream } of batch) this.begun.delete(stream);
   }
 
   private takeBatch(): ClusterEvent[] {

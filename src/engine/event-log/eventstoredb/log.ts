@@ -29,6 +29,7 @@ import { disconnect } from './connection.ts';
 import { Follower } from './follower.ts';
 import { Lag } from './lag.ts';
 import { Linker, type LinkerOptions } from './linker.ts';
+import { countEarlierEvents } from './namespace-start.ts';
 import { Progress } from './progress.ts';
 import { Turns } from './turns.ts';
 import { addTrace, type StreamNaming } from './wire.ts';
@@ -88,8 +89,14 @@ export class EventStoreDbLog implements EventLog {
     const resubscribeToShorterLog = (): void =>
       this.follower.resubscribe(new LogUnavailable('the cluster is behind the local copy', 'none'));
     const appender = new Appender(client, new AppendStream(client), naming, clock);
-    this.acknowledger = new Acknowledger(copy, appender, this.progress, clock, resubscribeToShorterLog, (at) =>
-      this.lag.confirmUpToDateAt(at),
+    this.acknowledger = new Acknowledger(
+      copy,
+      appender,
+      this.progress,
+      clock,
+      resubscribeToShorterLog,
+      (at) => this.lag.confirmUpToDateAt(at),
+      (stream) => countEarlierEvents(client, naming, copy, stream),
     );
     this.clusterClock = new ClusterClock(client, naming.namespace, clock, () => this.progress.notifyAdvanced());
     this.writeAccess = new WriteAccess(client);

@@ -41,6 +41,8 @@ export function storeFollowedRows(log: LogRows, { after, rows }: FollowOperation
   let source = log.readSetting('source-position') ?? '';
   let broken: string | undefined;
   for (const row of rows) {
+    if ('foreign' in row && row.earlier && countSkipped(log, row.stream) === 0)
+      log.writeSetting(`skipped-in:${row.stream}`, String(row.earlier));
     if (!isLater(row.sourcePosition, source)) continue;
     broken = 'foreign' in row ? skipUnlessHarmful(log, row) : storeUnlessBroken(log, row);
     if (broken !== undefined) break;

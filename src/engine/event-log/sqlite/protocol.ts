@@ -45,6 +45,8 @@ export interface FollowedRow {
 /** An event in the log's namespace that somebody else wrote. It takes no position. */
 export interface ForeignEvent {
   readonly foreign: true;
+  /** Set if this stands for all of the stream's events from before the copy began: their number. */
+  readonly earlier?: number;
   readonly stream: string;
   readonly type: string;
   readonly sourcePosition: string;
@@ -118,7 +120,10 @@ export function writeFollow(
   to.push('follow', after, rows.length);
   for (const row of rows) {
     to.push('foreign' in row, row.stream, row.type, row.sourcePosition);
-    if ('foreign' in row) continue;
+    if ('foreign' in row) {
+      to.push(row.earlier ?? 0);
+      continue;
+    }
     to.push(row.revision, row.commandId, row.attempt, row.index, row.eventId, row.recordedAt);
     to.push(row.data, row.metadata, row.wasVoid);
     writeGuards(to, row.guards);
@@ -195,7 +200,7 @@ function readFollow(fields: Fields, guard: () => FlatGuard): FollowOperation {
     const stream = fields.readText();
     const type = fields.readText();
     const sourcePosition = fields.readText();
-    if (foreign) return { foreign, stream, type, sourcePosition };
+    if (foreign) return { foreign, stream, type, sourcePosition, earlier: fields.readNumber() };
     const revision = fields.readNumber();
     const commandId = fields.readText();
     const attempt = fields.readNumber();
