@@ -50,7 +50,7 @@ export const arrivalPhotosDecider = decider<LotEvent | PhotosEvent, readonly Pho
   decide: {
     AddArrivalPhotos(command: AddArrivalPhotos, arrivals, context: AddingContext) {
       const { receiver, membership, unfiled } = context;
-      const arrival = arrivals.find(({ transfer }) => transfer === command.transfer);
+      const arrival = arrivals.find(({ lot, transfer }) => lot === command.lot && transfer === command.transfer);
       if (!arrival || !receiver || !actsFor(receiver, { act: context, membership }, 'transfers'))
         return refuse(handoverRejections.NotYourArrival());
       if (!isInNameOf(context, receiver)) return refuse(custodyRejections.InAnotherName());

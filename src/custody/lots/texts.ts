@@ -223,9 +223,7 @@ export const materials = {
       '{isGiven, select, true {It comes from {giver}, and ownership passes with it.} other {It comes from {giver}, and still belongs to {owner}.}}',
     ),
     until: message<{ when: string }>('The offer stands until {when}.'),
-    second: message<{ role: string }>(
-      'Another {role} has to confirm the offer on this page before it can be accepted.',
-    ),
+    second: message<{ role: string }>('Another {role} has to confirm the offer before it can be accepted.'),
     place: 'Where will it be kept?',
     placeHint: message<{ place: string }>('Currently: {place}'),
     placeIsShown: message<{ outsiders: string }>('The place is shown to {outsiders}.'),

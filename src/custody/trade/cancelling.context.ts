@@ -17,6 +17,7 @@ import {
 } from './correcting.context.ts';
 import type { LineChange, Sale } from './sale.events.ts';
 import { salesView } from './sales.view.ts';
+import { isOnOffer } from './selling.context.ts';
 
 interface Handover {
   readonly position: number;
@@ -60,11 +61,9 @@ async function loadLotsOfSale(sale: string, load: Load, { now }: Act, { lines }:
 export async function loadSoldLines(sale: string, load: Load, act: Act, state: Sale): Promise<LineChange[]> {
   const lots = await loadLotsOfSale(sale, load, act, state);
   const lines = lots.flatMap((lot) => loadOfferedLine(sale, lot, load) ?? []);
-  const isOnOffer = ({ lot: id, transfer }: OfferedLine): boolean => {
-    const lot = load(lotFold, lotStream(id));
-    return lot.status === 'held' && lot.offer?.transfer === transfer;
-  };
-  return lines.some(isOnOffer) ? [] : lines.filter(({ entry }) => entry !== undefined).map(({ lot }) => ({ lot }));
+  return lines.some((line) => isOnOffer(line, load))
+    ? []
+    : lines.filter(({ entry }) => entry !== undefined).map(({ lot }) => ({ lot }));
 }
 
 /** The events that free what the line takes up of quotas and shares. A double's takings were carried over. */

@@ -10,8 +10,9 @@ import { buildRecipientCheck, drawsOnAllowance } from '../lots/receiving.ts';
 import { loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
 import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { tradeRejections } from './rejections.ts';
-import { saleFold, type Sale } from './sale.events.ts';
+import { saleFold, type OnLine, type Sale } from './sale.events.ts';
 import type { AcceptSale, Sell, WeighedLine } from './trade.commands.ts';
+import { lacksSecondPerson } from './waiting.ts';
 
 const passes = 'ownership-and-custody' as const;
 
@@ -60,6 +61,9 @@ function requireLot(id: string, load: Load): HeldLot {
   return lot;
 }
 
+export const isOnOffer = ({ lot, transfer }: OnLine, load: Load): boolean =>
+  requireLot(lot, load).offer?.transfer === transfer;
+
 /** A sale's own commands see to it that its lines leave together. */
 function requireLineOfSale(id: string, load: Load): HeldLot {
   const lot = requireLot(id, load);
@@ -99,7 +103,7 @@ function loadLinesToAnswer(chosen: readonly WeighedLine[], load: Load, act: Act,
  * `lines` are those that the command names or, if it names none, all that can still be answered. `others` stay on offer.
  */
 export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: Act, sale: Sale) {
-  const open = sale.lines.filter(({ lot, transfer }) => requireLot(lot, load).offer?.transfer === transfer);
+  const open = sale.lines.filter((line) => isOnOffer(line, load));
   const left = sale.lines.filter(({ lot, transfer }) => findLeftWithSale(requireLot(lot, load), transfer));
   const chosen = named ?? (open.length > 0 ? open : left);
   if (chosen.length === 0) throw custodyRejections.NoSuchOffer();
@@ -107,9 +111,22 @@ export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: 
   return { lines: loadLinesToAnswer(chosen, load, act, sale), others: loadLinesToAnswer(others, load, act, sale) };
 }
 
-/** `lines` are those of the waiting sale that the lot's offer belongs to, if a keeper recorded one. */
+/**
+ * The lines of a sale that are on offer, or none if another line still lacks its second person. Every loaded lot guards
+ * the append, so the search begins after the confirmed line and stops early: lines confirmed at once then seldom conflict.
+ */
+function loadLinesToComplete(id: string, confirmed: string, load: Load, act: Act) {
+  const sale = load(saleFold, saleStream(id));
+  const own = sale.lines.findIndex(({ lot }) => lot === confirmed);
+  const anotherWaits = [...sale.lines.slice(own + 1), ...sale.lines.slice(0, own)].some(
+    (line) => isOnOffer(line, load) && loadLinesToAnswer([line], load, act, sale).some(lacksSecondPerson),
+  );
+  return anotherWaits ? [] : loadLinesOnOffer({ sale: id }, load, act, sale).lines;
+}
+
+/** `lines` are those of the keeper's waiting sale that this confirmation may complete. */
 export function loadConfirmationContext(command: ConfirmTransfer, load: Load, act: Act, lot: Lot) {
   const sale = lot.status === 'held' && lot.offer?.entered && lot.offer.sale;
-  const lines = sale ? loadLinesOnOffer({ sale }, load, act, load(saleFold, saleStream(sale))).lines : [];
+  const lines = sale ? loadLinesToComplete(sale, command.lot, load, act) : [];
   return { ...loadRecordedHandoverContext(lot, command, load, act), lines };
 }

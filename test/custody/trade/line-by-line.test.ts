@@ -9,16 +9,16 @@ import { kg, openTownWithYard, type TownWithYard } from '../../support/town-buil
 
 let town: TownWithYard;
 let dealer: string;
-const materials = { free: '', guarded: '' };
+const materials = { free: '', guarded: '', unlimited: '' };
 type Kind = keyof typeof materials;
 
 beforeAll(async () => {
   town = await openTownWithYard();
   dealer = await town.party('external', 'Dealer');
-  for (const kind of ['free', 'guarded'] as const) materials[kind] = await town.material();
+  for (const kind of ['free', 'guarded', 'unlimited'] as const) materials[kind] = await town.material();
   const quotas = [{ party: dealer, quantity: kg(1_000), window: { days: 300 } }];
   await town.enacts('gold', [
-    { id: 'two', kind: 'two-person', second: 'keeper', materials: [materials.guarded] },
+    { id: 'two', kind: 'two-person', second: 'keeper', materials: [materials.guarded, materials.unlimited] },
     { id: 'quota', kind: 'untouchable', parties: 'all-external', quotas, materials: [materials.guarded] },
   ]);
 });
@@ -50,9 +50,9 @@ test.each<[Kind, Kind, Kind]>([
   }
 });
 
-test('confirmations that are sent at once complete the sale too', async () => {
-  const { offers, states } = await waitingSale(['guarded', 'guarded', 'free', 'guarded']);
-  await Promise.all(offers.map((offer) => confirm(offer)));
+test('50 confirmations that are sent at once complete the sale too', async () => {
+  const { offers, states } = await waitingSale(['guarded', 'free', ...Array<Kind>(48).fill('unlimited')]);
+  await Promise.all(offers.toReversed().map((offer) => confirm(offer)));
   expect(await states()).toEqual(['accepted']);
 });
 
@@ -76,7 +76,7 @@ test('the steps that earlier versions needed afterwards succeed, and record noth
   for (const reply of later) expect(reply.body).toEqual(body);
 });
 
-test('they are refused to those who could not take them, with other weights, and after a cancellation', async () => {
+test('they are refused to people without the role, with other weights, and after a cancellation', async () => {
   const { kim, lee, mara, rana, refuses } = town;
   const { sale, lines, offers } = await waitingSale(['guarded', 'free']);
   await confirm(offers[0]);
@@ -95,11 +95,11 @@ test('each lot’s case file checks out, and tells only its own handover', async
   const { lines, offers } = await waitingSale(['guarded', 'free']);
   await confirm(offers[0]);
   const browser = new Browser(town.url, { authorization: `Bearer ${town.kim.token}` });
-  for (const [index, { lot }] of lines.entries()) {
+  for (const { lot } of lines) {
     const { html } = await browser.open(`/case-files/lot/${lot}`);
     const { findings } = verifyCaseFile(Buffer.from(html), await keyShownTo(browser), catalogue).summary;
     expect(findings.lot).toMatchObject({ agrees: true, held: { owner: dealer } });
-    expect(html).not.toContain(lines[1 - index]!.lot);
+    expect(html.match(/custody\.offer-accepted/g)).toHaveLength(1);
   }
 });
 

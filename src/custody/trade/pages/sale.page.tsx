@@ -33,8 +33,10 @@ function SaleHeadline(props: SaleProps) {
   const unsold = open.length > 0 ? 'offered' : cancellation ? 'cancelled' : 'ended';
   const heading = texts.headings[sold.length > 0 ? dealOf(sold) : unsold];
   const transfer = first && custody.transfer.get(first.key);
-  const confirmers = new Set(lines.flatMap(({ key }) => custody.transfer.get(key)?.confirmedBy ?? []));
-  const seconds = [...confirmers].flatMap((person) => visit.nameOf(person) ?? []);
+  const confirmersOf = ({ key }: SaleLine) => custody.transfer.get(key)?.confirmedBy ?? [];
+  const seconds = [...new Set(lines.flatMap(confirmersOf))]
+    .filter((person) => open.every((line) => confirmersOf(line).includes(person)))
+    .flatMap((person) => visit.nameOf(person) ?? []);
   const detail = [
     first &&
       texts.seller({
