@@ -89,7 +89,7 @@ function hasWholeCredentials({ username, password, pathname, search, hash }: URL
   } catch {
     return false;
   }
-  return !/@.*\?/.test(pathname + search + hash);
+  return !/@[^&]*\?/.test(pathname + search + hash);
 }
 
 export const parseMailUrl = (text: string): URL => {

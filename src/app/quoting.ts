@@ -12,7 +12,8 @@ export const quoteValue = (value: string): string => (LOOKS_SECRET.test(value) ?
 
 /** The name of an unknown flag, without a value that has run into it. */
 export function quoteFlag(typed: string): string {
-  const name = SECRET_FLAGS.find((flag) => typed.startsWith(flag)) ?? /^(--[A-Za-z_-]*|-.?)/.exec(typed)?.[0] ?? '';
+  const runsOn = (flag: string) => typed.startsWith(flag) && !/^(-[a-z]+)+$/.test(typed.slice(flag.length));
+  const name = SECRET_FLAGS.find(runsOn) ?? /^(--[A-Za-z_-]*|-.?)/.exec(typed)?.[0] ?? '';
   return name === typed ? name : `${name}…`;
 }
 

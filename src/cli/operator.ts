@@ -42,7 +42,7 @@ export class Operator {
       if (!(error instanceof SecretsMissing)) throw error;
       throw new Failure(
         'SecretsMissing',
-        `${config.secrets} holds no secrets of a service; say where its data is with --data`,
+        `${config.secrets} holds no secrets of a service; say where its data is with --data, or name its --secrets`,
         EXIT.unreachable,
       );
     }

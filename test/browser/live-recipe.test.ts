@@ -30,16 +30,18 @@ inBrowser('the recipe for a live page', (browser) => {
     const { body: key } = await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Stock' });
     html = recipe.replace('https://commons.example', town.url).replace('key_…', String(key['secret']));
     const copper = await town.material('Copper');
-    await town.lot(copper, 80);
+    const lot = await town.lot(copper, 80);
     const page = await browser.page(PHONE, { expects: /Failed to load resource/ });
     await page.goto(origin);
-    await page.getByText(`${copper}: 80 kg`).waitFor();
+    await page.getByText('Copper: 80 kg').waitFor();
     expect(await page.getByRole('status').textContent()).toBe('Live');
 
     town.service.service.edge.closeAllConnections();
     await page.getByText(/Connecting|Not live/).waitFor();
     await Promise.all([5, 7, 8].map((amount) => town.lot(copper, amount)));
-    await page.getByText(`${copper}: 100 kg`).waitFor();
+    await page.getByText('Copper: 100 kg').waitFor();
+    await town.does(town.kim, 'POST /sales', { to: await town.party('external', 'Dealer'), lines: [{ lot }] });
+    await page.getByText('Copper: 20 kg', { exact: true }).waitFor();
 
     await town.does(town.zara, `DELETE /access-keys/${key['id']}`);
     await page.getByText(/Not live: .*revoked/).waitFor();

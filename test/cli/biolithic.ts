@@ -16,6 +16,8 @@ export interface Exit {
 export interface Running {
   /** Settles when standard output matches, with what does. */
   seen(pattern: RegExp): Promise<readonly string[]>;
+  /** What it has logged so far. */
+  stderr(): string;
   interrupt(): void;
   kill(): void;
   readonly ended: Promise<Exit>;
@@ -48,6 +50,7 @@ export function begin(args: readonly string[], { input, env = {}, cwd }: Options
   });
   return {
     ended,
+    stderr: () => stderr,
     interrupt: () => void child.kill('SIGINT'),
     kill: () => void child.kill('SIGKILL'),
     seen: (pattern) =>

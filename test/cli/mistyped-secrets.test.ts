@@ -31,7 +31,10 @@ const place = temporaryDirectory();
 const authority = join(place.path, 'ca.crt');
 let cluster: TestServer;
 let issuer: TestIssuer;
-let token: string;
+const onCluster = join(place.path, 'cluster');
+const local = join(place.path, 'local');
+/** A steward's token for each of the two towns. */
+const tokens = new Map<string, string>();
 
 /** For each flag: its value, with | around the signs that a finger can miss. Mail and webhooks reach the wrong server. */
 const SETTINGS: Record<string, (secret: string) => string> = {
@@ -43,11 +46,11 @@ const SETTINGS: Record<string, (secret: string) => string> = {
 };
 const wellTyped = (flag: string) => SETTINGS[flag]!(PLAIN).replaceAll('|', '');
 
-const COMMON = ['--port=0', '--data', join(place.path, 'data'), '--log-level=trace', '--shared', '--keep-backups=0'];
+const COMMON = ['--port=0', '--log-level=trace', '--shared', '--keep-backups=0'];
 
 /** The options that make the service start, apart from the one that is mistyped. */
 const otherFlags = (flag: string): string[] => [
-  ...(flag === 'event-log' ? [] : ['--event-log', wellTyped('event-log')]),
+  `--data=${flag === 'event-log' ? onCluster : local}`,
   ...(flag === 'client-secret' ? ['--issuer', issuer.url, '--client-id', CLIENT] : []),
   ...(flag === 'tls-key' ? ['--tls-cert', authority] : []),
   ...COMMON,
@@ -100,7 +103,9 @@ const mistakesIn = (flag: string) =>
 function check({ argv, env = {} }: Start): { said: string; hosts?: string[] } {
   try {
     const config = readConfig(argv, env);
-    const nodes = parseConnectionString(config.eventLog).hosts.map(({ address, port }) => `${address}:${port}`);
+    const nodes = (config.eventLog === 'sqlite' ? [] : parseConnectionString(config.eventLog).hosts).map(
+      ({ address, port }) => `${address}:${port}`,
+    );
     return { said: listEventLogWarnings(config).join(), hosts: [...nodes, config.mail.host].filter(Boolean) };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
@@ -117,11 +122,14 @@ async function run({ argv, env = {} }: Start): Promise<string> {
     if (url !== undefined) {
       const read = async (path: string) => (await fetch(url + path)).text();
       await until(async () => !(await read('/health/ready')).includes('catching-up'), 'a verdict on the cluster');
+      const { data, mail } = readConfig(argv, env);
+      const token = tokens.get(data)!;
       const name = crypto.randomUUID();
       const sent = await Promise.all([
         call(url, 'PUT', '/my-page/contact', { token, body: { address: `${name}@b.example` } }),
         call(url, 'POST', '/sabotage', { token, body: { newPlace: name, statement: 'The lock is cut.' } }),
       ]);
+      if (mail.host !== '') await until(() => service.stderr().includes('could not be sent'), 'the letter to fail');
       shown.push(JSON.stringify(sent), await read('/health/ready'), await read('/metrics'));
     }
   } finally {
@@ -136,9 +144,11 @@ beforeAll(async () => {
   issuer = await testIssuer();
   writeFileSync(authority, testCertificate.certificate);
   // With a local copy, the service starts and answers health checks even if it cannot reach the cluster.
-  const argv = ['--shared', '--event-log', wellTyped('event-log')];
-  const service = await startTestService({ data: join(place.path, 'data'), argv });
-  ({ token } = (await TestTown.found(service).finally(() => service.close())).zara);
+  for (const data of [onCluster, local]) {
+    const argv = data === onCluster ? ['--shared', '--event-log', wellTyped('event-log')] : [];
+    const service = await startTestService({ data, argv });
+    tokens.set(data, (await TestTown.found(service).finally(() => service.close())).zara.token);
+  }
 });
 
 afterAll(async () => {
@@ -152,7 +162,7 @@ test('every option that holds a secret is tried here', () => {
 });
 
 describe.each(Object.keys(SETTINGS))('a mistyped --%s', (flag) => {
-  test('is not repeated by the check of the options, and no part of it becomes a host', () => {
+  test('is not repeated by the check of the options, nor taken for the cluster’s or mail server’s host', () => {
     const isKept = (start: Start) => expect(partsIn(JSON.stringify(check(start)))).toEqual([]);
     fc.assert(fc.property(mistakesIn(flag), isKept), { seed: SEED, numRuns: 3_000 });
   });
@@ -163,7 +173,11 @@ describe.each(Object.keys(SETTINGS))('a mistyped --%s', (flag) => {
     const refused = starts.filter((start) => !check(start).hosts).slice(0, 2);
     const passed = starts.filter((start) => check(start).hosts?.every((host) => ours.includes(host))).slice(0, 2);
     expect([refused.length, passed.length]).toEqual([2, flag === 'tls-key' ? 0 : 2]);
-    for (const start of [...refused, ...passed]) expect([start, partsIn(await run(start))]).toEqual([start, []]);
+    for (const start of [...refused, ...passed]) {
+      const shown = await run(start);
+      expect([start, partsIn(shown)]).toEqual([start, []]);
+      expect(shown).toMatch(passed.includes(start) ? /# HELP|tlsCAFile in the connection string/ : /start --help/);
+    }
   });
 });
 

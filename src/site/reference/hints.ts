@@ -91,6 +91,8 @@ const FOUND_IT =
 const ACCEPT_THE_CHARTER =
   'Nobody is a member until every founder, the first too, has sent `POST /charter/acceptance`. The others get their tokens from `POST /invitations/{invitation}/acceptance`. `GET /community` lists who has accepted.';
 
+const HAVE_OTHER_CAUSES = ['AccessKeyNotAllowed', 'ForeignOrigin', 'FirstFounderOnly', 'NoFoundersSeat'];
+
 const unlessForOperator = (call: RefusedCall): string =>
   call.route?.access?.to === 'operator' ? suggestToken(call) : FOUND_IT;
 
@@ -103,6 +105,10 @@ export const HINTS_BY_STATUS: Readonly<Record<Charter['status'], Hints>> = {
     NotLinked: () => FOUND_IT,
     PersonRequired: () => FOUND_IT,
   },
-  forming: { ...HINTS, CommunityNotInForce: () => ACCEPT_THE_CHARTER, 403: () => ACCEPT_THE_CHARTER },
+  forming: {
+    ...HINTS,
+    CommunityNotInForce: () => ACCEPT_THE_CHARTER,
+    403: ({ rejection }) => (HAVE_OTHER_CAUSES.includes(rejection.name) ? undefined : ACCEPT_THE_CHARTER),
+  },
   'in-force': HINTS,
 };

@@ -1,5 +1,5 @@
 // Loads the TLS certificate at startup, and reloads it when its files change, so that a renewal needs no restart.
-import { X509Certificate } from 'node:crypto';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
 import type { Server } from 'node:https';
 import { createSecureContext } from 'node:tls';
@@ -35,8 +35,9 @@ class CertificateUnusable extends Error {
 export function readCertificate(files: CertificateFiles): KeyPair {
   try {
     const pair = { cert: readFileSync(files.cert), key: readFileSync(files.key) };
-    // Throws if the key does not match the certificate.
     createSecureContext(pair);
+    // That accepts a key of another type than the certificate's.
+    if (!new X509Certificate(pair.cert).checkPrivateKey(createPrivateKey(pair.key))) throw new Error('another key');
     return pair;
   } catch (error) {
     throw new CertificateUnusable(files, error);
