@@ -215,7 +215,7 @@ export { listAnnounced, listVotingMeetings, type RoomTables } from './room/room.
 export { showOfHandsRegistry } from './show-of-hands/index.ts';
 export { awaitsShowOfHands } from './show-of-hands/show-of-hands.queries.ts';
 export { suspensionsRegistry } from './suspensions/index.ts';
-export type { BallotEvent } from './voting/ballot.ts';
+export type { BallotEvent } from './voting/ballot.events.ts';
 export type { Election } from './voting/election.ts';
 export { votingRegistry } from './voting/index.ts';
 export type { MarkEvent } from './voting/paper-mark.ts';

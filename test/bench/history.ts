@@ -22,7 +22,7 @@ import { sabotageStream, type SabotageEvent } from '#defence/sabotage';
 import type { Choice } from '#governance/proposal-state/choice.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
-import { ballotStream, type BallotEvent } from '#governance/voting/ballot.ts';
+import { ballotStream, type BallotEvent } from '#governance/voting/ballot.events.ts';
 import type { Duration, Event } from '#kernel';
 
 /** One append: events on a stream that must not exist yet, or must have this many events. */

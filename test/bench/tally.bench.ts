@@ -9,7 +9,7 @@ import type { Certificate } from '#governance/proposal-state/certificate.ts';
 import type { Measure } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
-import { ballotStream } from '#governance/voting/ballot.ts';
+import { ballotStream } from '#governance/voting/ballot.events.ts';
 import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing } from '#governance/voting/sealing.ts';
 import { derivedId, systemClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';

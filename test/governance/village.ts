@@ -13,7 +13,7 @@ import {
 import type { Choice } from '#governance/proposal-state/choice.ts';
 import type { Measure, ProposedText } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
-import type { BallotEvent } from '#governance/voting/ballot.ts';
+import type { BallotEvent } from '#governance/voting/ballot.events.ts';
 import { after, contentHash, instantOf, msOf, type Role } from '#kernel';
 import { at, folded, NOON, type Past } from '../support/given.ts';
 

@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { nextStatesFor } from '#governance/proposal-state/machine.ts';
 import { proposalEvents, type ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, proposalStream, type Proposal } from '#governance/proposal-state/proposal.ts';
-import type { BallotEvent } from '#governance/voting/ballot.ts';
+import type { BallotEvent } from '#governance/voting/ballot.events.ts';
 import type { Recorded } from '#kernel';
 
 const isOfProposal = (event: Recorded): event is Recorded<ProposalEvent> => Object.hasOwn(proposalEvents, event.type);

@@ -47,7 +47,7 @@ import type { UndertakingEvent } from '#governance/proposal-state/undertaking.ev
 import type { ApologyEvent } from '#governance/sessions/apology.ts';
 import type { MinutesEvent } from '#governance/sessions/minutes/minutes.events.ts';
 import type { SessionEvent } from '#governance/sessions/session.events.ts';
-import type { BallotEvent } from '#governance/voting/ballot.ts';
+import type { BallotEvent } from '#governance/voting/ballot.events.ts';
 import type { MarkEvent } from '#governance/voting/paper-mark.ts';
 import type { PresenceEvent } from '#governance/voting/presence.ts';
 import type { CalendarAddressEvent } from '#personal/my-page';

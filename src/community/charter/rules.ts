@@ -310,6 +310,56 @@ const BOUNDS: Readonly<Record<DurationRuleName, readonly [least: number, most: n
   token: [60_000, 365 * DAY],
 };
 
+const isCountBetween = (count: number, least: number, most: number): boolean =>
+  Number.isSafeInteger(count) && count >= least && count <= most;
+
+const lastsBetween = (duration: Duration, least: number, most: number): boolean =>
+  msOfDuration(duration) >= least && msOfDuration(duration) <= most;
+
+function findDurationFault(rules: Rules): string | undefined {
+  for (const [name, [least, most]] of Object.entries(BOUNDS)) {
+    if (!lastsBetween(rules[name as DurationRuleName], least, most))
+      return `${name} lasts between ${least / 1000} seconds and ${most / DAY} days`;
+  }
+  return undefined;
+}
+
+/** The limits of the other single rules, each with the message for breaking it. The first broken one is reported. */
+const LIMITS: readonly (readonly [isMet: (rules: Rules) => boolean, fault: string])[] = [
+  [
+    ({ outage = {} }) => msOfDuration(outage) === 0 || lastsBetween(outage, MIN_OUTAGE, 90 * DAY),
+    'an outage lasts between 10 minutes and 90 days',
+  ],
+  [
+    (rules) => lastsBetween(recoveryWaitOf(rules), DAY, MAX_WAIT),
+    `recovery lasts between 1 and ${MAX_WAIT / DAY} days`,
+  ],
+  [({ corroborations }) => isCountBetween(corroborations, 1, 100), 'between 1 and 100 members corroborate a report'],
+  [({ canvass = {} }) => lastsBetween(canvass, 0, MAX_WAIT), `canvass last at most ${MAX_WAIT / DAY} days`],
+  [({ objections = {} }) => lastsBetween(objections, 0, MAX_WAIT), `objections last at most ${MAX_WAIT / DAY} days`],
+  [
+    (rules) => isCountBetween(requiredSponsors(rules), 1, MAX_SPONSORS),
+    `between 1 and ${MAX_SPONSORS} sponsors admit a proposal`,
+  ],
+  [
+    (rules) => isCountBetween(rules.admission ?? 1, 1, minimumHoldersOf(rules, 'steward')),
+    'as many stewards admit an applicant as there are at the least, or fewer: `roleMinimum`',
+  ],
+  [
+    ({ roleMinimum }) => Object.values(roleMinimum ?? {}).every((least) => isCountBetween(least, 0, MAX_ROLE_MINIMUM)),
+    `a role is held by between 0 and ${MAX_ROLE_MINIMUM} at the least`,
+  ],
+  [
+    ({ delegation }) => delegation?.cap === undefined || isCountBetween(delegation.cap, 1, Infinity),
+    'a delegate carries at least one vote where there is a cap',
+  ],
+  [({ delegation }) => new Set(delegation?.topics).size === (delegation?.topics?.length ?? 0), 'a topic is named once'],
+  [
+    ({ lateSwing }) => isFraction(lateSwing) && lateSwing.n * 2 <= lateSwing.d,
+    'lateSwing is a fraction of at most one half',
+  ],
+];
+
 /** The minimum time from freezing an ordinary proposal to enacting it, in ms. */
 function shortestOrdinaryDecisionMs({ reading, voting, contest, timelock, veto }: Rules): number {
   const waiting = Math.max(
@@ -329,43 +379,9 @@ const findRatificationTimeFault = (rules: Rules): string | undefined =>
  * new rules may have that fault too.
  */
 export function findRulesFault(rules: Rules, before?: Rules): string | undefined {
-  for (const [name, [least, most]] of Object.entries(BOUNDS)) {
-    const ms = msOfDuration(rules[name as keyof typeof BOUNDS]);
-    if (!(ms >= least && ms <= most)) return `${name} lasts between ${least / 1000} seconds and ${most / DAY} days`;
-  }
-  const outage = msOfDuration(rules.outage ?? {});
-  if (outage !== 0 && !(outage >= MIN_OUTAGE && outage <= 90 * DAY))
-    return 'an outage lasts between 10 minutes and 90 days';
-  const recovery = msOfDuration(recoveryWaitOf(rules));
-  if (!(recovery >= DAY && recovery <= MAX_WAIT)) return `recovery lasts between 1 and ${MAX_WAIT / DAY} days`;
-  if (!Number.isSafeInteger(rules.corroborations) || rules.corroborations < 1 || rules.corroborations > 100) {
-    return 'between 1 and 100 members corroborate a report';
-  }
-  const { canvass = {}, objections = {} } = rules;
-  for (const [name, time] of Object.entries({ canvass, objections })) {
-    if (!(msOfDuration(time) >= 0 && msOfDuration(time) <= MAX_WAIT))
-      return `${name} last at most ${MAX_WAIT / DAY} days`;
-  }
-  const sponsors = requiredSponsors(rules);
-  if (!Number.isSafeInteger(sponsors) || sponsors < 1 || sponsors > MAX_SPONSORS)
-    return `between 1 and ${MAX_SPONSORS} sponsors admit a proposal`;
-  const { admission = 1 } = rules;
-  if (!Number.isSafeInteger(admission) || admission < 1 || admission > minimumHoldersOf(rules, 'steward'))
-    return 'as many stewards admit an applicant as there are at the least, or fewer: `roleMinimum`';
-  if (
-    Object.values(rules.roleMinimum ?? {}).some(
-      (least) => !Number.isSafeInteger(least) || least < 0 || least > MAX_ROLE_MINIMUM,
-    )
-  ) {
-    return `a role is held by between 0 and ${MAX_ROLE_MINIMUM} at the least`;
-  }
-  const { cap, topics = [] } = rules.delegation ?? {};
-  if (cap !== undefined && !(Number.isSafeInteger(cap) && cap >= 1))
-    return 'a delegate carries at least one vote where there is a cap';
-  if (new Set(topics).size < topics.length) return 'a topic is named once';
-  if (!isFraction(rules.lateSwing) || rules.lateSwing.n * 2 > rules.lateSwing.d)
-    return 'lateSwing is a fraction of at most one half';
   return (
+    findDurationFault(rules) ??
+    LIMITS.find(([isMet]) => !isMet(rules))?.[1] ??
     DECISION_CLASSES.map((of) => findDecisionRuleFault(rules.decision[of])).find((fault) => fault !== undefined) ??
     findEnactmentRulesFault(rules) ??
     findPrivacyRuleFault(rules) ??

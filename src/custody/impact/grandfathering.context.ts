@@ -4,7 +4,8 @@ import type { Act } from '#kernel';
 import { runInSteps, type Load } from '#runtime';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { ReviewEnactment } from './grandfathering.commands.ts';
-import { reviewStock, type Findings } from './grandfathering.ts';
+import { reviewStock } from './stock-review.ts';
+import type { Findings } from './grandfathering.ts';
 
 /**
  * Finds the holdings, offers and requests that broke a protocol when it took effect. Finds nothing if that version has

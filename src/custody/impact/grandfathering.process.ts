@@ -3,7 +3,8 @@
 import type { CharterEvent } from '#community';
 import { commandToRun, process } from '#runtime';
 import type { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './grandfathering.commands.ts';
-import { needsStockReview, type GrandfatheringEvent } from './grandfathering.ts';
+import { needsStockReview } from './stock-review.ts';
+import type { GrandfatheringEvent } from './grandfathering.ts';
 import type { LotEvent, LapseReason } from '../lot-state/lot.events.ts';
 import type { RequestEvent } from '../lot-state/request.events.ts';
 

@@ -9,6 +9,7 @@ export * from './grandfathering.process.ts';
 export * from './grandfathering.ts';
 export * from './preview.replay.ts';
 export * from './preview.ts';
+export * from './stock-review.ts';
 
 export const impactRegistry: Registered = {
   events: [grandfatheringEvents],

@@ -21,7 +21,7 @@ import {
   Views,
 } from '#http';
 import { findBallotPosition } from '../voting/ballot-entry.ts';
-import { ballotRejections } from '../voting/ballot.ts';
+import { ballotRejections } from '../voting/rejections.ts';
 import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { ballotCountInquiry as countInquiry } from './counting.ts';
 import {

@@ -5,7 +5,7 @@ import { readHandCount, type HandCount } from './hands.ts';
 import type { MarkEvent } from '../voting/paper-mark.ts';
 import { countPaperBallots, type Papers } from '../paper-votes/papers.ts';
 import { readProvisionalBallots } from '../paper-votes/provisional-count.ts';
-import type { BallotEvent } from '../voting/ballot.ts';
+import type { BallotEvent } from '../voting/ballot.events.ts';
 import { unsealedChoiceToCount, type Choice } from '../proposal-state/choice.ts';
 import { countElection, type Choices } from '../voting/election.ts';
 import {

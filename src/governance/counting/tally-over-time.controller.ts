@@ -27,7 +27,7 @@ import {
 import { Doc, Optional } from '#validation';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { assertCountsVisible, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
-import { ballotRejections } from '../voting/ballot.ts';
+import { ballotRejections } from '../voting/rejections.ts';
 import { talliesAtPositionsInquiry } from './counting.ts';
 import { election, markedCounts, plainCounts } from '../voting/result.schemas.ts';
 import { sampleTallyOverTime, type TallyOverTime, type TallyPoint } from './tally-over-time.ts';

@@ -22,7 +22,7 @@ import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { TakeBackVote } from '../proposals/proposal.commands.ts';
-import { ballotStream } from '../voting/ballot.ts';
+import { ballotStream } from '../voting/ballot.events.ts';
 import type { EntryEvent, OfVoter } from '../voting/paper-mark.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { loadVoters } from '../voting/voting.context.ts';

@@ -7,7 +7,7 @@ import { provisionalBallotFold } from '../paper-votes/provisional.ts';
 import { overrideVoteSealing } from '../privacy/privacy.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { loadRepresentatives } from '../proposal-state/representatives.ts';
-import { ballotStream } from '../voting/ballot.ts';
+import { ballotStream } from '../voting/ballot.events.ts';
 import { annulmentDecider } from './annulment.ts';
 import { disputeCorrectionDecider } from './correction.ts';
 import {

@@ -10,7 +10,8 @@ import {
   type ExistingProposal,
   type Proposal,
 } from '../proposal-state/proposal.ts';
-import { ballotInRound, ballotRejections, MAX_CASTS, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
+import { ballotRejections, votingNotOpenRejection } from '../voting/rejections.ts';
+import { ballotInRound, MAX_CASTS, type Ballot } from '../voting/ballot.ts';
 import { unconfirmedBallotFold, type EntryEvent, type OfVoter, type UnconfirmedBallot } from '../voting/paper-mark.ts';
 import type { EnterBallot } from './paper-votes.commands.ts';
 

@@ -2,7 +2,8 @@
 // race with an online ballot.
 import { accept, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
 import type { Membership } from '#community';
-import { ballotRejections, votingNotOpenRejection, ballotWithdrawalEvents, type Ballot } from '../voting/ballot.ts';
+import { ballotRejections, votingNotOpenRejection } from '../voting/rejections.ts';
+import { ballotWithdrawalEvents, type Ballot } from '../voting/ballot.ts';
 import { VOTING_STATES, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import type { MarkVoter, StrikeMark } from './paper-votes.commands.ts';
 import { pollingRejections } from './rejections.ts';

@@ -15,7 +15,8 @@ import {
 } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { isConcealed } from '../voting/secrecy.ts';
-import { ballotRejections, hasBallotIn, isBallotFixed, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
+import { ballotRejections, votingNotOpenRejection } from '../voting/rejections.ts';
+import { hasBallotIn, isBallotFixed, type Ballot } from '../voting/ballot.ts';
 import { canonicalChoice, allowedChoicesFor } from '../proposal-state/choice.ts';
 import { currentElectionOf, VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
 import type { CastProvisionalBallot } from './claim.commands.ts';

@@ -2,7 +2,8 @@
 // content key.
 import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
-import { ballotDecider, ballotStream, type BallotEvent } from '../voting/ballot.ts';
+import { ballotStream, type BallotEvent } from '../voting/ballot.events.ts';
+import { ballotDecider } from '../voting/ballot.ts';
 import { canonicalChoice } from '../proposal-state/choice.ts';
 import {
   currentElectionOf,

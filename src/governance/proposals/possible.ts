@@ -54,6 +54,43 @@ const NO_ACTIONS: AllowedProposalActions = {
 /** The states in which no comment form is offered. */
 const CLOSED_TO_COMMENTS = ['withdrawn', 'lapsed', 'expired', 'superseded', 'inadmissible'];
 
+const WITHDRAWABLE = ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'];
+
+interface Reader {
+  readonly member: boolean;
+  readonly isImpartialSteward: boolean;
+}
+
+function assessText(tables: GovernanceTables, row: ProposalRow) {
+  const isInDeliberation = row.state === 'deliberation';
+  const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isBasedOnOutdatedCharter(tables, row));
+  // A second round has the first one's text and candidates.
+  const isChangeable = !needsRebase && !runoffOf(row.measure);
+  return { needsRebase, isChangeable, isReadyForVote: isInDeliberation && !needsRebase };
+}
+
+function proposerActions(tables: GovernanceTables, reader: Reader, row: ProposalRow, now: Instant) {
+  const { needsRebase, isChangeable, isReadyForVote } = assessText(tables, row);
+  const hasWaited = reader.member && msOf(now) >= msOf(proposerMayFreezeFrom(row.standsSince));
+  return {
+    submit: row.state === 'draft',
+    revise: reader.member && isChangeable && REVISABLE.includes(row.state),
+    rebase: reader.member && needsRebase,
+    withdraw: WITHDRAWABLE.includes(row.state),
+    freeze: isReadyForVote && (reader.isImpartialSteward || hasWaited),
+  };
+}
+
+function othersActions(tables: GovernanceTables, reader: Reader, row: ProposalRow) {
+  const { isChangeable, isReadyForVote } = assessText(tables, row);
+  return {
+    amend: reader.member && isChangeable && row.state === 'deliberation',
+    sponsor: reader.member && SPONSORABLE.includes(row.state),
+    admit: reader.isImpartialSteward && row.state === 'submitted',
+    freeze: reader.isImpartialSteward && isReadyForVote,
+  };
+}
+
 export function proposalActionsFor(
   tables: GovernanceTables,
   viewer: Viewer,
@@ -65,32 +102,16 @@ export function proposalActionsFor(
   const { person, member, roles, parties } = viewer;
   if (person === undefined || !maySee(viewer, ['community', { person }])) return NO_ACTIONS;
   const ballot = ownBallotOf(tables, row, person, admissions);
-  const isProposer = row.proposer === person;
-  const isOwnCase = mustStandAside(row, { person, parties }, rulesInForce(tables));
-  const isSteward = roles.includes('steward');
-  const isInDeliberation = row.state === 'deliberation';
-  // A second round has the first one's text and candidates.
-  const isChangeable = member && !runoffOf(row.measure);
-  const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isBasedOnOutdatedCharter(tables, row));
+  const mayReplace = ballot.castAt !== null && mayVoteOnline(row.frozenAt ?? 0, admissions);
+  const mayCast = isVotingOpen(row) && (mayReplace || awaitsBallot(tables, row, person, admissions));
+  const isImpartialSteward =
+    roles.includes('steward') && !mustStandAside(row, { person, parties }, rulesInForce(tables));
+  const reader = { member, isImpartialSteward };
   return {
-    vote:
-      isVotingOpen(row) &&
-      (awaitsBallot(tables, row, person, admissions) ||
-        (ballot.castAt !== null && mayVoteOnline(row.frozenAt ?? 0, admissions))) &&
-      !isBallotFixed(ballot.castAt, ballotsFixedAt),
+    ...NO_ACTIONS,
+    vote: mayCast && !isBallotFixed(ballot.castAt, ballotsFixedAt),
     ballot,
     comment: member && !CLOSED_TO_COMMENTS.includes(row.state),
-    submit: isProposer && row.state === 'draft',
-    revise: isProposer && isChangeable && !needsRebase && REVISABLE.includes(row.state),
-    amend: !isProposer && isChangeable && isInDeliberation && !needsRebase,
-    rebase: isProposer && member && needsRebase,
-    sponsor: member && !isProposer && SPONSORABLE.includes(row.state),
-    withdraw: isProposer && ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'].includes(row.state),
-    admit: isSteward && !isProposer && !isOwnCase && row.state === 'submitted',
-    freeze:
-      isInDeliberation &&
-      !needsRebase &&
-      ((isSteward && !isOwnCase) ||
-        (isProposer && member && msOf(now) >= msOf(proposerMayFreezeFrom(row.standsSince)))),
+    ...(row.proposer === person ? proposerActions(tables, reader, row, now) : othersActions(tables, reader, row)),
   };
 }

@@ -1,5 +1,5 @@
 // Checks a proposal's text against the charter and whatever else it names.
-import { Rejection, type Act } from '#kernel';
+import { Rejection, type Act, type Instant } from '#kernel';
 import {
   applyRulesChange,
   communityRejections,
@@ -149,33 +149,22 @@ function checkSeats(election: ChooseOne, { rules }: CharterInForce): Rejection |
 function checkSingleMeasure(
   measure: SingleMeasure,
   charter: CharterInForce,
-  { unregistered, uncatalogued, concerned, now }: TextCheckContext,
+  context: TextCheckContext,
 ): Rejection | undefined {
+  const { concerned, now } = context;
   switch (measure.kind) {
     case 'adopt-protocol':
+      return checkClauseIds(measure) ?? checkSunset(measure, now) ?? checkReferences(context);
     case 'raise-barrier':
-      if ('clauses' in measure && new Set(measure.clauses.map(({ id }) => id)).size < measure.clauses.length)
-        return proposalRejections.ClauseIdTwice();
-      if (expiresBy(measure, now)) return proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now });
-      if (uncatalogued.length > 0) return communityRejections.NotInTheCatalogue({ materials: uncatalogued });
-      return unregistered.length > 0 ? communityRejections.PartyNotRegistered({ parties: unregistered }) : undefined;
+      return checkSunset(measure, now) ?? checkReferences(context);
     case 'lift-barrier':
-      return isBarrierLiftable(charter, measure.barrier, now)
-        ? undefined
-        : proposalRejections.BarrierNotRaised({ barrier: measure.barrier });
+      return checkLifting(measure, charter, now);
     case 'repeal-protocol':
-      return findProtocolInForce(charter, measure.protocol)
-        ? undefined
-        : proposalRejections.ProtocolNotInForce({ protocol: measure.protocol });
-    case 'change-rules': {
-      const rules = applyRulesChange(charter.rules, measure.rules);
-      const fault = findRulesFault(rules, charter.rules);
-      if (fault !== undefined) return communityRejections.InvalidRules({ fault });
-      return areRulesEquivalent(rules, charter.rules) ? proposalRejections.RulesUnchanged() : undefined;
-    }
+      return checkRepeal(measure, charter);
+    case 'change-rules':
+      return checkRulesChange(measure, charter);
     case 'change-charter-text':
-      if (!isCharterText(charter, measure.replaces)) return proposalRejections.CharterTextOutdated();
-      return isCharterText(charter, measure.text) ? proposalRejections.CharterTextUnchanged() : undefined;
+      return checkCharterText(measure, charter);
     case 'rename-community':
       return measure.name === charter.name ? communityRejections.NameUnchanged() : undefined;
     case 'grant-role':
@@ -186,24 +175,60 @@ function checkSingleMeasure(
     case 'expel-party':
       return checkOrderOnParty(measure, concerned.parties[measure.party] ?? party.initial);
     case 'mandate-rally':
-      return expiresBy(measure, now)
-        ? proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now })
-        : undefined;
+      return checkSunset(measure, now);
     case 'ratify-suspension':
-      if (expiresBy(measure, now)) return proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now });
-      return suspensionOf(charter, measure, now)
-        ? undefined
-        : proposalRejections.ClauseNotSuspended({ protocol: measure.protocol, clause: measure.clause });
+      return checkSunset(measure, now) ?? checkSuspended(measure, charter, now);
     case 'ratify-emergency':
-      return charter.emergencies.some(({ proposal: id }) => id === measure.decision)
-        ? undefined
-        : emergencyRejections.NothingToRatify();
-    case 'repeat-hold': {
-      const hold = findHoldToRepeat(charter, measure.hold);
-      return hold instanceof Rejection ? hold : undefined;
-    }
+      return checkRatifiable(measure, charter);
+    case 'repeat-hold':
+      return checkRepeatable(measure, charter);
     case 'register-party':
     case 'resolution':
       return undefined;
   }
+}
+
+type MeasureOf<Kind> = Extract<SingleMeasure, { readonly kind: Kind }>;
+type Expiring = MeasureOf<'adopt-protocol' | 'raise-barrier' | 'mandate-rally' | 'ratify-suspension'>;
+
+const checkClauseIds = ({ clauses }: MeasureOf<'adopt-protocol'>) =>
+  new Set(clauses.map(({ id }) => id)).size < clauses.length ? proposalRejections.ClauseIdTwice() : undefined;
+
+const checkSunset = (measure: Expiring, now: Instant) =>
+  expiresBy(measure, now) ? proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now }) : undefined;
+
+function checkReferences({ uncatalogued, unregistered }: TextReferences) {
+  if (uncatalogued.length > 0) return communityRejections.NotInTheCatalogue({ materials: uncatalogued });
+  return unregistered.length > 0 ? communityRejections.PartyNotRegistered({ parties: unregistered }) : undefined;
+}
+
+const checkLifting = ({ barrier }: MeasureOf<'lift-barrier'>, charter: CharterInForce, now: Instant) =>
+  isBarrierLiftable(charter, barrier, now) ? undefined : proposalRejections.BarrierNotRaised({ barrier });
+
+const checkRepeal = ({ protocol }: MeasureOf<'repeal-protocol'>, charter: CharterInForce) =>
+  findProtocolInForce(charter, protocol) ? undefined : proposalRejections.ProtocolNotInForce({ protocol });
+
+function checkRulesChange(measure: MeasureOf<'change-rules'>, charter: CharterInForce) {
+  const rules = applyRulesChange(charter.rules, measure.rules);
+  const fault = findRulesFault(rules, charter.rules);
+  if (fault !== undefined) return communityRejections.InvalidRules({ fault });
+  return areRulesEquivalent(rules, charter.rules) ? proposalRejections.RulesUnchanged() : undefined;
+}
+
+function checkCharterText({ replaces, text }: MeasureOf<'change-charter-text'>, charter: CharterInForce) {
+  if (!isCharterText(charter, replaces)) return proposalRejections.CharterTextOutdated();
+  return isCharterText(charter, text) ? proposalRejections.CharterTextUnchanged() : undefined;
+}
+
+function checkSuspended(measure: MeasureOf<'ratify-suspension'>, charter: CharterInForce, now: Instant) {
+  const { protocol, clause } = measure;
+  return suspensionOf(charter, measure, now) ? undefined : proposalRejections.ClauseNotSuspended({ protocol, clause });
+}
+
+const checkRatifiable = ({ decision }: MeasureOf<'ratify-emergency'>, { emergencies }: CharterInForce) =>
+  emergencies.some(({ proposal }) => proposal === decision) ? undefined : emergencyRejections.NothingToRatify();
+
+function checkRepeatable(measure: MeasureOf<'repeat-hold'>, charter: CharterInForce) {
+  const hold = findHoldToRepeat(charter, measure.hold);
+  return hold instanceof Rejection ? hold : undefined;
 }

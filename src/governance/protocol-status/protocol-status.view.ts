@@ -4,7 +4,7 @@ import type { CharterEvent, MembershipEvent } from '#community';
 import { view, type RowsOf } from '#runtime';
 import type { RunoffEvent } from '../proposal-state/runoff.events.ts';
 import type { EntryEvent, MarkEvent } from '../voting/paper-mark.ts';
-import type { BallotEvent } from '../voting/ballot.ts';
+import type { BallotEvent } from '../voting/ballot.events.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { ballotProjection } from '../voting/ballots.rows.ts';
 import { charterProjection } from './charter.rows.ts';

@@ -15,7 +15,7 @@ import { proposalIdOf } from '../proposal-state/proposal-id.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { frozenTermsOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
-import { type BallotEvent } from '../voting/ballot.ts';
+import type { BallotEvent } from '../voting/ballot.events.ts';
 import type { LastBallot } from '../voting/early-close.ts';
 import type { CloseOnceAllVoted } from './room.commands.ts';
 

@@ -9,7 +9,7 @@ import { lastPosition } from '../sessions/minutes/minutes.ts';
 import { SESSIONS_STREAM } from '../sessions/session.events.ts';
 import type { SessionTables } from '../sessions/sessions.queries.ts';
 import { sessionsView } from '../sessions/sessions.view.ts';
-import { ballotStream } from '../voting/ballot.ts';
+import { ballotStream } from '../voting/ballot.events.ts';
 import { lastBallotFold } from '../voting/early-close.ts';
 import { isPresent, presence, presenceStream } from '../voting/presence.ts';
 import { voteKey } from '../voting/vote-key.ts';

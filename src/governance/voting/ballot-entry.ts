@@ -1,6 +1,6 @@
 // Finds a voter's ballot in the log, for a receipt.
 import type { LogReader } from '#event-log';
-import { ballotEvents, ballotStream } from './ballot.ts';
+import { ballotEvents, ballotStream } from './ballot.events.ts';
 
 const CAST = new Set([ballotEvents.BallotCast.wire, ...Object.keys(ballotEvents.BallotCast.upcasters ?? {})]);
 

@@ -1,18 +1,5 @@
 // One member's ballot on one proposal: cast, replaced and withdrawn until the polls close.
-import {
-  accept,
-  type Act,
-  decider,
-  type Decision,
-  defineRejections,
-  describeEvents,
-  type Event,
-  ignoreUnknown,
-  type Instant,
-  type Recorded,
-  refuse,
-  type Rejection,
-} from '#kernel';
+import { accept, type Act, decider, type Decision, ignoreUnknown, type Instant, type Recorded, refuse } from '#kernel';
 import type { Membership } from '#community';
 import { hasVote, mayVoteOnline } from '../proposal-state/on-roll.ts';
 import type { CastBallot, WithdrawBallot } from './ballot.commands.ts';
@@ -20,109 +7,8 @@ import { isWellFormedSealedBallot } from './sealing.ts';
 import { canonicalChoice, allowedChoicesFor } from '../proposal-state/choice.ts';
 import { wasPresentAt, type Presence } from './presence.ts';
 import { currentElectionOf, VOTING_STATES, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
-import { proposalRejections } from '../proposal-state/rejections.ts';
-
-export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
-
-export type BallotEvent =
-  | Event<'BallotCast', BallotCastV1 & InRound & Entered>
-  | Event<'BallotWithdrawn', BallotWithdrawnV1 & InRound>;
-
-type InRound = {
-  /** The round of voting, from 1. A proposal can be voted on more than once. */
-  readonly round: number;
-  /** Set in a meeting's vote, which this ballot may complete: when that vote opened. */
-  readonly inRoomSince?: Instant;
-};
-type Entered = {
-  /** Set if the voter has no sign-in: the steward who entered the ballot, and the one who confirmed it. */
-  readonly enteredBy?: readonly [string, string];
-};
-type BallotWithdrawnV1 = {
-  readonly proposal: string;
-  readonly voter: string;
-  /**
-   * `yes`, `no` or `abstain`. In an election, the approved options (`shed,garden`) or a ranking
-   * (`garden>shed=field`). It is encrypted if the vote is secret or sealed.
-   */
-  readonly choice: string;
-};
-type BallotCastV1 = BallotWithdrawnV1 & {
-  /** If the voter had already voted, the `revision` of the event with their earlier ballot. */
-  readonly replaces?: number;
-};
-
-/** Upgrades a version 1 event. Those have no round, because a proposal could then be voted on only once. */
-const withFirstRound = <D>(before: D) => ({ ...before, round: 1 });
-
-export const ballotEvents = describeEvents<BallotEvent>({
-  BallotCast: {
-    wire: 'governance.ballot-cast.v2',
-    visibility: 'community',
-    upcasters: { 'governance.ballot-cast.v1': (before: BallotCastV1) => withFirstRound(before) },
-  },
-  BallotWithdrawn: {
-    wire: 'governance.ballot-withdrawn.v2',
-    visibility: 'community',
-    upcasters: { 'governance.ballot-withdrawn.v1': (before: BallotWithdrawnV1) => withFirstRound(before) },
-  },
-});
-
-export const ballotRejections = defineRejections({
-  VotingNotOpen: [
-    409,
-    'this proposal is not open for voting',
-    'Voting has either not started or already closed. See the proposal for its dates or result.',
-  ],
-  NotOnRoll: [
-    403,
-    'this voter is not on the roll for this vote',
-    'It lists the members who were eligible when the vote was called, and in an emergency only those present. ' +
-      'If this seems wrong, ask a steward.',
-  ],
-  VotesOnPaper: [
-    403,
-    'you cannot vote online this time',
-    'Your account was not yet confirmed when the vote was called. Ask a steward whether your ballot can be entered for you, or cast on paper.',
-  ],
-  VotesInOwnName: [403, 'you cannot vote on behalf of a party', 'Cast your ballot in your own name.'],
-  SameChoice: [
-    409,
-    'you have already voted this way, and your ballot is on record',
-    'You do not need to do anything else.',
-  ],
-  InvalidChoice: [
-    422,
-    'this is not a valid choice in this vote',
-    'Choose yes, no or abstain. If the ballot lists options, select or rank them, each only once.',
-  ],
-  HasVotedOnPaper: [
-    409,
-    'this voter is already marked as having voted on paper',
-    'If that is a mistake, tell the polling station’s officers before the polls close.',
-  ],
-  NotSealed: [
-    422,
-    'your ballot was not encrypted for this sealed vote',
-    'Vote again on the proposal’s page with JavaScript turned on, or use `biolithic ballot`.',
-  ],
-  BallotNotTried: [
-    422,
-    'a confidential ballot cannot be sent as a dry run',
-    'That could reveal how you voted. Cast it for real instead.',
-  ],
-  BallotCastTooOften: [
-    409,
-    'you have reached the limit of 1,000 ballots in this vote',
-    'Your last one stands unless you withdraw it.',
-  ],
-  BallotFixed: [
-    409,
-    'your ballot was cast before your new sign-in took effect, so it cannot be changed or withdrawn',
-    'It still counts. You can take part in every vote in which you have no ballot yet.',
-  ],
-  NoBallot: [409, 'you have no ballot on record in this vote', 'There is nothing to withdraw.'],
-});
+import type { BallotEvent, InRound } from './ballot.events.ts';
+import { ballotRejections, votingNotOpenRejection } from './rejections.ts';
 
 /**
  * The most ballots that one voter can cast in a round. Without a limit, one voter could slow down the count for
@@ -156,16 +42,6 @@ interface VotingContext {
 }
 
 type Context = VotingContext & Act;
-
-/** The refusal for a proposal that is not being voted on. It says when voting opens, if that is known. */
-export function votingNotOpenRejection(proposal: Proposal): Rejection {
-  if (proposal.status === 'absent') return proposalRejections.NoSuchProposal();
-  const { status: phase, frozen } = proposal;
-  return ballotRejections.VotingNotOpen({
-    phase,
-    ...(phase === 'frozen' && frozen && !frozen.meeting ? { opensAt: frozen.opensAt } : {}),
-  });
-}
 
 /** Why this person cannot vote now; undefined if they can. */
 function whyCannotVote({ proposal, membership, votedAt, presence = [], actor, now, onBehalfOf, rehearsed }: Context) {

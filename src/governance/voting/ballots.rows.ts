@@ -4,7 +4,7 @@ import { temporal, json, nullable, type RowsOf, type Projection, type Row } from
 import { isConcealed } from './secrecy.ts';
 import { isChoice, type Choice } from '../proposal-state/choice.ts';
 import type { Tally } from './result.ts';
-import type { BallotEvent } from './ballot.ts';
+import type { BallotEvent } from './ballot.events.ts';
 import type { EntryEvent, MarkEvent } from './paper-mark.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';

@@ -18,7 +18,7 @@ import type { CloseEarly } from './ballot.commands.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
-import type { BallotEvent } from './ballot.ts';
+import type { BallotEvent } from './ballot.events.ts';
 import type { EarlyClose, FrozenTerms } from '../proposal-state/certificate.ts';
 
 const earlyCloseRejections = defineRejections({

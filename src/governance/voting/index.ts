@@ -1,5 +1,5 @@
 import type { Registered } from '#runtime';
-import { ballotEvents } from './ballot.ts';
+import { ballotEvents } from './ballot.events.ts';
 import { reminderEvents } from './reminder.ts';
 import { rollTreeInquiry } from './roll-entry.ts';
 import { rollSealInquiry } from './roll-seal.ts';

@@ -1,7 +1,7 @@
 // What officials record on a voter's ballot stream: the mark that says they voted on paper, and so cannot also vote
 // online, and a ballot that a steward has entered for them.
 import { describeEvents, ignoreUnknown, type Event, type Fold, type Recorded } from '#kernel';
-import type { BallotEvent } from './ballot.ts';
+import type { BallotEvent } from './ballot.events.ts';
 
 interface OfMark {
   readonly proposal: string;

@@ -17,7 +17,7 @@ import {
 } from '#kernel';
 import { VOTING_STATES, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
-import { ballotRejections } from './ballot.ts';
+import { ballotRejections } from './rejections.ts';
 import type { RemindVoters } from './reminder.commands.ts';
 
 export type ReminderEvent = Event<'VotersReminded', { readonly proposal: string; readonly by: string }>;

@@ -1,7 +1,7 @@
 // Proves a voter's entry on a sealed roll. Each roll is hashed once, in a worker thread, and cached for other voters.
 import { defineRejections } from '#kernel';
 import { RecentlyUsed, type InquiryRequest, type Inquiry } from '#runtime';
-import { ballotRejections } from './ballot.ts';
+import { ballotRejections } from './rejections.ts';
 import { voteKey } from './vote-key.ts';
 import { proveRollEntry, readRoll, buildRollTree, type RollEntry, type RollTree } from './roll.ts';
 import { readFrozenProposal, type RollSealQuery } from './roll-seal.ts';

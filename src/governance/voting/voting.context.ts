@@ -3,7 +3,7 @@ import type { Load } from '#runtime';
 import { communityView, listRollAtFreeze } from '#community';
 import { choiceConcealerFor } from './concealing.ts';
 import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
-import { ballotStream } from './ballot.ts';
+import { ballotStream } from './ballot.events.ts';
 import { lastBallotFold, type LastBallot } from './early-close.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { attendeesAt } from './presence.rows.ts';

@@ -32,47 +32,65 @@ interface Props {
   readonly backup: BackupStatus | undefined;
 }
 
-export function ForYou({ visit, shown, room, steps, live, noEmail, unconfirmed, backup }: Props) {
-  const { today, decisions, incidents, polls } = visit.words;
-  const { toDos, allClear, notes, news, lately, comingUp } = shown;
+const AskButton = ({ visit }: Pick<Props, 'visit'>) => (
+  <ButtonLink variant="secondary" href="/polls/new">
+    {visit.words.polls.ask}
+  </ButtonLink>
+);
+
+/** @param count how many things wait for the reader. If none does, the headline suggests what to do. */
+function renderHeadline(visit: Visit, count: number, hasChecklist: boolean) {
+  const { today, decisions } = visit.words;
+  const guide = hasChecklist && count === 0 && today.guide.headline({ community: visit.community?.name ?? '' });
+  const sentence = describeFounding(visit) ?? guide;
+  const propose = !sentence && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
+  return (
+    <Headline actions={visit.viewer.member && count === 0 && [propose, <AskButton visit={visit} />]}>
+      {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
+    </Headline>
+  );
+}
+
+const hasAlarm = ({ toDos }: ForYouShown): boolean => toDos.some(({ task }) => task.urgency === 'alarm');
+
+const leadsWithRoom = ({ room, shown }: Props): boolean => room.isLive && !hasAlarm(shown);
+
+function renderToDosAndAllClear(props: Props) {
+  const { visit, shown, room } = props;
+  const listed = leadsWithRoom(props)
+    ? shown.toDos.filter(({ task }) => task.kind !== 'ballots' || task.href !== room.leadPath)
+    : shown.toDos;
+  const toDos = listed.length > 0 && <ToDoList visit={visit} toDos={listed} notes={shown.notes} />;
+  const allClear = renderEntries(visit, visit.words.incidents.allClear, shown.allClear);
+  // An all-clear must never stand above an alarm that is still on.
+  return hasAlarm(shown) ? [toDos, allClear] : [allClear, toDos];
+}
+
+export function ForYou(props: Props) {
+  const { visit, shown, room, steps, live, noEmail, unconfirmed, backup } = props;
+  const { today } = visit.words;
+  const { toDos, notes, news, lately, comingUp } = shown;
   const ownRelinking = renderOwnRelinking(visit);
   const count = toDos.length + (ownRelinking ? 1 : 0);
   const checklist = renderChecklist(visit, steps, count === 0);
-  const sentence =
-    describeFounding(visit) ??
-    (checklist && count === 0 && today.guide.headline({ community: visit.community?.name ?? '' }));
   // Comments on the reader's own ideas and proposals must not be pushed off a phone's screen by hints.
   const isNewsFirst = news.some(({ subject }) => notes.has(subject));
   const newsSection = renderEntries(visit, today.news.title, news);
-  const allClearSection = renderEntries(visit, incidents.allClear, allClear);
-  // An all-clear must never stand above an alarm that is still on.
-  const hasAlarm = toDos.some(({ task }) => task.urgency === 'alarm');
-  const leadsWithRoom = room.isLive && !hasAlarm;
-  const listed = leadsWithRoom
-    ? toDos.filter(({ task }) => task.kind !== 'ballots' || task.href !== room.leadPath)
-    : toDos;
-  const isIdle = !sentence && visit.viewer.member && count === 0;
-  const propose = isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
-  const ask = visit.viewer.member && (
-    <ButtonLink variant="secondary" href="/polls/new">
-      {polls.ask}
-    </ButtonLink>
-  );
   const page = (
     <>
-      {room.isLive && <div>{leadsWithRoom && room.lead}</div>}
-      <Headline actions={ask && count === 0 && [propose, ask]}>
-        {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
-      </Headline>
+      {room.isLive && <div>{leadsWithRoom(props) && room.lead}</div>}
+      {renderHeadline(visit, count, Boolean(checklist))}
       <ErrorSummary visit={visit} labels={{}} />
       <Columns
         main={[
           ownRelinking,
-          !hasAlarm && allClearSection,
-          listed.length > 0 && <ToDoList visit={visit} toDos={listed} notes={notes} />,
-          hasAlarm && allClearSection,
+          ...renderToDosAndAllClear(props),
           ...room.announced,
-          ask && count > 0 && <p class="ask-the-group">{ask}</p>,
+          visit.viewer.member && count > 0 && (
+            <p class="ask-the-group">
+              <AskButton visit={visit} />
+            </p>
+          ),
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
           ...(backup ? renderBackupWarnings({ visit, ...backup }) : []),

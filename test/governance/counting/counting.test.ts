@@ -6,7 +6,7 @@ import type { Choice } from '#governance/proposal-state/choice.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { ballotStream, type BallotEvent } from '#governance/voting/ballot.ts';
+import { ballotStream, type BallotEvent } from '#governance/voting/ballot.events.ts';
 import { toTally } from '#governance/voting/ballots.rows.ts';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent, readLogAsOf } from '#runtime';

@@ -5,7 +5,7 @@ import { decideVoteOutcome, type MembershipEvent, type Outcome } from '#communit
 import { recountInquiry } from '#governance/counting/recount.ts';
 import type { Choice } from '#governance/proposal-state/choice.ts';
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
-import { ballotStream, type BallotEvent } from '#governance/voting/ballot.ts';
+import { ballotStream, type BallotEvent } from '#governance/voting/ballot.events.ts';
 import { derivedId, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';

@@ -30,7 +30,7 @@ import type { DelegatedVotes } from '#governance/proposal-state/certificate.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, proposalStream } from '#governance/proposal-state/proposal.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { ballotStream } from '#governance/voting/ballot.ts';
+import { ballotStream } from '#governance/voting/ballot.events.ts';
 import { newPrivateKey, publicKeyOf, sealBallot } from '#governance/voting/sealing.ts';
 import { SimulatedClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';

@@ -24,7 +24,8 @@ import type { UndertakingEvent } from '#governance/proposal-state/undertaking.ev
 import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { enactMeasureProcess, closePollsProcess } from '#governance/proposals/proposal.process.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { ballotDecider, type BallotEvent } from '#governance/voting/ballot.ts';
+import type { BallotEvent } from '#governance/voting/ballot.events.ts';
+import { ballotDecider } from '#governance/voting/ballot.ts';
 import type { Tally } from '#governance/voting/result.ts';
 import { after } from '#kernel';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';

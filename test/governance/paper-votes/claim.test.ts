@@ -20,7 +20,8 @@ import {
 } from '#governance/paper-votes/provisional.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold, proposalStream } from '#governance/proposal-state/proposal.ts';
-import { ballotDecider, ballotStream } from '#governance/voting/ballot.ts';
+import { ballotStream } from '#governance/voting/ballot.events.ts';
+import { ballotDecider } from '#governance/voting/ballot.ts';
 import { after } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';

@@ -22,7 +22,7 @@ import type { ProposalEvent } from '#governance/proposal-state/proposal.events.t
 import { proposalFold, proposalStream } from '#governance/proposal-state/proposal.ts';
 import { proposalDecider } from '#governance/proposals/proposal.decider.ts';
 import { certificationProcess } from '#governance/proposals/proposal.process.ts';
-import { ballotStream } from '#governance/voting/ballot.ts';
+import { ballotStream } from '#governance/voting/ballot.events.ts';
 import {
   isWellFormedSealedBallot,
   isUsableKey,

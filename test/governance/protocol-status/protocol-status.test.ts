@@ -18,7 +18,7 @@ import { sunsetProcess } from '#governance/proposals/renewal.ts';
 import { votesAwaitingBallot } from '#governance/protocol-status/awaiting.queries.ts';
 import { findVisibleProposal, listProposals } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import type { BallotEvent } from '#governance/voting/ballot.ts';
+import type { BallotEvent } from '#governance/voting/ballot.events.ts';
 import { toTally } from '#governance/voting/ballots.rows.ts';
 import { ballotKey, voteKey } from '#governance/voting/vote-key.ts';
 import { msOf, type Event, type Viewer } from '#kernel';

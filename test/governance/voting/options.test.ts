@@ -17,7 +17,8 @@ import {
   type ProposalRow,
 } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
-import { ballotDecider, ballotStream, type BallotEvent } from '#governance/voting/ballot.ts';
+import { ballotStream, type BallotEvent } from '#governance/voting/ballot.events.ts';
+import { ballotDecider } from '#governance/voting/ballot.ts';
 import { countElection } from '#governance/voting/election.ts';
 import type { Tally } from '#governance/voting/result.ts';
 import { contentHash, msOf, type Event } from '#kernel';

@@ -28,48 +28,71 @@ interface WithHeaps {
   readonly heaps: HeapTables;
 }
 
-function EntryDescription({
-  visit,
-  row,
-  heaps,
-  ledger,
-  custody,
-}: Pick<Listing, 'visit' | 'heaps' | 'ledger' | 'custody'> & { readonly row: MovementRow }) {
-  const { kinds, steps, movements } = visit.words.custody.ledger;
-  const { kind } = row;
-  const side = row.amount.startsWith('-') ? 'down' : 'up';
-  if (kind === 'split' || kind === 'merged') {
-    const other = row.otherLot ?? '';
-    const theft =
-      kind === 'split' && side === 'down'
-        ? findTheftFromLot(heaps, visit.viewer, { key: other, owner: row.owner })
-        : undefined;
-    return (
-      <a href={visit.to(`/lots/${other}`)}>
-        {theft?.at === row.at ? kinds.taken : steps[side][kind]({ lot: formatNonBreakingLotNumber(other) })}
-      </a>
-    );
-  }
-  if (kind === 'handed-over' && row.corrects !== null)
-    return <>{visit.words.materials.signed.cancelled({ buyer: visit.name(row.formerOwner ?? '') })}</>;
-  const onArrival = movements.onArrival[kind === 'found' ? 'found' : 'lost'];
+type DescriptionProps = Pick<Listing, 'visit' | 'heaps' | 'ledger' | 'custody'> & { readonly row: MovementRow };
+
+const sideOf = ({ amount }: MovementRow) => (amount.startsWith('-') ? 'down' : 'up');
+
+const markIfCorrection = ({ visit, row }: DescriptionProps, kind: string): string =>
+  row.corrects === null ? kind : visit.words.custody.ledger.movements.corrected({ kind });
+
+/** A theft is booked by splitting off the stolen part. */
+function describeSplitOrMerge({ visit, row, heaps }: DescriptionProps, kind: 'split' | 'merged') {
+  const { kinds, steps } = visit.words.custody.ledger;
+  const other = row.otherLot ?? '';
+  const isSplitOff = kind === 'split' && sideOf(row) === 'down';
+  const isTheft = isSplitOff && findTheftFromLot(heaps, visit.viewer, { key: other, owner: row.owner })?.at === row.at;
+  const text = isTheft ? kinds.taken : steps[sideOf(row)][kind]({ lot: formatNonBreakingLotNumber(other) });
+  return <a href={visit.to(`/lots/${other}`)}>{text}</a>;
+}
+
+function describeCancelledSale({ visit, row }: DescriptionProps) {
+  if (row.kind !== 'handed-over' || row.corrects === null) return undefined;
+  return visit.words.materials.signed.cancelled({ buyer: visit.name(row.formerOwner ?? '') });
+}
+
+function describeWeightOnArrival({ visit, row, ledger, custody }: DescriptionProps) {
+  const { movements } = visit.words.custody.ledger;
   const { difference } = visit.words.custody.trade;
-  if (ledger.arrival.get(row.key))
-    return <>{isWeightOfSale(visit, custody, row.lot, row.since) ? difference : onArrival}</>;
-  if (row.reweighed !== null && isSale(visit, custody.transfer.get(row.reweighed))) return <>{difference}</>;
+  const onArrival = movements.onArrival[row.kind === 'found' ? 'found' : 'lost'];
+  if (ledger.arrival.get(row.key)) return isWeightOfSale(visit, custody, row.lot, row.since) ? difference : onArrival;
+  if (row.reweighed === null) return undefined;
+  if (isSale(visit, custody.transfer.get(row.reweighed))) return difference;
   // In a list of what changed the stock, a corrected arrival has two rows: the loss, and what it takes off the sale.
   const isLoss = row.counted !== null && row.outsideParty === null;
-  if (row.reweighed !== null) return <>{isLoss ? movements.corrected({ kind: onArrival }) : movements.reweighed}</>;
-  if (kind === 'taken' && side === 'up' && row.corrects === null)
-    return <>{visit.words.dashboards.measures.cameBack}</>;
-  if (row.count !== null && (kind === 'found' || kind === 'lost')) {
-    const counted =
-      row.corrects === null ? movements.counted[kind] : movements.corrected({ kind: movements.counted[kind] });
-    return visit.viewer.member ? <a href={visit.to(`/counts/${row.count}`)}>{counted}</a> : <>{counted}</>;
-  }
-  const plain = row.run === null ? kinds[kind] : kind === 'used' ? steps.down.used() : steps.up.made();
-  const text = row.corrects === null ? plain : movements.corrected({ kind: plain });
-  return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
+  return isLoss ? movements.corrected({ kind: onArrival }) : movements.reweighed;
+}
+
+function describeRecovery({ visit, row }: DescriptionProps) {
+  const cameBack = row.kind === 'taken' && sideOf(row) === 'up' && row.corrects === null;
+  return cameBack ? visit.words.dashboards.measures.cameBack : undefined;
+}
+
+function describeCount(props: DescriptionProps) {
+  const { visit, row } = props;
+  if (row.count === null || (row.kind !== 'found' && row.kind !== 'lost')) return undefined;
+  const text = markIfCorrection(props, visit.words.custody.ledger.movements.counted[row.kind]);
+  return visit.viewer.member ? <a href={visit.to(`/counts/${row.count}`)}>{text}</a> : text;
+}
+
+function describeRun(props: DescriptionProps) {
+  const { visit, row } = props;
+  if (row.run === null) return undefined;
+  const { down, up } = visit.words.custody.ledger.steps;
+  const text = markIfCorrection(props, row.kind === 'used' ? down.used() : up.made());
+  return <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
+}
+
+function EntryDescription(props: DescriptionProps) {
+  const { kind } = props.row;
+  if (kind === 'split' || kind === 'merged') return describeSplitOrMerge(props, kind);
+  const description =
+    describeCancelledSale(props) ??
+    describeWeightOnArrival(props) ??
+    describeRecovery(props) ??
+    describeCount(props) ??
+    describeRun(props) ??
+    markIfCorrection(props, props.visit.words.custody.ledger.kinds[kind]);
+  return <>{description}</>;
 }
 
 /** Says who signed for the lot. For a handover, it links to the handover's record. */

@@ -123,61 +123,73 @@ function ItemShowOfHandsStatus({ visit, seen: { row, possible }, item }: ItemPro
   );
 }
 
-function AgendaListItem({ visit, seen, item }: ItemProps) {
-  const { isPast } = visit;
+function ItemTitle({ visit, item: { title, proposal, words, line } }: ItemProps) {
+  const { sessions } = visit.words;
+  if (!proposal) return <b>{words ?? sessions.unseen}</b>;
+  return (
+    <>
+      <a href={visit.to(`/proposals/${proposal.key}`)}>{title ?? sessions.unseen}</a>
+      {title !== proposal.title && <span>{sessions.item.retitled({ title: proposal.title })}</span>}
+      <span>{line}</span>
+    </>
+  );
+}
+
+function RatifyLink({ visit, item }: ItemProps) {
+  if (visit.isPast || !visit.viewer.member) return null;
+  const href = `/proposals/new?kind=ratify-emergency&decision=${item.proposal?.key}`;
+  return (
+    <ButtonLink variant="secondary" class="no-print" href={href}>
+      {visit.words.sessions.ratify}
+    </ButtonLink>
+  );
+}
+
+function ItemActions({ visit, seen, item }: ItemProps) {
   const { sessions, decisions } = visit.words;
   const { row, possible } = seen;
-  const { id, title, proposal, words, hasChanged, wasRejected, isUnratified, isAwaited, by, lines } = item;
+  const { id, title, proposal, words, isAwaited, by } = item;
   const at = `/sessions/${row.key}`;
+  const isOwnItem = words !== undefined && by !== undefined && by === visit.viewer.person;
   return (
-    <li id={`item-${id}`} class={item.isTakenOff ? 'unnumbered' : undefined}>
-      {proposal ? (
-        <>
-          <a href={visit.to(`/proposals/${proposal.key}`)}>{title ?? sessions.unseen}</a>
-          {title !== proposal.title && <span>{sessions.item.retitled({ title: proposal.title })}</span>}
-          <span>{item.line}</span>
-        </>
-      ) : (
-        <b>{words ?? sessions.unseen}</b>
-      )}
-      {by !== undefined && <span>{sessions.item.by({ name: visit.name(by) })}</span>}
-      {hasChanged && <span>{sessions.changed}</span>}
-      {wasRejected && <p>{sessions.rejected}</p>}
-      {isUnratified && <p>{sessions.unratified}</p>}
-      {isUnratified && !isPast && visit.viewer.member && (
-        <ButtonLink
-          variant="secondary"
-          class="no-print"
-          href={`/proposals/new?kind=ratify-emergency&decision=${proposal?.key}`}
-        >
-          {sessions.ratify}
-        </ButtonLink>
-      )}
-      <ItemShowOfHandsStatus visit={visit} seen={seen} item={item} />
-      {!item.isTakenOff && (proposal || words !== undefined) && <ItemInRoom {...seen.room} row={proposal} />}
-      <Lines visit={visit} session={row.key} lines={lines} />
-      {!isPast && proposal && isAwaited && (
+    <>
+      {proposal && isAwaited && (
         <p class="no-print">
           <ButtonLink href={`/proposals/${proposal.key}`}>{decisions.vote}</ButtonLink>
         </p>
       )}
-      {!isPast && proposal && possible.vote.includes(proposal.key) && (
+      {proposal && possible.vote.includes(proposal.key) && (
         <>
           {item.newVoters}
           <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
         </>
       )}
-      {!isPast && possible.note && (
-        <>
-          <AgreeLink visit={visit} href={`${at}/agreements?item=${id}`} about={title ?? ''} />
-          <NoteForm visit={visit} seen={seen} item={item} />
-        </>
-      )}
-      {!isPast && row.state === 'convened' && words !== undefined && by !== undefined && by === visit.viewer.person && (
+      {possible.note && <AgreeLink visit={visit} href={`${at}/agreements?item=${id}`} about={title ?? ''} />}
+      {possible.note && <NoteForm visit={visit} seen={seen} item={item} />}
+      {isOwnItem && row.state === 'convened' && (
         <ActionButton action={`${at}/items/withdrawal`} values={{ words }} variant="link" class="no-print">
           {sessions.item.withdraw}
         </ActionButton>
       )}
+    </>
+  );
+}
+
+function AgendaListItem(props: ItemProps) {
+  const { visit, seen, item } = props;
+  const { sessions } = visit.words;
+  const isReadable = item.proposal !== undefined || item.words !== undefined;
+  return (
+    <li id={`item-${item.id}`} class={item.isTakenOff ? 'unnumbered' : undefined}>
+      <ItemTitle {...props} />
+      {item.by !== undefined && <span>{sessions.item.by({ name: visit.name(item.by) })}</span>}
+      {item.hasChanged && <span>{sessions.changed}</span>}
+      {item.wasRejected && <p>{sessions.rejected}</p>}
+      {item.isUnratified && [<p>{sessions.unratified}</p>, <RatifyLink {...props} />]}
+      <ItemShowOfHandsStatus {...props} />
+      {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} row={item.proposal} />}
+      <Lines visit={visit} session={seen.row.key} lines={item.lines} />
+      {!visit.isPast && <ItemActions {...props} />}
     </li>
   );
 }

@@ -15,6 +15,7 @@ import { textOf } from '../minutes/minutes.queries.ts';
 import { announcedEndOf } from '../session.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import { composeMeetingMessage, ShareSection } from '../../proposals/pages/share.tsx';
+import type { AllowedSessionActions } from '../possible.ts';
 import { AgendaSection, type SessionPageData, type SessionProps as Props } from './agenda.page.tsx';
 import { LastTime } from './minutes/approval.tsx';
 import { NotReached } from './not-reached.page.tsx';
@@ -89,53 +90,77 @@ function liveMarkOf(visit: Visit, { row, room, lead }: SessionPageData): 'in-pla
   return (canVote || lead) && !visit.isPast && !visit.refused ? 'in-place' : undefined;
 }
 
+/** Says that the session repeats, or else who called it. */
+function describeOrigin(visit: Visit, row: SessionRow): string {
+  const { sessions } = visit.words;
+  if (row.series) return describeSeries(visit, row.series);
+  if (row.seriesEnded) return sessions.series.stopped;
+  return sessions.calledBy({ name: visit.name(row.convenedBy), day: visit.say.day(row.convenedAt) });
+}
+
+/** Nothing can be changed from a page of the past. */
+const offeredActions = ({ isPast }: Visit, { possible }: SessionPageData): Partial<AllowedSessionActions> =>
+  isPast ? {} : possible;
+
+function HeaderButtons({ visit, seen }: Props) {
+  const { sessions, minutes } = visit.words;
+  const { key, state } = seen.row;
+  const { beginAfterwards, apologise, move } = offeredActions(visit, seen);
+  const at = `/sessions/${key}`;
+  return (
+    <>
+      {(state === 'open' || state === 'closed') && (
+        <ButtonLink variant={state === 'closed' ? 'primary' : 'secondary'} href={visit.to(`${at}/minutes`)}>
+          {sessions.minutes.read}
+        </ButtonLink>
+      )}
+      {state === 'convened' && (
+        <ButtonLink variant="secondary" href={`${at}/calendar`}>
+          {sessions.calendar}
+        </ButtonLink>
+      )}
+      {beginAfterwards && <ButtonLink href={`${at}/late-minutes`}>{minutes.afterwards.submit}</ButtonLink>}
+      {apologise && !hasApologised(visit, seen) && (
+        <ActionButton action={`${at}/apology`} variant="secondary">
+          {sessions.apology.send}
+        </ActionButton>
+      )}
+      {move && (
+        <ButtonLink variant="secondary" href={`${at}/move`}>
+          {sessions.move.form.title}
+        </ButtonLink>
+      )}
+      <MoreMenu visit={visit} seen={seen} />
+    </>
+  );
+}
+
+function MoreMenu({ visit, seen }: Props) {
+  const { sessions, minutes } = visit.words;
+  const { revise, note, nameSecretary } = offeredActions(visit, seen);
+  const at = `/sessions/${seen.row.key}`;
+  return (
+    <More visit={visit}>
+      {revise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
+      {(revise || note) && <a href={`${at}/title`}>{minutes.retitle.title}</a>}
+      {nameSecretary && <a href={`${at}/secretary`}>{minutes.secretary.act}</a>}
+      {revise && seen.row.series && <a href={`${at}/last`}>{sessions.series.stop.submit}</a>}
+      <PrintButton text={sessions.print} />
+    </More>
+  );
+}
+
 function SessionHeader({ visit, seen }: Props) {
   const { say } = visit;
   const { sessions, minutes } = visit.words;
-  const { row, possible } = seen;
-  const at = `/sessions/${row.key}`;
+  const { row } = seen;
   const status = describeStateAndAttendance(visit, seen);
   const end = announcedEndOf(row);
-  const calledBy = sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) });
-  const mayRevise = possible.revise && !visit.isPast;
   return (
     <>
       <Headline
-        detail={`${sessions.kind[row.kind]} · ${row.series ? describeSeries(visit, row.series) : row.seriesEnded ? sessions.series.stopped : calledBy}`}
-        actions={
-          <>
-            {(row.state === 'open' || row.state === 'closed') && (
-              <ButtonLink variant={row.state === 'closed' ? 'primary' : 'secondary'} href={visit.to(`${at}/minutes`)}>
-                {sessions.minutes.read}
-              </ButtonLink>
-            )}
-            {row.state === 'convened' && (
-              <ButtonLink variant="secondary" href={`${at}/calendar`}>
-                {sessions.calendar}
-              </ButtonLink>
-            )}
-            {possible.beginAfterwards && !visit.isPast && (
-              <ButtonLink href={`${at}/late-minutes`}>{minutes.afterwards.submit}</ButtonLink>
-            )}
-            {possible.apologise && !visit.isPast && !hasApologised(visit, seen) && (
-              <ActionButton action={`${at}/apology`} variant="secondary">
-                {sessions.apology.send}
-              </ActionButton>
-            )}
-            {possible.move && !visit.isPast && (
-              <ButtonLink variant="secondary" href={`${at}/move`}>
-                {sessions.move.form.title}
-              </ButtonLink>
-            )}
-            <More visit={visit}>
-              {mayRevise && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
-              {(mayRevise || possible.note) && !visit.isPast && <a href={`${at}/title`}>{minutes.retitle.title}</a>}
-              {possible.nameSecretary && !visit.isPast && <a href={`${at}/secretary`}>{minutes.secretary.act}</a>}
-              {mayRevise && row.series && <a href={`${at}/last`}>{sessions.series.stop.submit}</a>}
-              <PrintButton text={visit.words.sessions.print} />
-            </More>
-          </>
-        }
+        detail={`${sessions.kind[row.kind]} · ${describeOrigin(visit, row)}`}
+        actions={<HeaderButtons visit={visit} seen={seen} />}
       >
         <b>{row.title}</b>
       </Headline>

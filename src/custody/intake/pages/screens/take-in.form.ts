@@ -121,55 +121,77 @@ export function calculateWeights({ yard, say }: Screen, fields: Fields) {
   return { unit, isWeighed, gross, tare, net: net && isAboveZero(net) ? net : undefined, question };
 }
 
-export function checkIntake(screen: Screen, fields: Fields): CheckResult {
-  const { yard, say } = screen;
-  const { missing, choose, tareTooHeavy, unconfirmed } = say.words.faults;
+function checkWeight(screen: Screen, fields: Fields) {
+  const { say } = screen;
+  const { choose, tareTooHeavy, unconfirmed } = say.words.faults;
   const { unit, isWeighed, gross, tare, net, question } = calculateWeights(screen, fields);
-  const { place, broughtBy } = fields;
-  const into = fields['into'] === USUAL_HEAP ? findUsualHeap(yard, fields) : fields['into'];
-  const { material, newMaterial } = readMaterialFields(yard, fields);
-  const heap = heapsThatCanTakeLoad(yard, fields).find(({ id }) => id === into);
-  const source = fields['source'] || (fields['newSource'] ?? '').trim();
-  const provenance = broughtBy && [UNCHOSEN, ''].includes(source) ? undefined : source;
-  const newPlace = heap || place ? undefined : (fields['newPlace'] ?? '').trim();
   const lacksTare = isWeighed && Boolean(fields['tare']) && !tare;
+  const whyNoNet = gross ? tareTooHeavy : say.noAmount(unit);
   const faults = {
-    amount: gross ? (net ? undefined : tareTooHeavy) : say.noAmount(unit),
+    amount: net ? undefined : whyNoNet,
     confirmed: question && fields['confirmed'] !== question.answer ? unconfirmed : undefined,
+  };
+  const tareFault = lacksTare && (fields['tare'] === 'other' ? { otherTare: say.noAmount(unit) } : { tare: choose });
+  return { faults, tareFault, net, body: { quantity: gross, tare, confirmed: question && true } };
+}
+
+/** Six digits, with a star for hazardous waste. */
+const WASTE_CODE = /^(\s*\d){6}\s*\*?$/;
+
+function checkMaterial({ yard, say }: Screen, fields: Fields) {
+  const { missing, choose, wasteCode } = say.words.faults;
+  const { material, newMaterial } = readMaterialFields(yard, fields);
+  const faults = {
     newMaterial: validateText(say, newMaterial?.name),
     ...(!material && (fields['material'] === NEW_NAME_OPTION ? { newMaterial: missing } : { material: choose })),
-    wasteCode: /^(\s*\d){6}\s*\*?$|^$/.test(newMaterial?.wasteCode ?? '') ? undefined : say.words.faults.wasteCode,
-    source: provenance === UNCHOSEN ? choose : undefined,
-    newSource: fields['source'] ? undefined : validateText(say, provenance),
-    ...(lacksTare && (fields['tare'] === 'other' ? { otherTare: say.noAmount(unit) } : { tare: choose })),
-    into: into && !heap ? say.words.faults.heap : undefined,
-    newPlace: validateText(say, newPlace),
+    wasteCode: newMaterial?.wasteCode && !WASTE_CODE.test(newMaterial.wasteCode) ? wasteCode : undefined,
   };
-  const owner = heap?.owner ?? fields['owner'];
-  const custodian = heap?.custodian ?? (fields['custodian'] || defaultCustodianAt(yard, place));
-  const body = {
-    material,
-    quantity: gross,
-    tare,
-    owner,
-    custodian,
-    provenance,
-    ...(broughtBy && { broughtBy }),
-    confirmed: question && true,
-    ...(heap && { inCount: fields['inCount'] || 'ask' }),
-    ...(!heap && place && { place }),
+  return { faults, material, newMaterial };
+}
+
+/** A load that a member brought needs no source. */
+function checkSource({ say }: Screen, { source: listed, newSource = '', broughtBy }: Fields) {
+  const source = listed || newSource.trim();
+  const provenance = broughtBy && [UNCHOSEN, ''].includes(source) ? undefined : source;
+  const faults = {
+    source: provenance === UNCHOSEN ? say.words.faults.choose : undefined,
+    newSource: listed ? undefined : validateText(say, provenance),
   };
+  return { faults, body: { provenance, ...(broughtBy && { broughtBy }) } };
+}
+
+/** A load goes onto a heap, whose owner and custodian it gets, or becomes a lot of its own at a place. */
+function checkDestination({ yard, say }: Screen, fields: Fields) {
+  const into = fields['into'] === USUAL_HEAP ? findUsualHeap(yard, fields) : fields['into'];
+  const heap = heapsThatCanTakeLoad(yard, fields).find(({ id }) => id === into);
+  if (heap)
+    return {
+      lot: heap.id,
+      body: { owner: heap.owner, custodian: heap.custodian, inCount: fields['inCount'] || 'ask' },
+    };
+  const { place, owner } = fields;
+  const newPlace = place ? undefined : (fields['newPlace'] ?? '').trim();
+  const custodian = fields['custodian'] || defaultCustodianAt(yard, place);
+  const faults = { into: into ? say.words.faults.heap : undefined, newPlace: validateText(say, newPlace) };
+  return { faults, newPlace, body: { owner, custodian, ...(place && { place }) } };
+}
+
+export function checkIntake(screen: Screen, fields: Fields): CheckResult {
+  const weight = checkWeight(screen, fields);
+  const { material, newMaterial, faults: materialFaults } = checkMaterial(screen, fields);
+  const source = checkSource(screen, fields);
+  const destination = checkDestination(screen, fields);
   return toCheckResult(
-    faults,
-    net && {
+    { ...weight.faults, ...materialFaults, ...source.faults, ...weight.tareFault, ...destination.faults },
+    weight.net && {
       kind: 'intake',
       material,
-      quantity: net,
-      lot: heap?.id,
-      newPlace,
+      quantity: weight.net,
+      lot: destination.lot,
+      newPlace: destination.newPlace,
       newMaterial,
       when: fields['when'] || undefined,
-      body,
+      body: { material, ...weight.body, ...source.body, ...destination.body },
     },
   );
 }
