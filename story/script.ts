@@ -227,10 +227,17 @@ export class Script {
     if (passes === 'ownership-and-custody') lot.owner = to;
   }
 
-  /** Offer and acceptance. */
-  passOn(lot: Lot, to: string, actsFor: ActsFor, passes: 'custody' | 'ownership-and-custody', location?: string): void {
+  /** Offers a lot and accepts it. Returns the transfer's name. */
+  passOn(
+    lot: Lot,
+    to: string,
+    actsFor: ActsFor,
+    passes: 'custody' | 'ownership-and-custody',
+    location?: string,
+  ): string {
     const transfer = this.offer(lot, to, actsFor(lot.custodian), passes);
     this.take(lot, transfer, to, actsFor(to), passes, location);
+    return transfer;
   }
 
   private line(line: { readonly [key: string]: Json }): void {

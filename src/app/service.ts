@@ -6,7 +6,7 @@ import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import { listEventLogWarnings, type Config } from './config.ts';
 import { charter, CHARTER_STREAM, createFoundingLink, signInPath } from '#community';
-import { toDiskError } from '#event-log';
+import { toDiskError, linksStreamOf } from '#event-log';
 import { rejectionOf, bindingsOf, type ExampleCast, type PublicUrl } from '#http';
 import {
   ApiDocument,
@@ -107,7 +107,7 @@ export async function startService(
       linking: (reason) =>
         reason === undefined
           ? logger.info('events are being linked again')
-          : logger.warn({ stream: `${config.namespace}-events`, reason }, 'events are not being linked'),
+          : logger.warn({ stream: linksStreamOf(config.namespace), reason }, 'events are not being linked'),
     },
     clock,
   ).catch((error: unknown) => {

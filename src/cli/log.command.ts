@@ -1,7 +1,7 @@
 // Commands that print, follow and verify the event log.
 import type { Command } from 'commander';
 import type { Config } from '#app/config.ts';
-import { verifyLog } from '#event-log';
+import { verifyLog, linksStreamOf } from '#event-log';
 import { Failure } from '#app/failure.ts';
 import { getInterruptSignal } from './interruption.ts';
 import { readMatchingEvents, formatEventLine, resolveLogFile, openConfiguredLog } from './log.ts';
@@ -84,7 +84,7 @@ async function compareLocalCopyWithCluster(config: Config): Promise<void> {
 /** Missing links at the end are not an error, since links are written in the background. @throws Failure LinksDiffer; LogUnavailable */
 async function checkClusterLinks(config: Config): Promise<void> {
   const { verifyLinks } = await import('#engine/event-log/eventstoredb');
-  const stream = `${config.namespace}-events`;
+  const stream = linksStreamOf(config.namespace);
   const reader = openConfiguredLog(config);
   const check = await verifyLinks(config.eventLog, reader).finally(() => reader.close());
   if (check === 'denied')

@@ -33,8 +33,7 @@ function handOver(s: Script, die: Die, [material, holder, receivers]: (typeof RO
   else if (fate === 2)
     s.offer(keep(lot), to, from, passes, { expiresAt: new Date(Date.parse(s.instant) + 3_600_000).toISOString() });
   else {
-    const transfer = s.offer(lot, to, from, passes);
-    s.take(lot, transfer, to, actsFor(to), passes, placeOf(to));
+    const transfer = s.passOn(lot, to, actsFor, passes, placeOf(to));
     if (isGift) addPrice(s, transfer, lot.name, GIFT);
   }
 }

@@ -19,7 +19,7 @@ import {
 } from '#kernel';
 import { asUnpacked } from '../containers/container.ts';
 import { loanRejections } from '../loans/rejections.ts';
-import { actsFor, isInNameOf, isOutside } from '../lot-state/holder.ts';
+import { actsFor, isInNameOf, isOutside, isOurs } from '../lot-state/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { whyNotInLotThen, type DailyStock } from '../movements/daily-stock.ts';
@@ -94,8 +94,7 @@ function bookDifference({ lot, context }: Line, { count, counted, book, occurred
 function isLossOfBorrowedLot({ lot, context }: Line, { outcome, counted, book }: Comparison): boolean {
   const { custodian, owner, membership } = context;
   if (!lot.loan || outcome !== 'booked' || !isNegative(subtract(counted, book))) return false;
-  const isOurs = custodian.kind === 'community' || custodian.kind === 'facility';
-  return !isOurs && !actsFor(owner, { act: context, membership }, 'transfers');
+  return !isOurs(custodian) && !actsFor(owner, { act: context, membership }, 'transfers');
 }
 
 function countLot(line: Line, { place, location }: ReturnType<typeof placeFieldsOf>, isAlone: boolean): Events {

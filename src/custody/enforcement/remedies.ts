@@ -11,7 +11,7 @@ import {
   type Untouchable,
 } from '#community';
 import { isPositive, isUuid, quantity } from '#kernel';
-import type { Holder } from '../lot-state/holder.ts';
+import { isOurs, type Holder } from '../lot-state/holder.ts';
 
 export const TRANSFER_REMEDIES = [
   'offer-inside',
@@ -85,8 +85,8 @@ function remediesForRation(ration: Ration, { movement: { rationed, at }, allows 
 }
 
 /** Several people act for the community and its facilities. Anybody else accepts for themselves. */
-function remedyForRole({ movement, recipient: { kind } }: Refused): Remedy {
-  const canDelegate = movement.act === 'intake' || kind === 'community' || kind === 'facility';
+function remedyForRole({ movement, recipient }: Refused): Remedy {
+  const canDelegate = movement.act === 'intake' || isOurs(recipient);
   return canDelegate ? 'actor-with-role' : 'recipient-with-role';
 }
 

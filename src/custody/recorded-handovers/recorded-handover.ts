@@ -13,7 +13,7 @@ import {
   type Violations,
 } from '../enforcement/check-transfer.ts';
 import { requireAllowedPlace, type Destination } from '../movements/destination.ts';
-import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lot-state/holder.ts';
+import { actsFor, isInNameOf, isUnrepresented, isOurs, type Holder } from '../lot-state/holder.ts';
 import type { OnOffer } from '../lots/lot.commands.ts';
 import type { KeeperEntry, Passes } from '../lot-state/lot.events.ts';
 import { findLeftWithSale, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
@@ -84,7 +84,7 @@ function whyKeeperCannotRecord(passes: Passes, context: TransferContext): Reject
   if (own.length === 0) return rejections.NotOurHandover();
   // If the owner has no representative, a keeper can record their lot as given to the community, but not to anybody
   // else.
-  const isForUs = recipient.kind === 'community' || recipient.kind === 'facility';
+  const isForUs = isOurs(recipient);
   if (passes !== 'custody' && !keeperActsFor(owner) && !isForUs && recipient.id !== owner.id)
     return custodyRejections.NotTheOwner();
   return isInNameOf(context, ...own) ? undefined : custodyRejections.InAnotherName();

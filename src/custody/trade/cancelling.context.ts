@@ -4,12 +4,11 @@ import { negated, type Act, type Fold } from '#kernel';
 import type { Load } from '#runtime';
 import type { CorrectionContext } from '../corrections/correction.ts';
 import { accountFold, type AccountEvent } from '../limits/account.events.ts';
-import { loadHolder } from '../lot-state/holder.ts';
+import { loadHolder, isOurs } from '../lot-state/holder.ts';
 import { accountStream, lotStream } from '../lot-state/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import { placeFold, placeStream } from '../movements/place.ts';
 import {
-  isOurs,
   loadOfferedLine,
   loadSaleCorrectionContext,
   type AskedCorrection,

@@ -5,7 +5,7 @@ import type { Act, Fold } from '#kernel';
 import type { Load } from '#runtime';
 import { correctionFold, correctionStream } from '../corrections/correction.events.ts';
 import { loadCorrectionContext } from '../corrections/corrections.context.ts';
-import { loadHolder, type Holder } from '../lot-state/holder.ts';
+import { loadHolder, isOurs } from '../lot-state/holder.ts';
 import { lotStream, saleIdOf } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { tradeRejections as rejections } from './rejections.ts';
@@ -42,8 +42,6 @@ const offeredLinesFold: Fold<AnyLotEvent, readonly OfferedLine[]> = {
 
 export const loadOfferedLine = (sale: string, lot: string, load: Load): OfferedLine | undefined =>
   load(offeredLinesFold, lotStream(lot)).find((one) => one.sale === sale && one.lot === lot);
-
-export const isOurs = ({ kind }: Holder): boolean => kind === 'community' || kind === 'facility';
 
 export interface AskedCorrection {
   readonly sale: string;

@@ -46,7 +46,10 @@ export function markWaitingOffers<E extends Event>(events: readonly E[], lines: 
 export const lacksSecondPerson = (line: Line<AnswerContext>): boolean =>
   findMissingSeconds(line, confirmerMemberships(line.context)).roles.length > 0;
 
-/** Refuses if the line still lacks its second person. Other clauses stop only the line that they forbid. */
+/**
+ * Refuses if the line still lacks its second person. Other clauses stop only the line that they forbid.
+ * `saleNeeds` does not replace this check, because offers stored by 1.1 lack it.
+ */
 export function checkSecondPerson(line: Line<AnswerContext>): Decision<never> {
   const { violations, clauses } = findMissingSeconds(line, confirmerMemberships(line.context, line.context.actor));
   return violations && clauses.length > 0 ? refuse(toRejection({ ...violations, clauses })) : accept();

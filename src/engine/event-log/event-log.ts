@@ -236,3 +236,6 @@ export interface EventLog extends Omit<LogReader, 'close' | 'readOf' | 'readFact
   /** Finishes the pending appends, then closes. Idempotent. */
   shutdown(): Promise<void>;
 }
+
+/** The stream of a cluster that links every event that took effect. */
+export const linksStreamOf = (namespace: string): string => `${namespace}-events`;

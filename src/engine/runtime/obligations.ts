@@ -198,7 +198,7 @@ export class ObligationsRunner {
     const aside: ObligationsStatus['aside'][number][] = [];
     for (const todo of this.list.all()) {
       const { process, aside: why, refusals, reason } = todo;
-      if (todo.dueMs <= now && !this.isWaiting(todo)) overdue[process] = (overdue[process] ?? 0) + 1;
+      if (todo.dueMs <= now && !todo.isWaiting) overdue[process] = (overdue[process] ?? 0) + 1;
       if (why && aside.length < ASIDE_SHOWN) aside.push({ ...toOpenObligation(todo), why, refusals, reason });
     }
     return { ready: this.isReady, followed: this.followed, open: this.list.size, overdue, aside };
@@ -315,14 +315,11 @@ export class ObligationsRunner {
     this.checkSettlements();
   }
 
-  private isWaiting({ process, reason }: ToDo): boolean {
-    return reason.split(':')[0] === this.processes.get(process)?.waitsAfter;
-  }
-
   private handleFailure(todo: ToDo, error: Error): void {
     const outage = error instanceof Rejection && OUTAGES.includes(error.name);
     const unavailable = error instanceof Rejection && error.status === 503;
     todo.reason = `${error.name}: ${error.message}`;
+    todo.isWaiting = error.name === this.processes.get(todo.process)?.waitsAfter;
     todo.refusals += 1;
     if (outage || (unavailable && todo.refusals < MAX_TRIES_WHEN_BUSY)) {
       todo.refusals = outage ? 0 : todo.refusals;
@@ -331,7 +328,7 @@ export class ObligationsRunner {
     }
     this.pauses = 0;
     this.list.putAside(todo, 'refused');
-    if (!this.isWaiting(todo)) this.parts.observer?.refused?.(toOpenObligation(todo), error);
+    if (!todo.isWaiting) this.parts.observer?.refused?.(toOpenObligation(todo), error);
     this.cancelTimer(this.retries.get(todo));
     const retry = this.startTimer(Math.min(FIRST_RETRY * 2 ** (todo.refusals - 1), LAST_RETRY), () => {
       this.retries.delete(todo);

@@ -26,6 +26,8 @@ export interface ToDo extends OpenObligation {
   /** How many times in a row the obligation's command has been refused. */
   refusals: number;
   reason: string;
+  /** Whether the last refusal is the one that its process expects, and waits after. */
+  isWaiting: boolean;
 }
 
 /**
@@ -69,6 +71,7 @@ export class ToDoList {
       aside: undefined,
       refusals: 0,
       reason: '',
+      isWaiting: false,
     };
     this.byId.set(obligationIdOf(process, key), todo);
     this.push(todo);

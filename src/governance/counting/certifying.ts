@@ -20,7 +20,7 @@ import {
   type RollSummary,
 } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
-import type { Certificate, MissedPeriod } from '../proposal-state/certificate.ts';
+import { isUndecidedInRoom, type Certificate, type MissedPeriod } from '../proposal-state/certificate.ts';
 import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from '../voting/result.ts';
 import { restartsAfterOutage, wasExtended, outageWatchFlag } from '../proposal-state/extensions.ts';
 import { hasHumanTrustees } from '../voting/sealing.ts';
@@ -222,8 +222,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
             type: 'ProposalReturned',
             data: { proposal: id, reason: 'NotPassed', present: size, eligible },
           });
-        // A thin room must not be able to kill a proposal.
-        if (room && (outcome === 'NoQuorum' || outcome === 'NoMajorityOfAll'))
+        if (room && isUndecidedInRoom(outcome))
           return accept<ProposalEvent>(certified, {
             type: 'ProposalReturned',
             data: { proposal: id, reason: 'NotDecided' },

@@ -105,6 +105,10 @@ export interface FrozenDelegation {
 /** A vote's result, with enough detail to check it against the log. All positions are log positions. */
 export type Certificate = Certified & Counted;
 
+/** These outcomes return a proposal to discussion, because a thin room must not be able to kill it. */
+export const isUndecidedInRoom = (outcome: Outcome | null): boolean =>
+  outcome === 'NoQuorum' || outcome === 'NoMajorityOfAll';
+
 export interface PlainCounts {
   /** The number of votes in favour. */
   readonly yes: number;

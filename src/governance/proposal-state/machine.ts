@@ -138,6 +138,9 @@ export type ProposalState = (typeof PROPOSAL_STATES)[number];
 /** Phases in which a proposal waits for sponsors. */
 export const SPONSORABLE: readonly ProposalState[] = ['submitted', 'inadmissible'];
 
+/** The states in which a vote's result stands. */
+export const DECIDED_STATES: readonly ProposalState[] = ['failed', 'contestable', 'timelocked', 'passed', 'enacted'];
+
 /** The states of proposals that have been submitted and may still be enacted. */
 export const PENDING_STATES: readonly ProposalState[] = [
   'submitted',

@@ -13,16 +13,13 @@ import { findRoomVotesStart, rulesInForce } from '../protocol-status/charter-cha
 import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
 import type { SessionRow, SessionTables } from '../sessions/sessions.queries.ts';
+import { noticeOf } from '../sessions/notice-period.ts';
 import { roomRejections } from './rejections.ts';
-
-const NOTICE = { days: 3 };
 
 /** How long after its announced beginning a meeting can start a vote. Nobody is to be outsat. */
 const TIME_TO_VOTE = { hours: 4 };
 
 export type Meeting = Pick<SessionRow, 'key' | 'kind' | 'state' | 'convenedAt' | 'movedAt' | 'beginsAt' | 'endsAt'>;
-
-export const noticeOf = ({ reading }: Rules) => (msOfDuration(reading) > msOfDuration(NOTICE) ? reading : NOTICE);
 
 /** The last moment to call or move the meeting, and to announce a proposal for it. */
 export const announceBy = ({ beginsAt }: Meeting, rules: Rules): Instant =>

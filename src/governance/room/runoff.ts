@@ -3,7 +3,7 @@ import { communityRejections, holdsRole, isInForce, pickNoticeLanguage } from '#
 import { accept, decider, defined, refuse, type Act, type Decision, type Fold, type Rejection } from '#kernel';
 import { message, translatable, withoutIsolates } from '#messages';
 import type { Certificate } from '../proposal-state/certificate.ts';
-import type { ProposalState } from '../proposal-state/machine.ts';
+import { DECIDED_STATES, type ProposalState } from '../proposal-state/machine.ts';
 import {
   isElection,
   personsConcernedBy,
@@ -23,9 +23,6 @@ import type { RunAgain, WithdrawCandidacy } from './room.commands.ts';
 import { roomBallotTerms, type RoomContext } from './vote-now.ts';
 
 const wordsIn = translatable('runoff', { title: message<{ title: string }>('Second round: {title}') });
-
-/** The states in which an election's result stands. */
-const DECIDED: readonly ProposalState[] = ['failed', 'contestable', 'timelocked', 'passed', 'enacted'];
 
 /** An election's proposal, or its row. */
 interface FirstRound {
@@ -51,7 +48,14 @@ export function planRunoff(
   hasLeft: (person: string) => boolean,
 ): ChooseOne | Rejection {
   const isFirstRound = isElection(measure) && sharedTermOf(measure) && !measure.runoff;
-  if (!isFirstRound || !room || second || !DECIDED.includes(state) || !certificate || !('election' in certificate))
+  if (
+    !isFirstRound ||
+    !room ||
+    second ||
+    !DECIDED_STATES.includes(state) ||
+    !certificate ||
+    !('election' in certificate)
+  )
     return roomRejections.NoSeatToFill();
   const winners = winnersOf(certificate.election);
   const seats = seatsOf(measure) - winners.length;

@@ -1,7 +1,7 @@
 // Rules for deciding a proposal by a show of hands at a session. The proposal stays in the `frozen` state, so no
 // ballots are taken. It is certified once the tellers agree on a count, and goes back to deliberation if the session
 // ends first.
-import { accept, after, decider, defineRejections, refuse, type Act, type Decision, type Instant } from '#kernel';
+import { accept, after, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
 import type { Rules } from '#community';
 import { commandToRun, process } from '#runtime';
 import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
@@ -14,6 +14,7 @@ import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { findActiveSession, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
+import { earliestMeetingTime } from '../sessions/notice-period.ts';
 import type { CallShowOfHands, ConcludeShowOfHands } from './show-of-hands.commands.ts';
 
 export const showOfHandsRejections = defineRejections({
@@ -57,16 +58,6 @@ export const showOfHandsRejections = defineRejections({
   HandsCounted: [409, 'the tellers have already agreed on the count', 'If it is wrong, dispute the result.'],
 });
 
-/** The minimum notice that members get of a show of hands. */
-const HANDS_NOTICE = { days: 3 };
-
-/** The earliest start of a session that could decide a proposal by a show of hands, if the proposal were frozen now. */
-export function earliestShowOfHandsTime({ reading }: Rules, now: Instant): Instant {
-  const announced = after(now, HANDS_NOTICE);
-  const read = after(now, reading);
-  return announced > read ? announced : read;
-}
-
 export const isForShowOfHands = (text: ProposedText, rules: Rules): boolean =>
   decisionClassOf(text.measure) === 'ordinary' && !isElection(text.measure) && privacyOf(text, rules) === 'open';
 
@@ -87,7 +78,7 @@ export const showOfHandsDecider = decider<ProposalEvent, Proposal>()({
         const { kind, agenda, beginsAt: opensAt, endsAt: closesAt } = session;
         const isListed = agenda.some((item) => 'proposal' in item && item.proposal === present.proposal);
         if (kind !== 'ordinary' || !isListed) return showOfHandsRejections.NotOnSessionAgenda();
-        const earliest = earliestShowOfHandsTime(rules, now);
+        const earliest = earliestMeetingTime(rules, now);
         if (opensAt < earliest) return showOfHandsRejections.SessionTooSoon({ earliest });
         const latest = after(earliest, leeway);
         if (opensAt > latest) return proposalRejections.VotingTooFar({ latest, opensAt });

@@ -1,9 +1,11 @@
 // Caches pages for offline use. A copy shows one member's data, so it is deleted when that member signs out or locks the phone.
+import { FONT_FILES } from '../kit/fonts.ts';
+
 const PAGES = ['yard', 'alarm'] as const;
 export type OfflinePage = (typeof PAGES)[number];
 
-/** Only the style sheet names these, so a page's HTML does not list them. */
-const FONTS = ['latin.woff2', 'latin-ext.woff2'];
+/** Tells the service's own pages from those of a proxy or a Wi-Fi hotspot. */
+export const isOwnPage = (html: string): boolean => html.includes('data-position=');
 
 export async function forgetCopiesExcept(reader: string | undefined): Promise<void> {
   if (!isSecureContext) return;
@@ -26,7 +28,7 @@ export async function cacheOfflinePage(
   const cache = await caches.open(`${page}-${reader}`);
   const named: readonly string[] =
     html.slice(html.indexOf('</title>'), html.indexOf('</head>')).match(/\/assets\/[^"]+/g) ?? [];
-  const unnamed = [...FONTS, ...scripts];
+  const unnamed = [...FONT_FILES, ...scripts];
   const needed = [...named, ...named.slice(0, 1).flatMap((path) => unnamed.map((one) => path.replace(/[^/]+$/, one)))];
   const kept = (await cache.keys()).map(({ url }) => new URL(url).pathname).filter((path) => path !== `/${page}`);
   await cache.addAll(needed.filter((path) => !kept.includes(path)));

@@ -1,6 +1,6 @@
 // Service worker logic that serves a cached page when offline. It only reads the cache; the page itself fills it.
 import { patience } from '#engine/kernel/patience';
-import type { OfflinePage } from './copy.ts';
+import { isOwnPage, type OfflinePage } from './copy.ts';
 
 interface FetchEvent extends Event {
   readonly request: Request;
@@ -16,7 +16,7 @@ const findCached = (path: string) => caches.match(path, { ignoreVary: true });
 
 /** A proxy such as Caddy answers with an error page while the service is down. The service's own say what is wrong. */
 const isProxyError = async (answer: Response): Promise<boolean> =>
-  answer.status >= 500 && !(await answer.clone().text()).includes('data-position=');
+  answer.status >= 500 && !isOwnPage(await answer.clone().text());
 
 /** A locked phone has no copy of the yard, but can still raise the alarm when the service does not answer. */
 async function fetchPageOrAlarm(request: Request): Promise<Response> {

@@ -63,6 +63,16 @@ const createTextReader =
     return text?.trim() ? (parse(text, visit) ?? text) : undefined;
   };
 
+/** A boolean as two radio buttons, with the one for false chosen. It is asked only if `initial` is set. */
+export const eitherOrKind = (labels: (words: Visit['words']) => [ifFalse: string, ifTrue: string]): FieldKind => ({
+  Input({ field, initial }) {
+    const [ifFalse, ifTrue] = labels(field.visit.words);
+    const options = [['false', ifFalse] as const, ['true', ifTrue] as const];
+    return initial === undefined ? <></> : <Radios {...field} value="false" options={options} />;
+  },
+  read: (typed, name) => typed.get(name) === 'true',
+});
+
 const textKind: FieldKind = {
   // No maxlength: browsers would silently cut pasted text.
   Input: ({ field, schema, initial }) => (

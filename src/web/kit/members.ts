@@ -1,6 +1,6 @@
 // Lists members and parties by name, as options for forms.
 import { isActiveParty, type PeopleQuery, type CommunityTables } from '#community';
-import { nameKeyOf, tellApart } from '#engine/kernel/names';
+import { compareNames, nameKeyOf, tellApart } from '#engine/kernel/names';
 import { matchesSearch } from '#engine/kernel/search';
 import type { Page } from '#runtime';
 import type { Visit } from '../visit.ts';
@@ -10,6 +10,10 @@ export interface Named {
   readonly id: string;
   readonly name: string;
 }
+
+/** For example: `Ada, Bea and Caio`, or with "or". */
+export const formatNames = (visit: Visit, people: readonly string[], type?: 'disjunction'): string =>
+  visit.say.list(people.map((one) => visit.name(one)).toSorted(compareNames), type);
 
 /** The maximum number of members in a list, with or without a search. */
 export const MAX_LISTED = 300;

@@ -15,6 +15,7 @@ import { findPublishedStory, storiesView, type PublishedStory } from '../../stor
 import { StoryResolver, type Resolved } from '../../stories/story-resolver.service.ts';
 import { renderStoryBody } from '../../stories/pages/story.tsx';
 import type { Visit } from '#web/visit.ts';
+import { FONT_FILES } from '#web/kit/fonts.ts';
 import {
   chapterFileName,
   CHECK_PAGE,
@@ -31,7 +32,7 @@ import { buildBundleRecord } from './record.ts';
 import { ReportPage } from './report.page.tsx';
 import { buildPeriodReport, type Report } from './report.ts';
 
-const STYLE = ['style.css', 'latin.woff2', 'latin-ext.woff2', 'font-licence.txt'];
+const STYLE = ['style.css', ...FONT_FILES, 'font-licence.txt'];
 
 const mediumFilePath = ({ medium, mediaType }: AvailableMedium): string =>
   `media/${medium}.${mediaExtensionOf(mediaType)}`;

@@ -1,20 +1,16 @@
 // The fields of the forms that correct an entry or strike it out.
-import { IsIn, IsString, IsUUID, Matches } from 'class-validator';
+import { IsIn, IsUUID, Matches } from 'class-validator';
 import { CorrectEntry } from '../correction.commands.ts';
 import { defined, UNITS, type Quantity, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
+import { CheckedFigures } from '../../trade/pages/checked.form.ts';
 
-class OnEntry {
+class OnEntry extends CheckedFigures {
   @IsUUID()
   readonly lot!: string;
 
   @Matches(/^[1-9]\d{0,14}$/)
   readonly entry!: string;
-
-  /** The sales' new totals that have been shown. */
-  @Optional()
-  @IsString()
-  readonly checked?: string;
 }
 
 export class FilledCorrection extends OnEntry {

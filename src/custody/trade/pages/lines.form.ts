@@ -12,8 +12,9 @@ import { basesFor, CURRENCIES, PRICE_AMOUNT, valueAt, type Price } from '../pric
 import { tradeRejections } from '../rejections.ts';
 import type { SalesTables } from '../sales.queries.ts';
 import { lastPriceKey, salesView } from '../sales.view.ts';
+import { CheckedFigures } from './checked.form.ts';
 
-class FilledLines {
+class FilledLines extends CheckedFigures {
   @Optional()
   @IsObject()
   readonly lines?: object;
@@ -21,11 +22,6 @@ class FilledLines {
   @Optional()
   @IsString()
   readonly currency?: string;
-
-  /** The doubtful figures that have been shown back. */
-  @Optional()
-  @IsString()
-  readonly checked?: string;
 }
 
 export class FilledSale extends IntersectionType(FilledLines, ChosenRecipient) {

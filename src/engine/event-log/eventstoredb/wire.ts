@@ -4,7 +4,7 @@ import type { EventData, JSONType, Position, RecordedEvent } from '@eventstore/d
 import { eventIdOf, isUuid, type Clock } from '#kernel';
 import { LogDiverged, LogError } from '../errors.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
-import type { EventMetadata, Guard, StoredEvent } from '../event-log.ts';
+import { linksStreamOf, type EventMetadata, type Guard, type StoredEvent } from '../event-log.ts';
 import type { ChainedRow } from '../sqlite/chain.ts';
 import type { ClusterEvent, FollowedEvent } from '../sqlite/local-copy.ts';
 
@@ -69,7 +69,7 @@ export class StreamNaming {
     this.prefix = `${namespace}.`;
     this.metadataPrefix = `$$${this.prefix}`;
     this.restored = `${namespace}-restored`;
-    this.links = `${namespace}-events`;
+    this.links = linksStreamOf(namespace);
   }
 
   toClusterName(stream: string): string {

@@ -1,7 +1,8 @@
 // Lists an election's candidates by name. Their stored titles say "Ada becomes a steward", which only winners do. Pure.
 import type { Visit } from '#web/visit.ts';
 import { generateTitle, regenerateTitles } from '../../proposal-state/generated-titles.ts';
-import { isElection, sharedTermOf, type ChooseOne, type Measure, type Option } from '../../proposal-state/measure.ts';
+import type { Measure, Option } from '../../proposal-state/measure.ts';
+import { titleLookup, withCandidatesNamed } from '../../proposal-state/option-labels.ts';
 import { describeReElection } from './seating.ts';
 
 /** A reader who may not see the name gets the candidate's number on the ballot. */
@@ -18,17 +19,10 @@ export const optionTitleOf = (visit: Visit, option: Option, frozenAt?: number | 
   (hasGeneratedTitle(visit, option) && describeReElection(visit, option.measure, frozenAt)) || option.title;
 
 /** The options as a ballot lists them. Titles that a person wrote are left alone, as is any other kind of choice. */
-export function labelOptions(visit: Visit, election: ChooseOne): readonly Option[] {
-  if (!sharedTermOf(election)) return election.options;
-  return election.options.map((option, index) =>
-    'person' in option.measure && hasGeneratedTitle(visit, option)
-      ? { ...option, title: nameCandidate(visit, option.measure.person, index) }
-      : option,
+export const labelOptions = (visit: Visit, measure: Measure): readonly Option[] =>
+  withCandidatesNamed(measure, (person, index, option) =>
+    hasGeneratedTitle(visit, option) ? nameCandidate(visit, person, index) : option.title,
   );
-}
 
-/** Returns a function that gives an option's label for its code. Any other code stands for the status quo. */
-export function optionLabelLookup(visit: Visit, measure: Measure): (code: string) => string {
-  const options = isElection(measure) ? labelOptions(visit, measure) : [];
-  return (code) => options.find(({ option }) => option === code)?.title ?? visit.words.decisions.statusQuo;
-}
+export const optionLabelLookup = (visit: Visit, measure: Measure) =>
+  titleLookup(labelOptions(visit, measure), visit.words.decisions.statusQuo);

@@ -2,13 +2,12 @@
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
-import { admittersOf, impartialStewardsOf } from '../../proposals/pages/admitters.ts';
+import { describeNextStewards, listNextStewards } from '../../proposals/pages/admitters.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { wasAtSession } from '../../voting/presence.rows.ts';
 import { announceBy, whyMeetingCannotVote, whyNotForTheRoom } from '../notice.ts';
 import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound } from '../room.queries.ts';
-import { chooseLeadingVote } from './lead.tsx';
 import { describeMajorityOfAll, isSitting, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence } from './vote.tsx';
@@ -31,24 +30,15 @@ export function assessItem({ visit, tables, meeting, row }: Props): { isDecidabl
   return { isDecidable: true, text: `${words[announcement]} ${describeMajorityOfAll(visit, row)}` };
 }
 
-const listStarters = (visit: Visit, row: ProposalRow): string[] =>
-  row.state === 'submitted' ? admittersOf(visit, row) : impartialStewardsOf(visit, row);
-
 /** Who can start the vote, for a reader who cannot. */
-export function describeStarters(visit: Visit, row: ProposalRow): string {
-  const { room, decisions } = visit.words;
-  const others = listStarters(visit, row).filter((one) => one !== visit.viewer.person);
-  const names = visit.say.list(others.map((one) => visit.name(one)).toSorted(), 'disjunction');
-  const isOwn = row.state === 'submitted' && row.proposer === visit.viewer.person && visit.actsAs('steward');
-  const who = others.length > 0 ? room.starters({ names }) : row.state === 'submitted' && decisions.whoCan.nobody;
-  return [isOwn && decisions.whoCan.notOwn, who].filter(Boolean).join(' ');
-}
+export const describeStarters = (visit: Visit, row: ProposalRow): string =>
+  describeNextStewards(visit, row, visit.words.room.starters).join(' ');
 
 export function VoteNowOffer(props: Props) {
   const { visit, row } = props;
   const { isDecidable, text } = assessItem(props);
   const isDue = isDecidable && isSitting(props) && visit.viewer.member;
-  const mayStart = listStarters(visit, row).includes(visit.viewer.person ?? '');
+  const mayStart = listNextStewards(visit, row).includes(visit.viewer.person ?? '');
   return (
     <>
       <p class="soft">
@@ -73,8 +63,8 @@ function describePlainItem(props: RoomProps): string | undefined {
   return visit.now < deadline ? words.plain({ when: visit.formatDayAndTime(deadline) }) : words.plainNow;
 }
 
-/** `row` is undefined for an item that is no proposal. */
-export function ItemInRoom({ row, ...room }: RoomProps & { readonly row: ProposalRow | undefined }) {
+/** `row` is undefined for an item that is no proposal. The `leading` vote offers its second round at the page's top. */
+export function ItemInRoom({ row, leading, ...room }: RoomProps & Record<'row' | 'leading', ProposalRow | undefined>) {
   const { visit, tables, meeting } = room;
   const canVote = !whyMeetingCannotVote(meeting, tables.rules, visit.now);
   if (!row) return canVote ? <p class="soft">{describePlainItem(room)}</p> : null;
@@ -95,9 +85,7 @@ export function ItemInRoom({ row, ...room }: RoomProps & { readonly row: Proposa
         </p>
       )}
       {canVote && awaitsVote(row) && <VoteNowOffer {...room} row={row} />}
-      {row.room === meeting.key && row.key !== chooseLeadingVote(room)?.key && (
-        <RunoffOffer visit={visit} tables={tables} row={row} />
-      )}
+      {row.room === meeting.key && row.key !== leading?.key && <RunoffOffer visit={visit} tables={tables} row={row} />}
     </>
   );
 }

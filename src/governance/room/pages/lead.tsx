@@ -13,7 +13,7 @@ import { loadShowOfHands } from '../../show-of-hands/pages/hands.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
 import { listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
-import { describeRoomTerms, isAboutToBegin, readRoomTables, type RoomProps } from './room.ts';
+import { describeRoomTerms, isRoomLive, readRoomTables, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { Result, Turnout, verdictOf, Wording, type VoteProps } from './vote.tsx';
 
@@ -70,11 +70,8 @@ export function Stage({ visit, row }: VoteProps) {
   return <p class={row.outcome === 'passed' ? 'stage' : 'stage not-passed'}>{verdictOf(visit, row)}</p>;
 }
 
-export async function renderLeadingVote(room: RoomProps) {
-  const { visit, tables } = room;
-  const row = chooseLeadingVote(room, visit.viewer.person);
-  if (!row) return undefined;
-  const props = { visit, tables, row };
+export async function renderLeadingVote(props: VoteProps) {
+  const { visit, row } = props;
   return (
     <section class="in-room no-print" id={`vote-${row.key}`}>
       <Stage {...props} />
@@ -126,8 +123,8 @@ export async function renderRoomOnToday(visit: Visit): Promise<RoomOnToday> {
   const leading = meeting && chooseLeadingVote({ visit, tables, meeting }, visit.viewer.person);
   return {
     ...(leading && isVotingOpen(leading) && { leadPath: `/proposals/${leading.key}` }),
-    isLive: meeting !== undefined && isAboutToBegin(meeting, visit.now),
-    lead: meeting && (await renderLeadingVote({ visit, tables, meeting })),
+    isLive: meeting !== undefined && isRoomLive({ visit, tables, meeting }, leading),
+    lead: leading && (await renderLeadingVote({ visit, tables, row: leading })),
     announced: coming.map((one) => Announced({ visit, tables, meeting: one })).filter(Boolean),
   };
 }

@@ -1,13 +1,11 @@
 // What a proposal's page says about deciding it in the room.
-import { after } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { isOnAgenda } from '../../show-of-hands/pages/hands.ts';
-import { noticeOf, whyNotForTheRoom } from '../notice.ts';
-import { awaitsVote, findMeetingFor, findRoomVote, findSecondRound, listVotingMeetings } from '../room.queries.ts';
+import { whyNotForTheRoom } from '../notice.ts';
+import { awaitsVote, findMeetingFor, findRoomVote, findSecondRound } from '../room.queries.ts';
 import { assessItem, VoteNowOffer } from './item.tsx';
 import { findMeetingToMoveAt, readRoomTables, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
@@ -49,25 +47,6 @@ export async function renderMotionOffer(visit: Visit, row: ProposalRow) {
         {words.move}
       </ActionButton>
     </section>
-  );
-}
-
-/** Leads a steward to a meeting's agenda, or to calling one. */
-export async function renderMeetingOffer(visit: Visit, { key: proposal }: ProposalRow) {
-  const tables = await readRoomTables(visit);
-  const { sessions, room } = visit.words;
-  const earliest = after(visit.now, noticeOf(tables.rules));
-  const next = listVotingMeetings(tables, visit.now).find(({ beginsAt }) => beginsAt >= earliest);
-  const href = next ? `/sessions/${next.key}/agenda/revision?` : '/sessions/new?kind=ordinary&';
-  return (
-    <Section title={sessions.hands.offer}>
-      <p>{room.canDecide({ when: visit.formatDayAndTime(earliest) })}</p>
-      <div class="acts">
-        <ButtonLink variant="secondary" href={`${href}proposal=${proposal}`}>
-          {next ? sessions.hands.toAgenda : sessions.call}
-        </ButtonLink>
-      </div>
-    </Section>
   );
 }
 

@@ -1,7 +1,7 @@
 // The forms that start a vote in the room or a second round, and that withdraw from one.
 import { commandForm } from '#web/command-form/command-form.ts';
-import type { FieldKind } from '#web/command-form/fields.tsx';
-import { Field, Radios } from '#web/kit/form.tsx';
+import { eitherOrKind, type FieldKind } from '#web/command-form/fields.tsx';
+import { Field } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
@@ -26,14 +26,7 @@ const minutesKind: FieldKind = {
 };
 
 /** Asked only if hands could decide it, which is when `initial` is set. */
-const byHandsKind: FieldKind = {
-  Input({ field, initial }) {
-    const { onPhones, byHands } = field.visit.words.room;
-    const options = [['false', onPhones] as const, ['true', byHands] as const];
-    return initial === undefined ? <></> : <Radios {...field} value="false" options={options} />;
-  },
-  read: (typed, name) => typed.get(name) === 'true',
-};
+const byHandsKind = eitherOrKind(({ room }) => [room.onPhones, room.byHands]);
 
 /** Stands for the meeting of a proposal that is on no agenda, so that the form is refused. */
 const NO_SESSION = '00000000-0000-0000-0000-000000000000';

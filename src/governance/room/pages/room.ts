@@ -1,6 +1,6 @@
 // What the room's pages share: the views, who is present, and the sentences about a meeting's votes.
 import { ballotsNeededForQuorum, FOUNDING_RULES, votesNeededAgainstAllOthers, type DecisionRule } from '#community';
-import { after, type Instant } from '#kernel';
+import { after } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 import { decisionRuleFor } from '../../proposal-state/measure.ts';
@@ -10,8 +10,9 @@ import { countMembers } from '../../sessions/minutes/minutes.queries.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
 import { sessionsView } from '../../sessions/sessions.view.ts';
 import { wasAtSession } from '../../voting/presence.rows.ts';
-import { noticeOf, whyMeetingCannotVoteNow } from '../notice.ts';
+import { whyMeetingCannotVote, whyMeetingCannotVoteNow } from '../notice.ts';
 import { listVotingMeetings, type RoomTables } from '../room.queries.ts';
+import { noticeOf } from '../../sessions/notice-period.ts';
 
 export interface RoomProps {
   readonly visit: Visit;
@@ -38,8 +39,11 @@ export const findMeetingToMoveAt = (visit: Visit, tables: RoomTables): SessionRo
     (meeting) => isSitting({ visit, tables, meeting }) && isReaderPresent({ visit, tables, meeting }),
   );
 
-/** From shortly before a meeting, its pages update by themselves. */
-export const isAboutToBegin = ({ beginsAt }: SessionRow, now: Instant): boolean => after(now, { hours: 1 }) >= beginsAt;
+/** A meeting's pages update by themselves while they lead with a vote, and from an hour before one can begin. */
+export function isRoomLive({ visit: { now }, tables, meeting }: RoomProps, leading: ProposalRow | undefined): boolean {
+  const isAboutToBegin = after(now, { hours: 1 }) >= meeting.beginsAt;
+  return leading !== undefined || (isAboutToBegin && !whyMeetingCannotVote(meeting, tables.rules, now));
+}
 
 export const countPresent = ({ sessions }: RoomTables, session: string): number =>
   sessions.attendance.get(session)?.present ?? 0;

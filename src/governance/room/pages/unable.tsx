@@ -1,9 +1,8 @@
 // Names whoever could not vote if a vote were started in the room now.
-import { compareNames } from '#engine/kernel/names';
 import { WITHOUT_SIGN_IN, WithoutSignIn } from '#web/kit/without-sign-in.tsx';
+import { formatNames } from '#web/kit/members.ts';
 import { UnconfirmedWarning } from '../../paper-votes/pages/entering/entering.page.tsx';
-import { listEnteringStewards, MAX_NAMED } from '../../paper-votes/pages/entering/entering.ts';
-import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
+import { couldEnterBallots, MAX_NAMED } from '../../paper-votes/pages/entering/entering.ts';
 import { createRollTest } from '../../proposals/pages/new-voters.tsx';
 import { attendeesAt } from '../../voting/presence.rows.ts';
 import type { RoomProps } from './room.ts';
@@ -12,27 +11,23 @@ import type { VoteProps } from './vote.tsx';
 export function UnableToVote({ visit, tables, meeting, row }: RoomProps & VoteProps) {
   const { unable } = visit.words.room;
   const { rules, governance } = tables;
-  const namesOf = (people: readonly string[]) => ({
-    names: visit.say.list(people.map((one) => visit.name(one)).toSorted(compareNames)),
-  });
   const isOnRoll = createRollTest(visit, { frozenAt: null, frozenTime: null, membershipBeforeFreeze: null });
   const tooNew = [...attendeesAt(governance, meeting.key, visit.position)].filter((person) => !isOnRoll(person));
   const noSignIn = visit.people.member.list({ where: WITHOUT_SIGN_IN, limit: MAX_NAMED }).rows.map(({ key }) => key);
-  const canBeEntered =
-    rules.enteredBallots && expectedPrivacyOf(row, rules) === 'open' && listEnteringStewards(visit, row).length >= 2;
+  const canBeEntered = couldEnterBallots(visit, row, rules);
   return (
     <>
       {noSignIn.length > 0 && (
         <section>
           <p>
-            <b>{unable[canBeEntered ? 'entered' : 'noSignIn'](namesOf(noSignIn))}</b>
+            <b>{unable[canBeEntered ? 'entered' : 'noSignIn']({ names: formatNames(visit, noSignIn) })}</b>
           </p>
           <WithoutSignIn visit={visit} />
         </section>
       )}
       {tooNew.length > 0 && (
         <p>
-          <b>{unable.tooNew(namesOf(tooNew))}</b>
+          <b>{unable.tooNew({ names: formatNames(visit, tooNew) })}</b>
         </p>
       )}
       <UnconfirmedWarning visit={visit} />

@@ -13,6 +13,8 @@ import { runoffOf } from '../../proposal-state/measure.ts';
 import { currentVoteKey, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { countMissingBallots } from '../../voting/early-close.queries.ts';
 import type { RoomTables } from '../room.queries.ts';
+import { isUndecidedInRoom } from '../../proposal-state/certificate.ts';
+import { DECIDED_STATES } from '../../proposal-state/machine.ts';
 import { countPresent, describeMajorityOfAll } from './room.ts';
 
 export interface VoteProps {
@@ -56,14 +58,11 @@ export function Turnout({ visit, tables, row }: VoteProps) {
   );
 }
 
-const isReturned = ({ outcome }: ProposalRow): boolean => outcome === 'NoQuorum' || outcome === 'NoMajorityOfAll';
-
 /** The result in a word or two. */
 export function verdictOf(visit: Visit, row: ProposalRow): string {
   const { result } = visit.words.room;
-  if (isReturned(row)) return result.undecided;
-  if (!['failed', 'contestable', 'timelocked', 'passed', 'enacted'].includes(row.state))
-    return describeProposalState(visit, row);
+  if (isUndecidedInRoom(row.outcome)) return result.undecided;
+  if (!DECIDED_STATES.includes(row.state)) return describeProposalState(visit, row);
   if (row.kind === 'choose-one') return result.elected;
   return row.outcome === 'passed' ? result.carried : result.notCarried;
 }

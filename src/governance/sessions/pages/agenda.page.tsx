@@ -11,7 +11,7 @@ import type { Visit } from '#web/visit.ts';
 import { ItemInRoom } from '../../room/pages/item.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
-import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { writtenOf } from '../minutes/minutes.queries.ts';
 import { describeOutcome } from '../paper/outcomes.ts';
 import type { AllowedSessionActions } from '../possible.ts';
@@ -27,6 +27,8 @@ export interface SessionPageData {
   readonly present: number;
   readonly room: RoomProps;
   /** The vote that is under way in the room, or its last result. */
+  readonly leading: ProposalRow | undefined;
+  /** That vote's section. */
   readonly lead: ComponentChildren;
   readonly items: readonly AgendaItemOnPage[];
   readonly possible: AllowedSessionActions;
@@ -187,7 +189,7 @@ function AgendaListItem(props: ItemProps) {
       {item.wasRejected && <p>{sessions.rejected}</p>}
       {item.isUnratified && [<p>{sessions.unratified}</p>, <RatifyLink {...props} />]}
       <ItemShowOfHandsStatus {...props} />
-      {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} row={item.proposal} />}
+      {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} row={item.proposal} leading={seen.leading} />}
       <Lines visit={visit} session={seen.row.key} lines={item.lines} />
       {!visit.isPast && <ItemActions {...props} />}
     </li>

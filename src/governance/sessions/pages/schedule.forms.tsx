@@ -1,21 +1,13 @@
 // The forms for changing a session's time or place, and for ending its series.
 import { after } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { lineKind, type FieldKind } from '#web/command-form/fields.tsx';
-import { Radios } from '#web/kit/form.tsx';
+import { lineKind, eitherOrKind } from '#web/command-form/fields.tsx';
 import { describeNotice } from '../../room/pages/room.ts';
 import { MoveSession, StopRepeating } from '../session.commands.ts';
 import { loadSession } from './subject.ts';
 
 /** Asked only of a session that repeats, which is when `initial` is set. */
-export const whichMeetingsKind: FieldKind = {
-  Input({ field, initial }) {
-    const { one, all } = field.visit.words.sessions.move;
-    const options = [['false', one] as const, ['true', all] as const];
-    return initial === undefined ? <></> : <Radios {...field} value="false" options={options} />;
-  },
-  read: (typed, name) => typed.get(name) === 'true',
-};
+export const whichMeetingsKind = eitherOrKind(({ sessions: { move } }) => [move.one, move.all]);
 
 export const moveForm = commandForm(MoveSession, {
   path: 'sessions/:session/move',

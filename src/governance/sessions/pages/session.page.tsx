@@ -7,9 +7,8 @@ import { UserText } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
-import { whyMeetingCannotVote } from '../../room/notice.ts';
 import { MotionOffer, RoomStatus } from '../../room/pages/floor.tsx';
-import { isAboutToBegin, isSitting } from '../../room/pages/room.ts';
+import { isRoomLive, isSitting } from '../../room/pages/room.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
 import { textOf } from '../minutes/minutes.queries.ts';
 import { announcedEndOf } from '../session.ts';
@@ -85,10 +84,8 @@ function Apologies({ visit, seen }: Props) {
 }
 
 /** Marks the parts of the page that update by themselves while the meeting votes, or is about to. */
-function liveMarkOf(visit: Visit, { row, room, lead }: SessionPageData): 'in-place' | undefined {
-  const canVote = isAboutToBegin(row, visit.now) && !whyMeetingCannotVote(row, room.tables.rules, visit.now);
-  return (canVote || lead) && !visit.isPast && !visit.refused ? 'in-place' : undefined;
-}
+const liveMarkOf = (visit: Visit, { room, leading }: SessionPageData) =>
+  isRoomLive(room, leading) && !visit.isPast && !visit.refused ? 'in-place' : undefined;
 
 /** Says that the session repeats, or else who called it. */
 function describeOrigin(visit: Visit, row: SessionRow): string {

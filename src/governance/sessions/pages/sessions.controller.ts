@@ -8,7 +8,7 @@ import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { renderLeadingVote } from '../../room/pages/lead.tsx';
+import { chooseLeadingVote, renderLeadingVote } from '../../room/pages/lead.tsx';
 import { NoteItem } from '../minutes/minutes.commands.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
 import { upcomingSessions, pastSessions } from '../sessions.queries.ts';
@@ -70,10 +70,12 @@ export class SessionPages {
     const { rules } = community ?? notFound('community', 'self');
     const admissions = viewer.person === undefined ? [] : admissionsOf(visit.people, viewer.person);
     const room = { visit, tables: { sessions, governance, rules }, meeting: row };
+    const leading = chooseLeadingVote(room, viewer.person);
     const seen = {
       row,
       room,
-      lead: await renderLeadingVote(room),
+      leading,
+      lead: leading && (await renderLeadingVote({ ...room, row: leading })),
       tables: sessions,
       governance,
       present: sessions.attendance.get(row.key)?.present ?? 0,

@@ -6,7 +6,7 @@ import type { Election } from '../../voting/election.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listResults, type MinutedVote } from '../minutes/votes.ts';
 import { datedFact, fact, type Line, type Passage, type Voice } from './line.ts';
-import { describeVoteResult, optionLabelLookup, withNames } from './results.ts';
+import { describeVoteResult, minutedLabelLookup, withNames } from './results.ts';
 
 /** A vote's terms in the sentences that the pages use. */
 export interface VoteTerms {
@@ -63,7 +63,7 @@ function describeProcedure(
 
 function describeResults(voice: Voice, vote: MinutedVote, termsOfVotes: TermsOfVotes): Passage[] {
   const { title, measure } = withNames(voice, vote.wording);
-  const labelOf = optionLabelLookup(voice, measure);
+  const labelOf = minutedLabelLookup(voice, measure);
   return listResults(vote).map(({ position, time, certificate }) => {
     const terms = termsOfVotes[position];
     // The title of a proposal about a person is already its effect.

@@ -3,9 +3,10 @@ import { ballotsNeededForQuorum } from '#community';
 import type { Language } from '#messages';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
-import { isElection, sharedTermOf, type Measure } from '../../proposal-state/measure.ts';
+import { isElection, type Measure } from '../../proposal-state/measure.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
 import type { Entry, MinutedEvent, MinutedVote, Wording } from '../minutes/votes.ts';
+import { titleLookup, withCandidatesNamed } from '../../proposal-state/option-labels.ts';
 import { fact, type Line, type Voice } from './line.ts';
 import { paperWordsIn, type PaperWords } from './paper.words.ts';
 
@@ -13,16 +14,10 @@ import { paperWordsIn, type PaperWords } from './paper.words.ts';
 export const withNames = <T extends Omit<Wording, 'prose'>>({ nameOf, language }: Voice, wording: T): T =>
   regenerateTitles(wording, nameOf, language);
 
-/** Returns a function that gives a candidate's name, or else an option's title, for its code. */
-export function optionLabelLookup(voice: Voice, measure: Measure): (code: string) => string {
-  const options = isElection(measure) ? measure.options : [];
-  const areCandidates = sharedTermOf(measure) !== undefined;
-  const labels = options.map(({ option, title, measure: own }, index) => {
-    const name = 'person' in own ? voice.nameOf(own.person) : undefined;
-    return [option, areCandidates ? (name ?? voice.words.annex.candidate({ number: index + 1 })) : title] as const;
-  });
-  const byCode = new Map(labels);
-  return (code) => byCode.get(code) ?? voice.words.annex.noChange;
+/** Unlike a page, minutes name a candidate even if somebody wrote the option's title. */
+export function minutedLabelLookup({ nameOf, words: { annex } }: Voice, measure: Measure): (code: string) => string {
+  const name = (person: string, index: number) => nameOf(person) ?? annex.candidate({ number: index + 1 });
+  return titleLookup(withCandidatesNamed(measure, name), annex.noChange);
 }
 
 function describeCounts(certificate: Certificate, { counts }: PaperWords, titleOf = (code: string) => code): string {
@@ -61,7 +56,7 @@ function describeEvent(voice: Voice, { wording, isInRoom }: MinutedVote, what: M
       const options = isElection(measure) ? measure.options : [];
       const titleOf = (code: string): string => options.find(({ option }) => option === code)?.title ?? code;
       // Any other vote may be in minutes that were approved with the options' titles.
-      return describeCertificate(voice, what.data, isInRoom ? optionLabelLookup(voice, measure) : titleOf);
+      return describeCertificate(voice, what.data, isInRoom ? minutedLabelLookup(voice, measure) : titleOf);
     }
     case 'ProposalFrozen':
       return done.ProposalFrozen({ isEmergency: Boolean(what.data.emergency) });

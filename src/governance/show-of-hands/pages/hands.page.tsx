@@ -6,16 +6,8 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { describeRoomTerms } from '../../room/pages/room.ts';
-import { upcomingSessions, type SessionRow } from '../../sessions/sessions.queries.ts';
-import { sessionsView } from '../../sessions/sessions.view.ts';
-import { earliestShowOfHandsTime } from '../show-of-hands.ts';
-import {
-  loadShowOfHands,
-  hasEnoughNoticeForHands,
-  isOnAgenda,
-  tasksForShowOfHands,
-  type ShowOfHandsOnPage,
-} from './hands.ts';
+import type { SessionRow } from '../../sessions/sessions.queries.ts';
+import { loadShowOfHands, tasksForShowOfHands, type ShowOfHandsOnPage } from './hands.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -132,35 +124,3 @@ export async function renderPendingShowOfHands(visit: Visit, row: ProposalRow) {
 
 export const callShowOfHandsPath = (proposal: string, { key }: SessionRow): string =>
   `/proposals/${proposal}/show-of-hands?session=${key}`;
-
-/** Offers a steward the next step towards deciding a proposal at a session. */
-export async function renderShowOfHandsOffer(visit: Visit, { key: proposal }: ProposalRow) {
-  const { community, now, words } = visit;
-  const { hands } = words.sessions;
-  if (!community) return null;
-  const ahead = upcomingSessions(await visit.read(sessionsView)).filter((session) =>
-    hasEnoughNoticeForHands(visit, session),
-  );
-  const listing = ahead.find((session) => isOnAgenda(session, proposal));
-  const [next] = ahead;
-  const [href, act] = listing
-    ? [callShowOfHandsPath(proposal, listing), hands.call.title]
-    : next
-      ? [`/sessions/${next.key}/agenda/revision?proposal=${proposal}`, hands.toAgenda]
-      : [`/sessions/new?kind=ordinary&proposal=${proposal}`, words.sessions.call];
-  const session = listing ?? next;
-  return (
-    <Section title={hands.offer}>
-      <p>
-        {session
-          ? hands.canDecide({ session: session.title, when: visit.formatDayAndTime(session.beginsAt) })
-          : hands.needsSession({ when: visit.formatDayAndTime(earliestShowOfHandsTime(community.rules, now)) })}
-      </p>
-      <div class="acts">
-        <ButtonLink variant="secondary" href={href}>
-          {act}
-        </ButtonLink>
-      </div>
-    </Section>
-  );
-}

@@ -2,6 +2,7 @@
 import { YARD_DATA, type Entry, type EntryResult, type Yard, type YardWords } from '#custody/intake/pages/screens';
 import { timeLimit } from '#web/browser/time-limit.ts';
 import { REFRESH, sentBy } from '#web/browser/phone/requests.ts';
+import { isOwnPage } from '#web/browser/copy.ts';
 
 const TIMEOUT_MS = 20_000;
 const PHOTO_TIMEOUT_MS = 180_000;
@@ -22,8 +23,7 @@ export async function fetchYard(waiting: readonly string[]): Promise<{
   const query = waiting.length > 0 ? `?waiting=${waiting.join()}` : '';
   const answer = await fetch(`/yard${query}`, { headers: REFRESH, signal: timeLimit(TIMEOUT_MS) });
   const html = await answer.text();
-  // Check that the page is ours, and not a Wi-Fi hotspot's sign-in page.
-  if (!answer.ok || !html.includes('data-position=')) throw new Error(`the yard did not answer: ${answer.status}`);
+  if (!answer.ok || !isOwnPage(html)) throw new Error(`the yard did not answer: ${answer.status}`);
   const json = new RegExp(`id="${YARD_DATA}">([^<]+)`).exec(html)?.[1];
   return { yard: json === undefined ? undefined : (JSON.parse(json) as Yard), html, headers: answer.headers };
 }

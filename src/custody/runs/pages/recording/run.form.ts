@@ -1,8 +1,9 @@
 // The fields of the run and correction forms. A line's fields are named by lot or by index, such as
 // `inputs.<lot>.amount`.
 import { applyDecorators } from '@nestjs/common';
+import { IntersectionType } from '@nestjs/mapped-types';
 import { plainToInstance, Transform } from 'class-transformer';
-import { ArrayMaxSize, IsBoolean, IsIn, IsString, IsUUID, Matches, ValidateIf, ValidateNested } from 'class-validator';
+import { ArrayMaxSize, IsBoolean, IsIn, IsUUID, Matches, ValidateIf, ValidateNested } from 'class-validator';
 import { CorrectRun, RecordRun, RunMistake } from '../../recording/run.commands.ts';
 import { MAX_LINES } from '../../balance.commands.ts';
 import { MAX_LOTS } from '#custody/movements/movement.ts';
@@ -15,6 +16,7 @@ import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { CheckedFigures } from '../../../trade/pages/checked.form.ts';
 import { findRejectsMaterial, USUAL_OPERATIONS } from './rejects.tsx';
 
 class FilledLine {
@@ -77,7 +79,7 @@ export class FilledRun extends OnFacility {
   readonly losses: readonly FilledLine[] = [];
 }
 
-export class FilledRunCorrection extends RunMistake {
+export class FilledRunCorrection extends IntersectionType(RunMistake, CheckedFigures) {
   @IsFormLines(MAX_LOTS + MAX_LINES)
   readonly lots: readonly FilledLine[] = [];
 
@@ -87,11 +89,6 @@ export class FilledRunCorrection extends RunMistake {
   @Optional()
   @IsBoolean()
   readonly strike?: boolean;
-
-  /** The sales' new totals that have been shown. */
-  @Optional()
-  @IsString()
-  readonly checked?: string;
 }
 
 /** The form that saves a run as a recipe. */

@@ -9,6 +9,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isUnconfirmed, WITHOUT_SIGN_IN, WithoutSignIn } from '#web/kit/without-sign-in.tsx';
+import { formatNames } from '#web/kit/members.ts';
 import { expectedPrivacyOf } from '../../../proposal-state/privacy.ts';
 import {
   ballotOf,
@@ -24,6 +25,7 @@ import { SubpageHeading } from '../heading.tsx';
 import {
   canStaffStation,
   canVoteOnPaper,
+  couldEnterBallots,
   dependsOnStewards,
   entryPath,
   listDependants,
@@ -38,20 +40,14 @@ interface VoteProps {
   readonly row: ProposalRow;
 }
 
-const formatNames = (visit: Visit, people: readonly string[]): string =>
-  visit.say.list(people.map((one) => visit.name(one)).toSorted(compareNames));
-
 /** Why members without a sign-in could not vote if the vote were called now. Undefined if they could. */
 function whyUnableToVote(visit: Visit, row: ProposalRow): string | undefined {
   const { unable, tooFew } = visit.words.polling.entering;
   const rules = visit.community?.rules;
-  if (!rules) return undefined;
-  const isOpen = expectedPrivacyOf(row, rules) === 'open';
-  const count = listEnteringStewards(visit, row).length;
-  if (isOpen && rules.enteredBallots && count >= 2) return undefined;
+  if (!rules || couldEnterBallots(visit, row, rules)) return undefined;
   if (msOfDuration(rules.canvass ?? {}) > 0) return canStaffStation(visit, row) ? undefined : unable.noOfficers;
-  if (!isOpen) return unable.confidential;
-  return rules.enteredBallots ? tooFew({ count }) : unable.notAllowed;
+  if (expectedPrivacyOf(row, rules) !== 'open') return unable.confidential;
+  return rules.enteredBallots ? tooFew({ count: listEnteringStewards(visit, row).length }) : unable.notAllowed;
 }
 
 export function UnableToVoteWarning({ visit, row }: Omit<VoteProps, 'tables'>) {

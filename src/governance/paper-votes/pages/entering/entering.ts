@@ -1,5 +1,5 @@
 // What the pages need to know about members without a sign-in, and about the stewards who can enter their ballots.
-import { awaitsFirstIdentity, admissionsOf, listActiveStewards } from '#community';
+import { awaitsFirstIdentity, admissionsOf, listActiveStewards, type Rules } from '#community';
 import { after } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { takeMatching } from '#runtime';
@@ -18,6 +18,7 @@ import {
   type ProposalRow,
 } from '../../../protocol-status/protocol-status.queries.ts';
 import { wasAtSession } from '../../../voting/presence.rows.ts';
+import { expectedPrivacyOf } from '../../../proposal-state/privacy.ts';
 
 /** The most members without a sign-in that a proposal's page lists. */
 export const MAX_NAMED = 50;
@@ -31,6 +32,12 @@ const isImpartial = (visit: Visit, row: ProposalRow, person: string): boolean =>
 
 export const listEnteringStewards = (visit: Visit, row: ProposalRow): string[] =>
   listActiveStewards(visit.people).filter((one) => isImpartial(visit, row, one));
+
+/** Whether two stewards could enter ballots, if the vote were called now. */
+export const couldEnterBallots = (visit: Visit, row: ProposalRow, rules: Rules): boolean =>
+  Boolean(rules.enteredBallots) &&
+  expectedPrivacyOf(row, rules) === 'open' &&
+  listEnteringStewards(visit, row).length >= 2;
 
 /** Whether a polling station could get two officers. The two stewards who appoint them cannot serve themselves. */
 export function canStaffStation(visit: Visit, row: ProposalRow): boolean {
