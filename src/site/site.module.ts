@@ -1,5 +1,6 @@
 // The Nest module for what all pages share, and for Today and the search.
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { SessionsModule } from '#governance/sessions/sessions.module.ts';
 import { BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page';
@@ -27,7 +28,7 @@ export class SiteModule {
     return {
       module: SiteModule,
       global: true,
-      imports: [SessionsModule],
+      imports: [DirectoryModule, SessionsModule],
       controllers: [ExamplePages, LinksController, SearchPages, TodayPages],
       providers: [
         Core,

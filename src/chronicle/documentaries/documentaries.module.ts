@@ -1,5 +1,7 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { MediaModule } from '#chronicle/media/media.module.ts';
+import { StoriesModule } from '#chronicle/stories/stories.module.ts';
 import { DocumentariesController } from './documentaries.controller.ts';
 import * as handlers from './documentary.handlers.ts';
 import { documentariesRegistry } from './index.ts';
@@ -8,9 +10,9 @@ import { Documentaries } from './pages/documentaries.service.ts';
 import { documentaryForms } from './pages/documentary.forms.tsx';
 import { DocumentaryDownloadController } from './pages/download.controller.ts';
 
-@Global()
 @Module(
   featureModule({
+    imports: [MediaModule, StoriesModule],
     registry: documentariesRegistry,
     handlers: [handlers],
     controllers: [DocumentariesController],

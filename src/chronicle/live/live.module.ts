@@ -1,5 +1,6 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { MediaModule } from '#chronicle/media/media.module.ts';
 import { liveRegistry } from './index.ts';
 import { LiveController } from './live.controller.ts';
 import * as handlers from './live.handlers.ts';
@@ -7,9 +8,9 @@ import { LiveReports } from './live.service.ts';
 import { LivePages } from './pages/live.controller.ts';
 import { liveForms } from './pages/live.forms.ts';
 
-@Global()
 @Module(
   featureModule({
+    imports: [MediaModule],
     registry: liveRegistry,
     handlers: [handlers],
     controllers: [LiveController],

@@ -1,4 +1,4 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { mediaRegistry } from './index.ts';
 import { MediaLibrary } from './library.service.ts';
@@ -9,7 +9,6 @@ import { MediaPages } from './pages/media.controller.ts';
 import { MediumForms } from './pages/medium-forms.ts';
 import { describeForm } from './pages/medium.forms.ts';
 
-@Global()
 @Module(
   featureModule({
     registry: mediaRegistry,

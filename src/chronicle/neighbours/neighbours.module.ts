@@ -1,4 +1,4 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { BulletinController } from './bulletin.controller.ts';
@@ -9,7 +9,6 @@ import { NeighboursController } from './neighbours.controller.ts';
 import { NeighbourPages, removingForm } from './pages/neighbours.controller.ts';
 import { neighboursTasks } from './pages/tasks.ts';
 
-@Global()
 @Module(
   featureModule({
     registry: neighboursRegistry,

@@ -1,6 +1,7 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideFinder } from '#web/finder.ts';
+import { MediaModule } from '#chronicle/media/media.module.ts';
 import { storiesRegistry } from './index.ts';
 import { StoriesController } from './stories.controller.ts';
 import { StoryResolver } from './story-resolver.service.ts';
@@ -10,9 +11,9 @@ import { StoryPages } from './pages/stories.controller.ts';
 import { storyForms } from './pages/story.forms.ts';
 import { StoryWritingPages } from './pages/writing.controller.ts';
 
-@Global()
 @Module(
   featureModule({
+    imports: [MediaModule],
     registry: storiesRegistry,
     handlers: [handlers],
     controllers: [StoriesController],

@@ -6,6 +6,7 @@ import { CommunityKeys } from './access-keys.service.ts';
 import { accessKeysRegistry } from './index.ts';
 import { AccessKeyPages } from './pages/access-keys.controller.ts';
 
+/** Global, because the engine's guard injects `AccessKeys` with `@Optional()`, and would silently do without it. */
 @Global()
 @Module(
   featureModule({

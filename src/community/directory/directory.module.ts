@@ -1,4 +1,4 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule, Secrets } from '#http';
 
 import { directoryRegistry } from './index.ts';
@@ -7,7 +7,6 @@ import { Names } from './names.service.ts';
 
 const createNameIndex = (secrets: Secrets) => new NameIndex((sealed) => secrets.open(sealed));
 
-@Global()
 @Module(
   featureModule({
     registry: directoryRegistry,

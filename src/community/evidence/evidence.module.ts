@@ -1,10 +1,9 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import * as handlers from './evidence.handlers.ts';
 import { EvidenceFiles } from './evidence.service.ts';
 import { evidenceRegistry } from './index.ts';
 
-@Global()
 @Module(
   featureModule({
     registry: evidenceRegistry,

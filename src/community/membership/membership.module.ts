@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideFinder } from '#web/finder.ts';
+import { RegisterModule } from '../register/register.module.ts';
 import { membershipRegistry } from './index.ts';
 import { MemberController, PartyController } from './membership.controller.ts';
 import * as handlers from './membership.handlers.ts';
@@ -14,6 +15,7 @@ import { SuspensionPages } from './pages/suspension.controller.ts';
 
 @Module(
   featureModule({
+    imports: [RegisterModule],
     registry: membershipRegistry,
     handlers: [handlers],
     controllers: [

@@ -22,6 +22,7 @@ import { SignInMailer } from './pages/sign-in-mailer.ts';
 import { SignInPages } from './pages/sign-in.controller.ts';
 import { peopleTasks } from './pages/tasks.ts';
 
+/** Global, because the engine's guard injects `Renewals` with `@Optional()`, and would silently do without it. */
 @Global()
 @Module(
   featureModule({

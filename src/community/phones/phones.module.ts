@@ -10,6 +10,7 @@ import { SharedPhoneAccess } from './phone-access.service.ts';
 import * as handlers from './phones.handlers.ts';
 import { Phones } from './phones.service.ts';
 
+/** Global, because the engine's guard injects `PhoneAccess` with `@Optional()`, and would silently do without it. */
 @Global()
 @Module(
   featureModule({

@@ -1,4 +1,4 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule, Inquiries, Secrets } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';
 import { provideTasks } from '#web/provide-tasks.ts';
@@ -23,7 +23,6 @@ const createNamesakes = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
     (asked, asOf) => inquiries.answer(stagedPersonsInquiry, asked, { by: SYSTEM_ACTOR, asOf }),
   );
 
-@Global()
 @Module(
   featureModule({
     registry: registerRegistry,

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
 import * as handlers from './bringer.handlers.ts';
 import { BroughtController } from './brought.controller.ts';
 import { broughtRegistry } from './index.ts';
@@ -8,6 +9,7 @@ import { BroughtPages } from './pages/brought.controller.ts';
 
 @Module(
   featureModule({
+    imports: [DirectoryModule],
     registry: broughtRegistry,
     handlers: [handlers],
     controllers: [BroughtController],

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { LotsModule } from '../lots/lots.module.ts';
 import { DifferenceController } from './difference.controller.ts';
 import * as differenceHandlers from './difference.handlers.ts';
 import { handoversRegistry } from './index.ts';
@@ -9,6 +10,7 @@ import { HandoverPages } from './pages/handovers.controller.ts';
 
 @Module(
   featureModule({
+    imports: [LotsModule],
     registry: handoversRegistry,
     handlers: [differenceHandlers, photosHandlers],
     controllers: [DifferenceController, ArrivalPhotosController],

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { LotsModule } from '../lots/lots.module.ts';
 import { HeapsController } from './heaps.controller.ts';
 import * as handlers from './heaps.handlers.ts';
 import { heapsRegistry } from './index.ts';
@@ -9,6 +10,7 @@ import { PlacePages } from './pages/places.controller.ts';
 
 @Module(
   featureModule({
+    imports: [LotsModule],
     registry: heapsRegistry,
     handlers: [handlers],
     controllers: [HeapsController, TheftController],

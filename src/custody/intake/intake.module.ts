@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { LotsModule } from '../lots/lots.module.ts';
 import { intakeRegistry } from './index.ts';
 import { IntakeController } from './intake.controller.ts';
 import * as handlers from './intake.handlers.ts';
@@ -8,6 +9,7 @@ import { YardPages } from './pages/yard.controller.ts';
 
 @Module(
   featureModule({
+    imports: [LotsModule],
     registry: intakeRegistry,
     handlers: [handlers],
     controllers: [IntakeController],

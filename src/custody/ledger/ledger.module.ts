@@ -1,11 +1,13 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { ledgerRegistry } from './index.ts';
 import { LedgerController } from './ledger.controller.ts';
 import { LedgerPages } from './pages/ledger.controller.ts';
 
 @Module(
   featureModule({
+    imports: [DirectoryModule],
     registry: ledgerRegistry,
     controllers: [LedgerController],
     pages: [LedgerPages],

@@ -1,7 +1,8 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { FlowController } from './flow.controller.ts';
 import { lotsRegistry } from './index.ts';
 import { BalanceController, LotController } from './lot.controller.ts';
@@ -17,9 +18,9 @@ import { RequestPages } from './pages/requests.controller.ts';
 import { StockPages } from './pages/stock.controller.ts';
 import { materialsTasks } from './pages/tasks.ts';
 
-@Global()
 @Module(
   featureModule({
+    imports: [DirectoryModule],
     registry: lotsRegistry,
     handlers: [lotsHandlers],
     controllers: [

@@ -1,5 +1,6 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { LotsModule } from '../lots/lots.module.ts';
 import { FacilityController } from './facilities/facility.controller.ts';
 import * as facilityHandlers from './facilities/facility.handlers.ts';
 import { runsRegistry } from './index.ts';
@@ -13,9 +14,9 @@ import { RunRecording } from './pages/recording/run-recording.ts';
 import { SortingPages } from './pages/sorting/sorting.controller.ts';
 import { YieldPages } from './pages/yields/yields.controller.ts';
 
-@Global()
 @Module(
   featureModule({
+    imports: [LotsModule],
     registry: runsRegistry,
     handlers: [facilityHandlers, runHandlers],
     controllers: [FacilityController, RunController, YieldsController],

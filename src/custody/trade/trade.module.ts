@@ -1,5 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
+import { LotsModule } from '../lots/lots.module.ts';
 import { tradeRegistry } from './index.ts';
 import { TradePages } from './pages/sale.controller.ts';
 import { SellPages } from './pages/sell.controller.ts';
@@ -9,6 +11,7 @@ import { SalesReportPages } from './pages/sales.controller.ts';
 
 @Module(
   featureModule({
+    imports: [DirectoryModule, LotsModule],
     registry: tradeRegistry,
     handlers: [handlers],
     controllers: [TradeController],

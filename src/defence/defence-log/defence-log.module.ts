@@ -1,5 +1,8 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
+import { EvidenceModule } from '#community/evidence/evidence.module.ts';
+import { SiphoningModule } from '#defence/siphoning/siphoning.module.ts';
 import { DefenceLogController, DeniedOfferController, RefusedRequestController } from './defence-log.controller.ts';
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
@@ -9,6 +12,7 @@ import { RefusalPages } from './pages/refusals.controller.ts';
 
 @Module(
   featureModule({
+    imports: [DirectoryModule, EvidenceModule, SiphoningModule],
     registry: defenceLogRegistry,
     controllers: [
       EvidenceController,

@@ -1,4 +1,4 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import * as handlers from './gathering.handlers.ts';
 import { GatheringsController } from './gatherings.controller.ts';
@@ -7,7 +7,6 @@ import { MaterialReports } from './material.service.ts';
 import { gatheringForms } from './pages/gathering.forms.ts';
 import { GatheringPages } from './pages/gatherings.controller.ts';
 
-@Global()
 @Module(
   featureModule({
     registry: gatheringsRegistry,

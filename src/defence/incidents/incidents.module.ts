@@ -1,4 +1,4 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
@@ -14,7 +14,6 @@ import { LocationPages } from './pages/location.controller.ts';
 import { incidentsTasks } from './pages/tasks.ts';
 import { IncidentScreen } from './pages/incident-screen.ts';
 
-@Global()
 @Module(
   featureModule({
     registry: incidentsRegistry,

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
+import { IncidentsModule } from '#defence/incidents/incidents.module.ts';
 import { sabotageRegistry } from './index.ts';
 import { SabotageController } from './sabotage.controller.ts';
 import * as handlers from './sabotage.handlers.ts';
@@ -11,6 +12,7 @@ import { SabotageReportPages } from './pages/report.controller.ts';
 
 @Module(
   featureModule({
+    imports: [IncidentsModule],
     registry: sabotageRegistry,
     handlers: [handlers],
     controllers: [SabotageController],

@@ -1,4 +1,4 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { siphoningRegistry } from './index.ts';
 import * as handlers from './report.handlers.ts';
@@ -7,7 +7,6 @@ import { Trends } from './trends.service.ts';
 import { reportForm, withdrawalForm } from './pages/report.forms.ts';
 import { SiphoningPages } from './pages/siphoning.controller.ts';
 
-@Global()
 @Module(
   featureModule({
     registry: siphoningRegistry,

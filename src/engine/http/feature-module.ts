@@ -11,6 +11,8 @@ import { createHandlerClasses, type HandlerClass } from './commands/decider-hand
 type HandlersFile = Readonly<Record<string, HandlerClass | readonly CommandBinding[]>>;
 
 export interface FeatureParts {
+  /** The modules whose providers this one injects. */
+  readonly imports?: readonly Type[];
   /** The feature's entry in registry.ts. */
   readonly registry?: Registered;
   /**
@@ -21,7 +23,7 @@ export interface FeatureParts {
   readonly controllers?: readonly Type[];
   /** Page controllers and forms. */
   readonly pages?: readonly Type[];
-  /** Other features can inject these if the module is `@Global()`. */
+  /** All are exported, so a module that imports this one can inject them. */
   readonly providers?: readonly Provider[];
 }
 
@@ -35,12 +37,13 @@ export class Feature {
 
 /** Metadata for `@Module`. */
 export function featureModule(parts: FeatureParts): ModuleMetadata {
-  const { registry, handlers = [], controllers = [], pages = [], providers = [] } = parts;
+  const { imports = [], registry, handlers = [], controllers = [], pages = [], providers = [] } = parts;
   const classes = handlers
     .flatMap((file) => Object.values(file))
     .flatMap((exported) => ('binding' in exported ? [exported] : exported.flatMap(createHandlerClasses)));
   const bindings = classes.map(({ binding }) => binding);
   return {
+    imports: [...imports],
     controllers: [...controllers, ...pages],
     providers: [{ provide: Symbol('feature'), useValue: new Feature(bindings, registry) }, ...classes, ...providers],
     // Nest applies a global guard by itself, and refuses to export one.

@@ -1,6 +1,7 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
+import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import { AdmissionController } from './admission.controller.ts';
 import { AmendmentController } from './amendment.controller.ts';
 import { AttachmentController } from './attachment.controller.ts';
@@ -16,9 +17,9 @@ import { CommentPages, CommentReader } from './pages/comments.controller.ts';
 import { takeBackForm } from './pages/taking-back.tsx';
 import { sponsorshipTasks } from './pages/tasks.ts';
 
-@Global()
 @Module(
   featureModule({
+    imports: [EvidenceModule],
     registry: deliberationRegistry,
     handlers: [handlers, attachmentHandlers],
     controllers: [

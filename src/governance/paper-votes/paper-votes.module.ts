@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
+import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import { ClaimController } from './claim.controller.ts';
 import { paperVotesRegistry } from './index.ts';
 import { ObjectionController } from './objection.controller.ts';
@@ -18,6 +19,7 @@ import { pollingTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
+    imports: [EvidenceModule],
     registry: paperVotesRegistry,
     handlers: [objectionHandlers, pollingHandlers],
     controllers: [PollingController, ClaimController, ObjectionController],

@@ -1,10 +1,12 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { clearanceOf } from '#chronicle/dashboards';
 import { countRefusalsByRule, defenceLogView } from '#defence/defence-log';
 import { featureModule, Views } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
+import { DeliberationModule } from '../deliberation/deliberation.module.ts';
 import { proposalsRegistry } from './index.ts';
 import { PrivateDecisionsGuard } from './private-decisions.guard.ts';
 import { ProposalController } from './proposal.controller.ts';
@@ -30,9 +32,9 @@ const createRefusalCounts = (views: Views): RefusalCounts => ({
   },
 });
 
-@Global()
 @Module(
   featureModule({
+    imports: [DeliberationModule, DirectoryModule],
     registry: proposalsRegistry,
     handlers: [renewalHandlers, proposalHandlers],
     controllers: [ProposalController, ProtocolController, ResolutionController],

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { sessionsRegistry } from './index.ts';
 import { SessionDocuments, TermsWriter } from './documents.service.ts';
 import { MinutesController } from './minutes/minutes.controller.ts';
@@ -24,6 +25,7 @@ import { sessionsTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
+    imports: [DirectoryModule],
     registry: sessionsRegistry,
     handlers: [handlers, minutesHandlers],
     controllers: [SessionController, MinutesController],

@@ -1,7 +1,8 @@
-import { Global, Module } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideFinder } from '#web/finder.ts';
 import { provideTasks } from '#web/provide-tasks.ts';
+import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
 import { casesRegistry } from './index.ts';
@@ -10,9 +11,9 @@ import { CasePages, correctionForm, stepAsideForm, withdrawalForm } from './page
 import { finder } from './pages/finder.ts';
 import { caseTasks } from './pages/tasks.ts';
 
-@Global()
 @Module(
   featureModule({
+    imports: [EvidenceModule],
     registry: casesRegistry,
     handlers: [handlers],
     controllers: [CasesController],

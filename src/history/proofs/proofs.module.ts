@@ -4,6 +4,7 @@ import { ProofsController } from './proofs.controller.ts';
 import { Proofs } from './proofs.service.ts';
 import { KeyPages } from './pages/key.controller.ts';
 
+/** Global, because lower areas need its signatures and proofs, and would each have to import upwards. */
 @Global()
 @Module(
   featureModule({

@@ -7,6 +7,7 @@ import { ComparePages } from './pages/compare.controller.ts';
 import { Histories } from './pages/histories.ts';
 import { RecordPages } from './pages/record.controller.ts';
 
+/** Global, because pages in lower areas show a thing's history, and would each have to import upwards. */
 @Global()
 @Module(
   featureModule({
