@@ -1,12 +1,14 @@
 // Jest's runtime (`runtime` in jest.config.mjs), replaced by Node's own module loader. Jest loads everything anew for each suite, into a realm of
 // its own: that took longer than most suites do. Here a worker loads the product once, and each suite has only the modules under test/ to itself.
-// So what a module of the product remembers outlasts a suite. Module mocks and `jest` are not offered; `mock` of node:test has spies and timers.
+// So what a module of the product remembers outlasts a suite. jest-object.ts says what `jest` can do here.
 import { createRequire, flushCompileCache, registerHooks } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import fc from 'fast-check';
+import { ModuleMocker } from 'jest-mock';
 import { LONG_WAITS } from '../support/patience.ts';
 import { SEED } from '../support/seed.ts';
 import './built-threads.ts';
+import { createJestObject } from './jest-object.ts';
 
 /** What is used here of Jest's ScriptTransformer. */
 interface Transformer {
@@ -52,6 +54,8 @@ registerHooks({
 
 /** One for each suite; Jest calls it. */
 class NativeRuntime {
+  private readonly mocker = new ModuleMocker(globalThis);
+
   constructor(
     _config: unknown,
     _environment: unknown,
@@ -87,9 +91,17 @@ class NativeRuntime {
     return import(`${pathToFileURL(path).href}?suite=${suites}`);
   }
 
-  setGlobalsForRuntime(globals: object): void {
+  setGlobalsForRuntime(framework: object): void {
+    const globals = { ...framework, jest: createJestObject(this.mocker) };
     Reflect.set(globalThis, Symbol.for('biolithic.test'), globals);
+    // For a suite that does not import them. The type checker allows that.
+    Object.assign(globalThis, globals);
   }
+
+  // For --clearMocks, --resetMocks and --restoreMocks.
+  readonly clearAllMocks = () => this.mocker.clearAllMocks();
+  readonly resetAllMocks = () => this.mocker.resetAllMocks();
+  readonly restoreAllMocks = () => this.mocker.restoreAllMocks();
 
   getSourceMaps(): ReadonlyMap<string, string> {
     return sourceMaps;
@@ -103,8 +115,10 @@ class NativeRuntime {
   enterTestCode(): void {}
   leaveTestCode(): void {}
 
-  /** What was compiled is written down after each suite: at the end of the process, Jest does not wait for it. */
   teardown(): void {
+    // A spy on the product would otherwise stay for the next suite.
+    this.mocker.restoreAllMocks();
+    // At the end of the process, Jest would not wait for this.
     flushCompileCache();
   }
 }

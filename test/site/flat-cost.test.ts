@@ -1,7 +1,6 @@
 // Pages read no more rows as history grows, and do no work for what they do not show. Nothing here is timed.
 import { StatementSync } from 'node:sqlite';
-import { mock } from 'node:test';
-import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, expect, jest, test } from '@jest/globals';
 import { Commands } from '#http';
 import { OfferedTabs } from '#site/frame/offered-tabs.ts';
 import type { Somebody } from '../support/person.ts';
@@ -14,7 +13,7 @@ beforeAll(async () => {
   // The index of an ordered column tells times apart only until 2106.
   town = await openTownWithYard({ begins: '2100-03-01T09:00:00.000Z' });
 });
-afterEach(() => mock.reset());
+afterEach(() => void jest.restoreAllMocks());
 afterAll(() => town.close());
 
 /** How often one of a view's tables is asked for a row. */
@@ -22,10 +21,10 @@ async function countRowsRead(table: string, act: () => Promise<unknown>): Promis
   await town.passes({});
   // The first time also fills what is remembered between requests.
   await act();
-  const get = mock.method(StatementSync.prototype, 'get');
+  const get = jest.spyOn(StatementSync.prototype, 'get');
   await act();
-  const statements = get.mock.calls.map((call) => call.this as StatementSync);
-  get.mock.restore();
+  const statements = get.mock.contexts as StatementSync[];
+  get.mockRestore();
   return statements.filter(({ sourceSQL }) => sourceSQL.includes(`FROM "${table}" `)).length;
 }
 
@@ -108,12 +107,12 @@ test('Today reads only the last comment of a discussion that is over', async () 
 test('tabs are worked out once for a page, and not for a redirect or a spreadsheet', async () => {
   const browser = await browserOf(town.service, town.zara.id);
   const party = await town.party('external', 'Glasworks');
-  const list = mock.method(OfferedTabs.prototype, 'list');
+  const list = jest.spyOn(OfferedTabs.prototype, 'list');
   expect((await browser.send(`/parties/${party}/name`, { name: 'Glassworks' })).status).toBe(303);
   expect((await browser.open('/parties.csv')).html).toContain('Glassworks');
-  expect(list.mock.callCount()).toBe(0);
+  expect(list.mock.calls.length).toBe(0);
   await browser.open('/parties');
-  expect(list.mock.callCount()).toBe(1);
+  expect(list.mock.calls.length).toBe(1);
 });
 
 test('once somebody else has voted, the proposer’s page does not try to take the vote back', async () => {
@@ -123,7 +122,7 @@ test('once somebody else has voted, the proposer’s page does not try to take t
   await town.does(town.oren, `PUT ${at}/ballot`, ballot);
   expect(await opens(town.oren, at)).toContain('Take the vote back');
   await town.does(town.iva, `PUT ${at}/ballot`, ballot);
-  const dryRun = mock.method(Commands.prototype, 'previewRejection');
+  const dryRun = jest.spyOn(Commands.prototype, 'previewRejection');
   expect(await opens(town.oren, at)).not.toContain('Take the vote back');
-  expect(dryRun.mock.callCount()).toBe(0);
+  expect(dryRun.mock.calls.length).toBe(0);
 });

@@ -1,7 +1,6 @@
 // Large downloads from a running service: they are whole, they take turns, and a broken one does not look whole.
 import { randomBytes } from 'node:crypto';
-import { mock } from 'node:test';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import { readSheet } from 'read-excel-file/node';
 import { Downloads, Inquiries, type Download } from '#http';
@@ -27,7 +26,7 @@ beforeAll(async () => {
     Array.from({ length: PLACES }, (_, n) => kim.posts('/places', { name: `Bay ${n}`, party: community })),
   );
 });
-afterEach(() => mock.restoreAll());
+afterEach(() => void jest.restoreAllMocks());
 afterAll(() => town.close());
 
 const get = (path: string, headers: object = {}, { token } = town.kim) =>
@@ -62,14 +61,18 @@ test('a case file with a long history is made in its turn', async () => {
   const answer = inquiries.answer.bind(inquiries);
   const make = downloads.make.bind(downloads);
   const steps: string[] = [];
-  mock.method(inquiries, 'answer', (...asked: Parameters<typeof answer>) =>
-    steps.push(asked[0].name) === 1 ? 'large' : answer(...asked),
-  );
-  mock.method(downloads, 'make', (...[reply, work]: Parameters<typeof make>) =>
-    make(reply, ({ pause, takeTurn }) =>
-      work({ pause, takeTurn: () => takeTurn().then(() => void steps.push('turn')) }),
-    ),
-  );
+  jest
+    .spyOn(inquiries, 'answer')
+    .mockImplementation((...asked: Parameters<typeof answer>) =>
+      steps.push(asked[0].name) === 1 ? Promise.resolve('large') : answer(...asked),
+    );
+  jest
+    .spyOn(downloads, 'make')
+    .mockImplementation((...[reply, work]: Parameters<typeof make>) =>
+      make(reply, ({ pause, takeTurn }) =>
+        work({ pause, takeTurn: () => takeTurn().then(() => void steps.push('turn')) }),
+      ),
+    );
   expect(await (await get(`/case-files/lot/${oil}`, AS_PAGE)).text()).toContain('biolithic-case-file-1');
   expect(steps.slice(0, 3)).toEqual(['small-case-file-entries', 'turn', 'case-file-entries']);
 });
@@ -77,8 +80,9 @@ test('a case file with a long history is made in its turn', async () => {
 describe('when no turn is to be had', () => {
   function refuseTurns(): void {
     const takeTurn = () => Promise.reject(edgeRejections.TooManyDownloads({ retryAfter: 60 }));
-    const make = (_: unknown, work: (download: Download) => unknown) => work({ pause: async () => {}, takeTurn });
-    mock.method(town.service.service.edge.app.get(Downloads), 'make', make);
+    const make = (_: unknown, work: (download: Download) => Promise<unknown>) =>
+      work({ pause: async () => {}, takeTurn });
+    jest.spyOn(town.service.service.edge.app.get(Downloads), 'make').mockImplementation(make);
   }
 
   test.each([
@@ -137,14 +141,14 @@ describe('a person’s own data', () => {
       logger,
       stores: { log },
     } = town.service.service;
-    const logged = mock.method(logger, 'error', () => {});
+    const logged = jest.spyOn(logger, 'error').mockImplementation(() => {});
     const readAll = log.readAll.bind(log);
     let read = 0;
-    mock.method(log, 'readAll', (after: number, limit?: number) => {
+    jest.spyOn(log, 'readAll').mockImplementation((after: number, limit?: number) => {
       if (limit === 1 && ++read > PLACES) throw new Error('the disk is gone');
       return readAll(after, limit);
     });
     await expect(get('/my-page/data').then((response) => response.text())).rejects.toThrow(/terminated|fetch failed/);
-    expect(logged.mock.calls.map((call) => call.arguments[1])).toContain('download failed');
+    expect(logged.mock.calls.map((call) => call[1])).toContain('download failed');
   });
 });

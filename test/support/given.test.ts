@@ -25,6 +25,9 @@ const door = decider<DoorEvent, { open: boolean; last: number }>()({
         } satisfies Knock);
       return state.open ? accept<DoorEvent>() : accept<DoorEvent>({ type: 'DoorOpened', data: { by: command.by } });
     },
+    ForceDoor({ failure }: { failure: Error }) {
+      throw failure;
+    },
   },
   evolve: (_, event) => ({ open: event.type === 'DoorOpened', last: event.position }),
 });
@@ -46,6 +49,15 @@ describe('given', () => {
       .when(...opening('zara'))
       .thenRefused('TestDoorLocked', { by: 'zara' })
       .leaving({ type: 'Knocked', data: { by: 'zara' } });
+  });
+
+  test('a thrown rejection is a refusal without a record, and any other error fails the test', () => {
+    const forces = (failure: Error) => given(door).when('ForceDoor', { failure });
+    forces(doors.TestDoorLocked({ by: 'zara' }))
+      .thenRefused('TestDoorLocked', { by: 'zara' })
+      .leaving();
+    expect(() => forces(doors.TestDoorLocked()).thenNothing()).toThrow(/refused: TestDoorLocked/);
+    expect(() => forces(new TypeError('a bug'))).toThrow('a bug');
   });
 
   test('thenNothing passes only if the command is accepted without events', () => {

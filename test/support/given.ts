@@ -3,6 +3,8 @@ import { expect } from '@jest/globals';
 import {
   derivedId,
   msOf,
+  refuse,
+  Rejection,
   type Act,
   type Decide,
   type Decider,
@@ -122,6 +124,16 @@ class Decided<E extends Event, S> {
   }
 }
 
+/** As in the service, a thrown rejection is a refusal that records nothing. */
+function refuseIfThrown<E extends Event>(decide: () => Decision<E>): Decision<E> {
+  try {
+    return decide();
+  } catch (error) {
+    if (error instanceof Rejection) return refuse(error);
+    throw error;
+  }
+}
+
 class GivenDecider<E extends Event, S, D extends Decisions<E, S>> {
   private readonly decider: Decider<E, S, D>;
   private readonly past: readonly Past<E>[];
@@ -146,7 +158,8 @@ class GivenDecider<E extends Event, S, D extends Decisions<E, S>> {
       state: S,
       context: object,
     ) => Decision<E>;
-    return new Decided(decide(body, state, { ...this.context, ...who }), state, this.past, this.decider);
+    const decision = refuseIfThrown(() => decide(body, state, { ...this.context, ...who }));
+    return new Decided(decision, state, this.past, this.decider);
   }
 }
 

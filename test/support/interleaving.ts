@@ -2,8 +2,8 @@
 //
 // Only one writer runs at a time. It is paused between deciding and appending, which is where races happen: by the
 // time it goes on, the others may have changed what it read.
-import { mock } from 'node:test';
 import * as fc from 'fast-check';
+import { jest } from '@jest/globals';
 import { RevisionConflict } from '#event-log';
 import { instantOf, SYSTEM_ACTOR } from '#kernel';
 import type { Service } from '#app/service.ts';
@@ -18,8 +18,10 @@ export async function interleave(service: Service, seed: number, writers: number
 
   const mocks = [
     // Each writer acts like a replica of its own, and does not queue behind a paused one.
-    mock.method(service.executor['queues'], 'run', (_: string, task: () => Promise<unknown>) => task()),
-    mock.method(log, 'append', async (request: Parameters<typeof append>[0]) => {
+    jest
+      .spyOn(service.executor['queues'], 'run')
+      .mockImplementation((_: string, task: () => Promise<unknown>) => task()),
+    jest.spyOn(log, 'append').mockImplementation(async (request: Parameters<typeof append>[0]) => {
       if (request.metadata.actor === SYSTEM_ACTOR) return append(request);
       await new Promise<void>((resume) => {
         paused.push(resume);
@@ -51,6 +53,6 @@ export async function interleave(service: Service, seed: number, writers: number
     }
     return conflicts;
   } finally {
-    for (const one of mocks) one.mock.restore();
+    for (const one of mocks) one.mockRestore();
   }
 }

@@ -1,7 +1,6 @@
 // The search shows each reader exactly what the things' own pages show them. Every text carries a word of its own that
 // starts with "Quibble", so one search finds them all.
-import { mock } from 'node:test';
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { NameIndex } from '#community/directory/name-index.service.ts';
 import { GROUPS } from '#web/finder.ts';
 import { parseQuery } from '#site/search/query.ts';
@@ -275,10 +274,10 @@ describe('somebody who has read nothing', () => {
   });
 
   test('costs one pass through the names, however many words they type', async () => {
-    const passes = mock.method(NameIndex.prototype, 'find');
+    const passes = jest.spyOn(NameIndex.prototype, 'find');
     const links = linksIn(await search('member', 'Müller Quibbleperson'));
     const count = passes.mock.calls.length;
-    passes.mock.restore();
+    passes.mockRestore();
     expect({ links, count }).toEqual({ links: [pages['person']], count: 1 });
   });
 

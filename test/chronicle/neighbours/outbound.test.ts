@@ -2,8 +2,7 @@
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { LookupFunction } from 'node:net';
-import { mock } from 'node:test';
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { readConfig } from '#app/config.ts';
 import { Outbound, parseWebAddress, type OutboundSettings } from '#outbound';
 import { openOtherTown, type Manner, type OtherTown } from './other-town.ts';
@@ -25,9 +24,10 @@ describe('an address', () => {
       else end(null);
       return undefined;
     };
-    for (const { prototype } of [HttpAgent, HttpsAgent]) mock.method(prototype, 'createConnection', standIn);
+    for (const { prototype } of [HttpAgent, HttpsAgent])
+      jest.spyOn(prototype, 'createConnection').mockImplementation(standIn);
     const refusal = await refusalOf(new Outbound({ permitted: [], lookup, ...settings }).get(address));
-    mock.reset();
+    jest.restoreAllMocks();
     return wouldConnect ? 'would connect' : refusal;
   }
 

@@ -1,7 +1,6 @@
 // The life of screen links, read keys and people's own tokens, on two replicas.
 import { randomUUID } from 'node:crypto';
-import { mock } from 'node:test';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { RateLimit } from '#engine/http/auth/rate-limit.ts';
 import { Commands } from '#http';
 import type { Somebody, Townsperson } from '../../support/person.ts';
@@ -35,7 +34,7 @@ beforeAll(async () => {
   there = here.at(replicas.urls[1] as string);
   mara = await here.member('Mara');
 });
-afterEach(() => mock.restoreAll());
+afterEach(() => void jest.restoreAllMocks());
 afterAll(() => replicas.close());
 
 describe('a read key', () => {
@@ -66,7 +65,7 @@ describe('a read key', () => {
   test('it has a rate limit of its own, and wrong guesses count as bad tokens', async () => {
     const key = await createReadKey('Busy');
     const spent = new Set([key.id]);
-    mock.method(first().service.edge.app.get(RateLimit), 'take', (who: string) => !spent.has(who));
+    jest.spyOn(first().service.edge.app.get(RateLimit), 'take').mockImplementation((who: string) => !spent.has(who));
     await here.refuses('TooManyRequests', key, 'GET /balances');
     spent.clear();
     spent.add('refused 127.0.0.1');
@@ -78,7 +77,7 @@ describe('a read key', () => {
 describe('Show elsewhere', () => {
   test('a screen that has met its rate limit does not show its link’s secret', async () => {
     const { id, secret } = (await here.does(here.zara, 'POST /access-keys', { kind: 'screen', name: 'Busy' })).body;
-    mock.method(first().service.edge.app.get(RateLimit), 'take', (who: string) => who !== id);
+    jest.spyOn(first().service.edge.app.get(RateLimit), 'take').mockImplementation((who: string) => who !== id);
     const { status, html } = await new Browser(here.url).open(`/?wall&key=${secret}`);
     await here.does(here.zara, `DELETE /access-keys/${id}`);
     expect(status).toBe(429);
@@ -160,7 +159,7 @@ describe('own tokens', () => {
     const petra = await here.member('Petra');
     const commands = first().service.edge.app.get(Commands);
     const run = commands.run.bind(commands);
-    mock.method(commands, 'run', async (...sent: Parameters<Commands['run']>) => {
+    jest.spyOn(commands, 'run').mockImplementation(async (...sent: Parameters<Commands['run']>) => {
       await there.does(petra, 'DELETE /tokens');
       return run(...sent);
     });

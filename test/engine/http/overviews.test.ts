@@ -1,6 +1,5 @@
 // What a program needs to show what the pages show: names, possible acts, totals, flows and deadlines.
-import { mock } from 'node:test';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
 import { instantOf } from '#kernel';
 import { KeyFileDamaged, KeyMissing, SealBroken } from '#runtime';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
@@ -71,11 +70,11 @@ test.each([KeyMissing, KeyFileDamaged, SealBroken])(
   async (Fault) => {
     const { secrets } = service.service.stores;
     const open = secrets.open.bind(secrets);
-    const broken = mock.method(secrets, 'open', (sealed: string) => {
+    const broken = jest.spyOn(secrets, 'open').mockImplementation((sealed: string) => {
       if (open(sealed) === 'Vern') throw new Fault('vern.key', 'cut short');
       return open(sealed);
     });
-    const { status, body } = await get(mira, '/requests?limit=1').finally(() => broken.mock.restore());
+    const { status, body } = await get(mira, '/requests?limit=1').finally(() => broken.mockRestore());
     expect(status).toBe(200);
     expect(body).toHaveProperty('rows.0.names.party', 'Chipworks');
     expect(body).not.toHaveProperty('rows.0.names.requestedBy');

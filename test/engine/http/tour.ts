@@ -1,6 +1,5 @@
 // A tour of the routes for whoever runs or monitors the service.
-import { mock } from 'node:test';
-import { expect } from '@jest/globals';
+import { expect, jest } from '@jest/globals';
 import { bearer } from '../../support/sse.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
@@ -28,9 +27,9 @@ export const operations: CastTour = {
     await town.until('/views', operator.token, ({ rebuild }) => !(rebuild as { running: boolean }).running);
     await refuses('NotFound', operator, 'POST /views/rebuild', { views: ['weather'] });
 
-    const behind = { state: 'catching-up', reason: 'far behind', lag: 60_000 };
-    const status = mock.method(town.service.service.stores.log, 'status', () => behind);
-    const reply = await tries(anybody, 'GET /health/ready').finally(() => status.mock.restore());
+    const behind = { state: 'catching-up', reason: 'far behind', lag: 60_000 } as const;
+    const status = jest.spyOn(town.service.service.stores.log, 'status').mockImplementation(() => behind);
+    const reply = await tries(anybody, 'GET /health/ready').finally(() => status.mockRestore());
     expect(reply).toMatchObject({
       status: 503,
       body: { ready: false, checks: { log: { ok: false, reason: 'far behind' } } },

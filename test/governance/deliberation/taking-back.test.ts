@@ -1,6 +1,5 @@
 // The proposer takes a vote back to correct a typo, until somebody else has voted.
-import { mock } from 'node:test';
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { originFold, takingBackDecider } from '#governance/deliberation/taking-back.ts';
 import { provisionalBallotDecider } from '#governance/paper-votes/provisional.ts';
 import { proposalFold, type ExistingProposal } from '#governance/proposal-state/proposal.ts';
@@ -11,7 +10,7 @@ import { browserOf } from '../../support/plain-browser.ts';
 import { differingViews } from '../../support/rebuilt.ts';
 import type { TestTown } from '../../support/town.ts';
 import { openTown } from '../../support/town-builders.ts';
-import { CLOSES, inVoting, member, OPENS, P } from '../village.ts';
+import { CLOSES, inVoting, member, OPENS, outsider, P } from '../village.ts';
 
 describe('which votes can be taken back', () => {
   const vote = folded(proposalFold, ...inVoting) as ExistingProposal;
@@ -31,6 +30,10 @@ describe('which votes can be taken back', () => {
     ['a roll of 200', { roll: { ...roll, size: 200 } }],
     ['an election without a draw', election('status-quo')],
   ])('%s can', (_, change) => expect(takesBack(change).decision.accepted).toBe(true));
+
+  test('not one whose proposer is no longer a member', () => {
+    takesBack({}, { membership: outsider }).thenRefused('MembersOnly');
+  });
 
   test.each([
     ['a roll of 201', { roll: { ...roll, size: 201 } }],
@@ -131,10 +134,10 @@ describe('in a town', () => {
     const { decide } = provisionalBallotDecider;
     const cast = decide.CastProvisionalBallot;
     const earlier: typeof cast = (command, state, context) => cast(command, state, { ...context, isFirstClaim: false });
-    const unflagged = mock.method(decide, 'CastProvisionalBallot', earlier);
+    const unflagged = jest.spyOn(decide, 'CastProvisionalBallot').mockImplementation(earlier);
     await town.does(newcomer, `PUT /proposals/${proposal}/provisional-ballot`, { choice: 'no', grounds: 'In time.' });
-    expect(unflagged.mock.callCount()).toBeGreaterThan(0);
-    unflagged.mock.restore();
+    expect(unflagged.mock.calls.length).toBeGreaterThan(0);
+    unflagged.mockRestore();
     expect(told(await takesBack(proposal))).toBe('409 SomebodyHasVoted');
   });
 
@@ -168,9 +171,9 @@ describe('in a town', () => {
       const { log } = town.service.service.stores;
       const append = log.append.bind(log);
       let overtaking: string | undefined;
-      const held = mock.method(log, 'append', async (request: Parameters<typeof append>[0]) => {
+      const held = jest.spyOn(log, 'append').mockImplementation(async (request: Parameters<typeof append>[0]) => {
         if (request.metadata.actor === 'system') return append(request);
-        held.mock.restore();
+        held.mockRestore();
         overtaking = told(await fast());
         return append(request);
       });

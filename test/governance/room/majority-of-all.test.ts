@@ -1,10 +1,17 @@
 // Laws of a motion that was not announced: the absent could never have defeated it, and it recounts equal.
-import { expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { decideVoteOutcome, votesNeededAgainstAllOthers, type DecisionRule } from '#community';
 import type { Recount } from '#governance/counting/recount.ts';
 import { SEED } from '../../support/seed.ts';
-import { openAssembly } from './assembly.ts';
+import { openAssembly, type Assembly } from './assembly.ts';
+
+let a: Assembly;
+
+beforeAll(async () => {
+  a = await openAssembly({ delegation: { allowed: true, topics: [] } });
+});
+afterAll(() => a.town.close());
 
 const share = fc.integer({ min: 0, max: 6 }).map((n) => ({ n, d: 6 }));
 
@@ -39,7 +46,6 @@ test('under any rule, a motion passes exactly if it has a quorum and the number 
 });
 
 test('no motion from the floor passes that the absent could have defeated, and every one recounts equal', async () => {
-  const a = await openAssembly({ delegation: { allowed: true, topics: [] } });
   const session = await a.opens(await a.calls(), a.members.slice(0, 5));
   // A delegation must not stand in for those who stayed away.
   for (const away of [a.caio, a.dina]) await a.town.does(away, 'PUT /delegations/all', { to: a.zara.id });
@@ -59,5 +65,4 @@ test('no motion from the floor passes that the absent could have defeated, and e
     expect(recount).toMatchObject({ agrees: true, recounted: { yes, roll: 8 } });
     expect(recount.certificate.outcome === 'passed').toBe(yes > 8 - yes);
   }
-  await a.town.close();
-}, 120_000);
+});

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { mock } from 'node:test';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, jest, test } from '@jest/globals';
 import { Neighbourhood } from '#chronicle/neighbours/neighbourhood.service.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
@@ -185,16 +185,17 @@ test('a history that has lost entries is told apart from a rewritten one', async
 });
 
 test('visits begin a minute after the start, and go on every hour', () => {
-  const visitAll = mock.method(neighbourhood, 'visitAll', () => Promise.resolve());
+  const visitAll = jest.spyOn(neighbourhood, 'visitAll').mockImplementation(() => Promise.resolve());
   mock.timers.enable({ apis: ['setTimeout'] });
   const visitsAfter = (minutes: number): number => {
     mock.timers.tick(minutes * 60_000);
-    return visitAll.mock.callCount();
+    return visitAll.mock.calls.length;
   };
   neighbourhood.onApplicationBootstrap();
   const running = [0, 1, 59, 1, 60].map(visitsAfter);
   neighbourhood.onApplicationShutdown();
   const stopped = visitsAfter(60);
-  mock.reset();
+  mock.timers.reset();
+  jest.restoreAllMocks();
   expect({ running, stopped }).toEqual({ running: [0, 1, 1, 2, 3], stopped: 3 });
 });
