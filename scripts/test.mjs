@@ -14,7 +14,7 @@ import { isQuickSuite, THOROUGH_ADDS } from '../test/runner/quick-run.mjs';
 import { recordTimes } from '../test/runner/times.ts';
 
 /** About how long each run takes on two cores. */
-const MINUTES = { quick: 9, thorough: 45 };
+const MINUTES = { quick: 3, thorough: 45 };
 
 const given = process.argv.slice(2);
 const shard = takeShard(given);
@@ -166,7 +166,7 @@ if (mistakes.length > 0) {
 // The product builds views at this priority. Above it, busy suites would starve those that wait for a rebuild.
 setPriority(Math.max(getPriority(), 10));
 
-const quickSuites = suites.filter(isQuickSuite);
+const quickSuites = isQuick ? suites.filter(isQuickSuite) : [];
 if (isWholeRun && shard === undefined) {
   console.log(
     isQuick

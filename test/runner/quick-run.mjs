@@ -1,23 +1,34 @@
-// Which suites `npm test` leaves to `npm test -- thorough`. Every other suite is in the quick run, and so is a new one.
+// Which suites `npm test` runs, and which it leaves to `npm test -- thorough`. It chooses by kind, never by measured time.
+import { join } from 'node:path';
+import { needsBuild } from './build-state.ts';
 
-/** Suites of pages that are never left out. */
+/** Never left out, although they start a service. */
 const KEPT = [
-  // What the product is for, once in a browser. The journeys follow it over HTTP.
-  /^browser\/(first-ten-minutes|refused-sale)\.test/,
-  // These state rules that no other suite does.
-  /\/(gatherings|live|parties|phones|siphoning)\/pages\/|\/pages\/(entering|reliable-minutes)\.test/,
+  // The main paths over HTTP, and what the product is for once in a browser.
+  /^journeys\/(?!operator|.*-kill)|^browser\/refused-sale\.test/,
+  // What every route relies on, and the checks that a new command must pass.
+  /^engine\/http\/(edge|tokens|openapi)\.test|^structure\/(docs|forms)\.test/,
 ];
 
 /** What the thorough run adds, and its suites under test/. */
 const LEFT_OUT = {
-  'every page, over HTTP and in a browser': /^(browser|site)\/|\/pages\//,
+  'every page, over HTTP and in a browser': /^(browser|site)\/|\/pages\/|oldest-browsers/,
   'the tours of every route, and the example town': /^(tours|client)\/|\/example\./,
-  'crashes, damage and bad input': /^faults\/|(kill|killed|crash|disk)\.test/,
-  'the command line, backups, packaging and deployment': /^(app|bench|cli|deploy|package)\/|^journeys\/operator/,
+  'crashes, races, damage and bad input': /^faults\/|(kill|killed|crash|races|disk)\.test/,
+  'the command line, backups, packaging and deployment': /^(app|bench|cli|deploy|package)\//,
+  'the EventStoreDB adapter and its contract': /eventstoredb/,
+  'how logs, views and uploads are stored in files': /^engine\/runtime\/views\/|\/(files|restore|workbook)\.test/,
 };
 
-export const THOROUGH_ADDS = [...Object.keys(LEFT_OUT), 'more random cases in the suites above'];
+export const THOROUGH_ADDS = [
+  ...Object.keys(LEFT_OUT),
+  'each feature’s own suites that start a service, and who may see what',
+  'more random cases in the property tests',
+];
 
 /** @param {string} suite a path under test/ */
-export const isQuickSuite = (suite) =>
-  KEPT.some((pattern) => pattern.test(suite)) || !Object.values(LEFT_OUT).some((pattern) => pattern.test(suite));
+export function isQuickSuite(suite) {
+  const matches = (pattern) => pattern.test(suite);
+  if (KEPT.some(matches)) return true;
+  return !Object.values(LEFT_OUT).some(matches) && !needsBuild([join(import.meta.dirname, '..', suite)]);
+}
