@@ -3,14 +3,9 @@ import { FEATURE_MODULES } from '#app/app.module.ts';
 import { bindingsOf } from '#http';
 import {
   CHARTER_STREAM,
-  charterEvents,
-  evidenceEvents,
   FOUNDING_RULES,
-  membershipEvents,
   memberStream,
-  partyEvents,
   partyStream,
-  personEvents,
   personStream,
   loadViewer,
   type CharterEvent,
@@ -23,34 +18,13 @@ import {
   type Scope,
   type Untouchable,
 } from '#community';
-import {
-  accountEvents,
-  attemptEvents,
-  grandfatheringEvents,
-  holdingsEvents,
-  lotEvents,
-  materialEvents,
-  movementEvents,
-  placeEvents,
-  reportEvents,
-  requestEvents,
-  yieldEvents,
-} from '#custody';
-import { photosEvents } from '#custody/handovers/photos.ts';
-import { delegationEvents } from '#governance/delegation/delegation.ts';
-import { undertakingsEvents } from '#governance/departure/undertakings.ts';
-import { proposalEvents } from '#governance/proposal-state/proposal.events.ts';
-import { undertakingEvents } from '#governance/proposal-state/undertaking.events.ts';
 import { RegisterLot } from '#custody/lots/lot.commands.ts';
 import { RegisterMaterial } from '#custody/lots/material.commands.ts';
-import { sabotageEvents } from '#defence/sabotage';
-import { incidentsRegistry } from '#defence/incidents';
 import {
   after,
   commandIdOfObligation,
   commandIdOfRequest,
   derivedId,
-  EventCatalogue,
   instantOf,
   personIdOf,
   Rejection,
@@ -72,38 +46,13 @@ import {
   type Tables,
   type View,
 } from '#runtime';
+import { catalogue } from '#registry.ts';
 import { given } from '../support/given.ts';
 import { inquireIn } from '../support/inquire.ts';
 import { MemoryLog } from '../support/memory-log.ts';
 import { tablesAfter } from '../support/memory-tables.ts';
 
 export const MIDSUMMER = '2147-06-21T12:00:00.000Z';
-
-export const catalogue = new EventCatalogue([
-  charterEvents,
-  personEvents,
-  membershipEvents,
-  partyEvents,
-  proposalEvents,
-  delegationEvents,
-  undertakingsEvents,
-  undertakingEvents,
-  materialEvents,
-  lotEvents,
-  movementEvents,
-  requestEvents,
-  grandfatheringEvents,
-  holdingsEvents,
-  accountEvents,
-  reportEvents,
-  yieldEvents,
-  photosEvents,
-  attemptEvents,
-  evidenceEvents,
-  sabotageEvents,
-  placeEvents,
-  ...(incidentsRegistry.events ?? []),
-]);
 
 /** Seals so that a test can see who sealed what. */
 const plainSecrets: Secrets = {

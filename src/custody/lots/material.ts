@@ -3,7 +3,7 @@ import { holdsRole, material, type Material, type MaterialEvent, type Membership
 import { accept, decider, defineRejections, refuse, type Act } from '#kernel';
 import type { RegisterMaterial } from './material.commands.ts';
 
-export { materialEvents, materialStream, type Material, type MaterialEvent } from '#community';
+export { materialStream, type Material, type MaterialEvent } from '#community';
 
 const materialRejections = defineRejections({
   MaterialAlreadyRegistered: [

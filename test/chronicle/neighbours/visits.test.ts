@@ -3,9 +3,10 @@ import { describe, expect, test } from '@jest/globals';
 import { after } from '#kernel';
 import { parseBulletin } from '#chronicle/neighbours/bulletin.ts';
 import type { NeighbourEvent } from '#chronicle/neighbours/neighbour.events.ts';
-import { neighbourVisitDecider } from '#chronicle/neighbours/neighbour.ts';
+import { neighbourVisitDecider, neighbourDecider } from '#chronicle/neighbours/neighbour.ts';
 import type { Verdict } from '#history/proofs';
 import { given, NOON } from '../../support/given.ts';
+import { VISITOR } from '../../support/visitor.ts';
 
 const neighbour = 'quay';
 const named = { neighbour, name: 'North Quay', address: 'https://quay.example' };
@@ -93,4 +94,10 @@ describe('a bulletin', () => {
   ])('with %s is not understood', (_, json) => {
     expect(() => parseBulletin(json)).toThrow('did not answer as a Biolithic community would');
   });
+});
+
+test('a member who is no steward cannot add a neighbour', () => {
+  given(neighbourDecider, { viewer: { ...VISITOR, member: true, roles: ['member', 'keeper'] } })
+    .when('AddNeighbour', { ...named, publicKey: 'key' })
+    .thenRefused('StewardRequired');
 });

@@ -616,3 +616,11 @@ describe('the roll', () => {
     );
   });
 });
+
+test('nobody applies again or appeals in the name of a party', () => {
+  const forParty = { actor: MARA, onBehalfOf: 'meridian' };
+  given(leavingDecider).when('ApplyAnew', {}, forParty).thenRefused('PersonRequired');
+  given(memberSuspensionDecider)
+    .when('AppealDecision', { statement: 'sealed' }, forParty)
+    .thenRefused('PersonRequired');
+});

@@ -8,7 +8,8 @@ import type { ProposalEvent } from '#governance/proposal-state/proposal.events.t
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
 import { after, Rejection } from '#kernel';
 import { readLogAsOf } from '#runtime';
-import { catalogue, InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
+import { catalogue } from '#registry.ts';
+import { InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
 
 let town: InMemoryTown;
 let zara: string;

@@ -14,7 +14,8 @@ import type { ProposalEvent } from '#governance/proposal-state/proposal.events.t
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
 import { after, instantOf, type Duration } from '#kernel';
 import { readLogAsOf } from '#runtime';
-import { catalogue, InMemoryTown, idOf, refusal } from '../in-memory-town.ts';
+import { catalogue } from '#registry.ts';
+import { InMemoryTown, idOf, refusal } from '../in-memory-town.ts';
 
 const [north, south, mo] = ['north', 'south', 'mo'].map(idOf) as [string, string, string];
 const shared = (more: object = {}): Clause => ({

@@ -141,6 +141,20 @@ describe('a quota', () => {
     expect((await refusal(takes('1', 'annex'))).name).toBe('DeniedByProtocol');
   });
 
+  test('binds an affiliate that has a larger quota of its own', async () => {
+    await town.tell<PartyEvent>(partyStream(museum), {
+      type: 'AffiliateDeclared',
+      data: { party: museum, affiliate: annex },
+    });
+    const quotas = [
+      { party: museum, quantity: kg('10'), window: MONTH },
+      { party: annex, quantity: kg('50'), window: MONTH },
+    ];
+    await town.enact('silk-stays', silkStays({ quotas }));
+    expect((await refusal(takes('11', 'annex'))).name).toBe('DeniedByProtocol');
+    await takes('10', 'annex');
+  });
+
   test('is not reset by removing an affiliate that has used it up', async () => {
     const tells = (type: 'AffiliateDeclared' | 'AffiliateStruckOff') =>
       town.tell<PartyEvent>(partyStream(museum), { type, data: { party: museum, affiliate: annex } });

@@ -16,8 +16,9 @@ import type { ProposalEvent } from '#governance/proposal-state/proposal.events.t
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
 import { after, instantOf, type Duration } from '#kernel';
 import { readLogAsOf } from '#runtime';
+import { catalogue } from '#registry.ts';
 import { given } from '../../support/given.ts';
-import { catalogue, COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal } from '../in-memory-town.ts';
+import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal } from '../in-memory-town.ts';
 
 const moving = (more: object = {}): Clause => ({
   kind: 'dwell',

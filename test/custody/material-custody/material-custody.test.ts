@@ -22,8 +22,9 @@ import { AcceptOffer, DeclineOffer, OfferCustody, WithdrawOffer } from '#custody
 import { DeclineRequest, RequestMaterial } from '#custody/lots/request.commands.ts';
 import { type Quantity, type Unit } from '#kernel';
 import type { Page } from '#runtime';
+import { catalogue } from '#registry.ts';
 import { onDisk, type ViewOnDisk } from '../../defence/defence-log/view-files.ts';
-import { catalogue, COMMUNITY, InMemoryTown, idOf, MIDSUMMER } from '../in-memory-town.ts';
+import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER } from '../in-memory-town.ts';
 import { agentOf, History, HOLDERS, totalsOf, type World } from '../histories.ts';
 
 const views: ViewOnDisk<typeof materialCustodyView.tables>[] = [];

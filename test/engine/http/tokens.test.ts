@@ -6,6 +6,7 @@ import { exportJWK, exportSPKI, generateKeyPair, SignJWT, UnsecuredJWT, type JWT
 import request from 'supertest';
 import { TokenVerifier } from '#engine/http/opening';
 import { instantOf, OPERATOR, personIdOf, SimulatedClock, systemClock } from '#kernel';
+import { NoLocalIssuer } from '#engine/http/auth/local-issuer.ts';
 import { AUDIENCE, openToyService, simulated, type ToyService } from './toy-service.ts';
 
 const ask = async (
@@ -224,4 +225,8 @@ test('a verified token is cached, but not beyond its expiry', async () => {
   } finally {
     await toy.close();
   }
+});
+
+test('beside another issuer, the service signs no token', async () => {
+  await expect(new NoLocalIssuer('https://id.example').mint()).rejects.toMatchObject({ name: 'LocalIssuerOff' });
 });

@@ -74,6 +74,10 @@ describe('a provisional ballot', () => {
       ...more,
     }).when('CastProvisionalBallot', { proposal: P, choice, grounds: 'sealed' }, { actor: NOOR, now });
 
+  test('cannot be cast in the name of a party', () => {
+    casts({ onBehalfOf: 'meridian' }).thenRefused('VotesInOwnName');
+  });
+
   test('can be cast and replaced by somebody who is not on the roll, until the close', () => {
     casts().then(provisionally('yes'));
     casts({}, [provisionally('yes')], 'no').then(provisionally('no'));

@@ -106,8 +106,8 @@ describe('with a session', () => {
     expect(possible([called('s')], { roles })).toEqual([
       'checkIn',
       'apologise',
-      'nameSecretary',
       'attendance',
+      'nameSecretary',
       'open',
       'revise',
       'addItem',
@@ -116,8 +116,8 @@ describe('with a session', () => {
     expect(possible([called('s'), opened('s')], { roles })).toEqual([
       'checkIn',
       'apologise',
-      'nameSecretary',
       'attendance',
+      'nameSecretary',
       'note',
       'revise',
       'addItem',

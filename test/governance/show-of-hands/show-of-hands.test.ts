@@ -138,6 +138,12 @@ describe('tellers', () => {
       .then(staffed);
   });
 
+  test('are not named by a member who is no steward', () => {
+    given(nameTellersDecider, town, { membership: member })
+      .when(...names(named.officers))
+      .thenRefused('StewardRequired');
+  });
+
   test('are named by one steward if the tellers are the only other stewards', () => {
     given(nameTellersDecider, town, { officers: { [NOOR]: steward, [STRANGER]: steward } })
       .when(...names(named.officers))
@@ -185,6 +191,14 @@ describe('the count', () => {
     given(countHandsDecider, staffed, first, agreed, room)
       .when(...counts(NOOR, 1))
       .thenRefused('HandsCounted');
+  });
+
+  test('is entered only by a teller who is still a member, not even by a steward', () => {
+    second({ membership: steward }, ZARA).thenRefused('NotATeller');
+    second({ membership: membership.initial }, STRANGER).thenRefused('NotATeller');
+    given(countHandsDecider, room)
+      .when(...counts(NOOR))
+      .thenRefused('NotATeller');
   });
 
   test('has no more hands than people, and is entered while the session is open', () => {

@@ -8,11 +8,13 @@ import {
   caseCorrectionDecider,
   caseStatementDecider,
   withdrawCaseDecider,
+  caseEvidenceDecider,
 } from '#history/cases/case.decider.ts';
 import { membership, MAX_CORRECTIONS } from '#community';
 import type { Bench, Finding } from '#governance/disputes/dispute.events.ts';
 import { after, derivedId } from '#kernel';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
+import { VISITOR } from '../../support/visitor.ts';
 
 const UNTIL = after(NOON, { days: 7 });
 const of = { case: derivedId(COMMAND), subject: 'sale', parties: ['us', 'buyer'] };
@@ -238,4 +240,16 @@ describe('a case without a ruling', () => {
   test('needs no draw once it is withdrawn', () => {
     given(caseDrawProcess, opened, { type: 'CaseWithdrawn', data: { ...of, by: 'rana' } }).thenOwed();
   });
+});
+
+test('only members and representatives can file evidence', () => {
+  const files = (standing: object) =>
+    given(caseEvidenceDecider, { viewer: { ...VISITOR, ...standing } }).when('FileCaseEvidence', {
+      hash: 'a'.repeat(64),
+      size: 9,
+      mediaType: 'text/plain',
+    });
+  files({ person: 'applicant' }).thenRefused('MayNotFileCaseEvidence');
+  expect(files({ member: true }).decision.accepted).toBe(true);
+  expect(files({ parties: ['buyer'] }).decision.accepted).toBe(true);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { membership, type ErasureEvent, type Membership, type MembershipEvent } from '#community';
 import { erasureDecider, type ErasureContext } from '#personal/erasure/erasure.ts';
-import { OPERATOR, SYSTEM_ACTOR, type Recorded } from '#kernel';
+import { OPERATOR, SYSTEM_ACTOR, type Act, type Recorded } from '#kernel';
 
 type Happened = ErasureEvent | MembershipEvent;
 
@@ -22,7 +22,7 @@ function outcome(
   given: Happened[],
   actor: string,
   command: keyof typeof erasureDecider.decide,
-  more: Partial<ErasureContext> = {},
+  more: Partial<ErasureContext & Act> = {},
 ): string {
   const state = given.reduce(
     (before, event, at) =>
@@ -37,6 +37,10 @@ function outcome(
 }
 
 describe('requesting erasure', () => {
+  test('nobody can ask in the name of a party', () => {
+    expect(outcome([admitted], MARA, 'RequestErasure', { onBehalfOf: 'meridian' })).toBe('PersonRequired');
+  });
+
   test('a member who asks leaves at the same moment, unless they are indispensable', () => {
     expect(outcome([admitted], MARA, 'RequestErasure')).toBe('MemberLeft, ErasureRequested');
     expect(outcome([admitted], MARA, 'RequestErasure', { indispensable: ['steward'] })).toBe('RoleMinimum');

@@ -9,7 +9,7 @@ import { journey } from '../../../support/journey.ts';
 import { CLIENT, SECRET, testIssuer, type TestIssuer } from '../../../support/openid-issuer.ts';
 import { Browser, fieldsOfLink, type PageSeen } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
-import { call } from '../../../support/requests.ts';
+import { call, done } from '../../../support/requests.ts';
 import { reader } from '../../../web/reader.ts';
 
 journey();
@@ -130,6 +130,12 @@ describe('signing in', () => {
     // One from accepting the invitation, and this one.
     expect([devices.status, devices.body['length']]).toEqual([200, 2]);
     expect((await browser.open('/my-page')).text).toContain('Oren, you are a member and a steward.');
+  });
+
+  test('leaves making and ending tokens to the issuer', async () => {
+    const token = await issuer.token('oren');
+    for (const method of ['POST', 'DELETE'] as const)
+      expect((await call(here.url, method, '/tokens', { token })).body['name']).toBe('TokensFromElsewhere');
   });
 
   test('lets in nobody whom the community does not know, and says how to get in', async () => {
@@ -314,6 +320,16 @@ test('a person on the town’s register answers their letter with their existing
     status: 303,
     location: '/members',
   });
+});
+
+test('the account of somebody who has been erased signs nobody in', async () => {
+  const pia = new Browser(here.url);
+  await signsIn(pia, 'pia');
+  const person = pia.cookie.split('=')[1]?.split('.')[0];
+  await done(here.url, 'POST', `/persons/${person}/erasure-request`, { token: await issuer.token('pia') });
+  await done(here.url, 'POST', `/persons/${person}/erasure`, { token: await issuer.token('oren') });
+  const { status, text } = await signsIn(new Browser(here.url), 'pia');
+  expect([status, text]).toEqual([403, expect.stringContaining('You cannot sign in with this account')]);
 });
 
 test('people with letters can sign in after a newer link for a lost device has expired', () => {
