@@ -6,7 +6,7 @@
 // Other flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`. Without names, it sees every suite.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs';
-import { getPriority, setPriority, tmpdir } from 'node:os';
+import { availableParallelism, getPriority, setPriority, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isBuildStale, needsBuild } from '../test/runner/build-state.ts';
@@ -184,7 +184,10 @@ const chosen = names.length > 0 ? names.flatMap(suitesNamed) : suites;
 if (isBuildStale(root) && needsBuild(chosen.map((suite) => join(root, 'test', suite))))
   check('build', 'node', ['scripts/build.mjs']);
 // Given as paths, all the quick suites would be listed again in Jest's summary.
-runSuites(isQuick ? quickSuites.map((suite) => `--testMatch=**/test/${suite}`) : names.map((name) => `test/${name}`));
+const quickArgs = quickSuites.map((suite) => `--testMatch=**/test/${suite}`);
+// These suites hardly wait, so a worker without a core of its own only slows the others down.
+if (availableParallelism() <= 2) quickArgs.push('--maxWorkers=2');
+runSuites(isQuick ? quickArgs : names.map((name) => `test/${name}`));
 if (isQuick) {
   console.log(`\n"npm test -- thorough" takes about ${MINUTES.thorough} minutes, and is what CI runs. It adds:`);
   console.log(`${THOROUGH_ADDS.map((what) => `  - ${what}`).join('\n')}\n`);
