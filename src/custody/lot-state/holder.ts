@@ -37,6 +37,7 @@ export type Holder =
   /** The id is not the community, a member or a registered party, so it can hold nothing. */
   | { readonly kind: 'unknown'; readonly id: PartyId };
 
+/** The community and its facilities. Members act for themselves, so they do not count. */
 export const isOurs = ({ kind }: Holder): boolean => kind === 'community' || kind === 'facility';
 
 /** The person who sends a command, with their membership. */

@@ -84,8 +84,7 @@ function whyKeeperCannotRecord(passes: Passes, context: TransferContext): Reject
   if (own.length === 0) return rejections.NotOurHandover();
   // If the owner has no representative, a keeper can record their lot as given to the community, but not to anybody
   // else.
-  const isForUs = isOurs(recipient);
-  if (passes !== 'custody' && !keeperActsFor(owner) && !isForUs && recipient.id !== owner.id)
+  if (passes !== 'custody' && !keeperActsFor(owner) && !isOurs(recipient) && recipient.id !== owner.id)
     return custodyRejections.NotTheOwner();
   return isInNameOf(context, ...own) ? undefined : custodyRejections.InAnotherName();
 }

@@ -48,15 +48,8 @@ export function planRunoff(
   hasLeft: (person: string) => boolean,
 ): ChooseOne | Rejection {
   const isFirstRound = isElection(measure) && sharedTermOf(measure) && !measure.runoff;
-  if (
-    !isFirstRound ||
-    !room ||
-    second ||
-    !DECIDED_STATES.includes(state) ||
-    !certificate ||
-    !('election' in certificate)
-  )
-    return roomRejections.NoSeatToFill();
+  const hasResult = DECIDED_STATES.includes(state) && certificate && 'election' in certificate;
+  if (!isFirstRound || !hasResult || !room || second) return roomRejections.NoSeatToFill();
   const winners = winnersOf(certificate.election);
   const seats = seatsOf(measure) - winners.length;
   if (seats === 0) return roomRejections.NoSeatToFill();

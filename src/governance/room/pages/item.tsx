@@ -63,8 +63,14 @@ function describePlainItem(props: RoomProps): string | undefined {
   return visit.now < deadline ? words.plain({ when: visit.formatDayAndTime(deadline) }) : words.plainNow;
 }
 
-/** `row` is undefined for an item that is no proposal. The `leading` vote offers its second round at the page's top. */
-export function ItemInRoom({ row, leading, ...room }: RoomProps & Record<'row' | 'leading', ProposalRow | undefined>) {
+interface ItemProps extends RoomProps {
+  /** Undefined for an item that is no proposal. */
+  readonly row: ProposalRow | undefined;
+  /** The vote at the top of the page, which offers its second round there. */
+  readonly leading: ProposalRow | undefined;
+}
+
+export function ItemInRoom({ row, leading, ...room }: ItemProps) {
   const { visit, tables, meeting } = room;
   const canVote = !whyMeetingCannotVote(meeting, tables.rules, visit.now);
   if (!row) return canVote ? <p class="soft">{describePlainItem(room)}</p> : null;

@@ -28,8 +28,7 @@ export interface SessionPageData {
   readonly room: RoomProps;
   /** The vote that is under way in the room, or its last result. */
   readonly leading: ProposalRow | undefined;
-  /** That vote's section. */
-  readonly lead: ComponentChildren;
+  readonly leadingSection: ComponentChildren;
   readonly items: readonly AgendaItemOnPage[];
   readonly possible: AllowedSessionActions;
   /** This page's public URL. */

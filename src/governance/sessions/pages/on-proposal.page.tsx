@@ -16,12 +16,14 @@ import { upcomingSessions, type SessionRow } from '../sessions.queries.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { renderEarlyCloseOffer } from './early-close.page.tsx';
 
+type Step = readonly [href: string, label: string];
+
 interface Plan {
   readonly text: string;
   /** The first meeting that could decide the proposal. */
   readonly meeting?: SessionRow | undefined;
   /** The next step, if the proposal is on an agenda already. */
-  readonly step?: readonly [href: string, label: string] | undefined;
+  readonly step?: Step | undefined;
 }
 
 async function planRoomVote(visit: Visit, rules: Rules): Promise<Plan> {
@@ -43,9 +45,10 @@ async function planShowOfHands(visit: Visit, { key }: ProposalRow, rules: Rules)
 
 /** Leads a steward to the next step: calling a meeting, adding to its agenda, or what follows that. */
 function renderMeetingOffer({ words: { sessions } }: Visit, { key }: ProposalRow, { text, meeting, step }: Plan) {
-  const toAgenda =
-    meeting && ([`/sessions/${meeting.key}/agenda/revision?proposal=${key}`, sessions.hands.toAgenda] as const);
-  const [href, label] = step ?? toAgenda ?? [`/sessions/new?kind=ordinary&proposal=${key}`, sessions.call];
+  const towardsAgenda: Step = meeting
+    ? [`/sessions/${meeting.key}/agenda/revision?proposal=${key}`, sessions.hands.toAgenda]
+    : [`/sessions/new?kind=ordinary&proposal=${key}`, sessions.call];
+  const [href, label] = step ?? towardsAgenda;
   return (
     <Section title={sessions.hands.offer}>
       <p>{text}</p>
@@ -65,9 +68,10 @@ export async function renderWaysToDecide(
 ): Promise<ComponentChildren> {
   if (awaitsShowOfHands(row)) return renderPendingShowOfHands(visit, row);
   const mayCall = possible.freeze && visit.actsAs('steward');
-  const rules = mayCall ? visit.community?.rules : undefined;
-  if (rules?.roomVotes) return renderMeetingOffer(visit, row, await planRoomVote(visit, rules));
-  if (rules && canDecideByShowOfHands(visit, row))
+  const rules = visit.community?.rules;
+  if (!mayCall || !rules) return renderEarlyCloseOffer(visit, row);
+  if (rules.roomVotes) return renderMeetingOffer(visit, row, await planRoomVote(visit, rules));
+  if (canDecideByShowOfHands(visit, row))
     return renderMeetingOffer(visit, row, await planShowOfHands(visit, row, rules));
   return renderEarlyCloseOffer(visit, row);
 }

@@ -288,7 +288,7 @@ export function SessionPage({ visit, seen }: Props) {
   return (
     <div class="paper">
       <PaperHead visit={visit} what={sessions.agenda} />
-      <div data-live={liveMarkOf(visit, seen)}>{seen.lead}</div>
+      <div data-live={liveMarkOf(visit, seen)}>{seen.leadingSection}</div>
       <SessionHeader visit={visit} seen={seen} />
       <ErrorSummary
         visit={visit}

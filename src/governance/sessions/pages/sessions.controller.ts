@@ -75,7 +75,7 @@ export class SessionPages {
       row,
       room,
       leading,
-      lead: leading && (await renderLeadingVote({ ...room, row: leading })),
+      leadingSection: leading && (await renderLeadingVote({ ...room, row: leading })),
       tables: sessions,
       governance,
       present: sessions.attendance.get(row.key)?.present ?? 0,

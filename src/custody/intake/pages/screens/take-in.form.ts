@@ -131,6 +131,7 @@ function checkWeight(screen: Screen, fields: Fields) {
     amount: net ? undefined : whyNoNet,
     confirmed: question && fields['confirmed'] !== question.answer ? unconfirmed : undefined,
   };
+  // Kept apart, because faults are listed in the form's order, and the tare stands further down.
   const tareFault = lacksTare && (fields['tare'] === 'other' ? { otherTare: say.noAmount(unit) } : { tare: choose });
   return { faults, tareFault, net, body: { quantity: gross, tare, confirmed: question && true } };
 }
