@@ -7,6 +7,7 @@ delete swc.$schema;
 export default {
   runtime: '<rootDir>/test/runner/runtime.ts',
   testEnvironment: '<rootDir>/test/runner/environment.ts',
+  // The runtime sets them itself.
   injectGlobals: false,
   cacheDirectory: '<rootDir>/node_modules/.cache/jest',
   testMatch: ['<rootDir>/test/**/*.test.ts'],
@@ -14,6 +15,7 @@ export default {
   // For what hangs, and nothing else: machines that run this may be busy with other things.
   testTimeout: 300_000,
   // One more than the two cores of a small machine: suites wait for clocks, and for processes that were killed to come back.
+  // On two cores, scripts/test.mjs lowers it for the quick run.
   maxWorkers: 3,
   // On a busy machine, a worker with nothing left open needs more than Jest's half second to end, and would be reported as leaking.
   workerGracefulExitTimeout: 10_000,

@@ -16,6 +16,10 @@ const ADVICE = [
 ] as const;
 
 export function createJestObject(mocker: ModuleMocker): object {
+  const chained = (action: () => void) => (): object => {
+    action();
+    return jest;
+  };
   const offered = {
     fn: mocker.fn.bind(mocker),
     spyOn(target: object, ...rest: unknown[]) {
@@ -25,15 +29,16 @@ export function createJestObject(mocker: ModuleMocker): object {
     replaceProperty: mocker.replaceProperty.bind(mocker),
     mocked: mocker.mocked.bind(mocker),
     isMockFunction: mocker.isMockFunction.bind(mocker),
-    clearAllMocks: () => mocker.clearAllMocks(),
-    resetAllMocks: () => mocker.resetAllMocks(),
-    restoreAllMocks: () => mocker.restoreAllMocks(),
+    clearAllMocks: chained(() => mocker.clearAllMocks()),
+    resetAllMocks: chained(() => mocker.resetAllMocks()),
+    restoreAllMocks: chained(() => mocker.restoreAllMocks()),
   };
   const explain = (name: string) => () => {
     const advice = ADVICE.find(([names]) => names.test(name))?.[1] ?? `It has ${Object.keys(offered).join(', ')}.`;
     throw new Error(`This project’s test runner has no jest.${name}. ${advice}`);
   };
-  return new Proxy(offered, {
+  const jest = new Proxy(offered, {
     get: (_, name) => (typeof name === 'symbol' || name in offered ? Reflect.get(offered, name) : explain(name)),
   });
+  return jest;
 }

@@ -110,9 +110,9 @@ test('tabs are worked out once for a page, and not for a redirect or a spreadshe
   const list = jest.spyOn(OfferedTabs.prototype, 'list');
   expect((await browser.send(`/parties/${party}/name`, { name: 'Glassworks' })).status).toBe(303);
   expect((await browser.open('/parties.csv')).html).toContain('Glassworks');
-  expect(list.mock.calls.length).toBe(0);
+  expect(list).toHaveBeenCalledTimes(0);
   await browser.open('/parties');
-  expect(list.mock.calls.length).toBe(1);
+  expect(list).toHaveBeenCalledTimes(1);
 });
 
 test('once somebody else has voted, the proposer’s page does not try to take the vote back', async () => {
@@ -124,5 +124,5 @@ test('once somebody else has voted, the proposer’s page does not try to take t
   await town.does(town.iva, `PUT ${at}/ballot`, ballot);
   const dryRun = jest.spyOn(Commands.prototype, 'previewRejection');
   expect(await opens(town.oren, at)).not.toContain('Take the vote back');
-  expect(dryRun.mock.calls.length).toBe(0);
+  expect(dryRun).toHaveBeenCalledTimes(0);
 });

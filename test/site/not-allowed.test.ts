@@ -26,6 +26,7 @@ test('she cannot sort a heap', async () => {
   expectRefusal(await mara.open(sorting), 'MayNotRun');
   const sent = await mara.send(sorting, { facility: town.loom });
   expect(sent.status).toBe(403);
+  expectRefusal(sent, 'MayNotRun');
 });
 
 test('she cannot correct a run', async () => {

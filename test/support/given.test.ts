@@ -60,6 +60,11 @@ describe('given', () => {
     expect(() => forces(new TypeError('a bug'))).toThrow('a bug');
   });
 
+  test('a test that returns its outcome is told to use braces', async () => {
+    const outcome: unknown = given(door, { house: { locked: true } }).when(...opening('zara'));
+    await expect(Promise.resolve(outcome)).rejects.toThrow(/braces/);
+  });
+
   test('thenNothing passes only if the command is accepted without events', () => {
     const opens = (locked: boolean, ...past: DoorEvent[]) =>
       given(door, past, { house: { locked } }).when(...opening('zara'));

@@ -59,6 +59,12 @@ export function recorded<E extends Event>(events: readonly Past<E>[]): Recorded<
 export const folded = <E extends Event, S>(fold: Fold<E, S>, ...events: readonly Past<E>[]): S =>
   recorded(events).reduce<S>(fold.evolve, fold.initial);
 
+/** Jest takes whatever a test returns for a promise if it has a `then`, and calls that with its own functions. */
+function assertNotAwaited(argument: unknown): void {
+  if (typeof argument === 'function')
+    throw new Error('A given/when/then is no promise. Do not return or await it: put the test’s body in braces.');
+}
+
 const plain = ({ type, data }: Event) => ({ type, data });
 
 type Decisions<E extends Event, S> = Record<string, Decide<never, E, S, never>>;
@@ -79,6 +85,7 @@ class Decided<E extends Event, S> {
   /** The command is accepted, with exactly these events. */
   // oxlint-disable-next-line unicorn/no-thenable -- given, when, then
   then(...events: readonly [E, ...E[]]): this {
+    assertNotAwaited(events[0]);
     return this.accepts(events);
   }
 
@@ -185,6 +192,7 @@ class ViewRows<T extends Tables> {
     table: K,
     rows: Readonly<Record<string, Row<T[K]['columns']>>> | readonly Row<T[K]['columns']>[],
   ): this {
+    assertNotAwaited(table);
     const held = this.rows(table);
     expect(this.view.tables[table]?.kind === 'facts' ? Object.values(held) : held).toEqual(rows);
     return this;

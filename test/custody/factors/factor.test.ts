@@ -5,10 +5,10 @@ import { factorsView } from '#custody';
 import type { FactorEvent } from '#custody/factors/factor.events.ts';
 import { factorDecider } from '#custody/factors/factor.ts';
 import type { FigureUnit } from '#custody/ledger';
-import type { Role } from '#kernel';
+import { quantity, type Role } from '#kernel';
 import { folded, given } from '../../support/given.ts';
-import { kg } from '../../support/town-builders.ts';
 
+const kg = (amount: number | string) => quantity(String(amount), 'KGM');
 const source = 'A made-up table';
 const set = (unit: FigureUnit, amount: string, day = {}): FactorEvent => ({
   type: 'Co2eFactorSet',

@@ -37,5 +37,5 @@ test('it runs to its end if somebody present has no ballot, or nobody is present
 });
 
 test('a close at the deadline is not an early one', () => {
-  closes({ now: CLOSES }).thenRefused('NotYetDue');
+  closes({ now: CLOSES }).thenRefused('NotYetDue', { due: second(120) });
 });
