@@ -148,6 +148,13 @@ describe('a holder’s denied offer', () => {
     expect(findRefusedRequest(tables(), town.viewer('zara'), refused.details['attempt'] as string)).toBeUndefined();
   });
 
+  test('names the holder who made it, not the owner of the lot', async () => {
+    lot = await town.lot({ owner: idOf('zara') });
+    await town.enact('silk-stays', silkStays());
+    await refusal(town.does('kaito', OfferCustody, { lot, to: meridian, passes: 'custody' }));
+    expect(listDeniedOffers(tables(), town.viewer('zara')).rows).toMatchObject([{ lot, from: COMMUNITY }]);
+  });
+
   test('is listed separately from refused requests', async () => {
     await town.enact('silk-stays', silkStays());
     await ask();

@@ -10,6 +10,7 @@ import {
 } from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { RecordAcceptance, RecordHandover } from '#custody/recorded-handovers/recorded-handover.commands.ts';
+import { ConfirmSale, Sell } from '#custody/trade/trade.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
@@ -153,6 +154,19 @@ describe('under a two-person clause', () => {
     await confirms('lena');
     await town.does('dora', AcceptOffer, { lot, transfer });
     expect(transferRow(transfer)).toMatchObject({ state: 'accepted', enteredBy: null, enteredFor: null });
+  });
+
+  test('a buyer can take a line that the clause does not cover only once somebody with the role confirms the sale', async () => {
+    const flakes = await town.lot({ material: 'pet-flakes' });
+    const sale = await town.makes('kaito', Sell, { to: museum, lines: [{ lot: flakes }, { lot: await town.lot() }] });
+    const takesFlakes = () =>
+      town.does('museum-agent', AcceptOffer, { lot: flakes, transfer: lotRow(flakes)?.transfer as string });
+    expect((await refusal(takesFlakes())).name).toBe('SaleLeavesAsAWhole');
+    await town.does('mara', ConfirmSale, { sale });
+    expect((await refusal(takesFlakes())).name).toBe('SaleLeavesAsAWhole');
+    await town.does('lena', ConfirmSale, { sale });
+    await takesFlakes();
+    expect(lotRow(flakes)).toMatchObject({ owner: museum, custodian: museum });
   });
 
   test('any keeper can call off a sale that waits, even if the lot’s holder has no account', async () => {

@@ -211,6 +211,16 @@ describe('the vote', () => {
       expect(decideVoteOutcome(ORDINARY, { yes, no, abstain, roll: 9 })).toBe(outcome);
     }
   });
+
+  test('needs a quorum of the roll together with the voters whose claims were upheld', () => {
+    const certifiedWith = (upheld: number) =>
+      given(votingDecider, inVoting, pollsClosed, votingClosed(7), {
+        ...none,
+        tally: { ...tally(2, 1), provisional: { claimed: 1, upheld, rejected: 1 - upheld } },
+      }).when('CertifyProposal', { proposal: P }).decision;
+    expect(certifiedWith(0)).toMatchObject({ events: [{ data: { roll: 9, outcome: 'passed' } }] });
+    expect(certifiedWith(1)).toMatchObject({ events: [{ data: { roll: 10, outcome: 'NoQuorum' } }] });
+  });
 });
 
 describe('enactment', () => {
