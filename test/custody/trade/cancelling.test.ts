@@ -1,14 +1,17 @@
 // Who can cancel a sale that never happened, and when.
 import { beforeEach, expect, test } from '@jest/globals';
 import { CHARTER_STREAM, officeKeepingProcess, type CharterEvent } from '#community';
+import { MoveLot } from '#custody/heaps/heaps.commands.ts';
+import { RegisterPlace } from '#custody/movements/place.commands.ts';
 import { CancelSale, ConfirmSaleCorrection, Sell } from '#custody/trade/trade.commands.ts';
 import { after } from '#kernel';
-import { idOf, InMemoryTown, MIDSUMMER, refusal } from '../in-memory-town.ts';
+import { COMMUNITY, idOf, InMemoryTown, MIDSUMMER, refusal } from '../in-memory-town.ts';
 
 const HOLD_ENDS = after(MIDSUMMER, { hours: 6 });
 
 let town: InMemoryTown;
 let lot: string;
+let place: string;
 let sale: string;
 
 beforeEach(async () => {
@@ -18,7 +21,10 @@ beforeEach(async () => {
   await town.member('mara');
   const to = await town.party('dealer', 'external');
   await town.remove('dealer-agent', 'dealer');
-  lot = await town.lot({ location: 'Shed' });
+  lot = await town.lot();
+  // A sold lot leaves a registered place, so a hold there no longer covers it.
+  place = await town.makes('kaito', RegisterPlace, { name: 'Shed', party: COMMUNITY });
+  await town.does('kaito', MoveLot, { lot, place });
   sale = await town.makes('kaito', Sell, { to, lines: [{ lot }] });
 });
 
@@ -30,7 +36,7 @@ const holdOnShed = () =>
     data: {
       hold: idOf('hold'),
       incident: idOf('fire'),
-      place: idOf('shed'),
+      place,
       location: 'Shed',
       by: idOf('lena'),
       until: HOLD_ENDS,
