@@ -6,13 +6,14 @@ import { needsBuild } from './build-state.ts';
 const KEPT = [
   // The main paths over HTTP, and what the product is for once in a browser.
   /^journeys\/(?!operator|.*-kill)|^browser\/refused-sale\.test/,
-  // What every route relies on, and the checks that a new command must pass.
-  /^engine\/http\/(edge|tokens|openapi)\.test|^structure\/(docs|forms)\.test/,
+  // What every route relies on.
+  /^engine\/http\/(edge|tokens)\.test/,
 ];
 
 /** What the thorough run adds, and its suites under test/. */
 const LEFT_OUT = {
-  'every page, over HTTP and in a browser': /^(browser|site)\/|\/pages\/|oldest-browsers/,
+  'every page, over HTTP and in a browser': /^(browser|site)\/|\/pages\//,
+  'the checks of imports, texts, formats and docs, which "npm test -- structure" runs alone': /^structure\//,
   'the tours of every route, and the example town': /^(tours|client)\/|\/example\./,
   'crashes, races, damage and bad input': /^faults\/|(kill|killed|crash|races|disk)\.test/,
   'the command line, backups, packaging and deployment': /^(app|bench|cli|deploy|package)\//,
