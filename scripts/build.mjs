@@ -21,7 +21,6 @@ import { transformFile } from '@swc/core';
 import { build } from 'esbuild';
 import { intake } from '#custody/intake/texts.ts';
 import { LANGUAGES, LOCALES, packTexts } from '#messages';
-import { FONT_FILES } from '#web/kit/fonts.ts';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const src = join(root, 'src');
@@ -181,9 +180,11 @@ async function bundleAssets(out) {
   await Promise.all(LANGUAGES.map((language) => bundleYard(out, language)));
 
   const font = dirname(require.resolve('@fontsource-variable/atkinson-hyperlegible-next/package.json'));
-  for (const file of FONT_FILES) {
-    const script = basename(file, '.woff2');
-    copyFileSync(join(font, `files/atkinson-hyperlegible-next-${script}-wght-normal.woff2`), join(out, file));
+  for (const script of ['latin', 'latin-ext']) {
+    copyFileSync(
+      join(font, `files/atkinson-hyperlegible-next-${script}-wght-normal.woff2`),
+      join(out, `${script}.woff2`),
+    );
   }
   copyFileSync(join(font, 'LICENSE'), join(out, 'font-licence.txt'));
   copyFileSync(join(dirname(require.resolve('qr')), 'LICENSE'), join(out, 'qr-reader-licence.txt'));
